@@ -13,10 +13,6 @@ namespace {
 
 /// Topics go by name up to here, by id from the next version on.
 constexpr std::int16_t last_version_with_names = 12;
-/// "No session yet, please make one": with a broker that makes none every fetch is a full one
-/// (FetchMetadata.INITIAL).
-constexpr std::int32_t no_session = 0;
-constexpr std::int32_t initial_session_epoch = 0;
 
 std::int32_t milliseconds_of(Duration duration) {
     return static_cast<std::int32_t>(duration.ns / 1'000'000);
@@ -36,8 +32,6 @@ FetchRequest Consumer::fetch_request(const std::vector<Partition*>& of, SendOpti
     request.min_bytes = options_.config.fetch_min_bytes;
     request.max_bytes = options_.config.fetch_max_bytes;
     request.isolation_level = static_cast<std::int8_t>(options_.config.isolation_level);
-    request.session_id = no_session;
-    request.session_epoch = initial_session_epoch;
     for (const Partition* partition : of) {
         auto topic = std::ranges::find(request.topics, partition->id.topic,
                                        &FetchRequest::FetchTopic::topic);
@@ -122,7 +116,8 @@ bool Consumer::take_fetched(const Asked& asked, const auto& told) {
                                     .from = asked.offset + skipped,
                                     .aborted = {},
                                     .isolation = options_.config.isolation_level,
-                                    .check_crcs = options_.config.check_crcs};
+                                    .check_crcs = options_.config.check_crcs,
+                                    .skips_damaged = !options_.fixes.has(Fix::kafka_5211)};
     if (told.aborted_transactions)
         for (const auto& aborted : *told.aborted_transactions)
             fetched.aborted.push_back(

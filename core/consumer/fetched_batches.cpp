@@ -48,6 +48,10 @@ std::expected<bool, BatchError> FetchedBatches::begin_batch() {
     if (batch->next_offset() <= options_.from) return true;  // it ends before what was asked for
     if (options_.check_crcs) {
         const auto intact = batch->check();
+        if (!intact && options_.skips_damaged) {
+            next_offset_ = batch->next_offset();
+            return true;
+        }
         if (!intact) return std::unexpected(intact.error());
     }
     last_epoch_ = batch->leader_epoch();

@@ -50,6 +50,7 @@ public:
         std::vector<AbortedTransaction> aborted;  ///< by first offset
         IsolationLevel isolation = IsolationLevel::read_uncommitted;
         bool check_crcs = true;
+        bool skips_damaged = false;  ///< a wrong checksum is passed over, as before KAFKA-5211
     };
     explicit FetchedBatches(Options options);
 

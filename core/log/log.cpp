@@ -285,8 +285,10 @@ Log::Done Log::sync_segments(std::size_t last) {
     for (std::size_t i = 0; i <= last; ++i)
         if (auto synced = segments_[i]->flush(); !synced) return fail(synced.error());
     // Names: a segment that nobody finds after a power loss was not flushed.
-    const auto named = env_.storage().sync_directory(directory_);
-    if (!named) return fail(from_storage(named.error()));
+    if (options_.fixes.has(Fix::kafka_3968)) {
+        const auto named = env_.storage().sync_directory(directory_);
+        if (!named) return fail(from_storage(named.error()));
+    }
     const Offset durable = last + 1 < segments_.size() ? segments_[last + 1]->base() : log_end_;
     ASSERT(durable >= recovery_point_);
     if (durable == recovery_point_) return {};

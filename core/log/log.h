@@ -26,6 +26,7 @@
 // segment.rolled. A refused batch (batch.rejected) is reported by the caller, who knows all the
 // reasons that there are.
 
+#include "core/base/fixes.h"
 #include "core/base/types.h"
 #include "core/config/topic_config.h"
 #include "core/env/env.h"
@@ -58,6 +59,7 @@ struct LogOptions {
     Offset recovery_point{};
     Offset high_watermark{};
     Offset log_start_offset{};
+    Fixes fixes = {};
 };
 
 /// What was appended, or is in the log already.

@@ -19,7 +19,8 @@ LogDirs::Place::Place(Env& env, LogDirectory at, const LogManagerOptions& option
     : directory(std::move(at)),
       logs(env, {.directory = directory.path,
                  .config = options.config,
-                 .producer_id_expiration = options.producer_id_expiration}) {}
+                 .producer_id_expiration = options.producer_id_expiration,
+                 .fixes = options.fixes}) {}
 
 void LogDirs::open() {
     for (Place& place : places_)

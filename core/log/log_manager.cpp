@@ -129,7 +129,8 @@ LogOptions LogManager::options_for(const TopicPartition& partition) const {
             .clean = was_clean_,
             .recovery_point = offset_or_zero(recovery_points_, partition),
             .high_watermark = offset_or_zero(high_watermarks_, partition),
-            .log_start_offset = offset_or_zero(start_offsets_, partition)};
+            .log_start_offset = offset_or_zero(start_offsets_, partition),
+            .fixes = options_.fixes};
 }
 
 LogManager::Done LogManager::open_log(const TopicPartition& partition) {

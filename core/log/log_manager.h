@@ -27,6 +27,7 @@ struct LogManagerOptions {
     std::string directory;    ///< empty: the node's root
     TopicConfig config = {};  ///< of logs whose topic has not said its own yet
     Duration producer_id_expiration = seconds(86'400);
+    Fixes fixes = {};
 };
 
 class LogManager {

@@ -194,13 +194,27 @@ Accumulator::Appended Accumulator::append(Topic to, const ProducerRecord& record
     }
     learn_partitions(topic);
     bool sticky = false;
-    PartitionQueue* const queue = &choose(topic, record, sticky);
+    PartitionQueue* queue = &choose(topic, record, sticky);
+    const bool sticks_by_batch = sticky && !fixes_.has(Fix::kip_794);
     const WallTime timestamp = record.timestamp ? *record.timestamp : env_.clock().wall();
     const std::int32_t permille = topic.compressed_permille;
-    ProducerBatch* batch = queue->waiting.empty() ? nullptr : queue->waiting.back().get();
-    std::size_t before = batch == nullptr ? 0 : batch->size(permille);
+    ProducerBatch* batch = nullptr;
+    std::size_t before = 0;
+    const auto try_last_batch = [&] {
+        if (queue->waiting.empty()) return false;
+        batch = queue->waiting.back().get();
+        before = batch->size(permille);
+        return batch->try_append(record, timestamp, permille);
+    };
+    bool is_appended = try_last_batch();
+    if (!is_appended && sticks_by_batch) {
+        topic.chooser.choose_other(static_cast<std::int32_t>(topic.metadata->partitions.size()),
+                                   available(topic));
+        queue = topic.partitions[static_cast<std::size_t>(topic.chooser.chosen())].get();
+        is_appended = try_last_batch();
+    }
     Appended result = Appended::yes;
-    if (batch == nullptr || !batch->try_append(record, timestamp, permille)) {
+    if (!is_appended) {
         batch = open_batch(*queue, record);
         if (batch == nullptr) return Appended::blocked;
         before = 0;
@@ -210,7 +224,8 @@ Accumulator::Appended Accumulator::append(Topic to, const ProducerRecord& record
     }
     if (batch->is_full()) result = Appended::yes_and_wake;
     report(*queue, *batch, record.number);
-    if (sticky) topic.chooser.count(batch->size(permille) - before, batch->is_full());
+    if (sticky && !sticks_by_batch)
+        topic.chooser.count(batch->size(permille) - before, batch->is_full());
     return result;
 }
 

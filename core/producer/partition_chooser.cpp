@@ -44,6 +44,11 @@ std::int32_t PartitionChooser::draw(std::int32_t partitions,
         const auto hit = std::ranges::upper_bound(cumulative_, ticket);
         return weighted_[static_cast<std::size_t>(hit - cumulative_.begin())];
     }
+    return draw_evenly(partitions, available);
+}
+
+std::int32_t PartitionChooser::draw_evenly(std::int32_t partitions,
+                                           std::span<const std::int32_t> available) {
     if (!available.empty()) return available[random_.below(available.size())];
     return static_cast<std::int32_t>(random_.below(static_cast<std::uint64_t>(partitions)));
 }
@@ -51,6 +56,11 @@ std::int32_t PartitionChooser::draw(std::int32_t partitions,
 void PartitionChooser::choose(std::int32_t partitions, std::span<const std::int32_t> available) {
     ASSERT(partitions > 0);
     current_ = draw(partitions, available);
+}
+
+void PartitionChooser::choose_other(std::int32_t partitions, std::vector<std::int32_t> available) {
+    if (available.size() > 1) std::erase(available, chosen());
+    current_ = draw_evenly(partitions, available);
 }
 
 void PartitionChooser::count(std::size_t bytes, bool may_switch) {

@@ -6,6 +6,8 @@
 //   without         sticky (KIP-794): one partition until batch.size bytes went there, then the
 //                   next, drawn evenly or, when queues differ in length, more often where they are
 //                   short
+//   before KIP-794  one partition until it needs a new batch, then any other (KIP-480,
+//                   StickyPartitionCache.java)
 //   round robin     each record the next partition, with or without a key
 
 #include "core/base/assert.h"
@@ -41,6 +43,8 @@ public:
     /// Draws another. `available` are the partitions with a leader, in order; if there is none, any
     /// of `partitions` is taken. Pre: partitions > 0.
     void choose(std::int32_t partitions, std::span<const std::int32_t> available);
+    /// Draws evenly among those that are not the chosen one, if there are such. Pre: `has_chosen`.
+    void choose_other(std::int32_t partitions, std::vector<std::int32_t> available);
 
     /// `bytes` went to the sticky partition. It is left after batch.size bytes if `may_switch` (its
     /// last batch is full, so that leaving wastes no room), and after twice as many in any case.
@@ -57,6 +61,7 @@ public:
 
 private:
     std::int32_t draw(std::int32_t partitions, std::span<const std::int32_t> available);
+    std::int32_t draw_evenly(std::int32_t partitions, std::span<const std::int32_t> available);
 
     std::size_t sticky_bytes_;
     RandomStream& random_;

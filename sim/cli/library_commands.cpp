@@ -29,6 +29,9 @@ struct ListOptions {
 
 std::string_view fix_text(core::Fix fix) {
     switch (fix) {
+        case core::Fix::kafka_3968:
+            return "a log that is flushed syncs the names of its files, too";
+        case core::Fix::kafka_5211: return "consumers stop at a damaged batch, and do not skip it";
         case core::Fix::kafka_12257:
             return "clients believe the leader epochs of a topic that was made anew";
         case core::Fix::kafka_14196:
@@ -40,6 +43,8 @@ std::string_view fix_text(core::Fix fix) {
             return "producers use the memory of a request again only when it was answered";
         case core::Fix::kip_211: return "offsets of a group that has members do not grow old";
         case core::Fix::kip_320: return "consumers notice that their position was truncated away";
+        case core::Fix::kip_794:
+            return "records without a key are spread by bytes, and a slow broker gets fewer";
         case core::Fix::kip_841: return "a fenced replica may not enter the ISR";
         case core::Fix::kip_903:
             return "a replica enters the ISR only under its present broker epoch";

@@ -105,8 +105,8 @@ bool is_of(std::string_view text, Form form, std::string& why) {
 }
 
 /// Pieces of history that have a name in the format and no strategy of their own yet.
-constexpr std::array<std::string_view, 7> future_fixes = {
-    "KAFKA-10778", "KAFKA-14704", "KAFKA-3968", "KAFKA-5211", "KAFKA-7128", "KIP-101", "KIP-279"};
+constexpr std::array<std::string_view, 5> future_fixes = {"KAFKA-10778", "KAFKA-14704",
+                                                          "KAFKA-7128", "KIP-101", "KIP-279"};
 
 /// The closed lists among the forms, for the nearest name.
 std::vector<std::string_view> names_of(Form form) {
