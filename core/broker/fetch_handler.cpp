@@ -14,6 +14,13 @@ constexpr std::int16_t first_version_by_id = 13;
 constexpr std::int16_t first_version_with_replica_state = 15;
 constexpr std::int16_t first_version_with_leader_tags = 16;
 
+/// Who asks; no_broker for a consumer. Kafka's -2 (a debugging consumer) reads as a consumer here.
+BrokerId replica_of(const RequestId& id, const FetchRequest& body) {
+    const bool has_state = id.version >= first_version_with_replica_state;
+    const BrokerId replica{has_state ? body.replica_state.replica_id : body.replica_id};
+    return replica.value >= 0 ? replica : no_broker;
+}
+
 }  // namespace
 
 FetchHandler::FetchHandler(Env& env, const BrokerOptions& options, ReplicaManager& replicas,
@@ -23,25 +30,29 @@ FetchHandler::FetchHandler(Env& env, const BrokerOptions& options, ReplicaManage
       replicas_(replicas),
       image_(image),
       responder_(responder),
+      sessions_(options.config.max_incremental_fetch_session_cache_slots,
+                env.random("broker/fetch-session")),
       deadline_(env.clock(), [this] { on_deadline(); }) {}
 
 void FetchHandler::handle(const Request& request) {
     auto body = responder_.read<FetchRequest>(request);
     if (!body) return;
-    if (body->session_id != 0 || body->session_epoch > 0) {
-        responder_.answer(request.id,
-                          FetchResponse{.error_code = ErrorCode::fetch_session_id_not_found});
-        return;
-    }
+    auto session = sessions_.begin(*body,
+                                   {.uses_topic_ids = request.id.version >= first_version_by_id,
+                                    .is_follower = replica_of(request.id, *body) != no_broker},
+                                   env_.clock().now());
+    if (!session)
+        return responder_.answer(request.id, FetchResponse{.error_code = session.error()});
     Parked parked = take_apart(request.id, *body);
-    const Read found = read(parked, false);
+    parked.session = *std::move(session);
+    Read found = read(parked, false);
     for (Asked& asked : parked.asked)
         if (asked.partition != nullptr) asked.partition->park(asked.question);
     const bool at_once = body->max_wait_ms <= 0 || parked.asked.empty() || found.is_urgent ||
                          found.bytes >= parked.min_bytes || is_complete(parked);
     // News come after the read: what a follower's fetch commits is not for its own answer, and
     // whoever is woken by it must find this request either answered or parked.
-    if (at_once) answer(parked, found);
+    if (at_once) answer(parked, std::move(found));
     std::vector<PartitionSlot> slots;
     for (const Asked& asked : parked.asked)
         if (asked.partition != nullptr) slots.push_back(asked.partition->slot());
@@ -61,8 +72,7 @@ void FetchHandler::handle(const Request& request) {
 
 FetchHandler::Parked FetchHandler::take_apart(const RequestId& id, FetchRequest& body) const {
     Parked parked{.request = id};
-    const bool has_state = id.version >= first_version_with_replica_state;
-    parked.request.is_exempt = (has_state ? body.replica_state.replica_id : body.replica_id) >= 0;
+    parked.request.is_exempt = replica_of(id, body) != no_broker;
     parked.max_bytes = static_cast<std::int32_t>(
         std::min<std::int64_t>(std::min(body.max_bytes, options_.config.fetch_max_bytes),
                                responder_.fetch_bytes_max(parked.request)));
@@ -83,11 +93,9 @@ FetchHandler::Asked FetchHandler::ask(const RequestId& id, const FetchRequest& b
                                       const FetchRequest::FetchPartition& partition) const {
     const bool by_id = id.version >= first_version_by_id;
     const bool has_state = id.version >= first_version_with_replica_state;
-    const BrokerId replica{has_state ? body.replica_state.replica_id : body.replica_id};
     Asked asked{.index = partition.partition,
                 .question = {
-                    // Kafka's -2 (a debugging consumer) reads as a consumer here.
-                    .replica = replica.value >= 0 ? replica : no_broker,
+                    .replica = replica_of(id, body),
                     .replica_epoch = BrokerEpoch{has_state ? body.replica_state.replica_epoch : -1},
                     .current_leader_epoch = LeaderEpoch{partition.current_leader_epoch},
                     .last_fetched_epoch = LeaderEpoch{partition.last_fetched_epoch},
@@ -128,7 +136,8 @@ FetchHandler::Read FetchHandler::read(Parked& parked, bool peek) {
             parked.request.version >= first_version_with_leader_tags) {
             const auto& topic = parked.topics[asked.topic];
             const TopicImage* known = image_.find_topic(topic.topic_id);
-            if (known != nullptr && std::cmp_less(asked.index, known->partitions.size()))
+            if (known != nullptr && asked.index >= 0 &&
+                std::cmp_less(asked.index, known->partitions.size()))
                 tell_leader(image_, known->partitions[static_cast<std::size_t>(asked.index)],
                             parked.request.listener, result.response, data);
         }
@@ -204,9 +213,14 @@ bool FetchHandler::tells_nothing_new(const Parked& parked, const Read& read) {
     return same && read.bytes == 0 && !read.is_urgent;
 }
 
-void FetchHandler::answer(const Parked& parked, const Read& read) {
+void FetchHandler::answer(const Parked& parked, Read read) {
     const bool quiet = tells_nothing_new(parked, read);
-    responder_.answer(parked.request, read.response, FetchResponse{}, quiet);
+    const FetchResponse throttled =
+        sessions_.prepare(parked.session, read.response, env_.clock().now());
+    if (responder_.answer(parked.request, read.response, throttled, quiet))
+        sessions_.on_sent(parked.session, read.response);
+    else
+        sessions_.on_withheld(parked.session, read.response);
 }
 
 }  // namespace brokerscope::core

@@ -3,9 +3,10 @@
 // there is nothing to read (DelayedFetch.scala).
 //
 // Answered at once: an error, a follower's log that differs from ours, or `min_bytes` of records.
-// Else the request is parked until that is so or `max_wait_ms` is over. Sessions (KIP-227) are
-// never opened: an answer with session id 0 tells the client to ask in full each time.
+// Else the request is parked until that is so or `max_wait_ms` is over. A request of a session
+// (fetch_sessions.h) is read as the full one that it stands for.
 
+#include "core/broker/fetch_sessions.h"
 #include "core/broker/replica_manager.h"
 #include "core/broker/request.h"
 #include "core/protocol/fetch.h"
@@ -36,6 +37,7 @@ private:
     };
     struct Parked {
         RequestId request;
+        FetchSessions::Context session;
         std::vector<FetchRequest::FetchTopic> topics;  ///< names and ids, without partitions
         std::vector<Asked> asked;
         std::int32_t max_bytes = 0;
@@ -54,7 +56,7 @@ private:
     FetchResponse::PartitionData read_one(const Asked& asked, std::int64_t room, bool at_least_one,
                                           bool peek);
     bool is_complete(const Parked& parked) const;
-    void answer(const Parked& parked, const Read& read);
+    void answer(const Parked& parked, Read read);
     bool tells_nothing_new(const Parked& parked, const Read& read);
     void on_deadline();
     void rearm();
@@ -64,6 +66,7 @@ private:
     ReplicaManager& replicas_;
     const MetadataImage& image_;
     Responder& responder_;
+    FetchSessions sessions_;
     DelayedOperations<Parked> parked_;
     Timer deadline_;
     /// Hash of the watermarks that the last answer on a connection told.

@@ -51,9 +51,9 @@ public:
     void answer(const RequestId& to, const Body& body, bool quiet = false) {
         answer(to, body, body, quiet);
     }
-    /// `instead`: what a client is told that has had more than its quota.
+    /// `instead`: what a client is told that has had more than its quota; false if it was.
     template <class Body>
-    void answer(const RequestId& to, const Body& body, const Body& instead, bool quiet) {
+    bool answer(const RequestId& to, const Body& body, const Body& instead, bool quiet) {
         const ResponseHeader header{.correlation_id = to.correlation_id};
         Bytes frame = encode_response(header, body, to.version);
         const std::int32_t throttle_time_ms = throttle(to, frame.size());
@@ -63,6 +63,7 @@ public:
             frame = encode_response(header, told, to.version);
         }
         answer_bytes(to, std::move(frame), quiet && throttle_time_ms == 0);
+        return throttle_time_ms == 0;
     }
     /// Counts a request that is about to be answered with so many bytes. If its client has had too
     /// much: for how long nothing more is read from it, in milliseconds.

@@ -44,6 +44,7 @@ struct BrokerConfig {
     Duration log_flush_start_offset_checkpoint_interval = milliseconds(60'000);
     Duration log_initial_task_delay = milliseconds(30'000);
     Duration log_retention_check_interval = milliseconds(300'000);
+    std::int32_t max_incremental_fetch_session_cache_slots = 1000;
     std::string metadata_log_dir;  ///< empty: the first of `log_dirs`
     Duration metadata_max_idle_interval = milliseconds(500);
     std::int32_t num_io_threads = 8;

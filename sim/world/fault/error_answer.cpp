@@ -234,6 +234,10 @@ void put(ProduceResponse& response, ErrorCode error) {
 }
 
 void put(FetchResponse& response, ErrorCode error) {
+    const bool is_of_session = error == ErrorCode::fetch_session_id_not_found ||
+                               error == ErrorCode::invalid_fetch_session_epoch ||
+                               error == ErrorCode::fetch_session_topic_id_error;
+    if (is_of_session) response.responses.clear();
     if (response.responses.empty()) response.error_code = error;
     for (auto& topic : response.responses)
         for (auto& partition : topic.partitions) {
