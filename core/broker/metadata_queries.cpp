@@ -8,7 +8,7 @@ namespace brokerscope::core {
 namespace {
 
 /// Topics by name and by id appeared in different versions; before 13 only one of them is asked.
-constexpr std::int16_t first_version_with_ids = 10;
+constexpr std::int16_t first_version_with_ids = 12;
 
 bool is_alive(const MetadataImage& image, BrokerId broker) {
     return live_endpoint(image, broker) != nullptr;
@@ -44,12 +44,27 @@ MetadataResponse::MetadataResponseTopic describe_known(const MetadataImage& imag
     return described;
 }
 
+/// Kafka's Admin leaves an empty name beside an id.
+bool is_by_id(const MetadataRequest::MetadataRequestTopic& asked) {
+    return !asked.topic_id.is_zero() || !asked.name;
+}
+
+/// Versions 10 and 11 have a place for ids, and no answer to them
+/// (KafkaApis.handleTopicMetadataRequest).
+MetadataResponse refuse_ids(const std::vector<MetadataRequest::MetadataRequestTopic>& topics) {
+    MetadataResponse response;
+    for (const auto& asked : topics)
+        response.topics.push_back({.error_code = ErrorCode::invalid_request,
+                                   .name = asked.name.value_or(""),
+                                   .topic_id = asked.topic_id});
+    return response;
+}
+
 }  // namespace
 
 MetadataResponse::MetadataResponseTopic describe_topic(
     const MetadataImage& image, const MetadataRequest::MetadataRequestTopic& asked) {
-    // Kafka's Admin leaves an empty name beside an id.
-    if (!asked.topic_id.is_zero() || !asked.name) {
+    if (is_by_id(asked)) {
         if (const TopicImage* topic = image.find_topic(asked.topic_id))
             return describe_known(image, *topic);
         return {.error_code = ErrorCode::unknown_topic_id, .topic_id = asked.topic_id};
@@ -71,6 +86,9 @@ const Endpoint* live_endpoint(const MetadataImage& image, BrokerId broker,
 MetadataResponse describe_cluster(const MetadataImage& image, const MetadataRequest& request,
                                   const RequestId& id, BrokerId self,
                                   const std::string& cluster_id) {
+    if (id.version < first_version_with_ids && request.topics &&
+        std::ranges::any_of(*request.topics, is_by_id))
+        return refuse_ids(*request.topics);
     MetadataResponse response{.cluster_id = cluster_id};
     for (const auto& [broker, registration] : image.brokers()) {
         const Endpoint* endpoint = live_endpoint(image, broker, id.listener);
@@ -92,11 +110,8 @@ MetadataResponse describe_cluster(const MetadataImage& image, const MetadataRequ
         for (const auto& [name, topic] : image.topic_ids())
             response.topics.push_back(describe_known(image, *image.find_topic(topic)));
     } else {
-        for (const auto& asked : *request.topics) {
-            // Before ids there were only names; a request of neither is no question.
-            if (!asked.name && id.version < first_version_with_ids) continue;
+        for (const auto& asked : *request.topics)
             response.topics.push_back(describe_topic(image, asked));
-        }
     }
     if (request.include_topic_authorized_operations)
         for (auto& topic : response.topics)

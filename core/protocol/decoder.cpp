@@ -39,10 +39,9 @@ std::uint32_t Decoder::uvarint() {
 }
 
 std::int64_t Decoder::text_length() {
-    if (flexible_) return length();
     const std::size_t length_at = at_;
-    const std::int64_t count = integer<std::int16_t>();
-    if (count < null) fail(DecodeFault::bad_length, length_at);
+    const std::int64_t count = flexible_ ? length() : integer<std::int16_t>();
+    if (count < null || count > INT16_MAX) fail(DecodeFault::bad_length, length_at);
     return count;
 }
 

@@ -122,13 +122,14 @@ private:
     }
 
     void put_composed(const Uuid& id, Versions) { sink_.raw(std::as_bytes(std::span{id.bytes})); }
-    void put_composed(const std::string& text, Versions) {
-        if (flexible_) {
+    /// No string of Kafka's is longer than 32767 bytes. One that quotes a client's may be: it is
+    /// cut.
+    void put_composed(const std::string& whole, Versions) {
+        const std::string_view text = std::string_view(whole).substr(0, INT16_MAX);
+        if (flexible_)
             sink_.uvarint(length_of(text.size()) + 1);
-        } else {
-            ASSERT(text.size() <= std::size_t{INT16_MAX}, "a string's length has 15 bits");
+        else
             sink_.integer(static_cast<std::int16_t>(text.size()));
-        }
         sink_.raw(as_bytes(text));
     }
     void put_composed(const SharedBytes& bytes, Versions) {
