@@ -63,6 +63,7 @@ constexpr std::array rows{
     Row{ErrorCode::invalid_transaction_timeout, "INVALID_TRANSACTION_TIMEOUT"},
     Row{ErrorCode::concurrent_transactions, "CONCURRENT_TRANSACTIONS", Retry::yes},
     Row{ErrorCode::transaction_coordinator_fenced, "TRANSACTION_COORDINATOR_FENCED"},
+    Row{ErrorCode::transactional_id_authorization_failed, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"},
     Row{ErrorCode::security_disabled, "SECURITY_DISABLED"},
     Row{ErrorCode::operation_not_attempted, "OPERATION_NOT_ATTEMPTED"},
     Row{ErrorCode::kafka_storage_error, "KAFKA_STORAGE_ERROR", Retry::after_metadata},

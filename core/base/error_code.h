@@ -55,6 +55,7 @@ enum class ErrorCode : std::int16_t {
     invalid_transaction_timeout = 50,
     concurrent_transactions = 51,
     transaction_coordinator_fenced = 52,
+    transactional_id_authorization_failed = 53,
     security_disabled = 54,
     operation_not_attempted = 55,
     kafka_storage_error = 56,

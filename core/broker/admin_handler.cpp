@@ -140,7 +140,7 @@ void AdminHandler::handle_init_producer_id(const Request& request) {
     InitProducerIdResponse response{.producer_epoch = -1};
     if (body->transactional_id) {
         // As `FindCoordinator` answers: nobody coordinates transactions here.
-        response.error_code = ErrorCode::invalid_request;
+        response.error_code = ErrorCode::transactional_id_authorization_failed;
     } else if (const auto id = producer_ids_.next()) {
         response.producer_id = id->value;
         response.producer_epoch = 0;

@@ -48,12 +48,15 @@ FindCoordinatorResponse::Coordinator CoordinatorFinder::find(std::int8_t key_typ
                                                              const std::string& key,
                                                              std::string_view listener) {
     FindCoordinatorResponse::Coordinator found{.key = key, .node_id = -1, .port = -1};
-    // As Kafka answers for a kind that it does not serve (KafkaApis.getCoordinator): an error that
-    // may pass would let a client ask until its own time-out.
+    // As a cluster answers in which nobody may use transactions (KafkaApis.getCoordinator): at any
+    // other error librdkafka asks on until its own time-out (rd_kafka_txn_handle_FindCoordinator).
+    if (key_type == key_type_transaction) {
+        found.error_code = ErrorCode::transactional_id_authorization_failed;
+        found.error_message = "there are no transactions here: leave out transactional.id";
+        return found;
+    }
     if (key_type != key_type_group) {
         found.error_code = ErrorCode::invalid_request;
-        if (key_type == key_type_transaction)
-            found.error_message = "there are no transactions here: leave out transactional.id";
         return found;
     }
     found.error_code = ErrorCode::coordinator_not_available;

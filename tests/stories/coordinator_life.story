@@ -12,7 +12,7 @@ broker-3 coordinator.started partition=__consumer_offsets/0 groups=0 offsets=0
 # Transactions have no coordinator, and a client is not to wait for one.
 find kind=1
 ----
--> INVALID_REQUEST
+-> TRANSACTIONAL_ID_AUTHORIZATION_FAILED
 
 # Any other broker sends the client away.
 groups from=2
