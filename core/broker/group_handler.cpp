@@ -58,6 +58,12 @@ GroupTopics group_topics(const MetadataImage& image) {
                 [&image](const Uuid& id) {
                     const TopicImage* const topic = image.find_topic(id);
                     return topic == nullptr ? std::string{} : topic->name;
+                },
+            .names =
+                [&image] {
+                    std::vector<std::string> names;
+                    for (const auto& [name, id] : image.topic_ids()) names.push_back(name);
+                    return names;
                 }};
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/hash.h"
+#include "core/group/topic_pattern.h"
 
 #include <algorithm>
 #include <set>
@@ -60,6 +61,9 @@ void update(ConsumerGroupMemberMetadataValue& metadata, const GroupHeartbeat& he
     if (request.rebalance_timeout_ms != -1)
         metadata.rebalance_timeout_ms = request.rebalance_timeout_ms;
     if (request.server_assignor) metadata.server_assignor = request.server_assignor;
+    if (request.subscribed_topic_regex)
+        metadata.subscribed_topic_regex = request.subscribed_topic_regex;
+    if (metadata.subscribed_topic_regex == "") metadata.subscribed_topic_regex.reset();
     if (request.subscribed_topic_names) {
         const std::set<std::string> topics(request.subscribed_topic_names->begin(),
                                            request.subscribed_topic_names->end());
@@ -127,7 +131,7 @@ ErrorCode ConsumerGroup::check(const ConsumerGroupHeartbeatRequest& request, std
                        !request.topic_partitions->empty() ||
                        (!request.subscribed_topic_names && !request.subscribed_topic_regex)))
         return ErrorCode::invalid_request;
-    if (!request.subscribed_topic_regex.value_or("").empty())
+    if (request.subscribed_topic_regex && !is_topic_pattern(*request.subscribed_topic_regex))
         return ErrorCode::invalid_regular_expression;
     if (request.server_assignor &&
         std::ranges::find(config.consumer_assignors, *request.server_assignor) ==
@@ -201,7 +205,8 @@ void ConsumerGroup::subscribe(const GroupHeartbeat& heartbeat, const std::string
         draft.turn.events.push_back(trace::MemberJoined{name(id_), name(member),
                                                         name(metadata.client_id),
                                                         name(metadata.instance_id.value_or(""))});
-    if (is_new || metadata.subscribed_topic_names != before.subscribed_topic_names)
+    if (is_new || metadata.subscribed_topic_names != before.subscribed_topic_names ||
+        metadata.subscribed_topic_regex != before.subscribed_topic_regex)
         begin_epoch(metadata.client_id,
                     is_new ? trace::Rebalance::joined : trace::Rebalance::subscription, draft);
     else if (hash_topics(draft.state()) != state_.metadata_hash)
@@ -224,7 +229,11 @@ void ConsumerGroup::assign(Draft& draft) const {
         ServerAssignorInput::Member& reader = input.members[id];
         reader.instance_id = member.metadata.instance_id;
         reader.assigned = group.target_of(id);
-        for (const std::string& topic : member.metadata.subscribed_topic_names)
+        std::vector<std::string> topics = member.metadata.subscribed_topic_names;
+        if (const auto& pattern = member.metadata.subscribed_topic_regex)
+            std::ranges::move(topics_matching(*pattern, topics_.names()),
+                              std::back_inserter(topics));
+        for (const std::string& topic : topics)
             if (const auto known = topics_.find(topic)) {
                 reader.subscribed_topics.insert(known->id);
                 input.partitions[known->id] = known->partitions;
@@ -413,6 +422,7 @@ ConsumerGroupDescribeResponse::DescribedGroup ConsumerGroup::describe() const {
                                  .client_id = member.metadata.client_id,
                                  .client_host = member.metadata.client_host,
                                  .subscribed_topic_names = member.metadata.subscribed_topic_names,
+                                 .subscribed_topic_regex = member.metadata.subscribed_topic_regex,
                                  .assignment = named(member.assignment.assigned),
                                  .target_assignment = named(state_.target_of(id)),
                                  .member_type = 1});
@@ -422,18 +432,30 @@ ConsumerGroupDescribeResponse::DescribedGroup ConsumerGroup::describe() const {
 bool ConsumerGroup::is_subscribed_to(std::string_view topic) const {
     return std::ranges::any_of(state_.members, [topic](const auto& member) {
         const auto& topics = member.second.metadata.subscribed_topic_names;
-        return std::ranges::find(topics, topic) != topics.end();
+        const auto& pattern = member.second.metadata.subscribed_topic_regex;
+        return std::ranges::find(topics, topic) != topics.end() ||
+               (pattern && !topics_matching(*pattern, {std::string(topic)}).empty());
     });
+}
+
+std::set<std::string> ConsumerGroup::subscribed_topics(const ConsumerGroupState& state) const {
+    std::set<std::string> names;
+    std::set<std::string> patterns;
+    for (const auto& [id, member] : state.members) {
+        names.insert(member.metadata.subscribed_topic_names.begin(),
+                     member.metadata.subscribed_topic_names.end());
+        if (const auto& pattern = member.metadata.subscribed_topic_regex) patterns.insert(*pattern);
+    }
+    for (const std::string& pattern : patterns)
+        for (std::string& topic : topics_matching(pattern, topics_.names()))
+            names.insert(std::move(topic));
+    return names;
 }
 
 /// Another one if a topic that somebody reads comes, goes or grows.
 std::int64_t ConsumerGroup::hash_topics(const ConsumerGroupState& state) const {
-    std::set<std::string> names;
-    for (const auto& [id, member] : state.members)
-        names.insert(member.metadata.subscribed_topic_names.begin(),
-                     member.metadata.subscribed_topic_names.end());
     std::uint64_t hash = 0;
-    for (const std::string& topic : names)
+    for (const std::string& topic : subscribed_topics(state))
         if (const auto known = topics_.find(topic)) {
             hash = hash64(std::as_bytes(std::span{known->id.bytes}), hash64(topic, hash));
             hash = hash_step(hash, static_cast<std::uint64_t>(known->partitions));

@@ -21,6 +21,7 @@
 #include <expected>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -102,6 +103,8 @@ private:
     Turn leave(const GroupHeartbeat& heartbeat);
     void remove(const std::string& member, trace::Departure departure, Draft& draft) const;
     void begin_epoch(const std::string& client, trace::Rebalance why, Draft& draft) const;
+    /// Of all members, by name and by pattern.
+    std::set<std::string> subscribed_topics(const ConsumerGroupState& state) const;
     std::int64_t hash_topics(const ConsumerGroupState& state) const;
     trace::Name name(std::string_view text) const { return tracer_.intern(text); }
 

@@ -67,7 +67,7 @@ struct Apply {
     }
     // Of Kafka before 4.1, which kept the topics themselves where their hash is now.
     void operator()(const ConsumerGroupPartitionMetadataKey&) const {}
-    // No subscription of this coordinator has one.
+    // What a pattern stands for is looked up anew, not kept.
     void operator()(const ConsumerGroupRegularExpressionKey&) const {}
     void operator()(const OffsetCommitKey&) const { refuse(); }
     void operator()(const GroupMetadataKey&) const { refuse(); }

@@ -6,6 +6,7 @@
 //                                       still reading it? COORDINATOR_LOAD_IN_PROGRESS, it waits
 
 #include "core/group/group_shard.h"
+#include "core/protocol/coordinator_partition.h"
 
 #include <cstdint>
 #include <expected>
@@ -15,8 +16,6 @@
 #include <string_view>
 
 namespace brokerscope::core {
-
-inline constexpr std::string_view offsets_topic = "__consumer_offsets";
 
 class GroupCoordinator {
 public:

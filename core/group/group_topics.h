@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace brokerscope::core {
 
@@ -18,6 +19,7 @@ struct GroupTopics {
     };
     std::function<std::optional<Topic>(std::string_view name)> find;
     std::function<std::string(const Uuid& id)> name_of;  ///< empty: gone
+    std::function<std::vector<std::string>()> names;     ///< of all
 };
 
 }  // namespace brokerscope::core

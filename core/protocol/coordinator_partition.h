@@ -7,6 +7,8 @@
 
 namespace brokerscope::core {
 
+inline constexpr std::string_view offsets_topic = "__consumer_offsets";
+
 /// The hash of Java's String, which goes over UTF-16 units. What is no UTF-8 counts as U+FFFD, as
 /// it does when Java reads it.
 std::int32_t java_string_hash(std::string_view utf8);

@@ -1,5 +1,6 @@
 #include "sim/session/committed_audit.h"
 
+#include "core/protocol/coordinator_partition.h"
 #include "core/protocol/group_records.h"
 #include "core/record/record.h"
 #include "sim/session/disk_audit.h"
@@ -14,7 +15,7 @@ namespace brokerscope::sim {
 
 namespace {
 
-constexpr std::string_view offsets_topic = "__consumer_offsets";
+using core::offsets_topic;
 
 /// Nothing: no offset is committed.
 using Committed = std::optional<core::Offset>;

@@ -64,7 +64,13 @@ public:
             return GroupTopics::Topic{id_of(name), topic->second};
         },
         .name_of =
-            [](const Uuid& id) { return std::string(1, static_cast<char>(id.bytes.back())); }};
+            [](const Uuid& id) { return std::string(1, static_cast<char>(id.bytes.back())); },
+        .names =
+            [this] {
+                std::vector<std::string> all;
+                for (const auto& [name, size] : sizes) all.push_back(name);
+                return all;
+            }};
     Names names;
     ConsumerGroup group{"shop", config, topics, names};
     std::vector<GroupRecord> log;
@@ -309,6 +315,29 @@ std::size_t count(const AssignedPartitions& partitions) {
     std::size_t sum = 0;
     for (const auto& [topic, numbers] : partitions) sum += numbers.size();
     return sum;
+}
+
+TEST(ConsumerGroup, a_pattern_stands_for_the_topics_that_match_it_as_they_come) {
+    Fixture coordinator{{{"a", 1}, {"c", 1}, {"dab", 1}}};
+    ConsumerGroupHeartbeatRequest joining{.group_id = "shop",
+                                          .member_id = "m",
+                                          .rebalance_timeout_ms = 1000,
+                                          .subscribed_topic_regex = "[ab"};
+    joining.topic_partitions.emplace();
+    EXPECT_EQ(ConsumerGroup::check(joining, 1, coordinator.config),
+              ErrorCode::invalid_regular_expression);
+    joining.subscribed_topic_regex = "[ab]";
+    ASSERT_EQ(ConsumerGroup::check(joining, 1, coordinator.config), ErrorCode::none);
+    const auto first = coordinator.send(joining);
+    ASSERT_EQ(first.assignment.value().topic_partitions.size(), 1U);
+    EXPECT_EQ(first.assignment->topic_partitions[0].topic_id, Fixture::id_of("a"));
+
+    coordinator.sizes["b"] = 2;
+    const auto next = coordinator.send(
+        {.group_id = "shop", .member_id = "m", .member_epoch = first.member_epoch});
+    EXPECT_EQ(next.assignment.value().topic_partitions.size(), 2U);
+    EXPECT_TRUE(coordinator.group.is_subscribed_to("b"));
+    EXPECT_FALSE(coordinator.group.is_subscribed_to("c"));
 }
 
 TEST(ConsumerGroup, never_gives_a_partition_to_two_and_comes_to_rest) {
