@@ -82,7 +82,7 @@ struct NodeStarted {
     static void fields(auto& self, auto&& visit) { visit("incarnation", self.incarnation); }
 };
 
-/// A process ended in good order.
+/// A process ended by itself: in good order, or because its disk failed.
 struct NodeStopped {
     static constexpr std::string_view kind_name = "node.stopped";
     static void fields(auto&, auto&&) {}

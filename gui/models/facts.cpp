@@ -476,6 +476,7 @@ void Finder::record(const EntityRef& ref) {
     add({"Safe from a power loss", "断电不丢"}, yes(ref.offset < replica->synced));
     if (replica->log.is_damaged(ref.offset))
         add({"Damaged on the disk", "磁盘上已损坏"}, yes(true));
+    if (known && index_.is_tombstone(*known)) add({"Tombstone", "墓碑消息"}, yes(true));
     if (batch.control) add({"Control record", "控制消息"}, yes(true));
     Fact& whole =
         add({"Batch", "批次"}, toQt(fmt::format("{}–{}", batch.base.value, batch.end().value - 1)));

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -92,6 +93,8 @@ public:
     /// Everything that happened to a record, in order: sends, tries, appends, commits, polls,
     /// effects.
     std::vector<Place> life_of(RecordId record) const;
+    /// It has a key and no value.
+    bool is_tombstone(RecordId record) const { return tombstones_.contains(record); }
 
 private:
     friend class TraceIndexBuilder;
@@ -115,6 +118,7 @@ private:
     void derive(trace::ContentHash sent, trace::ContentHash made);
 
     std::map<trace::ContentHash, trace::ContentHash> as_sent_;
+    std::set<RecordId> tombstones_;
     std::vector<std::uint32_t> first_edge_{0};
     std::vector<InEdge> edges_;
     std::vector<trace::Name> nodes_;

@@ -172,6 +172,10 @@ void TraceIndexBuilder::on(const trace::RecordMade& fact) {
     last_.set(key(made_tag, {event_->node.value, word(fact.record.value)}), place_);
 }
 
+void TraceIndexBuilder::on(const trace::TombstoneMade& fact) {
+    index_.tombstones_.insert({event_->node, fact.record});
+}
+
 void TraceIndexBuilder::on(const trace::RecordSent& fact) {
     Batch& into = batch(fact.batch);
     into.records.add({fact.record.value, fact.count, fact.index});

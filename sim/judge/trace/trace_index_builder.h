@@ -125,6 +125,7 @@ private:
     void on(const trace::LogDeleted&);
     void on(const trace::LogRecovered& fact);
     void on(const trace::RecordMade& fact);
+    void on(const trace::TombstoneMade& fact);
     void on(const trace::RecordSent& fact);
     void on(const trace::BatchSent& fact);
     void on(const trace::BatchRetried& fact);

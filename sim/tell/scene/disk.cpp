@@ -254,19 +254,24 @@ private:
         }
     }
 
+    /// What lies before the batches that are shown: each lane says how much of it is there.
     void paint_earlier() {
         const StoredSegment& segment = shown_segment();
         const std::int64_t bytes = plan_.cells.front().batch->position;
-        const bool in_memory = segment.in_memory >= segment.size;
+        std::int64_t cached = segment.in_memory;
+        for (const DiskCell& cell : plan_.cells)
+            if (cell.batch->in_memory) cached -= cell.batch->size;
         for (const bool memory : {true, false}) {
             const Rect& lane = memory ? plan_.memory : plan_.device;
             const Rect rect{plan_.earlier.x, lane.y, plan_.earlier.width, lane.height};
             const Colour fill = memory ? theme_.in_sync : theme_.leader;
-            easel_.box(rect, 3 * plan_.scale,
-                       {.colour = faded(fill, memory && !in_memory ? 0.3 : 0.75)}, {});
-            easel_.text(rect, fmt::format("… {}", bytes_text(bytes)),
-                        picture_.small(memory && !in_memory ? theme_.ink : ink_on(fill, theme_),
-                                       Align::centre));
+            const std::int64_t there = std::min(memory ? cached : segment.synced, bytes);
+            if (there <= 0) continue;
+            easel_.box(rect, 3 * plan_.scale, {.colour = faded(fill, there < bytes ? 0.3 : 0.75)},
+                       {});
+            easel_.text(
+                rect, fmt::format("… {}", bytes_text(there)),
+                picture_.small(there < bytes ? theme_.ink : ink_on(fill, theme_), Align::centre));
         }
     }
 

@@ -295,7 +295,7 @@ struct Sentence {
 
     // Processes and disks, in passing.
     std::string operator()(const trace::NodeStopped&) const {
-        return say({"{} has ended in good order", "{} 正常停止"}, node());
+        return say({"{} has ended its process", "{} 结束了自己的进程"}, node());
     }
     std::string operator()(const trace::NodePaused&) const {
         return say({"{} stands still", "{} 暂停"}, node());

@@ -130,6 +130,10 @@ private:
         return fmt::format("{} {}", easel_.say({"record at", "消息，偏移量"}), cell.offset.value);
     }
 
+    bool is_tombstone(const Cell& cell) const {
+        return cell.record && moment_.index.is_tombstone(*cell.record);
+    }
+
     std::string facts_of(const Cell& cell, int copies) const {
         const ReplicaView& replica = *row_.replica;
         std::string facts = fmt::format(
@@ -141,6 +145,7 @@ private:
             cell.batch.epoch.value);
         if (cell.batch.count > 1)
             facts += fmt::format(", {} {}", easel_.say({"batch of", "批次大小"}), cell.batch.count);
+        if (is_tombstone(cell)) facts += fmt::format(", {}", easel_.say(tombstone_words));
         if (replica.log.is_damaged(cell.offset))
             facts += easel_.say({", damaged on the disk", "，磁盘上已损坏"});
         if (copies > 1)
@@ -182,6 +187,7 @@ private:
             easel_.text(rect, label, style, entity);
         }
         if (copies > 1) paint_copies(rect, copies, entity);
+        if (is_tombstone(cell)) draw_tombstone(easel_.of(entity), rect, theme_, line());
         if (row_.replica->log.is_damaged(cell.offset))
             draw_crack(easel_.of(entity), rect, theme_, line());
     }

@@ -6,6 +6,7 @@
 #include "sim/tell/scene/log_readers.h"
 #include "sim/tell/scene/logs_plan.h"
 #include "sim/tell/scene/membership.h"
+#include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/text_metrics.h"
 
 #include <fmt/format.h>
@@ -47,6 +48,14 @@ private:
         return {.colour = colour, .width = width * theme_.line * plan_.scale, .dash = dash};
     }
 
+    bool has_tombstone() const {
+        return std::ranges::any_of(plan_.replicas, [&](const ReplicaRow& row) {
+            return std::ranges::any_of(
+                cells_of(row.replica->log, plan_.first, plan_.last(), moment_.index),
+                &LogCell::tombstone);
+        });
+    }
+
     /// What the short forms that are here mean.
     std::string signs() const {
         std::vector<std::string_view> words{
@@ -64,6 +73,9 @@ private:
         if (plan_.has_compacted())
             words.push_back(say(
                 {"dotted line: records that compaction removed", "点线：被日志压实删除的消息"}));
+        if (has_tombstone())
+            words.push_back(
+                say({"struck circle: tombstone, no value", "斜线圆圈：墓碑消息，没有值"}));
         if (plan_.has_damaged())
             words.push_back(say({"crack: damaged on the disk", "裂纹：磁盘上已损坏"}));
         std::vector<std::string_view> troubles;

@@ -46,10 +46,19 @@ std::vector<LogCell> cells_of(const ReplicaLog& log, core::Offset from, core::Of
             LogCell cell{.offset = at, .control = batch.control};
             if (!batch.control) cell.record = index.record_at(batch.content, batch.base, at);
             if (cell.record) cell.again = !seen.insert(*cell.record).second;
+            cell.tombstone = cell.record && index.is_tombstone(*cell.record);
             if (at >= from) cells.push_back(cell);
         }
     }
     return cells;
+}
+
+void draw_tombstone(Sketch& sketch, const Rect& cell, const Theme& theme, double line) {
+    const double radius = std::max(std::min(cell.width, cell.height) * 0.22, line * 3);
+    const Point c{cell.right() - radius * 0.7, cell.y + radius * 0.3};
+    const double reach = radius * 0.7;
+    sketch.circle(c, radius, {theme.panel}, {theme.ink, line});
+    sketch.line({c.x - reach, c.y + reach}, {c.x + reach, c.y - reach}, {theme.ink, line});
 }
 
 }  // namespace brokerscope::sim::scene

@@ -2,7 +2,9 @@
 // What is written into a record's cell: its number, and in front of it as much of its maker's name
 // as is needed to tell makers apart.
 
+#include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/moment.h"
+#include "sim/tell/scene/sketch.h"
 
 #include <string>
 #include <string_view>
@@ -31,10 +33,15 @@ struct LogCell {
     std::optional<RecordId> record;  ///< none: a control record, or nobody knows
     bool control = false;
     bool again = false;  ///< the log has this record at a lower offset too
+    bool tombstone = false;
 };
 
 /// The cells [from, to) of a log; offsets that it does not hold are left out.
 std::vector<LogCell> cells_of(const ReplicaLog& log, core::Offset from, core::Offset to,
                               const TraceIndex& index);
+
+inline constexpr Bilingual tombstone_words{"tombstone: no value", "墓碑消息：没有值"};
+/// A circle that is struck through, on the corner of a tombstone's cell.
+void draw_tombstone(Sketch& sketch, const Rect& cell, const Theme& theme, double line);
 
 }  // namespace brokerscope::sim::scene

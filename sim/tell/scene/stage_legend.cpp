@@ -25,6 +25,7 @@ enum class Sign : std::uint8_t {
     messages,
     disk,
     damaged,
+    tombstone,
     word
 };
 
@@ -75,6 +76,7 @@ std::vector<LegendRow> rows_of(const StageParts& parts) {
     }
     rows.push_back({Sign::messages, {"request, its answer", "请求，响应"}});
     // Seldom there, so not known yet: they come first.
+    if (parts.has_tombstone) rows.insert(rows.begin(), {Sign::tombstone, tombstone_words});
     if (parts.has_damaged)
         rows.insert(rows.begin(), {Sign::damaged, {"damaged on the disk", "磁盘上已损坏"}});
     for (const DiskTrouble trouble :
@@ -136,9 +138,11 @@ void draw_sign(StageParts& parts, const LegendRow& row, Point c) {
             return draw_disk(parts.sketch, row.trouble,
                              {c.x - width / 2, c.y - height / 2, width, height}, theme, line * 0.8);
         }
-        case Sign::damaged: {
+        case Sign::damaged:
+        case Sign::tombstone: {
             const Rect cell{c.x - size * 1.2, c.y - size, size * 2.4, size * 2};
             parts.sketch.box(cell, size * 0.4, {theme.in_sync}, {theme.edge, 1});
+            if (row.sign == Sign::tombstone) return draw_tombstone(parts.sketch, cell, theme, line);
             return draw_crack(parts.sketch, cell, theme, line);
         }
         case Sign::word: return;

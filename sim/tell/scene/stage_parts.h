@@ -23,11 +23,12 @@ struct StageParts {
     const DiskSigns disks;
     DrawList& list;
     Sketch sketch;
-    bool has_epochs = false;   ///< a row had room for its leader's epoch
-    bool has_offsets = false;  ///< a row had room for its offsets
-    bool has_lagging = false;  ///< a row is of a replica that is not in sync
-    bool has_synced = false;   ///< a row has a line under what is on its disk
-    bool has_damaged = false;  ///< a row has a record that its disk has damaged
+    bool has_epochs = false;     ///< a row had room for its leader's epoch
+    bool has_offsets = false;    ///< a row had room for its offsets
+    bool has_lagging = false;    ///< a row is of a replica that is not in sync
+    bool has_synced = false;     ///< a row has a line under what is on its disk
+    bool has_damaged = false;    ///< a row has a record that its disk has damaged
+    bool has_tombstone = false;  ///< a row has a record without a value
 
     const Theme& theme() const { return look.theme; }
     std::string_view say(Bilingual words) const { return words.in(look.language); }

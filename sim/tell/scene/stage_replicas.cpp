@@ -206,6 +206,7 @@ std::string in_words(const StageParts& parts, const ReplicaView& replica, const 
     facts.emplace_back(cell.offset < replica.synced
                            ? parts.say({"synced to disk", "已刷盘"})
                            : parts.say({"in the page cache only", "仅在页缓存"}));
+    if (cell.tombstone) facts.emplace_back(parts.say(tombstone_words));
     if (cell.again) facts.emplace_back(parts.say({"a second copy", "重复的一份"}));
     if (replica.log.is_damaged(cell.offset))
         facts.emplace_back(parts.say({"damaged on the disk", "磁盘上已损坏"}));
@@ -240,6 +241,10 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
                              pen);
     } else {
         parts.cell(rect, label_of(parts, cell), fill, pen, look.widest);
+    }
+    if (cell.tombstone) {
+        parts.has_tombstone = true;
+        draw_tombstone(parts.sketch, rect, theme, line);
     }
     if (replica.log.is_damaged(cell.offset)) {
         parts.has_damaged = true;

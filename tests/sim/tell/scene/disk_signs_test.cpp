@@ -138,5 +138,21 @@ TEST(DiskSigns, a_flipped_bit_is_a_crack_through_its_record_on_that_disk_alone) 
     EXPECT_TRUE(says(stage(film.at(ms(310)), look), "damaged on the disk"));
 }
 
+TEST(DiskSigns, a_tombstone_is_told_from_other_records) {
+    Film film = film_of(
+        "",
+        "{at: 3s, do: {send: {client: shop, topic: orders, partition: 0, key: k1, value: null}}}");
+    const Moment moment = film.at(ms(3050));
+    for (const DrawList& list : {stage(moment, look), logs(moment, look)}) {
+        std::set<std::string> marked;
+        for (const Entity& entity : list.entities)
+            if (entity.kind == EntityKind::record && entity.description.contains("tombstone"))
+                marked.insert(entity.name.substr(0, entity.name.find(' ')));
+        EXPECT_EQ(marked, std::set<std::string>{"shop/101"});
+    }
+    EXPECT_TRUE(says(stage(moment, look), "tombstone: no value"));
+    EXPECT_FALSE(says(stage(film.at(ms(2900)), look), "tombstone: no value"));
+}
+
 }  // namespace
 }  // namespace brokerscope::sim::scene

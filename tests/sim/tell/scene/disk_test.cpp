@@ -72,6 +72,20 @@ TEST(DiskPicture, a_batch_that_is_not_synced_is_in_memory_and_not_on_the_disk) {
     EXPECT_EQ(list.find("mark:synced:orders/0@broker-1")->name, "synced up to 5");
 }
 
+TEST(DiskPicture, of_earlier_batches_the_disk_has_only_what_is_synced) {
+    Shown shown;
+    const auto earlier = [&](std::int64_t synced) {
+        const DiskView view = log_of(50'000, 100'000, synced);
+        const DrawList list = shown.picture(&view);
+        std::vector<std::string> sizes;
+        for (const Item& item : list.items)
+            if (item.text.starts_with("… ")) sizes.push_back(item.text);
+        return sizes;
+    };
+    EXPECT_EQ(earlier(0), std::vector<std::string>{"… 5.0 MB"});
+    EXPECT_EQ(earlier(20'000), (std::vector<std::string>{"… 5.0 MB", "… 2.0 MB"}));
+}
+
 TEST(DiskPicture, of_hundreds_of_segments_the_first_and_the_last_stand_alone) {
     Shown shown;
     const DiskView view = log_of(1'000'000, 2'500, 1'000'000);
