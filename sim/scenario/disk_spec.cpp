@@ -106,8 +106,10 @@ void check(const ShapedValue& view, const Disk& disk, Diagnostics& diagnostics) 
 Disk read_disk(const ShapedValue& view, Diagnostics& diagnostics) {
     if (view.is_scalar()) return {.profile = read_profile(view.text())};
     const ShapedValue profile = view["profile"];
-    if (profile.is_scalar()) return {.profile = read_profile(profile.text())};
-    Disk disk{.profile = read_profile(profile["like"].text())};
+    Disk disk{.profile =
+                  read_profile(profile.is_scalar() ? profile.text() : profile["like"].text())};
+    if (view["file.system"].text() == "posix") disk.file_system = Disk::FileSystem::posix;
+    if (profile.is_scalar()) return disk;
     for (const auto& [name, part] : parts) {
         const ShapedValue value = profile[name];
         if (!value.in_file()) continue;

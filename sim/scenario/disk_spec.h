@@ -9,6 +9,8 @@ namespace brokerscope::sim::scenario {
 
 struct Disk {
     enum class Profile : std::uint8_t { hdd, ssd, nvme, memory, none };
+    /// What the sync of a file does for names: it makes all durable (ext4), or none (posix).
+    enum class FileSystem : std::uint8_t { ext4, posix };
     enum class Part : std::uint8_t {
         latency,           // nanoseconds, as are all times
         seek,              //
@@ -24,6 +26,7 @@ struct Disk {
 
     Profile profile = Profile::ssd;
     std::map<Part, std::int64_t> changed;  ///< 0: the part is off
+    FileSystem file_system = FileSystem::ext4;
     friend bool operator==(const Disk&, const Disk&) = default;
 };
 

@@ -44,9 +44,13 @@ const Shape disk_profile_shape{.what = "a disk's profile",
                                .words = disk_profiles,
                                .keys = disk_profile_keys,
                                .word_key = "like"};
+constexpr Words file_systems[] = {"ext4", "posix"};
+const Shape file_system_shape{.what = "a file system", .words = file_systems};
 constexpr Key disk_keys[] = {
     {"profile", &disk_profile_shape, "ssd",
      "hdd, ssd, nvme, memory or none, or a map of its parts"},
+    {"file.system", &file_system_shape, "ext4",
+     "posix: the sync of a file does not make its name durable"},
 };
 const Shape disk_shape{
     .what = "a disk", .words = disk_profiles, .keys = disk_keys, .word_key = "profile"};

@@ -97,7 +97,10 @@ private:
     }
 
     static std::string disk(const Disk& disk) {
-        return FlowMap{}.add("profile", write_disk_profile(disk)).text();
+        FlowMap map;
+        map.add("profile", write_disk_profile(disk));
+        if (disk.file_system == Disk::FileSystem::posix) map.add("file.system", "posix");
+        return map.text();
     }
 
     void brokers() {

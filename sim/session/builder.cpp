@@ -64,6 +64,7 @@ DiskProfile disk_of(const scenario::Disk& disk) {
     }();
     ASSERT(profile.has_value());
     for (const auto& [part, value] : disk.changed) change(*profile, part, value);
+    profile->content_commits_names = disk.file_system == scenario::Disk::FileSystem::ext4;
     return *profile;
 }
 

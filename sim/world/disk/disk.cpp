@@ -209,7 +209,8 @@ void Disk::sync(Inode& inode, bool half) {
 void Disk::make_durable(Inode& inode) {
     inode.content.sync();
     dirty_.forget(inode);
-    commit_names();
+    if (device_.profile().content_commits_names) return commit_names();
+    std::erase_if(journal_, [&](const NameChange& change) { return change.cut.get() == &inode; });
 }
 
 void Disk::commit_names() {

@@ -120,8 +120,8 @@ public:
                       core::Instant now);
     /// False if an extension finds no space.
     bool truncate(Inode& inode, std::int64_t size, core::Instant now);
-    /// Makes content and all names durable; `half`: the machine of a process that dies in it got
-    /// half of the pages.
+    /// Makes content durable, and names as the profile says; `half`: the machine of a process that
+    /// dies in it got half of the pages.
     void sync(Inode& inode, bool half = false);
     /// The device fails to; what was dirty counts as clean.
     void sync_in_vain(Inode& inode);

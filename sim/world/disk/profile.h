@@ -34,6 +34,9 @@ struct DiskProfile {
 
     core::Duration call;               ///< every operation, before anything else
     std::int64_t copy_throughput = 0;  ///< bytes a second between process and page cache; 0: free
+
+    /// Content that becomes durable takes all names along, as in ext4. POSIX does not promise it.
+    bool content_commits_names = true;
 };
 
 /// The profile called `name`, or nothing if there is none.
