@@ -67,7 +67,7 @@ private:
 };
 
 /// A number of one byte or two; false: it is longer. Pre: two bytes can be read.
-bool take_short(const std::byte*& at, std::int32_t& number) {
+inline bool take_short(const std::byte*& at, std::int32_t& number) {
     const auto first = std::to_integer<std::uint32_t>(at[0]);
     if (first < 0x80) {
         ++at;
@@ -82,7 +82,7 @@ bool take_short(const std::byte*& at, std::int32_t& number) {
 
 /// Passes over a length and so many bytes, or null; false: they reach beyond `end`, or the length
 /// is no short number. Returns in `is_null` which of them it was.
-bool pass_bytes(const std::byte*& at, const std::byte* end, bool& is_null) {
+inline bool pass_bytes(const std::byte*& at, const std::byte* end, bool& is_null) {
     std::int32_t length = 0;
     if (!take_short(at, length) || length < -1 || length > end - at) return false;
     is_null = length < 0;
@@ -188,7 +188,8 @@ PassedRecords RecordReader::pass_ordinary(const OrdinaryRecords& ordinary) {
         if (offset != count || time < earliest || time > latest) break;
         bool has_no_key = false, has_no_value = false;
         if (!pass_bytes(at, next, has_no_key) || !pass_bytes(at, next, has_no_value)) break;
-        if ((has_no_key && ordinary.have_keys) || at + 1 != next || *at != std::byte{0}) break;
+        if (has_no_key ? ordinary.have_keys : ordinary.have_no_keys) break;
+        if (at + 1 != next || *at != std::byte{0}) break;
         passed = next;
         latest_passed = std::max(latest_passed, time);
     }

@@ -52,6 +52,7 @@ struct OrdinaryRecords {
     WallTime earliest;
     WallTime latest;
     bool have_keys = false;
+    bool have_no_keys = false;
 };
 struct PassedRecords {
     std::int32_t count = 0;

@@ -89,7 +89,7 @@ void ServedWorld::serve(sim::scenario::Scenario scenario) {
         state_.programs.clear();
         for (const std::string& name : server.run().guests()->present())
             state_.programs << toQt(name);
-        for (const std::string& note : server.gateway().notes()) state_.notes << toQt(note);
+        for (const std::string& note : server.notes()) state_.notes << toQt(note);
         while (state_.notes.size() > notes_shown) state_.notes.removeFirst();
         state_.seconds = static_cast<double>(server.run().now().ns) / 1e9;
         if (is_asked_.exchange(false) || is_last) happened_ = happened(server.run());

@@ -1,6 +1,7 @@
 // serve: a simulated cluster on loopback ports, for real clients.
 
 #include "sim/cli/verdict.h"
+#include "sim/judge/trace/whole_file.h"
 #include "sim/scenario/forms.h"
 #include "sim/serve/server.h"
 #include "sim/session/guest_recording.h"
@@ -10,6 +11,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <cstdio>
@@ -24,6 +26,7 @@ namespace {
 struct Options {
     ScenarioChoice choice;
     std::string address = "127.0.0.1";
+    std::string advertise;
     std::uint16_t port = 0;
     std::string record;
     double speed = 1;
@@ -75,13 +78,14 @@ public:
     ~Status() { clear(); }
 
     void show(Server& server) {
-        for (const std::string& line : server.gateway().notes()) {
+        for (const std::string& line : server.notes()) {
             clear();
             if (!quiet_) complain(line);
         }
-        if (quiet_ || !terminal_) return;
-        const auto present = server.run().guests()->present();
+        if (quiet_) return;
         const core::Duration behind = server.behind();
+        if (!terminal_) return tell_lag(behind);
+        const auto present = server.run().guests()->present();
         std::string line =
             fmt::format("{:.1f} s · {}", static_cast<double>(server.run().now().ns) / 1e9,
                         present.empty() ? "nobody is there"
@@ -96,6 +100,15 @@ public:
     }
 
 private:
+    /// At one second, and whenever it has doubled.
+    void tell_lag(core::Duration behind) {
+        if (behind < lag_to_tell_) return;
+        complain(fmt::format("the cluster is {:.1f} s behind the real time: its answers come late",
+                             static_cast<double>(behind.ns) / 1e9));
+        lag_to_tell_ = behind + behind;
+    }
+
+    core::Duration lag_to_tell_ = core::seconds(1);
     bool quiet_;
     bool terminal_;
     bool is_shown_ = false;
@@ -113,7 +126,7 @@ bool record(Server& server, const Options& options, const LoadedScenario& loaded
     return saved.has_value();
 }
 
-bool open_control(Server& server, const Options& options, const LoadedScenario& loaded) {
+bool open_control(Server& server, const Options& options) {
     const nlohmann::ordered_json greeting{{"brokerscope", product_version()},
                                           {"control", control_version},
                                           {"bootstrap.servers", server.bootstrap_servers()}};
@@ -123,10 +136,44 @@ bool open_control(Server& server, const Options& options, const LoadedScenario& 
         complain("brokerscope: " + socket.error());
         return false;
     }
-    server.set_control(std::make_unique<Control>(
-        *std::move(socket), server.run(), loaded.text, loaded.path,
-        scenario::LoadOptions{options.choice.variant, options.choice.sets, options.choice.seed}));
+    server.set_control(std::make_unique<Control>(*std::move(socket), server.run()));
     return true;
+}
+
+/// Errors: what would go wrong later, when a run is at stake.
+std::expected<ServerOptions, std::string> server_options(const Options& options,
+                                                         std::size_t brokers) {
+    if (options.port + brokers - 1 > UINT16_MAX)
+        return std::unexpected(
+            fmt::format("--port {}: {} brokers need as many ports, and the last one is {}",
+                        options.port, brokers, UINT16_MAX));
+    constexpr std::size_t host_bytes_max = 253;
+    if (std::ranges::count(options.advertise, ':') == 1 || options.advertise.contains('/') ||
+        options.advertise.size() > host_bytes_max)
+        return std::unexpected(fmt::format(
+            "--advertise {}: a host's name or address, without a port", options.advertise));
+    // What is there and can be written is not tried: a pipe would end by it.
+    std::error_code none;
+    if (!options.record.empty() && (access(options.record.c_str(), W_OK) != 0 ||
+                                    std::filesystem::is_directory(options.record, none)))
+        if (WholeFile trial(options.record); !trial.is_good())
+            return std::unexpected("--record: " + trial.finish().error());
+    ServerOptions wanted{
+        .gateway = {.address = options.address, .advertised_host = options.advertise},
+        .speed = options.speed,
+        .records = !options.record.empty()};
+    for (std::size_t i = 0; i < brokers; ++i)
+        wanted.gateway.ports.push_back(
+            static_cast<std::uint16_t>(options.port == 0 ? 0 : options.port + i));
+    return wanted;
+}
+
+/// A shell's 1024 open files are too few for a thousand connections.
+void allow_many_connections() {
+    rlimit files{};
+    if (getrlimit(RLIMIT_NOFILE, &files) != 0) return;
+    files.rlim_cur = files.rlim_max;
+    setrlimit(RLIMIT_NOFILE, &files);
 }
 
 int serve(const Common& common, const Options& options) {
@@ -141,13 +188,10 @@ int serve(const Common& common, const Options& options) {
     }
     const auto loaded = scenario_of(options.choice);
     if (!loaded) return exit_bad_input;
-    ServerOptions wanted{.gateway = {.address = options.address},
-                         .speed = options.speed,
-                         .records = !options.record.empty()};
-    for (std::size_t i = 0; i < loaded->scenario.cluster.brokers.size(); ++i)
-        wanted.gateway.ports.push_back(
-            static_cast<std::uint16_t>(options.port == 0 ? 0 : options.port + i));
-    auto started = Server::start(loaded->scenario, wanted);
+    allow_many_connections();
+    const auto wanted = server_options(options, loaded->scenario.cluster.brokers.size());
+    auto started =
+        wanted ? Server::start(loaded->scenario, *wanted) : std::unexpected(wanted.error());
     if (!started) {
         complain("brokerscope: " + started.error());
         return exit_bad_input;
@@ -156,7 +200,7 @@ int serve(const Common& common, const Options& options) {
     if (!common.quiet && !common.json)
         print(fmt::format("bootstrap.servers={}\n", server.bootstrap_servers()));
     if (!flush_output()) return exit_not_as_expected;
-    if (!options.control.empty() && !open_control(server, options, *loaded)) return exit_bad_input;
+    if (!options.control.empty() && !open_control(server, options)) return exit_bad_input;
     if (!options.ready_file.empty() &&
         !write_ready_file(options.ready_file, options.control, server))
         return exit_not_as_expected;
@@ -191,6 +235,8 @@ void add_serve(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--port", options->port,
                         "the first broker's port, the others have the next ones (0: any)");
     command->add_option("--address", options->address, "listen there instead of 127.0.0.1");
+    command->add_option("--advertise", options->advertise,
+                        "the host that clients are told to connect to, where it is not --address");
     command->add_option("--speed", options->speed, "seconds of virtual time in a real one")
         ->check(CLI::Range(0.001, 1000.0));
     command->add_option("--for", options->last, "end after this virtual time");

@@ -122,6 +122,11 @@ bool is_id(std::string_view text) {
     return may_be_dash;
 }
 
+bool is_reserved_name(std::string_view id) {
+    return id == "brokers" || id == "controllers" || id == "clients" || id == "admin" ||
+           id == "auditor";
+}
+
 bool is_topic_name(std::string_view text) {
     if (text.empty() || text.size() > 249 || text == "." || text == "..") return false;
     return std::ranges::all_of(text, [](char c) {
@@ -363,6 +368,12 @@ std::optional<NodeRef> parse_node(std::string_view text, std::string& why) {
         node.name = std::string(text);
         return node;
     }
+    // A real program calls itself anything.
+    if (constexpr std::string_view client = "client(";
+        text.starts_with(client) && text.ends_with(')')) {
+        node.name = std::string(text.substr(client.size(), text.size() - client.size() - 1));
+        return node;
+    }
     const auto call = parse_call(text);
     return call ? parse_role(*call, why) : std::nullopt;
 }
@@ -424,7 +435,7 @@ std::string to_string(const NodeRef& node) {
     using Kind = NodeRef::Kind;
     const std::string partition = core::to_string(node.partition);
     switch (node.kind) {
-        case Kind::id: return node.name;
+        case Kind::id: return is_id(node.name) ? node.name : fmt::format("client({})", node.name);
         case Kind::leader: return fmt::format("leader({})", partition);
         case Kind::follower:
             return node.rank == 1 ? fmt::format("follower({})", partition)

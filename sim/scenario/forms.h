@@ -79,5 +79,7 @@ std::optional<NodeRef> parse_node(std::string_view text, std::string& why);
 
 bool is_id(std::string_view text);          ///< `[a-z0-9]+(-[a-z0-9]+)*`
 bool is_topic_name(std::string_view text);  ///< as Kafka's Topic.validate
+/// A word of the format, or a node that every run has: no client is called so.
+bool is_reserved_name(std::string_view id);
 
 }  // namespace brokerscope::sim::scenario

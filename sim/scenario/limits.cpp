@@ -94,6 +94,10 @@ void check_limits(const Scenario& scenario, const ShapedValue& clients, Diagnost
         if (client != scenario.clients.end() && client->producer)
             check_outboxes(scenario, *client->producer, entry.value, diagnostics);
     }
+    check_limits_of_faults(scenario, diagnostics);
+}
+
+void check_limits_of_faults(const Scenario& scenario, Diagnostics& diagnostics) {
     for (const Fault& fault : scenario.faults) check_fault(scenario, fault, diagnostics);
 }
 

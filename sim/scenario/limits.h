@@ -19,6 +19,8 @@ inline constexpr std::int64_t record_memory = 70;
 
 /// `clients`: as the file has them, for their places.
 void check_limits(const Scenario& scenario, const ShapedValue& clients, Diagnostics& diagnostics);
+/// The part of it that concerns faults.
+void check_limits_of_faults(const Scenario& scenario, Diagnostics& diagnostics);
 
 /// The bytes of memory that a run takes at least, by the records of its clients: whether a machine
 /// has them, only it knows.

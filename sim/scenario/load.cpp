@@ -255,7 +255,40 @@ private:
     std::vector<Diagnostic> doubts_;  ///< names that a path of the present form has made up
 };
 
+const Shape& shape_of_faults() { return *scenario_shape.key("faults")->shape; }
+
+/// A list of faults that has the one in `entry`.
+std::optional<Node> parse_fault(std::string_view entry, Diagnostics& diagnostics) {
+    auto list = parse_document(fmt::format("[{}]", entry), 0, diagnostics, true);
+    if (!list) return std::nullopt;
+    validate(*list, shape_of_faults(), diagnostics);
+    if (list->items.size() != 1) diagnostics.add(list->place, "this is not one fault");
+    return diagnostics.empty() ? list : std::nullopt;
+}
+
 }  // namespace
+
+std::expected<Fault, Diagnostics> load_fault(std::string_view entry, Scenario running) {
+    Diagnostics diagnostics({"a fault"});
+    const std::optional<Node> list = parse_fault(entry, diagnostics);
+    if (!list) return std::unexpected(std::move(diagnostics));
+    const ShapedValue view(&*list, shape_of_faults(), list->place);
+    read_later_topics(view, running.cluster, diagnostics);
+    const DeclaredNames names(running, diagnostics);
+    running.faults = read_faults(view, names, diagnostics, running.faults);
+    check_limits_of_faults(running, diagnostics);
+    if (!diagnostics.empty()) return std::unexpected(std::move(diagnostics));
+    return std::move(running.faults.front());
+}
+
+std::vector<std::string> topics_made_by(std::string_view entry) {
+    Diagnostics ignored({"a fault"});
+    std::vector<std::string> topics;
+    if (const std::optional<Node> list = parse_fault(entry, ignored))
+        for_each_action(ShapedValue(&*list, shape_of_faults(), list->place), "create-topic",
+                        [&](const ShapedValue& made) { topics.push_back(made["topic"].string()); });
+    return topics;
+}
 
 std::expected<Scenario, Diagnostics> load(std::string_view text, std::string_view file,
                                           const LoadOptions& options) {

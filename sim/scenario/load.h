@@ -29,4 +29,9 @@ std::expected<Scenario, Diagnostics> load(std::string_view text, std::string_vie
 std::expected<Scenario, Diagnostics> load_file(const std::string& path,
                                                const LoadOptions& options = {});
 
+/// One more fault, written as an entry of `faults`, for a scenario that runs already.
+std::expected<Fault, Diagnostics> load_fault(std::string_view entry, Scenario running);
+/// The topics that such an entry makes.
+std::vector<std::string> topics_made_by(std::string_view entry);
+
 }  // namespace brokerscope::sim::scenario

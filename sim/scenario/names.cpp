@@ -113,8 +113,7 @@ bool DeclaredNames::check_group(std::string_view group, Place place) const {
             groups.push_back(client.consumer->group());
     if (std::ranges::find(groups, group) != groups.end()) return true;
     // For which groups programs from outside read, no file says.
-    if (std::ranges::find(scenario_.clients, Client::outside, &Client::profile) !=
-        scenario_.clients.end())
+    if (scenario_.came.outside || std::ranges::any_of(scenario_.clients, &Client::is_real))
         return true;
     return dangling("group", group, {groups.begin(), groups.end()}, place);
 }

@@ -183,9 +183,7 @@ bool is_name_of_cluster(std::string_view id, const Cluster& cluster) {
 
 /// A name for a new node: not another's, and no word of the format.
 void check_free(std::string_view id, bool is_taken, Place place, Diagnostics& diagnostics) {
-    const bool is_word = id == "brokers" || id == "controllers" || id == "clients" ||
-                         id == "admin" || id == "auditor";
-    if (is_taken || is_word)
+    if (is_taken || is_reserved_name(id))
         diagnostics.add(place, fmt::format("\"{}\" is {}", id,
                                            is_taken ? "the name of another node"
                                                     : "a name that the format keeps"));

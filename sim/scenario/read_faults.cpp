@@ -447,7 +447,7 @@ Nth read_nth(const ShapedValue& view) {
 }
 
 std::vector<Fault> read_faults(const ShapedValue& view, const DeclaredNames& names,
-                               Diagnostics& diagnostics) {
+                               Diagnostics& diagnostics, std::vector<Fault> earlier) {
     std::vector<Fault> faults;
     for (const ShapedValue& item : view.items()) {
         Fault fault = FaultReader(names, diagnostics).read(item);
@@ -457,7 +457,8 @@ std::vector<Fault> read_faults(const ShapedValue& view, const DeclaredNames& nam
             diagnostics.add(item["id"].place(), fmt::format("two faults are \"{}\"", fault.id));
         faults.push_back(std::move(fault));
     }
-    for (const Fault& fault : faults) check_heals(fault.action, fault, faults, diagnostics);
+    earlier.insert(earlier.end(), faults.begin(), faults.end());
+    for (const Fault& fault : faults) check_heals(fault.action, fault, earlier, diagnostics);
     return faults;
 }
 

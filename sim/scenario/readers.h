@@ -38,8 +38,9 @@ void check_client_names(const ShapedValue& view, const DeclaredNames& names);
 ConsumerSpec read_consumer(const ShapedValue& client, Diagnostics& diagnostics);
 void check_consumer_names(const ShapedValue& client, const DeclaredNames& names);
 
+/// `earlier`: faults that are there already; `heal` may name them, too.
 std::vector<Fault> read_faults(const ShapedValue& view, const DeclaredNames& names,
-                               Diagnostics& diagnostics);
+                               Diagnostics& diagnostics, std::vector<Fault> earlier = {});
 /// The one event in the map of `view`; its `nth` and `by` are not looked at.
 EventMatch read_event(const ShapedValue& view, const DeclaredNames& names);
 /// `nth` of an event; without it the first match.

@@ -194,6 +194,7 @@ struct Client {
     Quota quota;           ///< from the beginning
     std::optional<ProducerSpec> producer;
     std::optional<ConsumerSpec> consumer;
+    bool is_real() const { return profile == outside || profile == joined; }
     friend bool operator==(const Client&, const Client&) = default;
 };
 
@@ -277,6 +278,9 @@ struct Others {
 struct Came {
     std::shared_ptr<const Outside> outside;
     std::vector<Fault> acts;  ///< that somebody asked for meanwhile: numbered behind `faults`
+    /// By topic: the settings on which promises rest, at the weakest that they ever were.
+    std::map<std::string, Settings, std::less<>> topic_settings;
+    bool producers_share_a_name = false;  ///< one client.id has had several producer ids
     friend bool operator==(const Came&, const Came&) { return true; }
 };
 

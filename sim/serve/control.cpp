@@ -32,13 +32,8 @@ ordered_json value_of(const std::optional<std::string>& bytes) {
 
 }  // namespace
 
-Control::Control(std::unique_ptr<ControlSocket> socket, Run& run, std::string text,
-                 std::string path, scenario::LoadOptions options)
-    : socket_(std::move(socket)),
-      run_(run),
-      text_(std::move(text)),
-      path_(std::move(path)),
-      options_(std::move(options)) {
+Control::Control(std::unique_ptr<ControlSocket> socket, Run& run)
+    : socket_(std::move(socket)), run_(run) {
     run_.world().subscribe(*this);
 }
 
@@ -46,7 +41,6 @@ Control::~Control() { run_.world().unsubscribe(*this); }
 
 void Control::serve() {
     for (const ControlLine& line : socket_->take()) take(line);
-    answer_waits();
 }
 
 void Control::take(const ControlLine& line) {
@@ -72,12 +66,11 @@ void Control::take(const ControlLine& line) {
 }
 
 std::expected<scenario::Fault, std::string> Control::fault_of(const ordered_json& entry) const {
-    scenario::Scenario whole = run_.whole_scenario();
+    scenario::Scenario whole = run_.judged_scenario();
     std::erase_if(whole.cluster.topics, [&](const scenario::Topic& topic) {
-        return topic.later && run_.guests()->is_deleted(topic.name);
+        return run_.guests()->topics().is_deleted(topic.name);
     });
-    return read_act({.text = text_, .path = path_, .options = options_, .whole = whole},
-                    text_of(entry));
+    return read_act(std::move(whole), text_of(entry));
 }
 
 void Control::act(const Question& question, const ordered_json& asked) {
@@ -161,6 +154,7 @@ void Control::read(const Question& question, const ordered_json& asked) {
 }
 
 void Control::finish(const Report& report) {
+    answer_waits();
     for (const Wait& wait : std::exchange(waits_, {}))
         refuse(wait.question, "the server has ended");
     for (const Question& question : std::exchange(enders_, {}))

@@ -28,13 +28,14 @@ inline constexpr int control_version = 1;
 
 class Control final : private core::trace::EventSink {
 public:
-    /// `run` outlives it. `text`, `path`, `options`: of the scenario that runs.
-    Control(std::unique_ptr<ControlSocket> socket, Run& run, std::string text, std::string path,
-            scenario::LoadOptions options);
+    /// `run` outlives it.
+    Control(std::unique_ptr<ControlSocket> socket, Run& run);
     ~Control() override;
 
     /// Does what was asked since the last call.
     void serve();
+    /// Answers those whose event has come, or whose time is over.
+    void answer_waits();
     bool wants_end() const { return !enders_.empty(); }
     /// Answers whoever asked for the end, and whoever still waits.
     void finish(const Report& report);
@@ -57,7 +58,6 @@ private:
     void act(const Question& question, const nlohmann::ordered_json& asked);
     void wait(const Question& question, const nlohmann::ordered_json& asked);
     void read(const Question& question, const nlohmann::ordered_json& asked);
-    void answer_waits();
     std::expected<scenario::Fault, std::string> fault_of(const nlohmann::ordered_json& entry) const;
     static std::string id_of(const Question& question);
     void answer(const Question& question, const std::string& fields);
@@ -65,9 +65,6 @@ private:
 
     std::unique_ptr<ControlSocket> socket_;
     Run& run_;
-    std::string text_;
-    std::string path_;
-    scenario::LoadOptions options_;
     std::deque<Wait> waits_;
     std::vector<Question> enders_;
 };

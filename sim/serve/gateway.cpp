@@ -3,11 +3,13 @@
 #include "sim/serve/request_frames.h"
 
 #include <fmt/format.h>
+#include <boost/asio/ip/host_name.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <condition_variable>
@@ -27,7 +29,11 @@ using Clock = std::chrono::steady_clock;
 namespace {
 
 /// Requests of one connection that the cluster has at a time; the rest waits in its socket.
-constexpr int requests_max = 100;
+constexpr std::size_t requests_max = 100;
+/// Fetches among them: each may bring fetch.max.bytes, for a program that never reads them.
+constexpr std::ptrdiff_t fetches_max = 3;
+/// So often a socket is read before the others have their turn.
+constexpr int reads_max = 16;
 /// Answers that a program has not read: until it does, nothing more is taken from it.
 constexpr std::size_t unread_max = 4 << 20;
 /// Requests of all connections that the world has not taken: until it does, nobody is read.
@@ -87,19 +93,30 @@ private:
         RequestFrames requests;
         std::deque<core::SharedBytes> unread;
         std::size_t unread_bytes = 0;
-        int unanswered = 0;
+        std::vector<core::ApiKey> unanswered;  ///< the oldest first
         bool is_reading = false;
         bool is_writing = false;
         bool is_closing = false;  ///< when all is written
         bool is_closed = false;
         Clock::time_point last_used = Clock::now();
+
+        bool may_ask() const {
+            return unanswered.size() < requests_max && unread_bytes <= unread_max &&
+                   std::ranges::count(unanswered, core::ApiKey::fetch) < fetches_max;
+        }
+        std::string_view why_idle() const {
+            if (unread_bytes > 0) return "it does not read its answers";
+            if (requests.pending_bytes() > 0) return "its request has stopped halfway";
+            return link.value == 0 ? "it has asked for nothing" : "it has been silent for too long";
+        }
     };
     using Pointer = std::shared_ptr<Connection>;
 
     void stop();
     void accept(std::size_t broker);
     void read(const Pointer& connection);
-    bool take_requests(Connection& connection);
+    bool read_some(Connection& connection);
+    void take_requests(Connection& connection);
     void write(const Pointer& connection);
     void close(Connection& connection, std::string_view reason);
     void look_for_idle();
@@ -126,7 +143,12 @@ private:
 std::expected<void, std::string> Gateway::Impl::listen() {
     error_code error;
     const asio::ip::address address = asio::ip::make_address(options_.address, error);
-    if (error) return std::unexpected(fmt::format("{} is no address", options_.address));
+    if (error)
+        return std::unexpected(
+            fmt::format("{} is no address: try 127.0.0.1, ::1 or 0.0.0.0", options_.address));
+    std::string host = options_.advertised_host;
+    if (host.empty())
+        host = address.is_unspecified() ? asio::ip::host_name(error) : options_.address;
     for (const std::uint16_t port : options_.ports) {
         tcp::acceptor& acceptor = acceptors_.emplace_back(io_);
         const tcp::endpoint endpoint(address, port);
@@ -137,7 +159,7 @@ std::expected<void, std::string> Gateway::Impl::listen() {
         if (error)
             return std::unexpected(
                 fmt::format("cannot listen on {}:{}: {}", options_.address, port, error.message()));
-        endpoints_.push_back({options_.address, acceptor.local_endpoint().port()});
+        endpoints_.push_back({host, acceptor.local_endpoint().port()});
     }
     return {};
 }
@@ -192,71 +214,86 @@ void Gateway::Impl::accept(std::size_t broker) {
 
 void Gateway::Impl::read(const Pointer& connection) {
     if (connection->is_reading || connection->is_closed || connection->is_closing) return;
-    if (connection->unanswered >= requests_max || connection->unread_bytes > unread_max) return;
+    take_requests(*connection);  // those that had to wait
+    if (connection->is_closed || !connection->may_ask()) return;
     if (untaken_bytes_ > untaken_max) {
         is_full_ = true;
         return;
     }
     connection->is_reading = true;
     // Who says nothing costs no buffer.
-    connection->socket.async_wait(
-        tcp::socket::wait_read, [this, connection](const error_code& failure) {
-            connection->is_reading = false;
-            if (connection->is_closed) return;
-            error_code error = failure;
-            const std::size_t size =
-                error ? 0 : connection->socket.read_some(asio::buffer(buffer_), error);
-            if (error == asio::error::would_block) return read(connection);
-            if (error) return close(*connection, "");
-            connection->last_used = Clock::now();
-            connection->requests.add(core::BytesView(buffer_).first(size));
-            if (take_requests(*connection)) read(connection);
-        });
+    connection->socket.async_wait(tcp::socket::wait_read,
+                                  [this, connection](const error_code& failure) {
+                                      connection->is_reading = false;
+                                      if (connection->is_closed) return;
+                                      if (failure) return close(*connection, "");
+                                      for (int i = 0; i < reads_max && read_some(*connection);) ++i;
+                                      read(connection);
+                                  });
+}
+
+/// True: there may be more, and it is wanted.
+bool Gateway::Impl::read_some(Connection& connection) {
+    error_code error;
+    const std::size_t size = connection.socket.read_some(asio::buffer(buffer_), error);
+    if (error == asio::error::would_block) return false;
+    if (error) {
+        const std::size_t begun = connection.requests.pending_bytes();
+        close(connection,
+              begun == 0 ? "" : fmt::format("it has left amid a request, after {} bytes", begun));
+        return false;
+    }
+    connection.last_used = Clock::now();
+    connection.requests.add(core::BytesView(buffer_).first(size));
+    take_requests(connection);
+    return size == buffer_.size() && !connection.is_closed && connection.may_ask();
 }
 
 /// The world has taken what there was.
 void Gateway::Impl::read_all() {
     asio::post(io_, [this] {
-        for (const auto& [raw, connection] : connections_) read(connection);
+        const std::map<Connection*, Pointer> all = connections_;  // reading may close some
+        for (const auto& [raw, connection] : all) read(connection);
     });
 }
 
-/// Hands on what is whole; false: the connection is closed.
-bool Gateway::Impl::take_requests(Connection& connection) {
+/// Hands on what is whole, as far as the connection may ask.
+void Gateway::Impl::take_requests(Connection& connection) {
     std::vector<GuestInput> inputs;
-    while (true) {
+    while (connection.may_ask()) {
         auto next = connection.requests.next();
         if (!next) {
             tell(std::move(inputs));
-            close(connection, next.error());
-            return false;
+            return close(connection, next.error());
         }
         if (!*next) break;
         ReceivedRequest& request = **next;
         if (connection.link.value == 0) {
             connection.link = GuestLink{next_link_++};
             links_[connection.link] = &connection;
+            connection.peer =
+                fmt::format("{} at {}", program_name(request.client_id), connection.peer);
             inputs.push_back({.kind = GuestInput::Kind::open,
                               .link = connection.link,
                               .program = std::move(request.client_id),
                               .broker = connection.broker});
         }
-        if (request.is_answered) ++connection.unanswered;
+        if (request.is_answered) connection.unanswered.push_back(request.api);
         inputs.push_back({.kind = GuestInput::Kind::frame,
                           .link = connection.link,
                           .frame = std::move(request.frame)});
     }
     tell(std::move(inputs));
-    return true;
 }
 
 void Gateway::Impl::tell(std::vector<GuestInput> inputs) {
     if (inputs.empty()) return;
-    const std::lock_guard lock(mutex_);
+    std::unique_lock lock(mutex_);
     for (GuestInput& input : inputs) {
         untaken_bytes_ += input.frame.size();
         inbox_.push_back(std::move(input));
     }
+    lock.unlock();
     news_.notify_one();
 }
 
@@ -269,7 +306,8 @@ void Gateway::Impl::send(std::vector<Outgoing> all) {
             if (one.is_last) {
                 connection.is_closing = true;
             } else {
-                --connection.unanswered;
+                if (!connection.unanswered.empty())
+                    connection.unanswered.erase(connection.unanswered.begin());
                 connection.unread_bytes += one.frame.size();
                 connection.unread.push_back(std::move(one.frame));
             }
@@ -332,12 +370,10 @@ void Gateway::Impl::look_for_idle() {
         const Clock::time_point oldest = Clock::now() - options_.idle_max;
         std::vector<Pointer> idle;
         for (const auto& [raw, connection] : connections_)
-            if (connection->last_used < oldest && connection->unanswered == 0)
+            if (connection->last_used < oldest && connection->unanswered.empty())
                 idle.push_back(connection);
         for (const Pointer& connection : idle)
-            close(*connection, connection->link.value == 0
-                                   ? "it has asked for nothing (connections.max.idle.ms)"
-                                   : "");
+            close(*connection, fmt::format("{} (connections.max.idle.ms)", connection->why_idle()));
         look_for_idle();
     });
 }

@@ -21,6 +21,9 @@ namespace brokerscope::sim {
 
 struct GatewayOptions {
     std::string address = "127.0.0.1";
+    /// What programs are told to connect to (advertised.listeners). Empty: `address`, or the name
+    /// of this machine where that is 0.0.0.0 or ::, as in Kafka.
+    std::string advertised_host;
     std::vector<std::uint16_t> ports;           ///< one a broker; 0: any that is free
     std::size_t request_bytes_max = 100 << 20;  ///< socket.request.max.bytes
     std::size_t connections_max = 10'000;       ///< max.connections

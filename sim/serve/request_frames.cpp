@@ -68,20 +68,22 @@ std::string complaint(core::BytesView frame) {
 }  // namespace
 
 void RequestFrames::add(core::BytesView bytes) {
+    bytes_.erase(bytes_.begin(), bytes_.begin() + static_cast<std::ptrdiff_t>(read_));
+    read_ = 0;
     const core::BytesView more = bytes.first(std::min(bytes.size(), size_ - frame_.size()));
     frame_.insert(frame_.end(), more.begin(), more.end());
     bytes_.insert(bytes_.end(), bytes.begin() + static_cast<std::ptrdiff_t>(more.size()),
                   bytes.end());
 }
 
+std::size_t RequestFrames::pending_bytes() const {
+    return (size_ > 0 ? length_bytes + frame_.size() : 0) + bytes_.size() - read_;
+}
+
 std::expected<std::optional<ReceivedRequest>, std::string> RequestFrames::next() {
     if (size_ == 0) {
         const core::BytesView rest = core::BytesView(bytes_).subspan(read_);
-        if (rest.size() < length_bytes) {
-            bytes_.erase(bytes_.begin(), bytes_.begin() + static_cast<std::ptrdiff_t>(read_));
-            read_ = 0;
-            return std::nullopt;
-        }
+        if (rest.size() < length_bytes) return std::nullopt;
         const auto length = core::load_big_endian<std::int32_t>(rest.data());
         if (length <= 0 || std::cmp_greater(length, frame_max_)) {
             if (const std::string_view who = stranger(rest.first(length_bytes)); !who.empty())
@@ -105,6 +107,7 @@ std::expected<std::optional<ReceivedRequest>, std::string> RequestFrames::next()
     const auto header = core::decode_request_header(request.frame);
     if (!header) return std::unexpected(complaint(request.frame.view()));
     request.client_id = header->header.client_id.value_or("");
+    request.api = header->header.api_key;
     request.is_answered = is_answered(request.frame, *header);
     return request;
 }

@@ -2,6 +2,7 @@
 // Requests as they come out of a socket: four bytes of length, then the frame. Whoever writes is
 // never trusted: a length is believed as far as the bytes behind it have come.
 
+#include "core/base/api_key.h"
 #include "core/base/bytes.h"
 
 #include <cstdint>
@@ -14,6 +15,7 @@ namespace brokerscope::sim {
 struct ReceivedRequest {
     core::SharedBytes frame;  ///< without the length
     std::string client_id;
+    core::ApiKey api = core::ApiKey::none;
     bool is_answered = true;  ///< false: a Produce with acks=0
 };
 
@@ -28,6 +30,8 @@ public:
     /// The next whole request; nothing until more has come. Error: a sentence for whoever runs the
     /// program, after which its connection is of no use.
     std::expected<std::optional<ReceivedRequest>, std::string> next();
+    /// How many bytes have come behind the last request that `next` gave.
+    std::size_t pending_bytes() const;
 
 private:
     std::size_t frame_max_;

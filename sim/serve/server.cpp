@@ -9,8 +9,9 @@ namespace brokerscope::sim {
 
 namespace {
 
-/// A world that is behind works so much before it looks at its sockets again.
+/// A world that is behind works slice by slice, and after `work_max` looks at its sockets again.
 constexpr core::Duration slice = core::milliseconds(10);
+constexpr std::chrono::milliseconds work_max{10};
 constexpr std::chrono::milliseconds ask_every{50};
 
 core::WallTime wall_clock() {
@@ -46,40 +47,62 @@ void Server::on_event(const core::trace::Event& event) {
     if (rejected == nullptr) return;
     const core::trace::NameTable& names = run_->world().names();
     gateway_->note_closed(
-        std::string(names.text(rejected->client)),
+        program_name(names.text(rejected->client)),
         fmt::format("its {} {} cannot be read: {}", core::to_string(rejected->api),
                     rejected->version, names.text(rejected->reason)));
 }
 
 std::string Server::bootstrap_servers() const {
     std::string all;
-    for (const core::Endpoint& one : endpoints())
-        all += fmt::format("{}{}:{}", all.empty() ? "" : ",", one.host, one.port);
+    for (const core::Endpoint& one : endpoints()) {
+        const std::string host = one.host.contains(':') ? '[' + one.host + ']' : one.host;
+        all += fmt::format("{}{}:{}", all.empty() ? "" : ",", host, one.port);
+    }
     return all;
+}
+
+std::vector<std::string> Server::notes() {
+    std::vector<std::string> lines = gateway_->notes();
+    const std::vector<std::string>& advice = run_->guests()->advice();
+    for (; advice_told_ < advice.size(); ++advice_told_) lines.push_back(advice[advice_told_]);
+    return lines;
 }
 
 core::Duration Server::behind() const {
     return std::max(core::Duration{}, time_.now() - run_->now());
 }
 
+bool Server::catch_up() {
+    const core::Instant now = time_.now();
+    const auto deadline = RealTime::Clock::now() + work_max;
+    do {
+        run_->run_until(std::min(now, run_->now() + slice));
+        gateway_->flush();
+    } while (run_->now() < now && !run_->has_ended() && RealTime::Clock::now() < deadline);
+    if (control_) control_->answer_waits();
+    return run_->now() >= now;
+}
+
 void Server::serve(const std::function<bool()>& go_on) {
     RealTime::Clock::time_point next_ask{};
     while (!run_->has_ended()) {
-        if (const auto now = RealTime::Clock::now(); now >= next_ask) {
-            if (!go_on()) return;
-            next_ask = now + ask_every;
+        const auto until = catch_up() ? time_.when(run_->world().next_time(), ask_every)
+                                      : RealTime::Clock::time_point{};
+        std::vector<GuestInput> inputs = gateway_->take(until);
+        // What has come is of now, not of when the wait began: else its latency would be over.
+        catch_up();
+        for (GuestInput& input : inputs) {
+            run_->receive(std::move(input));
+            gateway_->flush();
         }
         if (control_) {
             control_->serve();
             if (control_->wants_end()) return;
         }
-        const core::Instant now = time_.now();
-        run_->run_until(std::min(now, run_->now() + slice));
-        gateway_->flush();
-        const bool is_behind = run_->now() < now;
-        const auto until = is_behind ? RealTime::Clock::time_point{}
-                                     : time_.when(run_->world().next_time(), ask_every);
-        for (GuestInput& input : gateway_->take(until)) run_->receive(std::move(input));
+        if (const auto now = RealTime::Clock::now(); now >= next_ask) {
+            if (!go_on()) return;
+            next_ask = now + ask_every;
+        }
     }
 }
 

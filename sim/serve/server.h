@@ -44,6 +44,8 @@ public:
 
     Run& run() { return *run_; }
     Gateway& gateway() { return *gateway_; }
+    /// Lines for whoever runs it, since the last call: about connections, and about programs.
+    std::vector<std::string> notes();
     /// How far virtual time is behind the real one.
     core::Duration behind() const;
 
@@ -51,11 +53,14 @@ private:
     Server(std::unique_ptr<Gateway> gateway, double speed)
         : gateway_(std::move(gateway)), time_(speed) {}
     void on_event(const core::trace::Event& event) override;
+    /// Lets the world work up to the real time, and its answers leave. False: it is still behind.
+    bool catch_up();
 
     std::unique_ptr<Gateway> gateway_;
     std::unique_ptr<Run> run_;
     std::unique_ptr<Control> control_;
     RealTime time_;
+    std::size_t advice_told_ = 0;
 };
 
 }  // namespace brokerscope::sim

@@ -1,9 +1,9 @@
 #include "sim/session/acts_from_outside.h"
 
+#include "sim/scenario/load.h"
 #include "sim/session/guests.h"
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 
@@ -11,29 +11,20 @@ namespace brokerscope::sim {
 
 namespace {
 
-/// A name that can stand in a path of `set`.
-bool is_plain(std::string_view name) {
-    return !name.empty() && std::ranges::all_of(name, [](char c) {
-        return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-               c == '-' || c == '_' || c == '.';
-    });
-}
-
-/// The topic that an act makes; empty: none.
-std::string topic_made_by(std::string_view entry) {
-    const auto json = nlohmann::json::parse(entry, nullptr, false);
-    const nlohmann::json::json_pointer name("/do/create-topic/topic");
-    return json.is_object() && json.contains(name) && json[name].is_string()
-               ? json[name].get<std::string>()
-               : std::string();
-}
-
 /// What was wrong, without a place in a file that nobody wrote.
-std::string sentences(const scenario::Diagnostics& diagnostics) {
+std::string sentences(const scenario::Diagnostics& diagnostics, const scenario::Scenario& whole) {
     std::string all;
-    for (std::string line : diagnostics.lines()) {
-        if (line.starts_with("--set faults:")) line.erase(0, line.find(": ") + 2);
-        all += (all.empty() ? "" : "\n") + line;
+    for (const scenario::Diagnostic& one : diagnostics.list()) {
+        all += (all.empty() ? "" : "\n") + one.message;
+        const auto is_meant = [&](const scenario::Client& client) {
+            return one.message.contains(fmt::format("\"{}\" is not a node", client.id));
+        };
+        if (const auto meant = std::ranges::find_if(whole.clients, is_meant);
+            meant != whole.clients.end())
+            all += fmt::format("\nthat program is named so: client({})", meant->id);
+        else if (one.message.starts_with("there is no node"))
+            all +=
+                "\na program that has not come yet needs --set 'clients.NAME={profile: outside}'";
     }
     return all;
 }
@@ -47,24 +38,29 @@ scenario::Scenario with_acts(scenario::Scenario scenario) {
     return scenario;
 }
 
-std::expected<scenario::Fault, std::string> read_act(const ActLanguage& language,
+std::expected<scenario::Fault, std::string> read_act(scenario::Scenario whole,
                                                      std::string_view entry) {
-    scenario::LoadOptions options = language.options;
-    for (const scenario::Client& client : language.whole.clients)
-        if (client.profile == scenario::Client::joined && is_plain(client.id))
-            options.sets.push_back(fmt::format("clients.\"{}\"={{profile: {}}}", client.id,
-                                               scenario::Client::outside));
-    const std::string made = language.is_past ? topic_made_by(entry) : std::string();
-    for (const scenario::Topic& topic : language.whole.cluster.topics)
-        if (topic.later && topic.name != made && is_plain(topic.name))
-            options.sets.push_back(
-                fmt::format("cluster.topics.\"{}\"={{partitions: {}, replication.factor: {}}}",
-                            topic.name, topic.partitions_max(), topic.replication_factor));
-    options.sets.push_back(fmt::format("faults=[{}]", entry));
-    auto read = scenario::load(language.text, language.path, options);
-    if (!read) return std::unexpected(sentences(read.error()));
-    if (read->faults.size() != 1) return std::unexpected("this is not one fault");
-    return std::move(read->faults.front());
+    // Nobody can make a real program send.
+    for (scenario::Client& client : whole.clients)
+        if (client.is_real()) client.producer.reset();
+    auto fault = scenario::load_fault(entry, whole);
+    if (!fault) return std::unexpected(sentences(fault.error(), whole));
+    return *std::move(fault);
+}
+
+std::expected<scenario::Fault, std::string> read_past_act(scenario::Scenario whole,
+                                                          std::string_view entry) {
+    const std::vector<std::string> made = scenario::topics_made_by(entry);
+    std::erase_if(whole.cluster.topics, [&](const scenario::Topic& topic) {
+        return std::ranges::find(made, topic.name) != made.end();
+    });
+    // At that time a topic may have had fewer partitions, or more copies, than it had in the end.
+    for (scenario::Topic& topic : whole.cluster.topics) {
+        topic.grown = topic.partitions_max();
+        topic.partitions = 1;
+        topic.replication_factor = static_cast<std::int32_t>(whole.cluster.brokers.size());
+    }
+    return read_act(with_acts(std::move(whole)), entry);
 }
 
 }  // namespace brokerscope::sim

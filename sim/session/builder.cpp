@@ -331,7 +331,9 @@ std::vector<ScopeRule> scope_rules(const scenario::Scenario& scenario, trace::Na
     std::set<std::pair<std::ptrdiff_t, trace::Partition>> assigned;
     std::set<std::pair<std::ptrdiff_t, trace::Name>> subscribed;
     for (const scenario::Client& client : scenario.clients) {
-        if (!client.consumer || (client.dormant && !is_ever_started(scenario, client))) continue;
+        if (!client.consumer ||
+            (client.dormant && !client.is_real() && !is_ever_started(scenario, client)))
+            continue;
         const std::string group = client.consumer->group();
         const auto known =
             group.empty() ? rules.end() : std::ranges::find(rules, group, &ScopeRule::name);

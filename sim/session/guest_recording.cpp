@@ -1,10 +1,12 @@
 #include "sim/session/guest_recording.h"
 
 #include "core/base/varint.h"
+#include "sim/session/guest_topics.h"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -18,6 +20,7 @@ constexpr std::string_view advertised_key =
 constexpr std::string_view time_zero_key = "time_zero_ms";
 constexpr std::string_view client_key = "guest";
 constexpr std::string_view topic_key = "guest_topic";
+constexpr std::string_view shared_name_key = "producers_share_a_name";
 
 void put(core::Bytes& out, std::uint64_t number) { core::append_unsigned_varint(out, number); }
 void put(core::Bytes& out, core::BytesView bytes) {
@@ -124,7 +127,7 @@ void describe_guests(const Outside& outside, const scenario::Scenario& whole, Tr
         return json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
     };
     for (const scenario::Client& client : whole.clients) {
-        if (client.profile != scenario::Client::joined) continue;
+        if (!client.is_real()) continue;
         nlohmann::ordered_json json{{"id", client.id}};
         if (client.producer) json["producer"] = client.producer->config;
         if (client.consumer) {
@@ -133,12 +136,17 @@ void describe_guests(const Outside& outside, const scenario::Scenario& whole, Tr
         }
         header.more.emplace_back(client_key, text(json));
     }
-    for (const scenario::Topic& topic : whole.cluster.topics)
-        if (topic.later)
-            header.more.emplace_back(topic_key,
-                                     text({{"name", topic.name},
-                                           {"partitions", topic.partitions_max()},
-                                           {"replication.factor", topic.replication_factor}}));
+    for (const scenario::Topic& topic : whole.cluster.topics) {
+        nlohmann::ordered_json json{{"name", topic.name},
+                                    {"partitions", topic.partitions},
+                                    {"replication.factor", topic.replication_factor}};
+        if (topic.grown > 0) json["grown"] = topic.grown;
+        if (topic.deleted) json["deleted"] = true;
+        if (whole.came.topic_settings.contains(topic.name))
+            json["config"] = whole.came.topic_settings.at(topic.name);
+        header.more.emplace_back(topic_key, text(json));
+    }
+    if (whole.came.producers_share_a_name) header.more.emplace_back(shared_name_key, "true");
 }
 
 std::expected<std::shared_ptr<Outside>, std::string> outside_of(const LoadedTrace& trace) {
@@ -181,18 +189,25 @@ scenario::Settings settings_in(const nlohmann::json& json) {
     return settings;
 }
 
-scenario::Client client_in(const nlohmann::json& json, const scenario::Scenario& scenario) {
-    const std::string id = text_in(json, "id");
-    scenario::Client client{
-        .id = id, .family = id, .profile = std::string(scenario::Client::joined)};
+scenario::Topic topic_in(const nlohmann::json& json) {
+    return {.name = text_in(json, "name"),
+            .partitions = number_in(json, "partitions"),
+            .replication_factor = number_in(json, "replication.factor"),
+            .config = settings_in(json.value("config", nlohmann::json::object())),
+            .grown = json.contains("grown") ? number_in(json, "grown") : 0,
+            .deleted = json.contains("deleted")};
+}
+
+void add_client(const nlohmann::json& json, scenario::Scenario& scenario) {
+    scenario::Client& client = part_of_program(scenario, text_in(json, "id"));
+    if (!client.is_real()) return;
     if (json.contains("producer")) client.producer.emplace().config = settings_in(json["producer"]);
-    if (!json.contains("consumer")) return client;
+    if (!json.contains("consumer")) return;
     client.consumer.emplace().config = settings_in(json["consumer"]);
     if (json.contains("subscribe"))
         for (const auto& topic : json["subscribe"])
             if (topic.is_string() && scenario.topic(topic.get<std::string>()) != nullptr)
                 client.consumer->subscribe.push_back(topic.get<std::string>());
-    return client;
 }
 
 }  // namespace
@@ -203,18 +218,14 @@ void add_guests(const TraceHeader& header, scenario::Scenario& scenario) {
         for (const auto& [key, value] : header.more) {
             const auto json = nlohmann::json::parse(value, nullptr, false);
             if (key != wanted || !json.is_object()) continue;
-            if (key == client_key) {
-                scenario.clients.push_back(client_in(json, scenario));
-            } else if (const std::string name = text_in(json, "name");
-                       scenario.topic(name) == nullptr) {
-                scenario.cluster.topics.push_back(
-                    {.name = name,
-                     .partitions = number_in(json, "partitions"),
-                     .replication_factor = number_in(json, "replication.factor"),
-                     .later = true});
-            }
+            if (key == client_key)
+                add_client(json, scenario);
+            else
+                add_seen_topic(scenario, topic_in(json));
         }
     }
+    scenario.came.producers_share_a_name = std::ranges::any_of(
+        header.more, [](const auto& entry) { return entry.first == shared_name_key; });
 }
 
 }  // namespace brokerscope::sim

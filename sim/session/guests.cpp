@@ -1,7 +1,11 @@
 #include "sim/session/guests.h"
 
+#include "sim/scenario/forms.h"
 #include "sim/session/process_of.h"
 #include "sim/world/guest/guest.h"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <utility>
@@ -10,19 +14,24 @@ namespace brokerscope::sim {
 
 namespace trace = core::trace;
 
-namespace {
-
-constexpr std::size_t name_bytes_max = 100;
-
-/// A client.id as the name of a node: a program may call itself anything.
-std::string name_of(const std::string& client_id) {
-    std::string name = client_id.substr(0, name_bytes_max);
+std::string program_name(std::string_view client_id) {
+    constexpr std::size_t name_bytes_max = 100;
+    std::string name(client_id.substr(0, name_bytes_max));
     std::ranges::replace_if(
         name, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, '?');
-    return name.empty() ? "client" : name;
+    if (name.empty()) return "client";
+    // Reports and recordings hold UTF-8 alone.
+    using nlohmann::json;
+    return json::parse(json(name).dump(-1, ' ', false, json::error_handler_t::replace))
+        .get<std::string>();
 }
 
-}  // namespace
+scenario::Client& part_of_program(scenario::Scenario& scenario, const std::string& name) {
+    const auto known = std::ranges::find(scenario.clients, name, &scenario::Client::id);
+    if (known != scenario.clients.end()) return *known;
+    return scenario.clients.emplace_back(scenario::Client{
+        .id = name, .family = name, .profile = std::string(scenario::Client::joined)});
+}
 
 class Guests::Nobody final : public GuestCarrier {
 public:
@@ -36,7 +45,8 @@ Guests::Guests(World& world, const scenario::Scenario& scenario, GuestCarrier* c
       scenario_(scenario),
       nobody_(std::make_unique<Nobody>()),
       carrier_(carrier == nullptr ? *nobody_ : *carrier),
-      on_reader_(std::move(on_reader)) {
+      on_reader_(std::move(on_reader)),
+      topics_(scenario, world.names()) {
     for (const scenario::Client& client : scenario.clients) {
         if (client.profile != scenario::Client::outside) continue;
         auto& expected = programs_[client.id] = std::make_unique<Program>();
@@ -52,8 +62,9 @@ Guests::Program& Guests::program(const std::string& client_id) {
     if (known) return *known;
     known = std::make_unique<Program>();
     Program& fresh = *known;
-    fresh.name = name_of(client_id);
-    while (world_.find(fresh.name)) fresh.name += " (outside)";
+    fresh.name = program_name(client_id);
+    while (world_.find(fresh.name) || scenario::is_reserved_name(fresh.name))
+        fresh.name += " (outside)";
     add_node(fresh);
     return fresh;
 }
@@ -61,6 +72,12 @@ Guests::Program& Guests::program(const std::string& client_id) {
 void Guests::add_node(Program& fresh) {
     fresh.memory.on_group = [this, &fresh](const std::string& group) {
         on_reader_(world_.names().intern(fresh.name), group);
+    };
+    fresh.memory.on_second_group = [this, &fresh](const std::string& group) {
+        advice_.push_back(
+            fmt::format("{} reads for the groups {} and {}, and the checks count both as one: give "
+                        "each consumer a client.id of its own",
+                        fresh.name, program_name(fresh.memory.group), program_name(group)));
     };
     fresh.node = world_.add_node({.name = fresh.name, .make = [this, &fresh](core::Env& env) {
                                       return std::make_unique<Guest>(env, fresh.memory, carrier_);
@@ -115,30 +132,7 @@ void Guests::send_away() {
 }
 
 void Guests::on_event(const trace::Event& event) {
-    if (const auto* created = std::get_if<trace::TopicCreated>(&event.payload)) {
-        const std::string name(world_.names().text(created->topic));
-        deleted_.erase(created->topic);
-        if (scenario_.topic(name) == nullptr && !name.starts_with("__")) {
-            has_new_topics_ = true;
-            topics_[created->topic] = {.name = name,
-                                       .partitions = created->partitions,
-                                       .replication_factor = created->replication_factor,
-                                       .later = true};
-        }
-        return;
-    }
-    if (const auto* deleted = std::get_if<trace::TopicDeleted>(&event.payload)) {
-        if (topics_.contains(deleted->topic)) deleted_.insert(deleted->topic);
-        return;
-    }
-    if (const auto* elected = std::get_if<trace::LeaderElected>(&event.payload)) {
-        const auto topic = topics_.find(elected->partition.topic);
-        if (topic != topics_.end() && elected->partition.index >= topic->second.partitions_max()) {
-            has_new_topics_ = true;
-            topic->second.grown = elected->partition.index + 1;
-        }
-        return;
-    }
+    topics_.on_event(event);
     const bool is_struck = std::holds_alternative<trace::NodeCrashed>(event.payload);
     const bool is_back = std::holds_alternative<trace::NodeStarted>(event.payload);
     if (!is_struck && !is_back) return;
@@ -154,16 +148,10 @@ void Guests::on_event(const trace::Event& event) {
 }
 
 void Guests::add_to(scenario::Scenario& scenario) const {
-    for (const auto& [name, topic] : topics_)
-        if (scenario.topic(topic.name) == nullptr) scenario.cluster.topics.push_back(topic);
+    topics_.add_to(scenario);
     for (const auto& [client_id, who] : programs_) {
-        const auto known = std::ranges::find(scenario.clients, who->name, &scenario::Client::id);
-        scenario::Client& client = known != scenario.clients.end()
-                                       ? *known
-                                       : scenario.clients.emplace_back(scenario::Client{
-                                             .id = who->name,
-                                             .family = who->name,
-                                             .profile = std::string(scenario::Client::joined)});
+        scenario::Client& client = part_of_program(scenario, who->name);
+        scenario.came.producers_share_a_name |= who->memory.has_several_producers;
         if (const auto acks = who->memory.acks) {
             client.producer.emplace();
             client.producer->config["acks"] = *acks < 0 ? "all" : std::to_string(*acks);
@@ -178,11 +166,6 @@ void Guests::add_to(scenario::Scenario& scenario) const {
                     client.consumer->subscribe.emplace_back(world_.names().text(topic));
         }
     }
-}
-
-bool Guests::is_deleted(std::string_view topic) const {
-    const trace::Name* name = world_.names().find(topic);
-    return name != nullptr && deleted_.contains(*name);
 }
 
 std::vector<std::string> Guests::present() const {

@@ -7,6 +7,7 @@
 #include "core/env/network.h"
 #include "core/trace/events.h"
 #include "sim/scenario/scenario.h"
+#include "sim/session/guest_topics.h"
 #include "sim/world/guest/guest_link.h"
 #include "sim/world/guest/guest_witness.h"
 #include "sim/world/node/world.h"
@@ -55,6 +56,11 @@ struct Outside {
 /// On which port of its node a broker listens for programs from outside.
 inline constexpr std::int32_t outside_port = 9094;
 
+/// A client.id as it is shown: a program may call itself anything.
+std::string program_name(std::string_view client_id);
+/// The client of this name; one that nobody had foreseen is added.
+scenario::Client& part_of_program(scenario::Scenario& scenario, const std::string& name);
+
 class Guests {
 public:
     /// `world`, `scenario` and `carrier` outlive it. `on_reader(node, group)`: a program is
@@ -69,12 +75,12 @@ public:
 
     /// The story is over: all of them are sent away.
     bool has_ended() const { return has_ended_; }
-    /// Are there topics that nobody was told of since the last question?
-    bool takes_new_topics() { return std::exchange(has_new_topics_, false); }
+    GuestTopics& topics() { return topics_; }
+    const GuestTopics& topics() const { return topics_; }
     /// Adds the programs, and the topics that they made, to what the scenario knows.
     void add_to(scenario::Scenario& scenario) const;
-    /// A topic that came during the run has gone again.
-    bool is_deleted(std::string_view topic) const;
+    /// Lines for whoever runs the programs: which of them the checks cannot tell apart.
+    const std::vector<std::string>& advice() const { return advice_; }
     /// Names of those that are there.
     std::vector<std::string> present() const;
 
@@ -102,9 +108,8 @@ private:
     std::function<void(core::trace::Name, const std::string&)> on_reader_;
     std::map<std::string, std::unique_ptr<Program>> programs_;  ///< by client.id
     std::map<GuestLink, Program*> links_;
-    std::map<core::trace::Name, scenario::Topic> topics_;  ///< that the scenario does not know
-    std::set<core::trace::Name> deleted_;                  ///< of these
-    bool has_new_topics_ = false;
+    GuestTopics topics_;
+    std::vector<std::string> advice_;
     bool has_ended_ = false;
 };
 

@@ -1,6 +1,7 @@
 #include "sim/session/run.h"
 
 #include "core/broker/broker.h"
+#include "core/quorum/controller.h"
 #include "sim/session/disk_audit.h"
 #include "sim/session/process_of.h"
 #include "sim/world/app/auditor.h"
@@ -22,11 +23,16 @@ constexpr core::Duration calm_limit = core::seconds(10);
 /// Beyond them a second thread is worth its start.
 constexpr std::uint64_t events_of_a_short_run = 50'000;
 
-/// Those who joined an earlier run come again by themselves.
+/// Those who joined an earlier run come again by themselves, and show again what they do.
 scenario::Scenario without_joined(scenario::Scenario scenario) {
     std::erase_if(scenario.clients, [](const scenario::Client& client) {
         return client.profile == scenario::Client::joined;
     });
+    for (scenario::Client& client : scenario.clients) {
+        if (!client.is_real()) continue;
+        client.producer.reset();
+        client.consumer.reset();
+    }
     return scenario;
 }
 
@@ -63,6 +69,8 @@ Run::Run(scenario::Scenario scenario, RunOptions options)
                                                        node, world_.names().intern(group));
                                            });
     set_rules();
+    // Any program may ask for one, by ElectLeaders or by a setting.
+    if (scenario_.came.outside) observers_.invariants().allow_unclean_elections();
     for (const auto* faults : {&scenario_.faults, &options_.edits})
         for (const scenario::Fault& fault : *faults)
             if (asks_unclean_election(fault.action))
@@ -99,6 +107,12 @@ void Run::set_rules() {
                                       rule_of_internal_topics(whole));
 }
 
+void Run::look_at_topics() {
+    const auto* controller =
+        process_of<core::Controller>(world_, world_.node(scenario_.cluster.controllers.front().id));
+    if (guests_->topics().look(controller == nullptr ? nullptr : &controller->image())) set_rules();
+}
+
 bool Run::expects_programs() const {
     return std::ranges::any_of(scenario_.clients, [](const scenario::Client& client) {
         return client.profile == scenario::Client::outside;
@@ -108,6 +122,12 @@ bool Run::expects_programs() const {
 scenario::Scenario Run::whole_scenario() const {
     scenario::Scenario whole = scenario_;
     if (guests_) guests_->add_to(whole);
+    return whole;
+}
+
+scenario::Scenario Run::judged_scenario() const {
+    scenario::Scenario whole = whole_scenario();
+    whole.faults.insert(whole.faults.end(), acts_.begin(), acts_.end());
     return whole;
 }
 
@@ -121,10 +141,9 @@ void Run::receive(GuestInput input) {
 }
 
 void Run::take(const GuestInput& input) {
-    if (input.kind == GuestInput::Kind::act)
-        do_edit(*input.fault);
-    else
-        guests_->receive(input);
+    if (input.kind != GuestInput::Kind::act) return guests_->receive(input);
+    acts_.push_back(*input.fault);
+    do_edit(*input.fault);
 }
 
 void Run::do_edit(const scenario::Fault& edit) {
@@ -195,9 +214,10 @@ void Run::begin_settling() {
 }
 
 void Run::begin_audit() {
-    const bool had_time =
-        phase_ == trace::Phase::settle && scenario_.settle == scenario::Settle::all &&
-        !has_endless_fault(scenario_.faults) && !has_endless_fault(options_.edits);
+    const bool had_time = phase_ == trace::Phase::settle &&
+                          scenario_.settle == scenario::Settle::all &&
+                          !has_endless_fault(scenario_.faults) &&
+                          !has_endless_fault(options_.edits) && !has_endless_fault(acts_);
     disks_.end();
     const trace::EventId began = enter(trace::Phase::audit);
     if (had_time && !observers_.invariants().replicas_are_equal())
@@ -265,7 +285,7 @@ void Run::look() {
     switch (phase_) {
         case trace::Phase::story: {
             if (scenario_.came.outside) {
-                if (guests_->takes_new_topics()) set_rules();
+                look_at_topics();
                 if (guests_->has_ended()) return begin_settling();
                 break;
             }
@@ -378,7 +398,7 @@ MetricValues Run::figures() {
 
 Report Run::report() {
     if (has_ended()) run_others({});
-    const scenario::Scenario whole = whole_scenario();
+    const scenario::Scenario whole = judged_scenario();
     const Judgement judgement =
         judgement_of(whole, world_.names(), observers_.history(), observers_.invariants());
     return make_report(whole, {.history = observers_.history(),

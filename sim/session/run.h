@@ -91,6 +91,8 @@ public:
     const Guests* guests() const { return guests_.get(); }
     /// The scenario with whoever came from outside, and the topics that they made.
     scenario::Scenario whole_scenario() const;
+    /// The same, and what was asked for from outside among its faults: what a verdict rests on.
+    scenario::Scenario judged_scenario() const;
 
     core::Instant now() const { return world_.now(); }
     std::uint64_t inputs() const { return world_.inputs(); }
@@ -119,6 +121,7 @@ private:
     void run_others(const std::function<bool()>& go_on);
     std::vector<OuterAct> outer_acts();
     void set_rules();
+    void look_at_topics();
     /// The scenario has parts for real programs: without them nothing is to be judged.
     bool expects_programs() const;
     void take(const GuestInput& input);
@@ -152,6 +155,7 @@ private:
     std::unique_ptr<Rest> rest_;
     std::unique_ptr<Guests> guests_;
     std::vector<StampedGuestInput> received_;
+    std::vector<scenario::Fault> acts_;  ///< that came from outside
     std::unique_ptr<Edits> edits_;
     Boot boot_;
     std::optional<CommittedAudit> committed_audit_;  ///< while the auditor asks

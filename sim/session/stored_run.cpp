@@ -106,7 +106,8 @@ public:
           kinds_seen_(trace::kind_count, false) {
         set_groups(scenario, names, history_);
         invariants_.set_rules(partition_rules(scenario, names), rule_of_internal_topics(scenario));
-        if (std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) {
+        if (scenario.came.outside ||
+            std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) {
                 return asks_unclean_election(fault.action);
             }))
             invariants_.allow_unclean_elections();
@@ -244,16 +245,14 @@ std::expected<StoredRun, std::string> open_run(const std::string& path) {
                                            scenario->cluster.brokers.size()));
     add_guests(trace->header, *scenario);
     if (*outside) {
-        const ActLanguage language{trace->header.scenario, path, load_options(trace->header, {}),
-                                   *scenario, true};
+        scenario->came.outside = *outside;
         for (StampedGuestInput& came : (*outside)->inputs) {
             if (came.input.kind != GuestInput::Kind::act) continue;
-            auto fault = read_act(language, came.input.text);
+            auto fault = read_past_act(*scenario, came.input.text);
             if (!fault) return std::unexpected(fault.error());
             scenario->came.acts.push_back(*fault);
             came.input.fault = std::make_shared<const scenario::Fault>(*std::move(fault));
         }
-        scenario->came.outside = *std::move(outside);
     }
     return StoredRun{std::move(*trace), std::move(*scenario)};
 }

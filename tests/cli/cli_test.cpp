@@ -265,6 +265,16 @@ TEST_F(CommandLine, set_variant_and_seed_change_the_run) {
               run("run dup-lost-response --json").text);
 }
 
+TEST_F(CommandLine, serve_refuses_before_it_begins_what_would_fail_in_the_end) {
+    for (const std::string option :
+         {"--record nowhere/run.trace", "--record .", "--port 65535", "--advertise host:9092"}) {
+        const Output refused = run("serve --for 10ms " + option);
+        EXPECT_EQ(refused.exit, 2) << option;
+        EXPECT_TRUE(refused.text.starts_with("brokerscope: " + option.substr(0, 6)))
+            << refused.text;
+    }
+}
+
 TEST_F(CommandLine, interruption_prints_what_was_done) {
     write("long.yaml",
           "scenario: long\ntitle: t\ncluster: {topics: {orders: {replication.factor: 3}}}\n"

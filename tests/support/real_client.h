@@ -29,10 +29,11 @@ core::SharedBytes frame(std::int16_t version, std::int32_t correlation_id, const
 
 /// `sequence`: an idempotent producer's; without one there is none.
 inline core::ProduceRequest order(const std::string& text,
-                                  std::optional<std::int32_t> sequence = {}) {
+                                  std::optional<std::int32_t> sequence = {},
+                                  core::ProducerId producer = core::ProducerId{0},
+                                  core::ProducerEpoch epoch = core::ProducerEpoch{0}) {
     core::BatchBuilder batch(core::BatchOptions{});
-    if (sequence)
-        batch.set_producer(core::ProducerId{0}, core::ProducerEpoch{0}, core::Sequence{*sequence});
+    if (sequence) batch.set_producer(producer, epoch, core::Sequence{*sequence});
     batch.append({.timestamp = core::WallTime{1}, .key = {}, .value = core::as_bytes(text)});
     return {.acks = -1,
             .timeout_ms = 1000,

@@ -33,6 +33,10 @@ struct Circumstances {
     /// A batch that was in a log, and whose producer had no answer yet, was sent again under a new
     /// epoch because another one of the partition could not be written any more.
     bool retry_renumbered = false;
+    /// Who has sent under a later producer epoch than its first. Of a real program the reason is
+    /// not seen: librdkafka takes one whenever a record times out
+    /// (rd_kafka_idemp_drain_epoch_bump).
+    std::set<trace::Name> with_new_epoch;
     /// An application worked for longer on the records of one poll than its group waits: its
     /// partitions go to another member, which begins where it did.
     bool poll_overdue = false;

@@ -330,14 +330,15 @@ void ClientHistory::on(const trace::Event& event, const trace::AlarmRaised& fact
     counts_of_[event.node].alarms += fact.count;
 }
 
-void ClientHistory::on(const trace::Event& event, const trace::ApplicationStopped&) {
+void ClientHistory::on(const trace::Event& event, const trace::ApplicationStopped& fact) {
     if (const auto known = client_of_.find(event.node); known != client_of_.end()) {
         ClientState& client = clients_[known->second];
         client.sent_before_stop = std::ssize(client.records);
         client.is_stopping = true;
     }
-    if (group_of_.contains(event.node) || scope_of_.contains(event.node))
-        scope(event.node).stopped.insert(event.node);
+    if (!group_of_.contains(event.node) && !scope_of_.contains(event.node)) return;
+    scope(event.node).stopped.insert(event.node);
+    scope(event.node).met_damage |= fact.error == core::ErrorCode::corrupt_message;
 }
 
 void ClientHistory::on(const trace::Event& event, const trace::RecordPolled& fact) {

@@ -166,6 +166,7 @@ struct ScopeState {
     EffectLog effects;                 ///< named effects
     EffectLog processed;               ///< successes
     std::set<trace::Name> stopped;     ///< members that ended themselves because of an error
+    bool met_damage = false;           ///< one of them at a batch whose checksum is wrong
 };
 
 struct AuditedPartition {

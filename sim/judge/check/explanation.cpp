@@ -282,6 +282,8 @@ void Explainer::note_logs(const std::string& check, const RecordStory& story) {
         note(Phrase::logs_given_up,
              {{"partition", words_.topic_partition(facts->partition)},
               {"ms", std::to_string((facts->given_up->time - facts->sent->time).ns / 1'000'000)}});
+    else if (is_loss && !story.flipped.empty())
+        note(Phrase::logs_damaged, {{"partition", words_.topic_partition(facts->partition)}});
     else if (is_loss)
         note(Phrase::logs_loss_silent, {{"record", made_.records.front()}});
     if (check.starts_with("order-")) note(Phrase::logs_order_silent, {});

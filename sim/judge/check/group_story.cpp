@@ -66,10 +66,13 @@ void StoryTeller::on(const trace::OffsetsCommitted& fact) {
         told_.pop_back();
         --around_;
     }
-    say_of_group(Phrase::group_committed, {{"client", words_.name(fact.client)},
-                                           {"group", words_.name(fact.group)},
-                                           {"offset", std::to_string(fact.offset.value)},
-                                           {"partition", words_.partition(fact.partition)}});
+    // A coordinator that found the commit in its log does not know whose it was.
+    const std::string client = words_.name(fact.client);
+    say_of_group(Phrase::group_committed,
+                 {{"client", client.empty() ? words_.say(Phrase::word_a_member, {}) : client},
+                  {"group", words_.name(fact.group)},
+                  {"offset", std::to_string(fact.offset.value)},
+                  {"partition", words_.partition(fact.partition)}});
 }
 
 void StoryTeller::on(const trace::PollOverdue& fact) {

@@ -122,6 +122,10 @@ void judge_loss(const Evidence& evidence, const std::vector<Scope>& scopes, Chec
     for (const RecordSlot record : lost) {
         const RecordState& state = evidence.history.state(record);
         if (state.alarmed || state.failed || state.unknown) continue;
+        const auto has_stumbled = [&](const Scope& scope) {
+            return progress_of(scope, state.partition) != nullptr && scope.state->met_damage;
+        };
+        if (!evidence.is_kept(record) && std::ranges::any_of(scopes, has_stumbled)) continue;
         results["lost-silent"].add("", {.records = {record},
                                         .partition = state.partition,
                                         .offsets = {},

@@ -10,6 +10,7 @@ constexpr PhraseText texts[] = {
     {Phrase::sent, "{client} sends {record} to {partition}."},
     {Phrase::sent_again_by_application,
      "The application of {client} sends {record} once more, as a new record."},
+    {Phrase::sent_again_by_program, "{client} sends {record} once more, in another batch."},
     {Phrase::batch_sent,
      "{client} puts {record} into Produce request {correlation} to {broker}, with acks={acks}."},
     {Phrase::batch_sent_again,
@@ -84,6 +85,7 @@ constexpr PhraseText texts[] = {
     {Phrase::disk_lost, "{bytes} bytes of {file} on {node} had not been synced and are gone."},
     {Phrase::disk_showed_otherwise,
      "{bytes} bytes of {file} on {node} are not what its disk had confirmed."},
+    {Phrase::file_lost, "{file} on {node} is gone, with its {bytes} bytes."},
     {Phrase::write_failed, "The disk of {node} fails to write {file}."},
     {Phrase::read_failed, "The disk of {node} fails to read {file}."},
     {Phrase::disk_full, "The disk of {node} has no room for what {file} is to hold."},
@@ -211,6 +213,9 @@ constexpr PhraseText texts[] = {
     {Phrase::why_new_batch,
      "The second copy came in a batch of its own: the application called send() again. Idempotence "
      "recognises only what a producer itself retries."},
+    {Phrase::why_rebatched,
+     "{client} had heard of no success, and put the record into another batch, as librdkafka does "
+     "when it tries again."},
     {Phrase::why_recognised,
      "The batch carried producer id {producer} and sequence {sequence}: {broker} recognised the "
      "retry and wrote nothing."},
@@ -246,6 +251,9 @@ constexpr PhraseText texts[] = {
      "When {broker} came to follow the new leader, it had to agree with it, and cut {record} "
      "away."},
     {Phrase::why_power, "{node} lost power: what it had written and not synced was gone with it."},
+    {Phrase::why_name_not_synced,
+     "A whole segment is gone from {node}, synced or not: its name lay in a directory that was not "
+     "synced (KAFKA-3968)."},
     {Phrase::why_overtaken,
      "{first} failed and had to be sent again. In the meantime {second} was already on its way, "
      "and "
@@ -467,6 +475,9 @@ constexpr PhraseText texts[] = {
      "About the second copy no broker logs anything: to it that batch is like any other."},
     {Phrase::logs_loss_silent, "No line says that {record} is lost."},
     {Phrase::logs_order_silent, "About the order nobody logs anything."},
+    {Phrase::logs_damaged,
+     "A broker that sends a damaged batch logs nothing. A consumer's poll() throws "
+     "\"KafkaException: Record batch for partition {partition} at offset … is invalid\"."},
     {Phrase::logs_given_up,
      "The producer logs nothing of what it gives up: only the callback, or the future, of send() "
      "gets \"TimeoutException: Expiring … record(s) for {partition}:{ms} ms has passed since batch "
@@ -475,6 +486,7 @@ constexpr PhraseText texts[] = {
     {Phrase::logs_nothing, "Nothing: at the default log level no line tells of any of this."},
 
     {Phrase::word_from, " from {nodes}"},
+    {Phrase::word_a_member, "A member"},
     {Phrase::word_to, " to {nodes}"},
     {Phrase::word_messages, "messages"},
     {Phrase::word_request, "request"},

@@ -9,6 +9,7 @@ namespace {
 constexpr PhraseText texts[] = {
     {Phrase::sent, "{client} 把 {record} 发往 {partition}。"},
     {Phrase::sent_again_by_application, "{client} 的应用又发了一次 {record}，作为一条新消息。"},
+    {Phrase::sent_again_by_program, "{client} 把 {record} 放进另一个批次，再发一次。"},
     {Phrase::batch_sent,
      "{client} 把 {record} 装进 Produce 请求 {correlation}，发给 {broker}，acks={acks}。"},
     {Phrase::batch_sent_again,
@@ -68,6 +69,7 @@ constexpr PhraseText texts[] = {
     {Phrase::power_lost_by_fault, "{fault}使 {node} 断电。"},
     {Phrase::disk_lost, "{node} 上 {file} 有 {bytes} 字节还没刷盘，全丢了。"},
     {Phrase::disk_showed_otherwise, "{node} 上 {file} 有 {bytes} 字节和磁盘当初确认的不一样。"},
+    {Phrase::file_lost, "{node} 上的 {file} 连同其中的 {bytes} 字节都没了。"},
     {Phrase::write_failed, "{node} 的磁盘写入 {file} 失败。"},
     {Phrase::read_failed, "{node} 的磁盘读取 {file} 失败。"},
     {Phrase::disk_full, "{node} 的磁盘已满，{file} 写不下。"},
@@ -169,6 +171,8 @@ constexpr PhraseText texts[] = {
      "凭新编号认不出这个批次，于是写入了偏移量 {offset}。"},
     {Phrase::why_new_batch,
      "第二份来自另一个批次：应用又调用了一次 send()。幂等只能认出生产者自己的重试。"},
+    {Phrase::why_rebatched,
+     "{client} 没有收到成功的响应，就把消息放进了另一个批次；librdkafka 重试时就是这样。"},
     {Phrase::why_recognised,
      "批次带有生产者 ID {producer} 和序列号 {sequence}：{broker} 认出这是重试，什么也没写。"},
     {Phrase::why_told_success_alone, "{client} 得到成功响应时，只有 {brokers} 有 {record}。"},
@@ -193,6 +197,9 @@ constexpr PhraseText texts[] = {
      "{broker} 当选时并不同步。这样的选举能让分区恢复服务，代价是只有别人才有的那些消息。"},
     {Phrase::why_truncated, "{broker} 转而跟随新 Leader 时，必须与它一致，于是截掉了 {record}。"},
     {Phrase::why_power, "{node} 断电：写了却没刷盘的内容随之消失。"},
+    {Phrase::why_name_not_synced,
+     "{node} 上整个日志段都没了，刷过盘也没用："
+     "存放文件名的目录没有刷盘（KAFKA-3968）。"},
     {Phrase::why_overtaken,
      "{first} 失败了，只好重发。这期间 {second} 已经在路上，先写进了日志：它在偏移量 "
      "{second_offset}，{first} 在 {first_offset}。"},
@@ -374,6 +381,9 @@ constexpr PhraseText texts[] = {
      "关于第二份，没有任何 Broker 会写日志：在它看来，这个批次和别的没有两样。"},
     {Phrase::logs_loss_silent, "没有一行日志说 {record} 丢了。"},
     {Phrase::logs_order_silent, "关于顺序，谁也不写日志。"},
+    {Phrase::logs_damaged,
+     "Broker 发出损坏的批次时不记日志。消费者的 poll() 会抛出“KafkaException: Record batch for "
+     "partition {partition} at offset … is invalid”。"},
     {Phrase::logs_given_up,
      "生产者放弃了什么，日志里一个字也没有：只有 send() 的回调或 future 会得到“TimeoutException: "
      "Expiring … record(s) for {partition}:{ms} ms has passed since batch creation”。"},
@@ -381,6 +391,7 @@ constexpr PhraseText texts[] = {
     {Phrase::logs_nothing, "什么也没有：按默认的日志级别，这一切都不会留下一行。"},
 
     {Phrase::word_from, "（{nodes} 发出）"},
+    {Phrase::word_a_member, "某个成员"},
     {Phrase::word_to, "（发往 {nodes}）"},
     {Phrase::word_messages, "请求和响应"},
     {Phrase::word_request, "请求"},

@@ -148,16 +148,16 @@ constexpr Advice advices[] = {
 };
 
 /// Does the reason against the promise say how this record came to be missed? One that can still be
-/// read, or that its log let go, was not lost with a disk or a leader.
+/// read, that its log let go, or that lies there damaged, was not lost with a disk or a leader.
 bool is_to_the_point(const Finding& finding, const Promise& promise) {
     constexpr std::string_view of_logs[] = {
         "min.insync.replicas of 1",       "acks is not all",
         "more disks lost than may be",    "an unclean election",
         "a power loss without KIP-966",   "unclean.leader.election.enable",
         "an emptied disk without KIP-903"};
-    const bool was_kept =
-        !finding.story.records.empty() &&
-        (!finding.story.records.front().readable.empty() || finding.story.records.front().removed);
+    const bool was_kept = !finding.story.records.empty() &&
+                          (!finding.story.records.front().readable.empty() ||
+                           finding.story.records.front().removed || !finding.story.flipped.empty());
     return !finding.row.name.starts_with("lost-") || !was_kept ||
            std::ranges::find(of_logs, promise.because) == std::end(of_logs);
 }

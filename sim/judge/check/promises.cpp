@@ -296,6 +296,8 @@ Reason topics_stay(const Scenario& scenario) {
     Reason reason;
     for (const scenario::Fault& fault : scenario.faults)
         reason.unless(!has_action<scenario::DeleteTopic>(fault.action), "a topic is deleted");
+    for (const scenario::Topic& topic : scenario.cluster.topics)
+        reason.unless(!scenario.came.outside || !topic.deleted, "a topic is deleted");
     return reason;
 }
 
@@ -449,10 +451,15 @@ bool resets_to_earliest(const scenario::Client& client) {
            setting(client.consumer->config, "auto.offset.reset", "latest") == "earliest";
 }
 
+void take_back(Promises& promises, std::initializer_list<std::string_view> checks,
+               std::string_view why) {
+    for (const std::string_view check : checks)
+        if (promises.at(check).given) promises.at(check) = {false, std::string(why)};
+}
+
 void take_back(Promises& promises, const Circumstances& circumstances) {
     const auto take = [&](std::initializer_list<std::string_view> checks, std::string_view why) {
-        for (const std::string_view check : checks)
-            if (promises.at(check).given) promises.at(check) = {false, std::string(why)};
+        take_back(promises, checks, why);
     };
     if (circumstances.outside)
         for (auto& [check, promise] : promises)
@@ -492,6 +499,9 @@ bool asks_unclean_election(const scenario::Action& action) {
 
 std::string topic_setting(const Scenario& scenario, std::string_view topic, std::string_view name,
                           std::string_view otherwise) {
+    const auto& changed = scenario.came.topic_settings;
+    if (const auto seen = changed.find(topic); seen != changed.end())
+        if (const auto at = seen->second.find(name); at != seen->second.end()) return at->second;
     if (const scenario::Topic* known = scenario.topic(topic))
         if (const auto at = known->config.find(name); at != known->config.end()) return at->second;
     return setting(scenario.cluster.config, name, otherwise);
@@ -564,14 +574,14 @@ Promises promises_of(const Scenario& scenario) {
         if (order.given && !first_copies.holds()) order = first_copies.promise("");
         promises[check] = order;
     }
-    Reason settled;
     // Who has not heard of the change may go on where it was in the old topic.
-    settled.unless(same_topics.holds(), same_topics.text());
+    Reason settled = same_topics;
     settled.unless(scenario.settle == scenario::Settle::all && !scenario.until,
                    "the run ends before everything has settled");
     settled.unless(!has_endless_fault(scenario.faults), "a fault never ends");
     promises["lost-unheard"] = both(facts.heard, settled, "on.failure");
     promises["unseen"] = settled.promise("faults end and everything settles");
+    take_back_for_programs(promises, scenario);
     return promises;
 }
 

@@ -28,6 +28,11 @@ std::string in_words(const Promise& promise, std::string_view language);
 using Promises = std::map<std::string_view, Promise>;
 Promises promises_of(const scenario::Scenario& scenario);
 
+/// Those of `checks` that are promised are so no more.
+void take_back(Promises& promises, std::initializer_list<std::string_view> checks,
+               std::string_view why);
+/// Takes back what cannot be promised of the scenario's real programs; `promises_of` has done it.
+void take_back_for_programs(Promises& promises, const scenario::Scenario& scenario);
 /// Takes back what the run's circumstances rule out.
 void take_back(Promises& promises, const Circumstances& circumstances);
 
@@ -39,7 +44,8 @@ bool resets_to_earliest(const scenario::Client& client);
 /// Does it elect a leader that may not be in sync, now or as one of several choices?
 bool asks_unclean_election(const scenario::Action& action);
 
-/// The topic's setting, else the cluster's, else `otherwise`.
+/// The topic's setting as real programs left it, else its own, else the cluster's, else
+/// `otherwise`.
 std::string topic_setting(const scenario::Scenario& scenario, std::string_view topic,
                           std::string_view name, std::string_view otherwise);
 /// min.insync.replicas as the broker applies it: never more than there are replicas.

@@ -98,13 +98,16 @@ void Reasoner::explain_copies(const RecordFacts& facts) {
         carrier = &attempt;
     }
     if (carrier == nullptr) return;
-    if (failed == nullptr || carrier->batch != failed->batch) {
-        if (failed != nullptr) explain_failed_try(facts, *failed);
-        say(Phrase::why_new_batch, {}, {carrier->mark.event});
-        return;
+    if (failed != nullptr) explain_failed_try(facts, *failed);
+    if (failed != nullptr && carrier->batch == failed->batch) {
+        say(Phrase::why_retried, {}, {failed->retried->event, carrier->mark.event});
+    } else if (words_.is_real(facts.id.client)) {
+        say(Phrase::why_rebatched, {{"client", words_.name(facts.id.client)}},
+            {carrier->mark.event});
+        failed = &facts.attempts.front();
+    } else {
+        return say(Phrase::why_new_batch, {}, {carrier->mark.event});
     }
-    explain_failed_try(facts, *failed);
-    say(Phrase::why_retried, {}, {failed->retried->event, carrier->mark.event});
     const bool has_id = second.producer_id != core::no_producer_id;
     if (!has_id || carrier->producer_epoch != failed->producer_epoch)
         say(has_id ? Phrase::why_new_producer_epoch : Phrase::why_no_producer_id,
@@ -208,6 +211,8 @@ void Reasoner::explain_disappearance(const RecordFacts& facts) {
     }
     if (!cut.empty())
         say(Phrase::why_truncated, {{"broker", names(cut)}, {"record", facts.label}}, events);
+    for (const Mark& segment : story_.unnamed)
+        say(Phrase::why_name_not_synced, {{"node", words_.name(segment.node)}}, {segment.event});
     for (const Mark& bit : story_.flipped) {
         const auto lies_there = [&](const Copy& copy) {
             return copy.mark.node == bit.node && !copy.cut;

@@ -230,10 +230,11 @@ void StoryTeller::on(const trace::RecordSent& fact) {
         if (!facts.sent) facts.sent = mark();
         facts.partition = fact.partition;
     }
-    say(again ? Phrase::sent_again_by_application : Phrase::sent,
-        {{"client", words_.name(event_->node)},
-         {"record", label(records)},
-         {"partition", words_.partition(fact.partition)}});
+    const Phrase once_more = words_.is_real(event_->node) ? Phrase::sent_again_by_program
+                                                          : Phrase::sent_again_by_application;
+    say(again ? once_more : Phrase::sent, {{"client", words_.name(event_->node)},
+                                           {"record", label(records)},
+                                           {"partition", words_.partition(fact.partition)}});
 }
 
 void StoryTeller::on(const trace::BatchSent& fact) {

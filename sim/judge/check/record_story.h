@@ -168,6 +168,7 @@ struct RecordStory {
     std::vector<Election> elections;
     std::vector<Death> deaths;
     std::vector<Mark> flipped;  ///< bits of their logs, on disks
+    std::vector<Mark> unnamed;  ///< segments of their logs whose names a power loss took
     std::vector<Sentence> sentences;
 };
 
@@ -182,6 +183,11 @@ struct Wording {
     const scenario::Scenario& scenario;
     std::string_view language;
 
+    /// Is it a program from outside, of which only its requests are seen?
+    bool is_real(trace::Name node) const {
+        const scenario::Client* client = scenario.client(names.text(node));
+        return client != nullptr && client->is_real();
+    }
     std::string name(trace::Name name) const { return std::string(names.text(name)); }
     std::string partition(trace::Partition partition) const;
     /// As Kafka itself writes it: `orders-0`.

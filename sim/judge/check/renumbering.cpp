@@ -39,6 +39,7 @@ void RenumberingFinder::on_failed(trace::Name client, const trace::BatchFailed& 
 void RenumberingFinder::on_sent(trace::Name client, const trace::BatchSent& sent,
                                 Circumstances& circumstances) {
     if (sent.producer_id == core::no_producer_id) return;
+    if (sent.producer_epoch.value > 0) circumstances.with_new_epoch.insert(client);
     const auto known = sent_.try_emplace({client, sent.batch}, sent).first;
     const trace::BatchSent before = std::exchange(known->second, sent);
     const Producer producer{sent.partition, sent.producer_id};

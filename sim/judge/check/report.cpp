@@ -216,6 +216,9 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
     Circumstances circumstances = facts.invariants.circumstances();
     circumstances.old_life_came_late = has_batch_of_old_life(facts.history);
     circumstances.reader_overtaken = has_overtaken_reader(facts.history, facts.invariants.let_go());
+    for (const trace::Name node : circumstances.with_new_epoch)
+        if (const scenario::Client* client = scenario.client(facts.names.text(node)))
+            circumstances.retry_renumbered |= client->is_real();
     take_back(promises, circumstances);
     if (const auto& outside = circumstances.outside)
         report.outside = {outside->event.value, outside->time.ns,

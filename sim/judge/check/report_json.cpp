@@ -155,13 +155,13 @@ std::string to_json(const SideRuns& all, int indent) {
     for (const SideRow& row : put_side_by_side(all))
         compared["figures"].push_back(
             {{"name", row.name}, {"values", row.values}, {"differs", row.tells()}});
-    return json.dump(indent);
+    return json.dump(indent, ' ', false, Json::error_handler_t::replace);
 }
 
 std::string to_json(const Report& report, const std::vector<Report>& variants, int indent) {
     Json json = json_of(report);
     for (const Report& variant : variants) json["variants"].push_back(json_of(variant));
-    return json.dump(indent);
+    return json.dump(indent, ' ', false, Json::error_handler_t::replace);
 }
 
 }  // namespace brokerscope::sim

@@ -224,8 +224,17 @@ bool StoryTeller::is_log_of_ours(std::string_view file) const {
 void StoryTeller::on(const trace::DiskLost& fact) {
     const std::string file = words_.name(fact.file);
     if (!is_log_of_ours(file) || fact.bytes == 0 || !nodes_.contains(event_->node)) return;
+    const scenario::Cluster& cluster = words_.scenario.cluster;
+    const auto broker =
+        std::ranges::find(cluster.brokers, words_.name(event_->node), &scenario::Broker::id);
+    const bool is_unnamed = fact.bytes == fact.size && !cluster.fixes.has(core::Fix::kafka_3968) &&
+                            broker != cluster.brokers.end() &&
+                            broker->disk.file_system == scenario::Disk::FileSystem::posix;
+    if (is_unnamed) story_.unnamed.push_back(mark());
     const bool was_confirmed = damaged_.contains({event_->node, fact.file});
-    say_around(was_confirmed ? Phrase::disk_showed_otherwise : Phrase::disk_lost,
+    say_around(was_confirmed ? Phrase::disk_showed_otherwise
+               : is_unnamed  ? Phrase::file_lost
+                             : Phrase::disk_lost,
                {{"bytes", std::to_string(fact.bytes)},
                 {"file", file},
                 {"node", words_.name(event_->node)}});

@@ -46,6 +46,9 @@ void Guest::put(GuestLink number, const Link& link, const core::SharedBytes& fra
 void Guest::close(GuestLink link) {
     const auto found = links_.find(link);
     if (found == links_.end()) return;
+    // For the program its connection was there at once, and what it wrote has left.
+    found->second.is_closing = true;
+    if (!found->second.waiting.empty()) return;
     env_.network().close(found->second.connection);
     forget(link);
 }
@@ -57,6 +60,7 @@ void Guest::on_connected(core::ConnectionId connection) {
     link.is_established = true;
     for (const core::SharedBytes& frame : std::exchange(link.waiting, {}))
         put(number->second, link, frame);
+    if (link.is_closing) close(number->second);
 }
 
 void Guest::on_frame(core::ConnectionId connection, core::Frame frame) {
@@ -90,6 +94,7 @@ void Guest::leave() {
 void Guest::on_shutdown() {
     while (!links_.empty()) {
         const GuestLink link = links_.begin()->first;
+        links_.begin()->second.waiting.clear();
         close(link);
         carrier_.on_gone(link);
     }

@@ -36,6 +36,7 @@ private:
         core::trace::Name broker;
         bool is_established = false;
         std::vector<core::SharedBytes> waiting;  ///< until it is
+        bool is_closing = false;                 ///< behind what waits
     };
 
     void put(GuestLink number, const Link& link, const core::SharedBytes& frame);

@@ -3,6 +3,7 @@
 #include "core/record/record.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -60,15 +61,13 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
     const auto view = core::BatchView::parse(records.view());
     if (!view || !view->check()) return std::nullopt;
     if (has_succeeded(partition, *view)) return std::nullopt;
-    if (std::optional<GuestBatch> again = recall(partition, *view)) {
+    const core::ContentHash content = core::content_hash(*view);
+    if (std::optional<GuestBatch> again = recall(partition, *view, content)) {
         tracer.emit(trace::BatchRetried{partition, again->number, again->attempts, again->error});
         ++again->attempts;
         return again;
     }
-    GuestBatch batch{.partition = partition,
-                     .attempts = 1,
-                     .records = records,
-                     .content = core::content_hash(*view)};
+    GuestBatch batch{.partition = partition, .attempts = 1, .records = records, .content = content};
     struct Keyed {
         std::int64_t record;
         std::uint64_t key;
@@ -77,14 +76,25 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
     std::vector<Keyed> made;
     const bool has_open = open_records_.contains(partition);
     core::Bytes scratch;
-    const auto read = core::for_each_record(*view, scratch, [&](const core::RecordView& record) {
+    auto reader = core::RecordReader::open(*view, scratch);
+    if (!reader) return std::nullopt;
+    // Of new records without a key there is nothing to tell but how many they are.
+    const core::OrdinaryRecords plain{
+        .earliest = core::WallTime{0}, .latest = core::WallTime{INT64_MAX}, .have_no_keys = true};
+    if (const std::int32_t count = has_open ? 0 : reader->pass_ordinary(plain).count; count > 0) {
+        batch.contents.add({next_record_, count, 0});
+        next_record_ += count;
+    }
+    core::RecordView record;
+    auto read = reader->next(record);
+    for (; read && *read; read = reader->next(record)) {
         std::int64_t number = has_open ? recall_record(partition, hash_of(record)) : 0;
         if (number == 0) {
             number = next_record_++;
             if (record.key) made.push_back({number, core::hash64(*record.key), !record.value});
         }
         batch.contents.add({number, 1, batch.contents.count()});
-    });
+    }
     if (!read) return std::nullopt;
     batch.number = next_batch_;
     next_batch_ = trace::BatchNumber{next_batch_.value + 1};
@@ -100,8 +110,8 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
 
 /// The open batch that this one is: the same bytes, or the same place in a producer's sequence.
 std::optional<GuestBatch> GuestBatches::recall(trace::Partition partition,
-                                               const core::BatchView& batch) {
-    const core::ContentHash content = core::content_hash(batch);
+                                               const core::BatchView& batch,
+                                               core::ContentHash content) {
     const std::optional<Place> place = place_of(batch);
     const auto is_same = [&](const GuestBatch& open) {
         return open.partition == partition &&
@@ -114,16 +124,24 @@ std::optional<GuestBatch> GuestBatches::recall(trace::Partition partition,
     open_.erase(found);
     open_bytes_ -= again.records.size();
     again.content = content;
-    const auto records = open_records_.find(partition);
-    if (records == open_records_.end()) return again;
-    for_each_hash(again, [&](std::uint64_t hash, std::int64_t number) {
+    close_records(again);
+    return again;
+}
+
+std::int32_t GuestBatches::close_records(const GuestBatch& batch) {
+    const auto records = open_records_.find(batch.partition);
+    if (records == open_records_.end()) return 0;
+    std::int32_t closed = 0;
+    for_each_hash(batch, [&](std::uint64_t hash, std::int64_t number) {
         const auto [first, last] = records->second.equal_range(hash);
         const auto one =
             std::find_if(first, last, [&](const auto& entry) { return entry.second == number; });
-        if (one != last) records->second.erase(one);
+        if (one == last) return;
+        records->second.erase(one);
+        ++closed;
     });
     if (records->second.empty()) open_records_.erase(records);
-    return again;
+    return closed;
 }
 
 /// The first open record of this content, which is no longer open; 0: none.
@@ -158,12 +176,13 @@ void GuestBatches::put_back(GuestBatch batch, core::ErrorCode error) {
 
 void GuestBatches::forget_oldest() {
     const auto view = core::BatchView::parse(open_.front().records.view());
-    (void)recall(open_.front().partition, *view);
+    (void)recall(open_.front().partition, *view, open_.front().content);
 }
 
 void GuestBatches::give_up(core::Tracer& tracer) {
-    for (const GuestBatch& batch : open_)
-        if (open_records_.contains(batch.partition))
+    // A record that went on in another batch is given up with that one, or has had success there.
+    for (const GuestBatch& batch : open_ | std::views::reverse)
+        if (close_records(batch) > 0)
             tracer.emit(trace::BatchFailed{batch.partition, batch.number, batch.contents.count(),
                                            batch.error, trace::Outcome::unknown});
     open_.clear();

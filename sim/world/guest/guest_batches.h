@@ -56,9 +56,11 @@ private:
     /// Nothing without idempotence.
     static std::optional<Place> place_of(const core::BatchView& batch);
     bool has_succeeded(core::trace::Partition partition, const core::BatchView& batch) const;
-    std::optional<GuestBatch> recall(core::trace::Partition partition,
-                                     const core::BatchView& batch);
+    std::optional<GuestBatch> recall(core::trace::Partition partition, const core::BatchView& batch,
+                                     core::ContentHash content);
     std::int64_t recall_record(core::trace::Partition partition, std::uint64_t hash);
+    /// Its records are open no more. Returns how many were.
+    std::int32_t close_records(const GuestBatch& batch);
     void forget_oldest();
 
     core::trace::BatchNumber next_batch_{1};

@@ -1,6 +1,7 @@
 #include "sim/world/guest/guest_witness.h"
 
 #include "core/protocol/consumer_group_heartbeat.h"
+#include "core/protocol/coordinator_partition.h"
 #include "core/protocol/fetch.h"
 #include "core/protocol/join_group.h"
 #include "core/protocol/metadata.h"
@@ -16,20 +17,6 @@ namespace brokerscope::sim {
 namespace trace = core::trace;
 using core::ApiKey;
 using core::ErrorCode;
-
-namespace {
-
-/// Where in a request its correlation id stands: all else is the same in one that asks again.
-constexpr std::size_t correlation_at = 4;
-constexpr std::size_t behind_correlation = 8;
-
-bool asks_the_same(core::BytesView a, core::BytesView b) {
-    return a.size() == b.size() && a.size() > behind_correlation &&
-           std::ranges::equal(a.first(correlation_at), b.first(correlation_at)) &&
-           std::ranges::equal(a.subspan(behind_correlation), b.subspan(behind_correlation));
-}
-
-}  // namespace
 
 GuestWitness::GuestWitness(core::Env& env, GuestMemory& memory) : env_(env), memory_(memory) {
     memory_.batches.begin_life();
@@ -67,12 +54,17 @@ bool GuestWitness::on_request(GuestLink link, trace::Name broker, const core::Sh
 template <class Request>
 void GuestWitness::note_group(const core::SharedBytes& frame,
                               const core::DecodedHeader<core::RequestHeader>& header) {
-    if (!memory_.group.empty() || !memory_.read_topics.empty()) return;
     const auto body =
         core::decode_request_body<Request>(frame, header.body_at, header.header.api_version);
-    if (!body || body->group_id.empty()) return;
-    memory_.group = body->group_id;
-    memory_.on_group(memory_.group);
+    if (!body || body->group_id.empty() || body->group_id == memory_.group) return;
+    if (!memory_.group.empty()) {
+        const bool joins = Request::api != ApiKey::offset_commit;
+        if (joins && memory_.on_second_group)
+            std::exchange(memory_.on_second_group, {})(body->group_id);
+    } else if (memory_.read_topics.empty()) {
+        memory_.group = body->group_id;
+        memory_.on_group(memory_.group);
+    }
 }
 
 void GuestWitness::on_produce(Asked asked, trace::Name broker, const core::SharedBytes& frame,
@@ -93,6 +85,8 @@ void GuestWitness::on_produce(Asked asked, trace::Name broker, const core::Share
             if (!batch) continue;
             const auto view = core::BatchView::parse(batch->records.view());
             memory_.is_idempotent &= view->is_idempotent();
+            if (!memory_.producer_id) memory_.producer_id = view->producer_id();
+            memory_.has_several_producers |= memory_.producer_id != view->producer_id();
             env_.tracer().emit(trace::BatchSent{
                 batch->partition, batch->number, batch->attempts, broker, asked.correlation_id,
                 batch->contents.count(), static_cast<std::int32_t>(view->size()), batch->content,
@@ -113,28 +107,31 @@ bool GuestWitness::on_fetch(GuestLink link, const core::SharedBytes& frame,
                                                                     header.header.api_version);
     if (!body) return false;
     Reading& reading = readings_[link];
+    const auto before = reading.positions;
     if (body->session_epoch <= 0) reading.positions.clear();
     for (const auto& topic : body->forgotten_topics_data)
         for (const std::int32_t index : topic.partitions)
             reading.positions.erase(partition(topic.topic, topic.topic_id, index));
-    for (const auto& topic : body->topics) {
+    const trace::Name of_groups = env_.tracer().intern(core::offsets_topic);
+    for (const auto& topic : body->topics)
         for (const auto& asked : topic.partitions) {
             const trace::Partition name = partition(topic.topic, topic.topic_id, asked.partition);
-            const core::Offset from{asked.fetch_offset};
-            reading.positions[name] = from;
-            memory_.read_topics.insert(name.topic);
-            // Why it goes there, its program alone knows.
-            core::Offset& next = next_.try_emplace(name, core::Offset{-1}).first->second;
-            if (next != from)
-                env_.tracer().emit(
-                    trace::PositionReset{name, next, from, env_.tracer().intern("seek")});
-            next = from;
+            // No producer has sent what lies there.
+            if (name.topic != of_groups) reading.positions[name] = core::Offset{asked.fetch_offset};
         }
+    for (const auto& [name, from] : reading.positions) {
+        memory_.read_topics.insert(name.topic);
+        move_to(name, from);
     }
-    const bool is_quiet =
-        reading.brought_nothing && asks_the_same(frame.view(), reading.last_request.view());
-    reading.last_request = frame;
-    return is_quiet;
+    return reading.brought_nothing && reading.positions == before;
+}
+
+void GuestWitness::move_to(trace::Partition partition, core::Offset from) {
+    core::Offset& next = next_.try_emplace(partition, core::Offset{-1}).first->second;
+    if (next != from)
+        env_.tracer().emit(
+            trace::PositionReset{partition, next, from, env_.tracer().intern("seek")});
+    next = from;
 }
 
 void GuestWitness::on_answer(GuestLink link, const core::FrameInfo& info,
@@ -194,6 +191,7 @@ void GuestWitness::on_fetched(GuestLink link, std::int16_t version,
 /// The records from `from` on, each row of them that lies together in a batch at once.
 void GuestWitness::on_records(trace::Partition partition, core::Offset from,
                               core::BytesView records) {
+    move_to(partition, from);  // another consumer of this name may have read meanwhile
     core::BatchIterator batches(records);
     core::Bytes scratch;
     while (const auto batch = batches.next()) {

@@ -32,8 +32,11 @@ struct GuestMemory {
     std::set<core::trace::Name> read_topics;
     std::string group;                                       ///< that it named before it read
     std::function<void(const std::string& group)> on_group;  ///< told once
+    std::function<void(const std::string& group)> on_second_group;  ///< likewise
     std::optional<std::int16_t> acks;  ///< the least that it asked for; nothing: it writes nothing
     bool is_idempotent = true;         ///< as far as it has written
+    std::optional<core::ProducerId> producer_id;  ///< its first
+    bool has_several_producers = false;
 };
 
 class GuestWitness {
@@ -54,7 +57,6 @@ private:
     /// What a connection reads, and from where: a fetch session says only what is new in it.
     struct Reading {
         std::map<core::trace::Partition, core::Offset> positions;
-        core::SharedBytes last_request;
         bool brought_nothing = false;
     };
     struct Asked {
@@ -72,6 +74,8 @@ private:
                     const core::DecodedHeader<core::RequestHeader>& header);
     void on_produced(Asked asked, std::int16_t version, const core::SharedBytes& frame);
     void on_fetched(GuestLink link, std::int16_t version, const core::SharedBytes& frame);
+    /// It reads at `from`. Why there, its program alone knows.
+    void move_to(core::trace::Partition partition, core::Offset from);
     void on_records(core::trace::Partition partition, core::Offset from, core::BytesView records);
     void on_metadata(std::int16_t version, const core::SharedBytes& frame);
     core::trace::Partition partition(const std::string& name, const core::Uuid& id,

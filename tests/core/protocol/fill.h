@@ -1,6 +1,7 @@
 #pragma once
 // Fills any described struct (core/protocol/codec.h) by walking over its description, as a codec
-// does. The values come from a source: counted up, or drawn.
+// does. The values come from a source: counted up, or drawn. One with a `choose(T&)` makes
+// each T by itself.
 
 #include "core/base/error_code.h"
 #include "core/base/hash.h"
@@ -87,7 +88,9 @@ public:
 private:
     template <class T>
     void fill(T& value, Versions versions) {
-        if constexpr (std::same_as<T, bool>) {
+        if constexpr (requires { source_.choose(value); }) {
+            source_.choose(value);
+        } else if constexpr (std::same_as<T, bool>) {
             value = source_.boolean();
         } else if constexpr (std::integral<T>) {
             value = static_cast<T>(source_.integer(sizeof(T) * 8));

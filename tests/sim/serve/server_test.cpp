@@ -2,16 +2,18 @@
 
 #include "sim/serve/server.h"
 #include "core/protocol/api_versions.h"
+#include "core/protocol/fetch.h"
 #include "core/protocol/metadata.h"
-#include "sim/scenario/load.h"
 #include "sim/session/guest_recording.h"
+#include "sim/session/topic_content.h"
+#include "tests/sim/serve/played.h"
 #include "tests/support/real_client.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <functional>
-#include <map>
 #include <thread>
 
 namespace brokerscope::sim {
@@ -20,60 +22,6 @@ namespace {
 using test::frame;
 using test::order;
 using test::RealClient;
-
-scenario::Scenario cluster() {
-    auto loaded = scenario::load(R"(scenario: test
-title: Open to the outside
-cluster:
-  brokers: 3
-  topics: {orders: {partitions: 1, replicas: [[1, 2, 3]]}}
-clients: {}
-expect: {}
-)",
-                                 "test.yaml");
-    EXPECT_TRUE(loaded.has_value());
-    return std::move(*loaded);
-}
-
-/// Plays a program by hand: what the cluster answers lies in `answers`.
-class Played final : public GuestCarrier {
-public:
-    explicit Played(bool keep = true) {
-        scenario::Scenario scenario = cluster();
-        scenario.came.outside = std::make_shared<Outside>(Outside{
-            .advertised = {{"127.0.0.1", 19092}, {"127.0.0.1", 19093}, {"127.0.0.1", 19094}},
-            .time_zero = core::WallTime{1'800'000'000'000}});
-        run = std::make_unique<Run>(std::move(scenario),
-                                    RunOptions{.carrier = this, .keep_inputs = keep});
-        run->run_until(core::Instant{0});
-        EXPECT_EQ(run->boot_error(), "");
-    }
-    void on_answer(GuestLink link, const core::SharedBytes& answer) override {
-        answers[link].push_back(answer);
-    }
-    void on_gone(GuestLink link) override { gone.push_back(link); }
-
-    void open(std::int64_t link) {
-        run->receive({.kind = GuestInput::Kind::open,
-                      .link = GuestLink{link},
-                      .program = "my-app",
-                      .broker = 0});
-    }
-    void send(std::int64_t link, core::SharedBytes request) {
-        run->receive({.kind = GuestInput::Kind::frame,
-                      .link = GuestLink{link},
-                      .frame = std::move(request)});
-        run->run_until(run->now() + core::milliseconds(50));
-    }
-    void end() {
-        run->receive({.kind = GuestInput::Kind::end});
-        run->finish();
-    }
-
-    std::unique_ptr<Run> run;
-    std::map<GuestLink, std::vector<core::SharedBytes>> answers;
-    std::vector<GuestLink> gone;
-};
 
 TEST(Guests, are_told_where_brokers_are_for_them) {
     Played played;
@@ -117,13 +65,13 @@ TEST(Guests, do_again_what_a_recording_says_they_did) {
 TEST(Guests, send_the_same_record_when_they_send_it_again) {
     Played played;
     played.open(1);
-    played.run->run_until(played.run->now() + core::milliseconds(5));
+    played.wait(core::milliseconds(5));
     played.run->receive({.kind = GuestInput::Kind::frame,
                          .link = GuestLink{1},
                          .frame = frame(7, 1, order("twice"))});
-    played.run->run_until(played.run->now() + core::microseconds(100));
+    played.wait(core::microseconds(100));
     played.run->receive({.kind = GuestInput::Kind::close, .link = GuestLink{1}});
-    played.run->run_until(played.run->now() + core::milliseconds(50));
+    played.wait(core::milliseconds(50));
     played.open(2);
     played.send(2, frame(7, 1, order("twice")));
     played.send(2, frame(7, 2, order("once")));
@@ -147,6 +95,18 @@ TEST(Guests, make_nothing_new_when_they_send_again_what_had_success) {
     EXPECT_EQ(report.verdict, RunVerdict::as_expected);
 }
 
+/// With acks=0 nothing makes a program wait, and for its socket the connection is there at once.
+TEST(Guests, are_heard_though_they_close_before_their_connection_has_reached_the_broker) {
+    Played played(cluster({"cluster.network.latency=100ms"}));
+    core::ProduceRequest last_words = order("good bye");
+    last_words.acks = 0;
+    played.open(1);
+    played.send(1, frame(7, 1, last_words));
+    played.close(1);
+    played.wait(core::seconds(2));
+    EXPECT_EQ(content_of(*played.run, *played.run->scenario().topic("orders"), 9).size(), 1u);
+}
+
 /// Runs `programs` beside a server until they are done.
 void serve(Server& server, const std::function<void()>& programs) {
     std::atomic<bool> done = false;
@@ -158,8 +118,8 @@ void serve(Server& server, const std::function<void()>& programs) {
     others.join();
 }
 
-std::unique_ptr<Server> start(GatewayOptions gateway = {}) {
-    auto server = Server::start(cluster(), {.gateway = std::move(gateway)});
+std::unique_ptr<Server> start(GatewayOptions gateway = {}, std::vector<std::string> sets = {}) {
+    auto server = Server::start(cluster(std::move(sets)), {.gateway = std::move(gateway)});
     EXPECT_TRUE(server.has_value());
     return std::move(*server);
 }
@@ -175,6 +135,64 @@ TEST(Server, answers_each_client_in_the_order_of_its_questions) {
             ASSERT_TRUE(answer.has_value());
             EXPECT_EQ(answer->header.correlation_id, i);
         }
+    });
+}
+
+/// A request is of the moment at which it comes, however long the world has had nothing to do.
+TEST(Server, lets_a_slow_link_take_its_whole_time) {
+    using namespace std::chrono_literals;
+    const auto server = start({}, {"cluster.network.latency=10ms"});
+    serve(*server, [&] {
+        RealClient client(server->endpoints()[0]);
+        for (int i = 0; i < 8; ++i) {
+            std::this_thread::sleep_for(15ms);
+            const auto asked = std::chrono::steady_clock::now();
+            client.ask(frame(0, i, core::ApiVersionsRequest{}));
+            client.answer();
+            EXPECT_GE((std::chrono::steady_clock::now() - asked) / 1us, 20'000);
+        }
+    });
+}
+
+TEST(Server, names_the_host_by_which_programs_reach_it) {
+    const auto server = start({.advertised_host = "kafka.test"});
+    serve(*server, [&] {
+        RealClient client({"127.0.0.1", server->endpoints()[0].port});
+        client.ask(frame(1, 1, core::MetadataRequest{}));
+        const auto answer = core::decode_response<core::MetadataResponse>(client.answer(), 1);
+        EXPECT_EQ(answer.value().body.brokers.at(1).host, "kafka.test");
+    });
+}
+
+/// The line of the server that says `words`, once it has come.
+std::string note_with(Server& server, std::string_view words) {
+    for (int i = 0; i < 2000; ++i) {
+        for (const std::string& note : server.gateway().notes())
+            if (note.contains(words)) return note;
+        std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+    return "nothing was said";
+}
+
+TEST(Server, says_why_it_closes_whoever_stops_halfway) {
+    using testing::HasSubstr;
+    const auto server = start({.idle_max = std::chrono::milliseconds(500)});
+    serve(*server, [&] {
+        const core::Endpoint& broker = server->endpoints()[0];
+        RealClient(broker).write(core::as_bytes({"\0\0\0\x20half", 8}));
+        EXPECT_THAT(note_with(*server, "amid"), HasSubstr("left amid a request, after 8 bytes"));
+
+        RealClient vanished(broker);
+        vanished.ask(frame(7, 1, order(std::string(900'000, 'x'))));
+        vanished.answer();
+        EXPECT_THAT(note_with(*server, "my-app"), HasSubstr("silent"));
+        EXPECT_TRUE(vanished.is_cut_off());
+
+        RealClient deaf(broker);
+        const core::FetchRequest all{
+            .topics = {{.topic = "orders", .partitions = {{.partition_max_bytes = 1 << 20}}}}};
+        for (int i = 0; i < 40; ++i) deaf.ask(frame(4, i, all));
+        EXPECT_THAT(note_with(*server, "my-app"), HasSubstr("does not read its answers"));
     });
 }
 
@@ -202,7 +220,7 @@ TEST(Server, lets_nobody_harm_the_others) {
         EXPECT_FALSE(good.answer().empty());
         notes = server->gateway().notes();
     });
-    EXPECT_EQ(notes.size(), 4u) << "two of them said nothing: that is told once";
+    EXPECT_EQ(notes.size(), 5u) << testing::PrintToString(notes);
     EXPECT_EQ(
         std::ranges::count(
             notes, "closed my-app: its Produce 7 cannot be read: the bytes end inside a field"),

@@ -1,0 +1,213 @@
+// What ordinary programs and their tests do breaks no promise; and a recording of it opens, is
+// judged alike and runs again alike.
+
+#include "core/protocol/messages.h"
+#include "sim/session/acts_from_outside.h"
+#include "sim/session/guest_recording.h"
+#include "sim/session/stored_run.h"
+#include "sim/session/version.h"
+#include "tests/sim/serve/played.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <unistd.h>
+
+#include <filesystem>
+
+namespace brokerscope::sim {
+namespace {
+
+using testing::HasSubstr;
+
+class Programs : public testing::Test, protected Played {
+protected:
+    Programs() { open(1); }
+
+    /// As the control socket takes it. Why not; empty: it is done.
+    std::string act(const std::string& rest) {
+        const std::string entry = "{at: 0s, " + rest + "}";
+        const auto fault = read_act(run->judged_scenario(), entry);
+        if (!fault) return fault.error();
+        run->receive({.kind = GuestInput::Kind::act,
+                      .text = entry,
+                      .fault = std::make_shared<const scenario::Fault>(*fault)});
+        wait(core::seconds(3));
+        return "";
+    }
+    /// Asks every broker: one of them is the right one.
+    template <class Request>
+    void tell_all(std::int16_t version, const Request& request) {
+        for (std::size_t broker = 0; broker < 3; ++broker) {
+            open(++last_link_, "my-app", broker);
+            send(last_link_, test::frame(version, 1, request));
+        }
+    }
+    void commit(std::int64_t offset) {
+        ask(1, 0, core::FindCoordinatorRequest{.key = "billing"});
+        wait(core::seconds(1));
+        tell_all(2,
+                 core::OffsetCommitRequest{
+                     .group_id = "billing",
+                     .topics = {{.name = "orders", .partitions = {{.committed_offset = offset}}}}});
+    }
+    static core::FetchRequest fetch_of(std::string topic, std::int32_t partitions = 1) {
+        core::FetchRequest request{
+            .max_wait_ms = 500, .min_bytes = 1, .topics = {{.topic = std::move(topic)}}};
+        for (std::int32_t i = 0; i < partitions; ++i)
+            request.topics[0].partitions.push_back(
+                {.partition = i, .partition_max_bytes = 1 << 20});
+        return request;
+    }
+
+    /// Ends the run, which must be as expected.
+    CheckRow judged(std::string_view check) {
+        end();
+        const Report report = run->report();
+        EXPECT_EQ(report.verdict, RunVerdict::as_expected) << to_json(report, {});
+        const StoredRun stored = store_and_open();
+        const Report again = judge(stored);
+        EXPECT_EQ(again.verdict, report.verdict);
+        for (std::size_t i = 0; i < report.checks.size(); ++i) {
+            EXPECT_EQ(again.checks[i].found, report.checks[i].found);
+            EXPECT_EQ(again.checks[i].promise.because, report.checks[i].promise.because);
+        }
+        sim::Run replay(stored.scenario);
+        replay.finish();
+        EXPECT_EQ(replay.recorder().hash(), run->recorder().hash());
+        return *std::ranges::find(report.checks, check, &CheckRow::name);
+    }
+
+private:
+    StoredRun store_and_open() {
+        TraceHeader header = this_product();
+        header.scenario = cluster_text;
+        header.seed = run->scenario().seed;
+        add_findings(*run, header);
+        describe_guests(*run->scenario().came.outside, run->whole_scenario(), header);
+        const std::string path = testing::TempDir() + "programs-" + std::to_string(getpid());
+        EXPECT_TRUE(
+            save_trace(path, header, run->recorder().store(), encode(run->inputs_from_outside())));
+        auto stored = open_run(path);
+        std::filesystem::remove(path);
+        EXPECT_TRUE(stored) << stored.error();
+        return std::move(stored).value();
+    }
+
+    std::int64_t last_link_ = 100;
+};
+
+TEST_F(Programs, may_set_their_group_back) {
+    commit(0);
+    ask(1, 7, test::order("one"));
+    ask(1, 4, fetch_of("orders"));
+    commit(1);
+    commit(0);
+    EXPECT_EQ(judged("commit-regress").found, 1);
+}
+
+TEST_F(Programs, may_be_refused_a_record) {
+    ask(1, 7, test::order(std::string(2 << 20, 'x')));
+    EXPECT_FALSE(judged("lost-unheard").promise.given);
+}
+
+TEST_F(Programs, may_read_the_offsets_topic) {
+    commit(0);
+    tell_all(4, fetch_of("__consumer_offsets", 50));
+    EXPECT_EQ(judged("phantom").found, 0);
+}
+
+TEST_F(Programs, may_read_side_by_side_under_one_name) {
+    for (const std::int64_t link : {2, 3}) {
+        open(link);
+        send(link, test::frame(4, 1, fetch_of("orders")));
+    }
+    ask(1, 7, test::order("for both"));
+    EXPECT_EQ(judged("nonmonotonic-poll").found, 0);
+}
+
+TEST_F(Programs, may_write_side_by_side_under_one_name) {
+    const core::ProduceRequest first = test::order("first", 0, core::ProducerId{1});
+    open(2, "my-app", 1);
+    ask(2, 7, first);  // not the leader
+    ask(1, 7, test::order("second", 0, core::ProducerId{2}));
+    ask(1, 7, first);
+    EXPECT_EQ(judged("order-log").found, 1);
+}
+
+/// As librdkafka does when another record has timed out.
+TEST_F(Programs, may_number_anew_what_had_no_answer) {
+    EXPECT_EQ(act("do: {pause: broker-3}, for: 8s"), "");
+    for (const auto epoch : {core::ProducerEpoch{0}, core::ProducerEpoch{1}}) {
+        send(1, test::frame(7, 1, test::order("twice", 0, core::ProducerId{0}, epoch)));
+        wait(core::seconds(2));
+    }
+    EXPECT_EQ(judged("dup-log").found, 1);
+    EXPECT_EQ(run->report().counts.unknown, 1);
+}
+
+TEST_F(Programs, are_advised_against_one_name_for_two_groups) {
+    for (const char* group : {"billing", "audit", "audit"})
+        ask(1, 0, core::JoinGroupRequest{.group_id = group});
+    EXPECT_THAT(run->guests()->advice(),
+                testing::ElementsAre(HasSubstr("groups billing and audit")));
+}
+
+TEST_F(Programs, are_promised_what_their_cluster_promises) {
+    ask(1, 7, test::order("safe"));
+    EXPECT_TRUE(judged("lost-acked").promise.given);
+}
+
+TEST_F(Programs, are_promised_no_more_than_the_settings_of_their_own_topic_allow) {
+    core::CreateTopicsRequest made;
+    made.topics.push_back(
+        {.name = "risky",
+         .num_partitions = -1,
+         .replication_factor = -1,
+         .assignments = {{0, {1, 2}}},
+         .configs = {{"min.insync.replicas", "1"}, {"unclean.leader.election.enable", "true"}}});
+    ask(1, 4, made);
+    EXPECT_EQ(act("do: {shutdown: broker-2}, for: 8s"), "");
+    core::ProduceRequest alone = test::order("on one disk");
+    alone.topic_data[0].name = "risky";
+    ask(1, 7, alone);
+    EXPECT_EQ(act("do: {shutdown: broker-1}, for: 30s"), "");
+    wait(core::seconds(40));
+    const CheckRow lost = judged("lost-acked");
+    EXPECT_EQ(lost.found, 1);
+    EXPECT_EQ(lost.promise.because, "min.insync.replicas of 1");
+}
+
+TEST_F(Programs, may_let_topics_grow_and_go) {
+    ask(1, 0, core::CreatePartitionsRequest{.topics = {{.name = "orders", .count = 3}}});
+    EXPECT_EQ(act("do: {crash: leader(orders/2)}, for: 1s"), "");
+    EXPECT_EQ(act("do: {create-topic: {topic: letters}}"), "");
+    EXPECT_EQ(act("do: {add-partitions: {topic: letters, to: 2}}"), "");
+    tell_all(1, core::DeleteTopicsRequest{.topic_names = {"orders"}});
+    EXPECT_EQ(judged("order-log").promise.because, "a topic is deleted");
+}
+
+TEST_F(Programs, may_call_themselves_anything) {
+    std::int64_t link = 1;
+    for (const char* name : {"OrderService", "order_service.1", "auditor", "clients", "\xff\n"}) {
+        open(++link, name);
+        ask(link, 7, test::order(name));
+    }
+    EXPECT_THAT(act("do: {pause: OrderService}"), HasSubstr("client(OrderService)"));
+    EXPECT_EQ(act("do: {crash: client(OrderService)}, for: 1s"), "");
+    EXPECT_EQ(gone, std::vector{GuestLink{2}});
+    EXPECT_EQ(judged("lost-acked").found, 0);
+}
+
+TEST_F(Programs, may_end_a_fault_by_its_id_or_never) {
+    EXPECT_EQ(act("do: {crash: broker-2}, id: mine"), "");
+    EXPECT_THAT(act("do: {heal: nine}"), HasSubstr("mine"));
+    EXPECT_EQ(act("do: {heal: mine}"), "");
+    EXPECT_TRUE(run->world().has_process(run->world().node("broker-2")));
+    EXPECT_EQ(act("do: {isolate: broker-3}, for: ever"), "");
+    send(1, test::frame(7, 1, test::order("never on broker 3")));
+    EXPECT_EQ(judged("unseen").promise.because, "a fault never ends");
+}
+
+}  // namespace
+}  // namespace brokerscope::sim
