@@ -34,11 +34,12 @@ modules:
     title: {en: The log on the disk, zh: 持久化}
     question: {en: "Why on a disk, and what is safe there?", zh: 为什么放在磁盘上，放在那里安全吗？}
     lessons: [a-million-behind, find-number-4711, pull-the-plug, disk-faster-than-memory, ahead-and-behind, only-the-latest]
-    further: [half-an-order, no-space-left, back-after-four-days]
+    further: [half-an-order, no-space-left, half-written, the-new-file, one-bit, back-after-four-days]
   - id: speed
     title: {en: Why it is fast, zh: 为什么快}
     question: {en: "What makes it fast, and what does each part of it bring?", zh: 它为什么快，每一样各快多少？}
     lessons: [one-by-one-or-by-the-box, the-same-bytes, the-laggard, more-partitions, the-noisy-neighbour, one-at-a-time]
+    further: [who-gets-the-most]
   - id: use
     title: {en: What it is for, zh: 用在哪里}
     question: {en: "What is better with a queue between?", zh: 中间放一个队列，好在哪里？}

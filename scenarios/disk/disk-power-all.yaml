@@ -113,8 +113,8 @@ lesson:
       pace: express
       look: [lost-acked, produce.latency.p50]
       ask:
-        en: "The same power loss, but at the right each order is forced onto the disk before it is answered. What comes of it?"
-        zh: 同样断电，但右边每笔订单都先[[fsync|刷盘]]再回复。结果怎样？
+        en: "The same power loss, but this time each order is forced onto the disk before it is answered. What comes of it?"
+        zh: 同样断电，但这次每笔订单都先[[fsync|刷盘]]再回复。结果怎样？
       answers:
         - text: {en: "Nothing is lost, and answers take longer", zh: 一笔不丢，但响应更慢}
           right: {lost-acked: 0}

@@ -70,7 +70,7 @@ lesson:
           why: {en: "It is shorter than it says, so the log ends before it.", zh: 它比自己写明的长度短，日志只能到它前面为止。}
       hints:
         - {en: "Every batch says how long it is, and has a checksum.", zh: 每个批次都写明长度，并带校验和。}
-      until: {record.appended: {record: shop/5, node: broker-2}, nth: 2}
+      until: {log.recovered: {partition: orders/0, node: broker-2}}
       focus: [broker-2]
       pace: express
       reveal:

@@ -67,8 +67,8 @@ lesson:
   show: {views: [stage], nodes: [shop, broker-1], metrics: [produce.throughput]}
   steps:
     - say:
-        en: "A shop writes {leo(orders/0)} orders into a log, as fast as it can. Below the log is an old hard disk, with an arm that has to travel."
-        zh: 商店（shop）以最快的速度把 {leo(orders/0)} 笔订单写进日志。日志下面是一块老式机械硬盘，磁头要来回移动。
+        en: "A shop writes {leo(orders/0)} orders into a log, as fast as it can. The log lies on an old hard disk, with an arm that has to travel."
+        zh: 商店（shop）以最快的速度把 {leo(orders/0)} 笔订单写进日志。日志存在一块老式机械硬盘上，磁头要来回移动。
       until: end
       focus: [shop, broker-1]
       pace: express

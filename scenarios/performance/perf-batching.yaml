@@ -134,6 +134,7 @@ lesson:
         en: "The left one: each batch at the right holds a single order, and has waited for nothing. Waiting pays under load."
         zh: 左边。右边每批只有一笔订单，白等了。有压力时，等一等才划算。
     - compare: [alone-compressed, compressed]
+      show: {views: [disk]}
       pace: express
       look: [batch.records.p50, batch.size.p50]
       ask:
@@ -155,6 +156,7 @@ lesson:
     - try:
         en: "Your turn, by day and without batches: let 99 % of the orders succeed within 20 ms. One setting is enough."
         zh: 轮到你了，白天、没有批次：让 99% 的订单在 20 毫秒内成功。改一项设置就够。
+      show: {views: [stage]}
       goal: {metrics: {produce.latency.p99: "<= 20ms"}}
       acts:
         set: {'clients.shop.producer."linger.ms"': [0, 5, 500], 'clients.shop.producer."batch.size"': [0, 16384]}

@@ -48,6 +48,10 @@ variants:
     title: {en: "Three orders in a batch", zh: 一个批次，三笔订单}
     set: {clients.stats: null, clients.shop.send.count: 3, clients.shop.send.rate: null, clients.shop.send.size: 24B}
     expect: {lost-acked: 0, metrics: {batch.records.p50: 3}}
+  - name: three-copied
+    title: {en: "The same three, without zero copy", zh: 同样三笔，不用零拷贝}
+    set: {clients.stats: null, clients.shop.send.count: 3, clients.shop.send.rate: null, clients.shop.send.size: 24B, cluster.cpu.copies: four}
+    expect: {lost-acked: 0, metrics: {copies: 10}}
 lesson:
   - id: the-same-bytes
     title: {en: The same bytes all the way, zh: 字节不变}
@@ -90,7 +94,7 @@ lesson:
         hints:
           - {en: "Who needs single orders at all?", zh: 到底谁需要一笔一笔的订单？}
         until: {record.polled: {node: billing, record: shop/1}}
-        focus: [shop, broker-1, billing]
+        focus: [billing]
         show: {views: [stage]}
         reveal:
           en: "Nobody before it needs them singly. The broker has sent what lay in its log, even if it is compressed."
@@ -110,7 +114,7 @@ lesson:
         hints:
           - {en: "Into the request, into the log …", zh: 进请求一次，进日志一次……}
         until: end
-        focus: [broker-1]
+        chart: {figure: copies, of: [three-orders, three-copied]}
         pace: express
         reveal:
           en: "Four times: into the request, into the [[page-cache]] of broker-1, out of it, into the answer. No program of the broker touched them."
@@ -170,7 +174,7 @@ lesson:
           zh: billing 拿到的订单，Broker 是从哪里取的？
         answers:
           - text: {en: "From the disk, where the log lies", zh: 从磁盘，日志就在那里}
-            why: {en: "It lies there, too. But what was just written is still in memory.", zh: 磁盘上也有。但刚写的数据还在内存里。}
+            why: {en: "The newest are not even there yet, and the disk has read nothing.", zh: 最新的还没落盘，磁盘也一次都没读过。}
           - text: {en: "From memory, where they were just written", zh: 从内存，刚写进去的还在}
             right: true
           - text: {en: "Straight from the shop", zh: 直接从 shop}
@@ -178,7 +182,8 @@ lesson:
         hints:
           - {en: "Written a moment ago: where does the machine still have it?", zh: 刚刚写入的东西，机器还留在哪里？}
         until: {record.polled: {node: billing, record: shop/3000}}
-        focus: [broker-1, billing]
+        show: {views: [disk]}
+        focus: [broker-1]
         pace: express
         reveal:
           en: "From the machine's memory, its [[page-cache]]. Readers at the end of the log cost the disk nothing."
@@ -210,8 +215,8 @@ lesson:
         focus: [broker-1]
         look: [produce.latency.p99, device.reads]
         ask:
-          en: "The same three, but at the right the broker's machine has more memory than there are orders. How often is the disk read?"
-          zh: 还是这三个，但右边机器的内存装得下所有订单。磁盘要读几次？
+          en: "The same three, but now the broker's machine has more memory than there are orders. How often is the disk read?"
+          zh: 还是这三个，但现在机器的内存装得下所有订单。磁盘要读几次？
         answers:
           - text: {en: "As often as before", zh: 和刚才一样多}
             right: {metrics: {device.reads: ">= 20"}}

@@ -97,13 +97,13 @@ lesson:
       look: [consume.throughput, batch.records.p50, requests.fetch]
       focus: [shop]
       ask:
-        en: "Next: four partitions at the left, and sixty-four at the right. How much faster will billing be there?"
-        zh: 接下来，左边四个分区，右边六十四个。右边的 billing 又会快多少？
+        en: "Next: sixty-four partitions instead of four. How much faster will billing be?"
+        zh: 接下来，分区从四个变成六十四个。billing 又会快多少？
       answers:
         - text: {en: "Many times as fast again", zh: 再快好多倍}
           right: {metrics: {consume.throughput: ">= 10000"}}
           why: {en: "Who would do the work?", zh: 活由谁来干？}
-        - text: {en: "Hardly at all", zh: 几乎没有变快}
+        - text: {en: "No faster", zh: 没有变快}
           right: {metrics: {consume.throughput: "< 10000"}}
         - text: {en: "It is much slower", zh: 慢了很多}
           right: {metrics: {consume.throughput: "< 1500"}}
@@ -111,8 +111,8 @@ lesson:
       hints:
         - {en: "How many members are there?", zh: 一共有几个成员？}
       reveal:
-        en: "Hardly: four members were busy already. But now nearly every order travels in a batch of its own."
-        zh: 几乎没有：四个成员早就忙满了。而现在，差不多每笔订单都单独成批。
+        en: "No faster: four members were busy already. But now nearly every order travels in a batch of its own."
+        zh: 没有变快：四个成员早就忙满了。而现在，差不多每笔订单都单独成批。
     - try:
         en: "Your turn: charge at least 3000 orders a second, and keep 4 orders or more in a usual batch."
         zh: 轮到你了：每秒至少处理 3000 笔订单，而且通常每批不少于 4 笔。
