@@ -9,6 +9,7 @@ not installed.
 from __future__ import annotations
 
 import argparse
+import os
 import statistics
 import subprocess
 import sys
@@ -39,11 +40,23 @@ expect: {{}}
 """
 
 
+class Cluster(NamedTuple):
+    bootstrap: str
+    pid: int
+
+    def worked(self) -> float:
+        """Seconds that its threads have spent on a processor so far."""
+        return sum(int(thread.read_text().split()[0])
+                   for thread in Path(f"/proc/{self.pid}/task").glob("*/schedstat")) / 1e9
+
+
 class Took(NamedTuple):
     """Seconds."""
 
     writing: float
     reading: float
+    server: float  # of the processor
+    client: float  # likewise
 
     @property
     def both(self) -> float:
@@ -51,7 +64,7 @@ class Took(NamedTuple):
 
 
 @contextmanager
-def simulated(brokerscope: str, topics: list[str], replicas: int) -> Iterator[str]:
+def simulated(brokerscope: str, topics: list[str], replicas: int) -> Iterator[Cluster]:
     with tempfile.TemporaryDirectory() as name:
         scenario = Path(name, "speed.yaml")
         scenario.write_text(CLUSTER.format(brokers=BROKERS, topics="\n".join(
@@ -59,28 +72,33 @@ def simulated(brokerscope: str, topics: list[str], replicas: int) -> Iterator[st
             for topic in topics)))
         server = Server(brokerscope, Path(name), scenario, recorded=False)
         try:
-            yield server.bootstrap
+            yield Cluster(server.bootstrap, server.process.pid)
         finally:
             server.stop()
 
 
 @contextmanager
-def mock(program: Path, topics: list[str], replicas: int) -> Iterator[str]:
+def mock(program: Path, topics: list[str], replicas: int) -> Iterator[Cluster]:
     process = subprocess.Popen(
         [program, "mock", str(BROKERS), str(PARTITIONS), str(replicas), *topics],
         stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
     assert process.stdin and process.stdout
     try:
-        yield process.stdout.readline().strip()
+        yield Cluster(process.stdout.readline().strip(), process.pid)
     finally:
         process.stdin.close()
         process.wait()
 
 
-def load(program: Path, bootstrap: str, topic: str, records: int) -> Took:
-    said = subprocess.run([program, "load", bootstrap, topic, str(PARTITIONS), str(records)],
-                          capture_output=True, text=True, check=True).stdout.split()
-    return Took(*map(float, said))
+def load(program: Path, cluster: Cluster, topic: str, records: int) -> Took:
+    def children() -> float:
+        times = os.times()
+        return times.children_user + times.children_system
+
+    server, client = cluster.worked(), children()
+    command = [program, "load", cluster.bootstrap, topic, str(PARTITIONS), str(records)]
+    writing, reading = subprocess.check_output(command, text=True).split()
+    return Took(float(writing), float(reading), cluster.worked() - server, children() - client)
 
 
 def main() -> int:
@@ -107,7 +125,9 @@ def main() -> int:
             for name, each in zip(("brokerscope", "mock"), zip(*rounds, strict=True), strict=True):
                 print(f"  replicas {replicas}  {name:12}"
                       f"{statistics.median(one.writing for one in each):5.2f} +"
-                      f"{statistics.median(one.reading for one in each):5.2f}")
+                      f"{statistics.median(one.reading for one in each):5.2f}   processor: server "
+                      f"{statistics.median(one.server for one in each):.2f}, client "
+                      f"{statistics.median(one.client for one in each):.2f}")
             factor = statistics.median(theirs.both / ours.both for ours, theirs in rounds)
             print(f"  replicas {replicas}  {factor:.2f} times the speed of the mock", flush=True)
     return 0
