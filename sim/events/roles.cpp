@@ -1,6 +1,7 @@
 #include "sim/events/roles.h"
 
 #include "core/base/assert.h"
+#include "sim/scenario/forms.h"
 
 #include <algorithm>
 
@@ -21,7 +22,24 @@ Roles::Roles(const scenario::Scenario& scenario, trace::NameTable& names)
         clients_.push_back(names.intern(client.id));
 }
 
+/// Real programs come unannounced, and only their coordinator tells what they own.
+void Roles::note_programs(const trace::Event& event) {
+    if (const auto* assigned = std::get_if<trace::PartitionAssigned>(&event.payload)) {
+        const scenario::Client* client = scenario_.client(names_.text(assigned->client));
+        if ((client == nullptr || client->is_real()) &&
+            std::ranges::count(clients_, assigned->client) > 0)
+            owners_[{assigned->group, assigned->partition}] = assigned->client;
+    }
+    if (!std::holds_alternative<trace::NodeStarted>(event.payload)) return;
+    for (const auto* known : {&brokers_, &controllers_, &clients_})
+        if (std::ranges::count(*known, event.node) > 0) return;
+    const std::string_view name = names_.text(event.node);
+    if (!scenario::is_reserved_name(name) && scenario_.service(name) == nullptr)
+        clients_.push_back(event.node);
+}
+
 void Roles::on_event(const trace::Event& event) {
+    if (scenario_.came.outside) note_programs(event);
     if (const auto* elected = std::get_if<trace::LeaderElected>(&event.payload)) {
         leaders_[elected->partition] = elected->leader.value;
         for (const std::int32_t member : elected->isr.view())

@@ -34,6 +34,7 @@ public:
     const std::vector<core::trace::Name>& clients() const { return clients_; }
 
 private:
+    void note_programs(const core::trace::Event& event);
     void add(std::vector<core::trace::Name>& to, const scenario::NodeRef& ref,
              core::RandomStream* random) const;
     core::trace::Name broker_named(std::int32_t id) const;

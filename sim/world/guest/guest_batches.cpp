@@ -114,7 +114,7 @@ std::optional<GuestBatch> GuestBatches::recall(trace::Partition partition,
                                                core::ContentHash content) {
     const std::optional<Place> place = place_of(batch);
     const auto is_same = [&](const GuestBatch& open) {
-        return open.partition == partition &&
+        return !open.is_of_earlier_life && open.partition == partition &&
                (open.content == content ||
                 (place && place == place_of(*core::BatchView::parse(open.records.view()))));
     };
@@ -175,19 +175,24 @@ void GuestBatches::put_back(GuestBatch batch, core::ErrorCode error) {
 }
 
 void GuestBatches::forget_oldest() {
-    const auto view = core::BatchView::parse(open_.front().records.view());
-    (void)recall(open_.front().partition, *view, open_.front().content);
+    close_records(open_.front());
+    open_bytes_ -= open_.front().records.size();
+    open_.pop_front();
+}
+
+void GuestBatches::begin_life() {
+    next_batch_ = trace::BatchNumber{1};
+    for (GuestBatch& batch : open_) batch.is_of_earlier_life = true;
 }
 
 void GuestBatches::give_up(core::Tracer& tracer) {
+    auto remembered = open_records_;
     // A record that went on in another batch is given up with that one, or has had success there.
     for (const GuestBatch& batch : open_ | std::views::reverse)
-        if (close_records(batch) > 0)
+        if (!batch.is_of_earlier_life && close_records(batch) > 0)
             tracer.emit(trace::BatchFailed{batch.partition, batch.number, batch.contents.count(),
                                            batch.error, trace::Outcome::unknown});
-    open_.clear();
-    open_records_.clear();
-    open_bytes_ = 0;
+    open_records_ = std::move(remembered);
 }
 
 }  // namespace brokerscope::sim

@@ -27,6 +27,7 @@ struct GuestBatch {
     core::ContentHash content;
     BatchContents contents;
     core::ErrorCode error = core::ErrorCode::none;  ///< why it had no success so far
+    bool is_of_earlier_life = false;  ///< its records may come again, but in a batch of this one
 };
 
 /// What a program has sent in all its process lives.
@@ -40,8 +41,9 @@ public:
     /// It had no success, or nobody will say: its program may send it again.
     void put_back(GuestBatch batch, core::ErrorCode error);
     /// A new process numbers its batches from 1.
-    void begin_life() { next_batch_ = core::trace::BatchNumber{1}; }
-    /// Nobody will send again what had no success.
+    void begin_life();
+    /// The program seems gone, and what had no success ends without an outcome. It is remembered: a
+    /// library that waits long between two connections comes back with it.
     void give_up(core::Tracer& tracer);
 
 private:

@@ -19,6 +19,8 @@ using core::ApiKey;
 using core::ErrorCode;
 
 GuestWitness::GuestWitness(core::Env& env, GuestMemory& memory) : env_(env), memory_(memory) {
+    // What a crash has left without an answer.
+    while (!memory_.unanswered.empty()) on_closed(memory_.unanswered.begin()->first.link);
     memory_.batches.begin_life();
 }
 
@@ -98,7 +100,7 @@ void GuestWitness::on_produce(Asked asked, trace::Name broker, const core::Share
                     batch->partition, batch->number, core::Offset{-1}, batch->contents.count()});
         }
     }
-    if (!sent.empty()) sent_[asked] = std::move(sent);
+    if (!sent.empty()) memory_.unanswered[asked] = std::move(sent);
 }
 
 bool GuestWitness::on_fetch(GuestLink link, const core::SharedBytes& frame,
@@ -145,7 +147,7 @@ void GuestWitness::on_answer(GuestLink link, const core::FrameInfo& info,
 }
 
 void GuestWitness::on_produced(Asked asked, std::int16_t version, const core::SharedBytes& frame) {
-    auto sent = sent_.extract(asked);
+    auto sent = memory_.unanswered.extract(asked);
     if (sent.empty()) return;
     const auto answer = core::decode_response<core::ProduceResponse>(frame, version);
     const auto answer_to = [&](const GuestBatch& batch) {
@@ -241,11 +243,11 @@ void GuestWitness::on_metadata(std::int16_t version, const core::SharedBytes& fr
 void GuestWitness::on_closed(GuestLink link) {
     readings_.erase(link);
     while (true) {
-        const auto first = sent_.lower_bound({link, INT32_MIN});
-        if (first == sent_.end() || first->first.link != link) return;
+        const auto first = memory_.unanswered.lower_bound({link, INT32_MIN});
+        if (first == memory_.unanswered.end() || first->first.link != link) return;
         for (GuestBatch& batch : first->second)
             memory_.batches.put_back(std::move(batch), ErrorCode::network_exception);
-        sent_.erase(first);
+        memory_.unanswered.erase(first);
     }
 }
 

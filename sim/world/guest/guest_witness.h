@@ -27,7 +27,14 @@ namespace brokerscope::sim {
 
 /// What is known of a program, over all its process lives.
 struct GuestMemory {
+    struct Asked {
+        GuestLink link;
+        std::int32_t correlation_id = 0;
+        friend auto operator<=>(const Asked&, const Asked&) = default;
+    };
+
     GuestBatches batches;
+    std::map<Asked, std::vector<GuestBatch>> unanswered;
     std::map<core::Uuid, std::string> topics;
     std::set<core::trace::Name> read_topics;
     std::string group;                                       ///< that it named before it read
@@ -59,11 +66,7 @@ private:
         std::map<core::trace::Partition, core::Offset> positions;
         bool brought_nothing = false;
     };
-    struct Asked {
-        GuestLink link;
-        std::int32_t correlation_id = 0;
-        friend auto operator<=>(const Asked&, const Asked&) = default;
-    };
+    using Asked = GuestMemory::Asked;
 
     void on_produce(Asked asked, core::trace::Name broker, const core::SharedBytes& frame,
                     const core::DecodedHeader<core::RequestHeader>& header);
@@ -83,7 +86,6 @@ private:
 
     core::Env& env_;
     GuestMemory& memory_;
-    std::map<Asked, std::vector<GuestBatch>> sent_;
     std::map<GuestLink, Reading> readings_;
     /// Where it goes on reading, if nothing moves it.
     std::map<core::trace::Partition, core::Offset> next_;

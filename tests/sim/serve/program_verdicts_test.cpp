@@ -146,6 +146,17 @@ TEST_F(Programs, may_number_anew_what_had_no_answer) {
     EXPECT_EQ(run->report().counts.unknown, 1);
 }
 
+TEST_F(Programs, may_come_back_late_with_what_had_no_answer) {
+    EXPECT_EQ(act("do: {lose: {api: Produce, kind: response, to: clients}}, for: 4s"), "");
+    send(1, test::frame(7, 1, test::order("once", 0)));
+    ASSERT_EQ(gone, std::vector{GuestLink{1}}) << "a program is one of the clients";
+    wait(core::seconds(10));
+    open(2);
+    ask(2, 7, test::order("once", 0));
+    EXPECT_EQ(judged("lost-acked").found, 0);
+    EXPECT_EQ(run->history().clients().front().records.size(), 1u);
+}
+
 TEST_F(Programs, are_advised_against_one_name_for_two_groups) {
     for (const char* group : {"billing", "audit", "audit"})
         ask(1, 0, core::JoinGroupRequest{.group_id = group});
