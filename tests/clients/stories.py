@@ -114,18 +114,24 @@ def must_be_same(what: str, found: Iterable[Any], wanted: Iterable[Any], *,
                              f" {str(list(surplus))[:300]}")
 
 
-def must_be_read(server: Server, reads: list[Read], topic: str) -> None:
-    """What programs read is what lies in the topic."""
+def must_be_read(server: Server, reads: Callable[[], list[Read]], topic: str) -> None:
+    """What programs read is what lies in the topic, once second copies have come, too."""
     def text(content: str) -> str | None:
         return None if content == "-" else bytes.fromhex(content).decode("utf-8", "replace")
 
-    seen = set()
-    for read in reads:
-        partition, timestamp, key, value, _ = read.record.split(":")
-        seen.add((int(partition), read.offset, int(timestamp), text(key), text(value)))
-    there = {(one["partition"], one["offset"], one["timestamp"], one["key"], one["value"])
-             for one in server.records(topic)}
-    must_be_same(f"what was read of {topic}", seen, there)
+    def is_all_read() -> bool:
+        seen = set()
+        for read in reads():
+            partition, timestamp, key, value, _ = read.record.split(":")
+            seen.add((int(partition), read.offset, int(timestamp), text(key), text(value)))
+        there = {(one["partition"], one["offset"], one["timestamp"], one["key"], one["value"])
+                 for one in server.records(topic)}
+        if {one[:2] for one in seen} != {one[:2] for one in there}:
+            return False
+        must_be_same(f"what was read of {topic}", seen, there)
+        return True
+
+    wait_until(f"the offsets that were read are those of {topic}", is_all_read)
 
 
 # --- Stories.
@@ -149,7 +155,9 @@ def everyday(stage: Stage, weather: str) -> None:
     first.ask("join", "workers", TOPIC)
     wait_until("one reads all", lambda: len(first.assigned) == PARTITIONS)
     WEATHERS[weather](server)  # the group has a name by now, which may stand in a fault
-    second.ask("join", "workers", TOPIC)
+    # kafkajs does not try again while it connects, nor @platformatic/kafka at a second new leader.
+    ask = Peer.ask if is_fair else patiently
+    ask(second, "join", "workers", TOPIC)
     wait_until("two share it", lambda: len(first.assigned) == len(second.assigned) == 2)
     time.sleep(0.3)  # a fetch of before may still bring what has another reader by now
 
@@ -158,7 +166,7 @@ def everyday(stage: Stage, weather: str) -> None:
     for codec in writer.about["codecs"]:
         records = records_for(writer, codec)
         how = codec + ("+idempotent" if codec != "none" and writer.can("idempotence") else "")
-        answer = writer.ask("send", TOPIC, how, *records)["sent"]
+        answer = ask(writer, "send", TOPIC, how, *records)["sent"]
         if any(offset < -1 for offset in answer):
             raise AssertionError(f"{codec}: some records were refused: {answer}")
         sent += records
@@ -173,7 +181,7 @@ def everyday(stage: Stage, weather: str) -> None:
                lambda: set(shown(sent)) <= set(shown(one.record for one in all_read())))
     must_be_same("what came back", shown(one.record for one in all_read()), shown(sent),
                  again=not is_fair)
-    must_be_read(server, all_read(), TOPIC)
+    must_be_read(server, all_read, TOPIC)
 
     by_time(first, all_read())
     if not is_fair:  # a commit may fail where a group has just changed: that is for the client
@@ -286,7 +294,11 @@ def lost_answer(stage: Stage, *, idempotent: bool) -> None:
 
 def in_weather(weather: str, stage: Stage) -> None:
     everyday(stage, weather)
-    must_be_sound(stage.server.end())
+    report = stage.server.end()
+    must_be_sound(report)
+    struck = [one for one in report["faults"] if one["action"] != "create-topic" and one["touched"]]
+    if weather != "fair" and not struck:
+        raise AssertionError(f"the weather has stayed fair: {report['faults']}")
 
 
 def crashed_billing(stage: Stage) -> None:

@@ -194,6 +194,9 @@ static void do_topics(void) {
 }
 
 static void do_offset(char** words) {
+    /* rd_kafka_offsets_for_times() goes on asking the leader that it remembers. */
+    const struct rd_kafka_metadata* fresh;
+    if (!rd_kafka_metadata(admin, 1, NULL, &fresh, ANSWER_MS)) rd_kafka_metadata_destroy(fresh);
     rd_kafka_topic_partition_list_t* asked = rd_kafka_topic_partition_list_new(1);
     rd_kafka_topic_partition_list_add(asked, words[1], atoi(words[2]))->offset = atoll(words[3]);
     const rd_kafka_resp_err_t error = rd_kafka_offsets_for_times(admin, asked, ANSWER_MS);

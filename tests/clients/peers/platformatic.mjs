@@ -6,10 +6,10 @@ const folder = `${process.env.NODE_PACKAGES}/node_modules/@platformatic/kafka`
 const { version } = JSON.parse(readFileSync(`${folder}/package.json`))
 const { Admin, Consumer, Producer } = await import(`${folder}/dist/index.js`)
 
-const patience = { retries: 12, retryDelay: 200, timeout: 5000 }
+const patience = { retries: 5, retryDelay: 100, timeout: 5000 }
 const common = { clientId, bootstrapBrokers: bootstrap, ...patience }
 const admin = new Admin(common)
-let consumer, stream
+let consumer
 let positions = new Map()
 
 async function send(topic, how, ...records) {
@@ -39,22 +39,21 @@ async function join(group, topic) {
     ...common, groupId: group, sessionTimeout: 6000, rebalanceTimeout: 6000, heartbeatInterval: 300,
     metadataMaxAge: 1000, maxWaitTime: 100, autocommit: false
   })
+  consumer.on('error', () => {}) // its stream tells it, too
   consumer.on('consumer:group:rebalance', () => tell({ assigned: [] }))
   consumer.on('consumer:group:join', ({ assignments }) => {
     positions = new Map()
     tell({ assigned: assignments?.find(one => one.topic === topic)?.partitions ?? [] })
   })
-  await read(topic)
-}
-
-// A leader that moves ends its stream with an error: an application begins another.
-async function read(topic) {
-  const again = error => {
+  // A leader that moves ends its stream with an error, and it never looks for its coordinator a
+  // second time: an application begins anew, with another consumer.
+  const again = async error => {
     process.stderr.write(`platformatic peer: ${error.message}\n`)
-    setTimeout(() => read(topic).catch(again), 300)
+    consumer.close(true).catch(() => {})
+    await join(group, topic).catch(again)
   }
-  stream = await consumer.consume({ topics: [topic], mode: 'committed', fallbackMode: 'earliest' })
-  stream.on('error', again)
+  const stream = await consumer.consume({ topics: [topic], mode: 'committed', fallbackMode: 'earliest' })
+  stream.once('error', again)
   stream.on('data', message => {
     tellRecord({ ...message, headers: [...message.headers] })
     positions.set(message.partition, {
@@ -76,6 +75,7 @@ await serve(
     delete: topic => admin.deleteTopics({ topics: [topic] }),
     topics: async () => ({ topics: await admin.listTopics() }),
     offset: async (topic, partition, time) => {
+      admin.clearMetadata() // else it goes on asking the leader that it remembers
       const asked = { partitionIndex: Number(partition), timestamp: BigInt(time) }
       const [found] = await admin.listOffsets({ topics: [{ name: topic, partitions: [asked] }] })
       return { offset: Number(found.partitions[0].offset) }
