@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Programs come to `brokerscope serve` and go again, in good order or not, for as long as is asked for.
 Afterwards it must have as many files open as before, and take no more memory than it did halfway.
+The checks remember every record, so that in the second half nobody writes any.
 Exit code 77: kcat is not installed.
 
     soak.py BROKERSCOPE [--minutes 10]
@@ -67,6 +68,11 @@ def read(bootstrap: str, name: str) -> None:
     reader.wait()
 
 
+def look(bootstrap: str, name: str) -> None:
+    subprocess.run(["kcat", "-b", bootstrap, "-X", f"client.id={name}", "-L"], capture_output=True,
+                   timeout=60)
+
+
 def hang(bootstrap: str, _: str) -> None:
     """Half a request, then silence, then gone."""
     host, port = random.choice(bootstrap.split(",")).split(":")
@@ -94,8 +100,9 @@ def main() -> int:
 
         def come_and_go(number: int) -> int:
             visits = 0
-            while time.monotonic() - began < asked.minutes * 60:
-                random.choice((write, read, hang))(server.bootstrap, f"program-{number}")
+            while (passed := (time.monotonic() - began) / 60) < asked.minutes:
+                visit = random.choice((write if passed < asked.minutes / 2 else look, read, hang))
+                visit(server.bootstrap, f"program-{number}")
                 visits += 1
             return visits
 
