@@ -1,6 +1,6 @@
 # A test runs for a moment and is compiled from scratch: full optimisation of its own code would cost
 # more than it gains. What it tests is compiled as it is shipped.
-add_compile_options($<$<CONFIG:Release>:-O1>)
+add_compile_options($<$<CONFIG:Release>:-Og>)
 
 precompile(tests LIBRARIES GTest::gtest GTest::gmock HEADERS <gtest/gtest.h> <gmock/gmock.h>)
 if(TARGET gui_canvas)
