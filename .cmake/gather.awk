@@ -1,11 +1,12 @@
 # Gathers many small sources into a few that include them: headers are what a compiler spends its
 # time on.
 #
-#   awk -v groups=12 -v out=DIR -f gather.awk FILE…    writes DIR/unity_0.cpp … (only what changes)
+#   awk -v size=40 -v out=DIR -f gather.awk FILE…
 #
-# Files that declare the same name in an anonymous namespace go into different sources; a file that
-# opens an enum to everybody behind it comes last in its own. With -v more=1 there may be more groups
-# than were asked for, where names clash; their number is printed.
+# writes DIR/unity_0.cpp … (only what changes), of at most `size` files each, and prints how many they are.
+# Neighbours stay together, since they read the same headers. Files that declare the same name in an
+# anonymous namespace go into different sources; a file that opens an enum to everybody behind it comes
+# last in its own.
 
 function declared(line,    name) {
     gsub(/<[^<>]*>/, "", line)
@@ -25,36 +26,33 @@ function declared(line,    name) {
     return name
 }
 
-# By its name, so that a new file does not move the others.
-function place(file,    g, n, names, best, clash, i, t, placed) {
+# An alias may be said twice, in the same words.
+function clashes(file, g,    n, names, i, said) {
     n = split(names_of[file], names, " ")
-    best = -1
-    for (i = 1; i <= length(file); ++i)
-        placed = (placed * 31 + index(letters, substr(file, i, 1))) % 9973
-    for (t = 0; t < groups && best < 0; ++t) {
-        g = (placed + t) % groups
-        clash = 0
-        for (i = 1; i <= n && !clash; ++i) clash = ((g, names[i]) in taken)
-        if (!clash) best = g
+    for (i = 1; i <= n; ++i) {
+        said = alias[file, names[i]]
+        if ((g, names[i]) in taken && (said == "" || said != taken[g, names[i]])) return 1
     }
-    if (best < 0 && more) best = groups++
-    if (best < 0) {
-        print "gather.awk: no group is left for " file ": raise `groups`" > "/dev/stderr"
-        failed = 1
-        best = 0
-    }
-    for (i = 1; i <= n; ++i) taken[best, names[i]] = 1
-    text[best] = text[best] "#include \"" file "\"\n"
+    return 0
 }
 
-BEGIN { letters = "abcdefghijklmnopqrstuvwxyz_0123456789/." }
+function place(file,    g, n, names, i) {
+    for (g = 0; members[g] >= size || clashes(file, g); ++g) continue
+    if (g == groups) ++groups
+    ++members[g]
+    n = split(names_of[file], names, " ")
+    for (i = 1; i <= n; ++i) taken[g, names[i]] = alias[file, names[i]]
+    text[g] = text[g] "#include \"" file "\"\n"
+}
+
 FNR == 1 { files[++count] = FILENAME; hidden = 0 }
 /^namespace \{/ { hidden = 1; next }
 /^\}  \/\/ namespace$/ { hidden = 0 }
 /^using enum / { opens_enum[FILENAME] = 1 }
-hidden && /^[A-Za-z]/ && !/^(template|namespace|public|private|TEST|INSTANTIATE)/ {
+hidden && /^[A-Za-z]/ && !/^(template|namespace|public|private|static_assert|TEST|INSTANTIATE)/ {
     name = declared($0)
     if (name != "") names_of[FILENAME] = names_of[FILENAME] " " name
+    if (/^using .*;$/) alias[FILENAME, name] = $0
 }
 
 END {
@@ -73,6 +71,5 @@ END {
         if (before != text[g]) printf "%s", text[g] > path
         close(path)
     }
-    if (more) print groups
-    exit failed
+    print groups
 }

@@ -2,7 +2,8 @@
 # more than it gains. What it tests is compiled as it is shipped.
 add_compile_options($<$<CONFIG:Release>:-Og>)
 
-precompile(tests LIBRARIES GTest::gtest GTest::gmock HEADERS <gtest/gtest.h> <gmock/gmock.h>)
+precompile(tests LIBRARIES GTest::gtest GTest::gmock
+           HEADERS <filesystem> <fstream> <gtest/gtest.h> <gmock/gmock.h> <sim/world/node/world.h>)
 if(TARGET gui_canvas)
     precompile(window_tests LIBRARIES GTest::gtest GTest::gmock Qt6::Widgets
                HEADERS <gtest/gtest.h> ${precompiled_for_window}

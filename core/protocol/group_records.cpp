@@ -12,7 +12,7 @@ namespace {
 
 static_assert(std::variant_size_v<GroupRecordKey> == std::variant_size_v<GroupRecordValue>);
 
-constexpr std::array<std::string_view, std::variant_size_v<GroupRecordKey>> names{
+constexpr std::array<std::string_view, std::variant_size_v<GroupRecordKey>> key_names{
     "OffsetCommit",
     "GroupMetadata",
     "ConsumerGroupMetadata",
@@ -54,7 +54,7 @@ void visit_type(std::int16_t record_type, const auto& visit) {
 }
 
 template <class Value>
-std::expected<GroupRecordValue, DecodeError> decode_as(const SharedBytes& bytes) {
+std::expected<GroupRecordValue, DecodeError> decode_value_as(const SharedBytes& bytes) {
     Decoder head{bytes, 0, 0, false};
     const auto version = head.integer<std::int16_t>();
     if (head.error()) return std::unexpected(*head.error());
@@ -70,7 +70,7 @@ std::expected<GroupRecordValue, DecodeError> decode_as(const SharedBytes& bytes)
 
 }  // namespace
 
-std::string_view name_of(const GroupRecordKey& key) { return names[key.index()]; }
+std::string_view name_of(const GroupRecordKey& key) { return key_names[key.index()]; }
 
 Bytes encode_group_key(const GroupRecordKey& key) {
     return std::visit(
@@ -115,7 +115,7 @@ std::expected<GroupRecordValue, DecodeError> decode_group_value(const GroupRecor
     const auto record_type = std::visit([](const auto& fields) { return fields.record_type; }, key);
     visit_type<GroupRecordKey>(
         record_type, [&]<std::size_t index>(std::integral_constant<std::size_t, index>) {
-            read = decode_as<std::variant_alternative_t<index, GroupRecordValue>>(bytes);
+            read = decode_value_as<std::variant_alternative_t<index, GroupRecordValue>>(bytes);
         });
     return read;
 }

@@ -150,7 +150,7 @@ Rejection change(const ConfigControl& control, const Resource& resource, const C
     return {};
 }
 
-std::vector<std::string> parts_of(std::string_view list) {
+std::vector<std::string> items_of(std::string_view list) {
     std::vector<std::string> parts;
     for (const auto part : std::views::split(list, ','))
         if (const std::string_view text(part.begin(), part.end()); !text.empty())
@@ -164,8 +164,8 @@ std::optional<std::string> altered_list(const ConfigMap& now, const std::string&
                                         Operation operation, std::string_view change) {
     if (name != "cleanup.policy" && name != "log.cleanup.policy") return std::nullopt;
     const auto set = now.find(name);
-    std::vector<std::string> parts = parts_of(set == now.end() ? "delete" : set->second);
-    for (std::string& part : parts_of(change)) {
+    std::vector<std::string> parts = items_of(set == now.end() ? "delete" : set->second);
+    for (std::string& part : items_of(change)) {
         const auto known = std::ranges::find(parts, part);
         if (operation == Operation::append && known == parts.end())
             parts.push_back(std::move(part));

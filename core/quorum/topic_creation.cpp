@@ -24,15 +24,15 @@ using Result = CreateTopicsResponse::CreatableTopicResult;
 /// Most records that one request may make (QuorumController.MAX_RECORDS_PER_USER_OP).
 constexpr std::int32_t records_max = 10'000;
 
-struct Refusal {
+struct CreationRefusal {
     ErrorCode error = ErrorCode::none;
     std::string why;
 };
 template <class T>
-using Decided = std::expected<T, Refusal>;
+using Decided = std::expected<T, CreationRefusal>;
 
-std::unexpected<Refusal> refuse(ErrorCode error, std::string why) {
-    return std::unexpected(Refusal{error, std::move(why)});
+std::unexpected<CreationRefusal> refuse(ErrorCode error, std::string why) {
+    return std::unexpected(CreationRefusal{error, std::move(why)});
 }
 
 /// Names that differ only in `.` and `_` would meet in metric names.

@@ -9,16 +9,17 @@ namespace brokerscope::core {
 
 namespace {
 
-using Result = DeleteTopicsResponse::DeletableTopicResult;
+using DeletionResult = DeleteTopicsResponse::DeletableTopicResult;
 /// By name, or by id: the other one is missing.
 using Wanted = std::pair<std::optional<std::string>, Uuid>;
 /// How often each is named.
 using AllWanted = std::map<Wanted, int>;
 
-Result delete_topic(const MetadataImage& image, const Wanted& wanted, const AllWanted& all) {
+DeletionResult delete_topic(const MetadataImage& image, const Wanted& wanted,
+                            const AllWanted& all) {
     const auto& [name, id] = wanted;
     const auto refuse = [&](ErrorCode error, std::string why) {
-        return Result{name, id, error, std::move(why)};
+        return DeletionResult{name, id, error, std::move(why)};
     };
     if (!name && id.is_zero())
         return refuse(ErrorCode::invalid_request, "Neither topic name nor id were specified.");
@@ -49,7 +50,8 @@ DeleteTopicsResponse delete_topics(const MetadataImage& image, const DeleteTopic
     for (const std::string& name : request.topic_names) ++all[{name, Uuid{}}];
     DeleteTopicsResponse response;
     for (const auto& [wanted, times] : all) {
-        const Result& result = response.responses.emplace_back(delete_topic(image, wanted, all));
+        const DeletionResult& result =
+            response.responses.emplace_back(delete_topic(image, wanted, all));
         if (result.error_code == ErrorCode::none)
             records.emplace_back(RemoveTopicRecord{result.topic_id});
     }

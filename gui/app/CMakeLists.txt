@@ -19,3 +19,4 @@ brokerscope_library(gui/app QT COLD
 
 add_executable(brokerscope-gui main.cpp)
 target_link_libraries(brokerscope-gui PRIVATE gui_app brokerscope_flags)
+use_precompiled(brokerscope-gui window)

@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr Bilingual nothing{
+constexpr Bilingual nothing_followed{
     "Name a record, or click one in the logs and press F: everything that happens to it stands "
     "here, and it is lit wherever it is.",
     "输入一条消息的名字，或在日志里点中它再按 F：它的经历会列在这里，它在哪里，哪里就亮起来。"};
@@ -99,7 +99,7 @@ void FollowPanel::showRecord() {
 
 void FollowPanel::showRows() {
     const bool any = model_->rowCount() > 0;
-    hint_->setText(workspace_.say(workspace_.followed().empty() ? nothing : not_yet));
+    hint_->setText(workspace_.say(workspace_.followed().empty() ? nothing_followed : not_yet));
     hint_->setVisible(!any);
     table_->setVisible(any);
     stop_->setVisible(!workspace_.followed().empty());

@@ -21,8 +21,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr Bilingual nothing{"Click a thing on the stage or in the logs: its values stand here.",
-                            "点击舞台或日志中的任何东西，它的数值会显示在这里。"};
+constexpr Bilingual nothing_inspected{
+    "Click a thing on the stage or in the logs: its values stand here.",
+    "点击舞台或日志中的任何东西，它的数值会显示在这里。"};
 constexpr std::size_t visited_max = 64;
 
 bool leads(const QModelIndex& index) {
@@ -104,7 +105,7 @@ InspectorPanel::InspectorPanel(Workspace& workspace, QWidget* parent)
 }
 
 void InspectorPanel::retranslate() {
-    hint_->setText(workspace_.say(nothing));
+    hint_->setText(workspace_.say(nothing_inspected));
     back_->setToolTip(workspace_.say({"What was selected before", "上一个选中项"}));
     forward_->setToolTip(workspace_.say({"What was selected after", "下一个选中项"}));
     life_->setText(workspace_.say({"Follow", "跟踪"}));

@@ -24,7 +24,7 @@ using sim::scene::Bilingual;
 namespace {
 
 /// `record:orders/0@broker-1#2` for people: `order 3`.
-QString nameOf(const QString& entity, const Workspace& workspace) {
+QString entityName(const QString& entity, const Workspace& workspace) {
     QString id = entity.section(QLatin1Char(':'), 1);
     if (!entity.startsWith(QStringLiteral("record:"))) return id;
     const QString record = toQt(workspace.recordOf(fromQt(entity)));
@@ -41,7 +41,7 @@ QString nameOf(const QString& entity, const Workspace& workspace) {
 QString pointedAt(const Screen& screen, const Workspace& workspace) {
     const bool nodes =
         !screen.right_points.empty() && screen.right_points.front().starts_with("node:");
-    return nameOf(toQt(nodes ? sim::node_under(screen.pointed) : screen.pointed), workspace);
+    return entityName(toQt(nodes ? sim::node_under(screen.pointed) : screen.pointed), workspace);
 }
 
 QString coloured(const QString& text, QColor colour) {
@@ -56,8 +56,8 @@ QString rightOf(const Screen& screen, const Workspace& workspace) {
     if (screen.kind != QuestionKind::point) return right;
     for (const std::string& point : screen.right_points) {
         if (point.starts_with("record:") && !right.isEmpty()) break;
-        right +=
-            (right.isEmpty() ? QString() : QStringLiteral(", ")) + nameOf(toQt(point), workspace);
+        right += (right.isEmpty() ? QString() : QStringLiteral(", ")) +
+                 entityName(toQt(point), workspace);
     }
     return right;
 }
@@ -97,7 +97,7 @@ void LessonView::showOutcome(const Screen& screen) {
         text = say({"You said %1.", "你答 %1。"}).arg(*screen.number);
     if (screen.phase == Phase::going && !screen.pointed.empty())
         text = say({"You pointed at %1.", "你点了 %1。"})
-                   .arg(nameOf(toQt(screen.pointed), workspace_));
+                   .arg(entityName(toQt(screen.pointed), workspace_));
     const QString right = screen.phase == Phase::told ? rightOf(screen, workspace_) : QString();
     if (!right.isEmpty() && !screen.right) text = say({"It is %1.", "是 %1。"}).arg(right);
     if (screen.phase == Phase::told && screen.right) {

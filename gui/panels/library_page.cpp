@@ -52,7 +52,7 @@ std::size_t rankOf(std::string_view group) {
     return static_cast<std::size_t>(at - std::begin(groups));
 }
 
-QString nameOf(const std::string& group, std::string_view language) {
+QString groupName(const std::string& group, std::string_view language) {
     const std::size_t rank = rankOf(group);
     return rank < std::size(groups) ? toQt(groups[rank].name, language) : toQt(group);
 }
@@ -225,7 +225,7 @@ void LibraryPage::fill() {
             if (!group.empty()) ++row;
             group = card.group;
             column = 0;
-            auto* name = new QLabel(nameOf(group, workspace_.language()), page);
+            auto* name = new QLabel(groupName(group, workspace_.language()), page);
             name->setObjectName(QStringLiteral("heading"));
             name->setContentsMargins(0, row == 0 ? 0 : 2 * grid, 0, 0);
             cells->addWidget(name, row++, 0, 1, columns_);

@@ -17,7 +17,7 @@ namespace {
 
 /// `clients.shop.producer."enable.idempotence"` for people: `shop: enable.idempotence`;
 /// `clients.billing.process.threads.by`: `billing: threads.by`.
-QString nameOf(const std::string& path) {
+QString settingName(const std::string& path) {
     const QString text = toQt(path);
     if (!text.startsWith(u"clients."_s))
         return text.endsWith(u'"') ? text.section(u'"', -2, -2) : text.section(u'.', -1);
@@ -70,7 +70,7 @@ void SettingBoxes::show(const std::vector<sim::lesson::SettingChoice>& settings,
         names_.clear();
         boxes_.clear();
         for (const sim::lesson::SettingChoice& setting : settings) {
-            auto* name = new QLabel(nameOf(setting.path), this);
+            auto* name = new QLabel(settingName(setting.path), this);
             auto* box = new ChoiceBox(this);
             box->setObjectName(u"set:"_s + name->text().section(u' ', -1));
             box->setAccessibleName(name->text());

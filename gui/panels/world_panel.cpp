@@ -21,7 +21,7 @@ using sim::scene::DiskShown;
 
 namespace {
 
-std::string nameOf(trace::Partition partition, const sim::scene::Moment& moment) {
+std::string partitionName(trace::Partition partition, const sim::scene::Moment& moment) {
     return std::string(moment.view.names().text(partition.topic)) + "/" +
            std::to_string(partition.index);
 }
@@ -188,7 +188,7 @@ bool WorldPanel::pressInLogs(const std::string& id) {
     sim::scene::Moment moment = workspace_.playback()->moment();
     if (id.starts_with("partition:")) {
         for (const trace::Partition& partition : sim::scene::partitions_in_order(moment)) {
-            if ("partition:" + nameOf(partition, moment) == id)
+            if ("partition:" + partitionName(partition, moment) == id)
                 logs_view_ = {.partition = partition, .first = {}};
         }
         logs_->refresh();
@@ -282,7 +282,7 @@ void WorldPanel::followFocus() {
         const std::string place = id.substr(id.find(':') + 1);
         const std::string name = place.substr(0, place.find('@'));
         for (const trace::Partition& partition : partitions) {
-            if (nameOf(partition, moment) != name) continue;
+            if (partitionName(partition, moment) != name) continue;
             if (partition == shown) return;
             if (!other) other = partition;
         }

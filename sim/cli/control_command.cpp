@@ -12,7 +12,7 @@ namespace brokerscope::sim::cli {
 
 namespace {
 
-struct Options {
+struct ControlFlags {
     std::string socket;
     std::vector<std::string> asked;
 };
@@ -29,7 +29,7 @@ std::string connect(Protocol::iostream& server, const std::string& path) {
     }
 }
 
-int control(const Common& common, const Options& options) {
+int control(const Common& common, const ControlFlags& options) {
     Protocol::iostream server;
     if (const std::string why = connect(server, options.socket); !why.empty()) {
         complain(fmt::format("brokerscope: {}: no server listens there ({})", options.socket, why));
@@ -54,7 +54,7 @@ int control(const Common& common, const Options& options) {
 
 void add_control(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command = app.add_subcommand("control", "a word to a cluster that serves");
-    auto options = std::make_shared<Options>();
+    auto options = std::make_shared<ControlFlags>();
     command->add_option("SOCKET", options->socket, "the one that `serve --control` made")
         ->required();
     command->add_option("WHAT", options->asked,

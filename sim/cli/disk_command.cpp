@@ -33,7 +33,7 @@ bool is_free(const std::string& folder) {
     return false;
 }
 
-bool write_file(const std::filesystem::path& path, core::BytesView content) {
+bool write_bytes(const std::filesystem::path& path, core::BytesView content) {
     std::error_code error;
     std::filesystem::create_directories(path.parent_path(), error);
     WholeFile file(path.string());
@@ -55,7 +55,7 @@ int write_disk(const Common& common, const DiskOptions& options, World& world, N
     std::string files;
     for (const std::string& path : paths_of(world, node)) {
         const core::Bytes content = *world.disk(node, path).read(path);
-        if (!write_file(std::filesystem::path(options.out) / path, content))
+        if (!write_bytes(std::filesystem::path(options.out) / path, content))
             return exit_not_as_expected;
         files += common.json ? fmt::format("{}{{\"path\": \"{}\", \"bytes\": {}}}",
                                            files.empty() ? "" : ", ", path, content.size())

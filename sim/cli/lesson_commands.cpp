@@ -88,7 +88,7 @@ void list_one(const Common& common, const lesson::Lesson& one, Json& json) {
                           one.title.in(common.language)));
 }
 
-int list(const Common& common, const OwnCourse& own) {
+int list_lessons(const Common& common, const OwnCourse& own) {
     const auto library = library_told(own);
     if (!library) return exit_bad_input;
     Json json = Json::array();
@@ -122,7 +122,7 @@ struct ShowOptions {
 };
 
 /// Every step with its texts; of a question also the answers.
-Json json_of(const lesson::LessonPage& page) {
+Json page_json(const lesson::LessonPage& page) {
     using Kind = lesson::PageStep::Kind;
     Json steps = Json::array();
     for (const lesson::PageStep& step : page.steps) {
@@ -149,7 +149,7 @@ Json json_of(const lesson::LessonPage& page) {
             {"takeaway", lesson::plain(page.takeaway)}};
 }
 
-int show(const Common& common, const ShowOptions& options) {
+int show_lesson(const Common& common, const ShowOptions& options) {
     auto library = library_told(options.own);
     if (!library) return exit_bad_input;
     const lesson::Lesson* one = find(*library, options.id);
@@ -165,7 +165,7 @@ int show(const Common& common, const ShowOptions& options) {
             complain("brokerscope: a handout is Markdown: it has no --json");
             return exit_bad_input;
         }
-        print(json_of(page).dump(2) + "\n");
+        print(page_json(page).dump(2) + "\n");
         return exit_ok;
     }
     if (!options.handout) {
@@ -191,7 +191,7 @@ struct CheckOptions {
     std::string file;
 };
 
-void tell(const Common& common, const lesson::Judged& judged, Json& json) {
+void tell_judged(const Common& common, const lesson::Judged& judged, Json& json) {
     if (common.json) {
         Json goal = Json::array();
         for (const lesson::Finding& finding : judged.goal)
@@ -231,7 +231,7 @@ int check(const Common& common, const CheckOptions& options) {
         return exit_bad_input;
     }
     Json json;
-    tell(common, *judged, json);
+    tell_judged(common, *judged, json);
     if (common.json) print(json.dump(2) + "\n");
     return judged->reached ? exit_ok : exit_not_as_expected;
 }
@@ -386,7 +386,7 @@ void add_lesson(CLI::App& app, const Common& common, int& exit) {
     CLI::App* lists = command->add_subcommand("list", "the course's lessons");
     auto own = std::make_shared<OwnCourse>();
     own->add_to(*lists);
-    lists->callback([&common, &exit, own] { exit = list(common, *own); });
+    lists->callback([&common, &exit, own] { exit = list_lessons(common, *own); });
 
     CLI::App* begins = command->add_subcommand("new", "writes a lesson to begin with");
     auto file = std::make_shared<std::string>();
@@ -416,7 +416,7 @@ void add_lesson(CLI::App& app, const Common& common, int& exit) {
     shows->add_flag("--handout", show_options->handout,
                     "as Markdown, with a picture of each stop beside it");
     shows->add_option("--out", show_options->out, "the folder of the pictures; default: here");
-    shows->callback([&common, &exit, show_options] { exit = show(common, *show_options); });
+    shows->callback([&common, &exit, show_options] { exit = show_lesson(common, *show_options); });
 
     CLI::App* checks = command->add_subcommand("check", "judges a saved solution of a challenge");
     auto check_options = std::make_shared<CheckOptions>();

@@ -18,7 +18,7 @@ namespace brokerscope::sim::cli {
 
 namespace {
 
-struct Options {
+struct RunFlags {
     ScenarioChoice choice;
     bool all_variants = false;
     std::vector<std::string> compare;
@@ -61,7 +61,7 @@ std::int64_t planned_records(const scenario::Scenario& scenario) {
     return planned;
 }
 
-void show(Progress& progress, Run& run) {
+void show_progress(Progress& progress, Run& run) {
     const std::int64_t planned = planned_records(run.scenario());
     const std::int64_t sent = run.history().counts().sent;
     progress.show(
@@ -78,7 +78,7 @@ std::optional<Finished> run_one(const Common& common, const std::string& trace_f
     Run run(loaded.scenario);
     Progress progress(common, choice.name);
     const auto go_on = [&] {
-        if (progress.is_due()) show(progress, run);
+        if (progress.is_due()) show_progress(progress, run);
         return !was_interrupted();
     };
     if (until == core::Instant::never())
@@ -123,7 +123,7 @@ struct Column {
 
 /// The run itself and all that it is compared with, none of them twice. Complains, and returns
 /// nothing, if one of them is no valid scenario.
-std::optional<std::vector<Column>> columns_of(const Options& options) {
+std::optional<std::vector<Column>> columns_of(const RunFlags& options) {
     std::vector<ComparedRun> wanted;
     const std::string& variant = options.choice.variant;
     wanted.push_back({variant.empty() ? "story" : variant, options.choice});
@@ -151,7 +151,7 @@ std::optional<std::vector<Column>> columns_of(const Options& options) {
 constexpr int other_seeds = 2;
 
 /// Judged is only the run itself: what it is compared with need not come out as the file expects.
-int compare(const Common& common, const Options& options, core::Instant until) {
+int compare(const Common& common, const RunFlags& options, core::Instant until) {
     auto columns = columns_of(options);
     if (!columns) return exit_bad_input;
     if (columns->size() < 2) {
@@ -188,7 +188,7 @@ int compare(const Common& common, const Options& options, core::Instant until) {
     return exit;
 }
 
-int run(const Common& common, const Options& options) {
+int run(const Common& common, const RunFlags& options) {
     core::Instant until = core::Instant::never();
     if (!options.until.empty()) {
         const auto time = scenario::parse_duration(options.until);
@@ -227,7 +227,7 @@ int run(const Common& common, const Options& options) {
 
 void add_run(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command = app.add_subcommand("run", "run a scenario and judge it");
-    auto options = std::make_shared<Options>();
+    auto options = std::make_shared<RunFlags>();
     options->choice.add_to(*command);
     command->add_flag("--all-variants", options->all_variants, "the story and all its variants")
         ->excludes("--variant");

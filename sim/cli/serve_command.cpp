@@ -23,7 +23,7 @@ namespace brokerscope::sim::cli {
 
 namespace {
 
-struct Options {
+struct ServeFlags {
     ScenarioChoice choice;
     std::string address = "127.0.0.1";
     std::string advertise;
@@ -114,7 +114,7 @@ private:
     bool is_shown_ = false;
 };
 
-bool record(Server& server, const Options& options, const LoadedScenario& loaded) {
+bool keep_recording(Server& server, const ServeFlags& options, const LoadedScenario& loaded) {
     Run& run = server.run();
     run.recorder().finish();
     TraceHeader header = trace_header(loaded, options.choice);
@@ -126,7 +126,7 @@ bool record(Server& server, const Options& options, const LoadedScenario& loaded
     return saved.has_value();
 }
 
-bool open_control(Server& server, const Options& options) {
+bool open_control(Server& server, const ServeFlags& options) {
     const nlohmann::ordered_json greeting{{"brokerscope", product_version()},
                                           {"control", control_version},
                                           {"bootstrap.servers", server.bootstrap_servers()}};
@@ -141,7 +141,7 @@ bool open_control(Server& server, const Options& options) {
 }
 
 /// Errors: what would go wrong later, when a run is at stake.
-std::expected<ServerOptions, std::string> server_options(const Options& options,
+std::expected<ServerOptions, std::string> server_options(const ServeFlags& options,
                                                          std::size_t brokers) {
     if (options.port + brokers - 1 > UINT16_MAX)
         return std::unexpected(
@@ -176,7 +176,7 @@ void allow_many_connections() {
     setrlimit(RLIMIT_NOFILE, &files);
 }
 
-int serve(const Common& common, const Options& options) {
+int serve(const Common& common, const ServeFlags& options) {
     core::Instant last = core::Instant::never();
     if (!options.last.empty()) {
         const auto time = scenario::parse_duration(options.last);
@@ -219,7 +219,7 @@ int serve(const Common& common, const Options& options) {
     int exit = was_interrupted() ? int{exit_interrupted} : exit_code(report);
     tell(common, report, "");
     if (common.json) print(to_json(report, {}, 1) + "\n");
-    if (!options.record.empty() && !record(server, options, *loaded))
+    if (!options.record.empty() && !keep_recording(server, options, *loaded))
         exit = std::max(exit, int{exit_not_as_expected});
     return exit;
 }
@@ -229,7 +229,7 @@ int serve(const Common& common, const Options& options) {
 void add_serve(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command =
         app.add_subcommand("serve", "a simulated cluster on loopback ports, for real clients");
-    auto options = std::make_shared<Options>();
+    auto options = std::make_shared<ServeFlags>();
     options->choice.add_to(*command);
     command->get_option("SCENARIO")->required(false);
     command->add_option("--port", options->port,

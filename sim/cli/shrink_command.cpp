@@ -13,14 +13,14 @@ namespace brokerscope::sim::cli {
 
 namespace {
 
-struct Options {
+struct ShrinkFlags {
     ScenarioChoice choice;
     std::string check;
     std::string out;
     int jobs = workers_of_this_machine();
 };
 
-int shrink(const Common& common, const Options& options) {
+int shrink(const Common& common, const ShrinkFlags& options) {
     auto loaded = load(options.choice);
     if (!loaded) return exit_bad_input;
     Progress progress(common, "shrink " + options.choice.name);
@@ -53,7 +53,7 @@ int shrink(const Common& common, const Options& options) {
 void add_shrink(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command =
         app.add_subcommand("shrink", "the smallest scenario that still breaks the same check");
-    auto options = std::make_shared<Options>();
+    auto options = std::make_shared<ShrinkFlags>();
     options->choice.add_to(*command);
     command->add_option("--check", options->check,
                         "the check or invariant that must go on finding");

@@ -21,7 +21,7 @@ namespace {
 namespace fs = std::filesystem;
 using Clock = std::chrono::steady_clock;
 
-struct Options {
+struct SweepFlags {
     std::vector<std::string> names;
     std::string seeds = "1..100";
     std::string variant;
@@ -87,7 +87,7 @@ int exit_code(const Tally& tally) {
 }
 
 /// Summary, and a file for CI servers. False: that could not be written.
-bool tell(const Common& common, const Tally& tally, const std::string& junit) {
+bool tell_tally(const Common& common, const Tally& tally, const std::string& junit) {
     if (common.json)
         print(to_json(tally));
     else if (!common.quiet)
@@ -115,7 +115,7 @@ std::vector<std::string> scenarios_in(const std::string& name) {
 }
 
 /// The story, and with `--all-variants` all that the file has; false if it is no scenario.
-bool add_scenario(const std::string& name, const Options& options,
+bool add_scenario(const std::string& name, const SweepFlags& options,
                   std::vector<SweptScenario>& scenarios) {
     std::vector<std::string> variants = {options.variant};
     for (std::size_t i = 0; i < variants.size(); ++i) {
@@ -137,7 +137,7 @@ bool add_scenario(const std::string& name, const Options& options,
     return true;
 }
 
-std::optional<std::vector<SweptScenario>> scenarios_of(const Options& options) {
+std::optional<std::vector<SweptScenario>> scenarios_of(const SweepFlags& options) {
     std::vector<SweptScenario> scenarios;
     if (options.random) {
         const std::string file = "random-{seed}.yaml";
@@ -162,7 +162,7 @@ std::optional<std::vector<SweptScenario>> scenarios_of(const Options& options) {
 /// Keeps `tally` in the file now and then, tells how far it is, saves scenarios that failed.
 class Bookkeeper {
 public:
-    Bookkeeper(const Common& common, const Options& options, std::string out)
+    Bookkeeper(const Common& common, const SweepFlags& options, std::string out)
         : options_(options), out_(std::move(out)), progress_(common, "sweep") {}
 
     bool go_on(const SweepProgress& now) {
@@ -196,7 +196,7 @@ private:
             could_write_;
     }
 
-    const Options& options_;
+    const SweepFlags& options_;
     std::string out_;
     Progress progress_;
     Clock::time_point began_ = Clock::now();
@@ -222,7 +222,7 @@ std::expected<Tally, std::string> earlier(const std::string& out,
     return tally;
 }
 
-int sweep(const Common& common, const Options& options) {
+int sweep(const Common& common, const SweepFlags& options) {
     if (options.print) {
         print(ordinary_scenario(*options.print));
         return exit_ok;
@@ -259,7 +259,7 @@ int sweep(const Common& common, const Options& options) {
         books.keep(*tally);
         could_write = books.could_write();
     }
-    could_write = tell(common, *tally, junit) && could_write;
+    could_write = tell_tally(common, *tally, junit) && could_write;
     // mpirun ends all processes as soon as one ends with another code than 0. What the others have
     // to do yet would never be done: the verdict is that of `merge`.
     const int found = is_launched && !out.empty() ? int{exit_ok} : exit_code(*tally);
@@ -276,15 +276,15 @@ int merge(const Common& common, const std::vector<std::string>& files, const std
             return refuse(fmt::format("{}: {}", file, added.error()));
     }
     if (!out.empty() && !write_file(out, to_json(sum))) return exit_not_as_expected;
-    return tell(common, sum, junit) ? exit_code(sum)
-                                    : std::max(exit_code(sum), int{exit_not_as_expected});
+    return tell_tally(common, sum, junit) ? exit_code(sum)
+                                          : std::max(exit_code(sum), int{exit_not_as_expected});
 }
 
 }  // namespace
 
 void add_sweep(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command = app.add_subcommand("sweep", "many seeds of scenarios, on all cores");
-    auto options = std::make_shared<Options>();
+    auto options = std::make_shared<SweepFlags>();
     command->add_option("SCENARIO", options->names, "ids, paths, or folders of scenarios");
     command->add_option("--seeds", options->seeds, "A..B")->capture_default_str();
     command->add_option("--variant", options->variant, "a variant of the file");

@@ -16,7 +16,7 @@ namespace {
 
 namespace trace = core::trace;
 
-enum Kind : std::uint8_t { log_end, watermark, committed };
+enum DrillKind : std::uint8_t { log_end, watermark, committed };
 
 struct Pattern {
     std::string_view en, zh;  ///< `{0}`: the partition; `{1}`: the group
@@ -39,8 +39,8 @@ constexpr std::array<Pattern, 3> patterns{{
      "重启后从这里继续：最后处理完的那条之后。"},
 }};
 
-Text text_of(std::string_view en, std::string_view zh, const std::string& partition,
-             std::string_view group) {
+Text drill_text(std::string_view en, std::string_view zh, const std::string& partition,
+                std::string_view group) {
     Text text;
     for (const auto& [language, words] : {std::pair{"en", en}, std::pair{"zh", zh}})
         if (auto caption = parse_caption(fmt::format(fmt::runtime(words), partition, group)))
@@ -50,7 +50,7 @@ Text text_of(std::string_view en, std::string_view zh, const std::string& partit
 
 /// An event that changes one of the three numbers.
 struct Change {
-    Kind kind = log_end;
+    DrillKind kind = log_end;
     trace::Partition partition;
     trace::Name group;  ///< of what is committed
     std::int64_t number = 0;
@@ -79,7 +79,7 @@ std::vector<Change> changes_in(TraceReader& reader, const Recording& recording) 
         std::int64_t number = 0;
         std::size_t place = 0;
     };
-    std::map<std::tuple<Kind, trace::Partition, trace::Name>, Last> last;
+    std::map<std::tuple<DrillKind, trace::Partition, trace::Name>, Last> last;
     std::vector<Change> changes;
     const std::size_t end = reader.lower_bound(end_of(recording).time);
     for (std::size_t place = reader.lower_bound(core::Instant{1}); place < end; ++place) {
@@ -112,13 +112,13 @@ Drill drill_of(const Change& change, TraceReader& reader) {
         stored == nullptr ? std::string_view() : reader.names().text(stored->group);
     Drill drill;
     drill.step.what = Ask{{.kind = QuestionKind::number,
-                           .text = text_of(pattern.en, pattern.zh, name, group),
+                           .text = drill_text(pattern.en, pattern.zh, name, group),
                            .answers = {},
                            .number = {},
                            .within = 0,
                            .points = {},
                            .place = {}},
-                          text_of(pattern.why_en, pattern.why_zh, name, group)};
+                          drill_text(pattern.why_en, pattern.why_zh, name, group)};
     drill.step.focus = {partition};
     // From before the message came that changes it: it is seen arriving.
     drill.prepared.begin = before(reader, reader.lower_bound(event.cause));
@@ -137,7 +137,8 @@ std::vector<Drill> draw_drills(const Recording& recording, std::uint64_t seed, s
     for (std::size_t turn = 0; drawn.size() < most && !left.empty() && turn < 3 * most; ++turn) {
         std::vector<std::size_t> fitting;
         for (std::size_t i = 0; i < left.size(); ++i)
-            if (left[i].kind == static_cast<Kind>(turn % patterns.size())) fitting.push_back(i);
+            if (left[i].kind == static_cast<DrillKind>(turn % patterns.size()))
+                fitting.push_back(i);
         if (fitting.empty()) continue;
         const std::size_t chosen = fitting[random.below(fitting.size())];
         drawn.push_back(left[chosen]);

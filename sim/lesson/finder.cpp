@@ -10,8 +10,6 @@ namespace brokerscope::sim::lesson {
 
 namespace {
 
-constexpr std::array<std::string_view, 2> languages = {"en", "zh"};
-
 char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); }
 /// Within a word: `acks=all`, `min.insync.replicas`.
@@ -47,14 +45,14 @@ std::string lowered(std::string words) {
 
 std::string head_of(const Lesson& lesson) {
     std::string words;
-    for (const std::string_view language : languages)
+    for (const std::string_view language : course_languages)
         words += " " + lesson.title.in(language) + " " + lesson.question.in(language);
     return lowered(std::move(words));
 }
 
 std::string words_of(const Lesson& lesson, const Module& module) {
     std::string words = lesson.id;
-    for (const std::string_view language : languages) {
+    for (const std::string_view language : course_languages) {
         words += " " + lesson.title.in(language) + " " + module.question.in(language) + " " +
                  lesson.question.in(language) + " " + lesson.summary.in(language);
         for (const Step& step : lesson.steps)

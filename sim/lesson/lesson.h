@@ -14,6 +14,7 @@
 #include "sim/lesson/caption.h"
 #include "sim/scenario/scenario.h"
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -25,6 +26,9 @@
 namespace brokerscope::sim::lesson {
 
 using scenario::Place;
+
+/// The languages of the course.
+inline constexpr std::array<std::string_view, 2> course_languages = {"en", "zh"};
 
 /// A text in every language that it is written in.
 struct Text {

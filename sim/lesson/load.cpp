@@ -39,7 +39,7 @@ constexpr scenario::Key course_keys[] = {
 };
 const Shape course_shape{.what = "a course", .keys = course_keys};
 
-std::vector<std::string> strings(const ShapedValue& list) {
+std::vector<std::string> texts_in(const ShapedValue& list) {
     std::vector<std::string> all;
     for (const ShapedValue& item : list.items()) all.push_back(item.string());
     return all;
@@ -90,7 +90,7 @@ std::expected<Course, Diagnostics> load_course(std::string_view text, std::strin
         for (const ShapedValue& item : view["modules"].items())
             course.modules.push_back({item["id"].string(), scenario::read_text(item["title"]),
                                       scenario::read_text(item["question"]),
-                                      strings(item["lessons"]), strings(item["further"])});
+                                      texts_in(item["lessons"]), texts_in(item["further"])});
     }
     if (!diagnostics.empty()) return std::unexpected(std::move(diagnostics));
     return course;

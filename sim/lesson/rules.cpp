@@ -21,7 +21,6 @@ namespace brokerscope::sim::lesson {
 
 namespace {
 
-constexpr std::array<std::string_view, 2> languages = {"en", "zh"};
 constexpr std::size_t length_max_en = 140;
 constexpr std::size_t length_max_zh = 60;
 constexpr double first_question_s_max = 60;
@@ -93,7 +92,7 @@ private:
     /// In the library every text is there in both languages. A lesson of one's own may begin with
     /// one.
     void in_both(const auto& by_language, Place place, std::string_view what) {
-        for (const std::string_view language : languages) {
+        for (const std::string_view language : course_languages) {
             const auto plain = by_language.find("");
             const std::string text = plain == by_language.end() ? "" : text_of(plain->second);
             const std::string_view written = language_of(text);
@@ -217,7 +216,7 @@ private:
     }
 
     void texts(const PreparedLesson& prepared) {
-        for (const std::string_view language : languages) {
+        for (const std::string_view language : course_languages) {
             const LessonPage page = page_of(prepared, library_.glossary, language);
             for (std::size_t i = 0; i < page.steps.size(); ++i) {
                 const PageStep& step = page.steps[i];

@@ -17,8 +17,6 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-constexpr std::array<std::string_view, 2> languages = {"en", "zh"};
-
 std::string home_of(std::string_view language) {
     return language == "zh" ? "zh.html" : "index.html";
 }
@@ -52,7 +50,7 @@ public:
             if (!go_on_(done, lessons_[i]->id)) return std::move(site_);
             lesson(*lessons_[i]);
         }
-        for (const std::string_view language : languages)
+        for (const std::string_view language : course_languages)
             put(home_of(language), course_to_html(title(language), language, course(language)));
         return std::move(site_);
     }
@@ -72,7 +70,7 @@ private:
             return;
         }
         const Lesson* next = library_.next(lesson.id);
-        for (const std::string_view language : languages) {
+        for (const std::string_view language : course_languages) {
             PagePlace place{.id = lesson.id,
                             .home = home_of(language),
                             .other_language = page_name(lesson.id, other_than(language)),

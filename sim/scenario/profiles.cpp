@@ -33,7 +33,7 @@ Settings librdkafka(const Settings& own) {
             {"max.in.flight.requests.per.connection", idempotent ? "5" : "1000000"}};
 }
 
-std::optional<std::int64_t> number(const Settings& settings, std::string_view name) {
+std::optional<std::int64_t> number_setting(const Settings& settings, std::string_view name) {
     const auto found = settings.find(name);
     return found == settings.end() ? std::nullopt : parse_integer(found->second);
 }
@@ -49,7 +49,7 @@ Settings with_profile(Settings own, std::string_view profile, core::ConfigRole r
 
 std::vector<std::string> take_as_before(Settings& settings, core::ConfigRole role) {
     std::vector<std::string> said;
-    const auto in_flight = number(settings, "max.in.flight.requests.per.connection");
+    const auto in_flight = number_setting(settings, "max.in.flight.requests.per.connection");
     if (role == core::ConfigRole::producer && !settings.contains("enable.idempotence") &&
         in_flight.value_or(0) > core::idempotent_in_flight_max) {
         settings.emplace("enable.idempotence", "false");

@@ -12,19 +12,20 @@
 namespace brokerscope::sim::scenario {
 namespace {
 
-using Words = std::pair<std::string_view, std::string_view>;
+using TwoSpellings = std::pair<std::string_view, std::string_view>;
 
-constexpr std::array<Words, 8> truths = {{{"yes", "true"},
-                                          {"on", "true"},
-                                          {"y", "true"},
-                                          {"1", "true"},
-                                          {"no", "false"},
-                                          {"off", "false"},
-                                          {"n", "false"},
-                                          {"0", "false"}}};
-constexpr std::array<Words, 4> relations = {{{"=<", "<="}, {"=>", ">="}, {"==", "="}, {"≥", ">="}}};
+constexpr std::array<TwoSpellings, 8> truths = {{{"yes", "true"},
+                                                 {"on", "true"},
+                                                 {"y", "true"},
+                                                 {"1", "true"},
+                                                 {"no", "false"},
+                                                 {"off", "false"},
+                                                 {"n", "false"},
+                                                 {"0", "false"}}};
+constexpr std::array<TwoSpellings, 4> relations = {
+    {{"=<", "<="}, {"=>", ">="}, {"==", "="}, {"≥", ">="}}};
 
-constexpr std::array<Words, 27> times = {
+constexpr std::array<TwoSpellings, 27> times = {
     {{"nanoseconds", "ns"}, {"nanosecond", "ns"}, {"microseconds", "us"},
      {"microsecond", "us"}, {"usec", "us"},       {"milliseconds", "ms"},
      {"millisecond", "ms"}, {"millis", "ms"},     {"msec", "ms"},
@@ -110,7 +111,7 @@ std::vector<std::string> candidates(const std::string& text, Form form) {
     switch (form) {
         case Form::boolean: {
             const std::string word = small(text);
-            const auto known = std::ranges::find(truths, word, &Words::first);
+            const auto known = std::ranges::find(truths, word, &TwoSpellings::first);
             if (known != truths.end()) return {std::string(known->second)};
             return {word};
         }

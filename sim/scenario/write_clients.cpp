@@ -9,7 +9,6 @@
 namespace brokerscope::sim::scenario {
 namespace {
 
-std::string number(std::int64_t value) { return fmt::format("{}", value); }
 std::string truth(bool value) { return value ? "true" : "false"; }
 
 std::string write_takes(const Process& process) {
@@ -48,7 +47,7 @@ std::string write_commit(const Commit& commit) {
     map.add("when", words[static_cast<std::size_t>(commit.when)]);
     map.add("every", commit.every == 0   ? "poll"
                      : commit.every == 1 ? "record"
-                                         : number(commit.every));
+                                         : fmt::to_string(commit.every));
     map.add("async", truth(commit.async)).add("offset", commit.last ? "last" : "next");
     map.add("upto", commit.highest ? "highest" : "contiguous");
     map.add("rescan", truth(commit.rescan));
@@ -77,7 +76,7 @@ std::vector<std::pair<std::string, std::string>> write_process(const Process& pr
     std::vector<std::pair<std::string, std::string>> entries;
     entries.emplace_back("takes", write_takes(process));
     entries.emplace_back("threads", FlowMap{}
-                                        .add("count", number(process.threads))
+                                        .add("count", fmt::to_string(process.threads))
                                         .add("by", by[static_cast<std::size_t>(process.threads_by)])
                                         .text());
     if (!process.fails.empty()) entries.emplace_back("fails", write_fails(process));
@@ -94,13 +93,13 @@ std::string write_topic(const Topic& topic, bool named) {
     if (topic.automatic) return "automatic";
     FlowMap map;
     if (named) map.add("topic", yaml_scalar(topic.name));
-    map.add("partitions", number(topic.partitions));
-    map.add("replication.factor", number(topic.replication_factor));
+    map.add("partitions", fmt::to_string(topic.partitions));
+    map.add("replication.factor", fmt::to_string(topic.replication_factor));
     if (!topic.replicas.empty()) {
         std::vector<std::string> lists;
         for (const auto& replicas : topic.replicas) {
             std::vector<std::string> numbers;
-            for (const core::BrokerId id : replicas) numbers.push_back(number(id.value));
+            for (const core::BrokerId id : replicas) numbers.push_back(fmt::to_string(id.value));
             lists.push_back(flow_list(numbers));
         }
         map.add("replicas", flow_list(lists));
@@ -121,7 +120,7 @@ std::string write_quota(const Quota& quota, std::string_view client) {
     rate("producer.byte.rate", quota.producer_byte_rate);
     rate("consumer.byte.rate", quota.consumer_byte_rate);
     if (const auto& share = quota.request_percentage)
-        map.add("request.percentage", *share == Quota::none ? "none" : number(*share));
+        map.add("request.percentage", *share == Quota::none ? "none" : fmt::to_string(*share));
     return map.text();
 }
 
@@ -135,14 +134,15 @@ std::string write_send(const Send& send, std::string_view client) {
         map.add("calls", write_words(send.calls));
         map.add("parallel", truth(send.parallel));
     }
-    if (send.partition) map.add("partition", number(*send.partition));
-    map.add("count", number(send.count));
+    if (send.partition) map.add("partition", fmt::to_string(*send.partition));
+    map.add("count", fmt::to_string(send.count));
     map.add("every", span(send.every)).add("start", span(send.start));
     if (send.to) map.add("to", span(*send.to));
     if (send.key) map.add("key", yaml_scalar(send.key->text()));
     if (send.value) map.add("value", yaml_scalar(send.value->text()));
     if (send.is_tombstone) map.add("value", "null");
-    if (send.size) map.add("size", size_to_string(*send.size)).add("ratio", number(send.ratio));
+    if (send.size)
+        map.add("size", size_to_string(*send.size)).add("ratio", fmt::to_string(send.ratio));
     if (send.number) map.add("number", yaml_scalar(send.number->text()));
     map.add("wait", truth(send.wait));
     return map.text();

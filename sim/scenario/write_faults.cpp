@@ -14,8 +14,6 @@ struct Overloaded : Visitors... {
     using Visitors::operator()...;
 };
 
-std::string number(std::int64_t value) { return fmt::format("{}", value); }
-
 std::string write_value(const FieldCondition& condition, const EventKind& kind) {
     const EventField& field = kind.fields[condition.field];
     return std::visit(
@@ -30,7 +28,7 @@ std::string write_value(const FieldCondition& condition, const EventKind& kind) 
                     case FieldType::word:
                         return yaml_scalar(field.words[static_cast<std::size_t>(value)]);
                     case FieldType::broker: return "none";
-                    default: return number(value);
+                    default: return fmt::to_string(value);
                 }
             },
             [](const std::string& text) { return yaml_scalar(text); },
@@ -120,7 +118,7 @@ struct ActionWriter {
         if (power.torn) {
             FlowMap torn;
             torn.add("partition", yaml_scalar(core::to_string(power.torn->partition)));
-            torn.add("at", number(power.torn->percent) + "%");
+            torn.add("at", fmt::to_string(power.torn->percent) + "%");
             map.add("torn", torn.text());
         }
         return FlowMap{}.add("power-loss", map.text()).text();
@@ -129,34 +127,34 @@ struct ActionWriter {
         requires requires(const Slowed& what) { what.factor; }
     std::string operator()(const Slowed& slowed) const {
         FlowMap map = write_target(slowed);
-        map.add("factor", number(slowed.factor));
+        map.add("factor", fmt::to_string(slowed.factor));
         return FlowMap{}.add(Slowed::word, map.text()).text();
     }
     std::string operator()(const DiskError& error) const {
         FlowMap map = write_target(error);
         constexpr std::string_view operations[] = {"write", "read", "sync"};
         map.add("operation", operations[static_cast<std::size_t>(error.operation)]);
-        map.add("nth", number(error.nth));
-        if (error.percent > 0) map.add("partial", number(error.percent) + "%");
+        map.add("nth", fmt::to_string(error.nth));
+        if (error.percent > 0) map.add("partial", fmt::to_string(error.percent) + "%");
         return FlowMap{}.add("disk.error", map.text()).text();
     }
     template <class Write>
         requires(std::is_same_v<Write, DiskLoseWrite> || std::is_same_v<Write, DiskMisdirect>)
     std::string operator()(const Write& write) const {
         FlowMap map = write_target(write);
-        map.add("nth", number(write.nth));
+        map.add("nth", fmt::to_string(write.nth));
         return FlowMap{}.add(Write::word, map.text()).text();
     }
     std::string operator()(const DiskCorrupt& corrupt) const {
         FlowMap map;
         map.add("node", write_nodes(corrupt.node))
             .add("partition", yaml_scalar(core::to_string(corrupt.partition)))
-            .add("offset", number(corrupt.offset.value));
+            .add("offset", fmt::to_string(corrupt.offset.value));
         return FlowMap{}.add("disk.corrupt", map.text()).text();
     }
     std::string operator()(const CrashAt& crash) const {
         FlowMap map;
-        map.add("node", write_nodes(crash.node)).add("operation", number(crash.operation));
+        map.add("node", write_nodes(crash.node)).add("operation", fmt::to_string(crash.operation));
         constexpr std::string_view parts[] = {"none", "part", "whole"};
         if (crash.applied != Applied::none)
             map.add("applied", parts[static_cast<std::size_t>(crash.applied)]);
@@ -170,7 +168,7 @@ struct ActionWriter {
     }
     std::string operator()(const ClockDrift& drift) const {
         FlowMap map;
-        map.add("node", write_nodes(drift.node)).add("ppm", number(drift.ppm));
+        map.add("node", write_nodes(drift.node)).add("ppm", fmt::to_string(drift.ppm));
         return FlowMap{}.add("clock.drift", map.text()).text();
     }
     std::string operator()(const Elect& elect) const {
@@ -185,7 +183,8 @@ struct ActionWriter {
     }
     std::string operator()(const Scale& scale) const {
         FlowMap map;
-        map.add("client", yaml_scalar(scale.client)).add("instances", number(scale.instances));
+        map.add("client", yaml_scalar(scale.client))
+            .add("instances", fmt::to_string(scale.instances));
         return FlowMap{}.add("scale", map.text()).text();
     }
     std::string operator()(const CreateTopic& create) const {
@@ -200,13 +199,13 @@ struct ActionWriter {
     }
     std::string operator()(const AddPartitions& add) const {
         FlowMap map;
-        map.add("topic", yaml_scalar(add.topic)).add("to", number(add.to));
+        map.add("topic", yaml_scalar(add.topic)).add("to", fmt::to_string(add.to));
         return FlowMap{}.add("add-partitions", map.text()).text();
     }
     std::string operator()(const DeleteRecords& deletion) const {
         FlowMap map;
         map.add("partition", yaml_scalar(core::to_string(deletion.partition)))
-            .add("before", number(deletion.before.value));
+            .add("before", fmt::to_string(deletion.before.value));
         return FlowMap{}.add("delete-records", map.text()).text();
     }
     std::string operator()(const ResetOffsets& reset) const {
@@ -214,7 +213,7 @@ struct ActionWriter {
             switch (reset.to) {
                 case ResetOffsets::To::earliest: return "earliest";
                 case ResetOffsets::To::latest: return "latest";
-                case ResetOffsets::To::offset: return number(reset.offset.value);
+                case ResetOffsets::To::offset: return fmt::to_string(reset.offset.value);
                 case ResetOffsets::To::time:
                     return yaml_scalar(to_string(reset.time - core::Instant{}));
             }
@@ -251,9 +250,9 @@ struct ActionWriter {
 
 std::string write_nth(const Nth& nth) {
     if (nth.all) return "all";
-    if (nth.matches.size() == 1) return number(nth.matches[0]);
+    if (nth.matches.size() == 1) return fmt::to_string(nth.matches[0]);
     std::vector<std::string> numbers;
-    for (const std::int64_t match : nth.matches) numbers.push_back(number(match));
+    for (const std::int64_t match : nth.matches) numbers.push_back(fmt::to_string(match));
     return flow_list(numbers);
 }
 
@@ -265,7 +264,7 @@ std::vector<std::pair<std::string, std::string>> beside_event(const Nth& nth) {
 void write_trigger(FlowMap& map, const Trigger& trigger) {
     std::visit(Overloaded{[&](const AtInstant& at) {
                               map.add("at", yaml_scalar(to_string(at.at - core::Instant{})));
-                              if (at.step) map.add("step", number(*at.step));
+                              if (at.step) map.add("step", fmt::to_string(*at.step));
                           },
                           [&](const OnEvent& on) {
                               auto beside = beside_event(on.nth);
@@ -307,7 +306,7 @@ std::string write_event(const EventMatch& event,
     FlowMap fields;
     if (!event.node.empty()) fields.add("node", write_nodes(event.node));
     if (event.record) fields.add("record", yaml_scalar(to_string(*event.record)));
-    if (event.offset) fields.add("offset", number(*event.offset));
+    if (event.offset) fields.add("offset", fmt::to_string(*event.offset));
     write_conditions(fields, event.fields, *kind);
     FlowMap map;
     map.add(event.written_kind, fields.text());

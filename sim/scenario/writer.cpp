@@ -20,7 +20,6 @@ std::string write_text(const Text& text) {
 }
 
 std::string span(core::Duration duration) { return yaml_scalar(to_string(duration)); }
-std::string number(std::int64_t value) { return fmt::format("{}", value); }
 std::string bandwidth(std::int64_t bytes) { return size_to_string(bytes) + "/s"; }
 
 class ScenarioWriter {
@@ -106,7 +105,8 @@ private:
     void brokers() {
         const Cluster& cluster = scenario_.cluster;
         if (brokers_are_plain())
-            return line(2, "brokers", number(static_cast<std::int64_t>(cluster.brokers.size())));
+            return line(2, "brokers",
+                        fmt::to_string(static_cast<std::int64_t>(cluster.brokers.size())));
         line(2, "brokers", "");
         for (const Broker& broker : cluster.brokers) {
             FlowMap map;
@@ -129,7 +129,8 @@ private:
         const Cluster& cluster = scenario_.cluster;
         line(0, "cluster", "");
         brokers();
-        line(2, "controllers", number(static_cast<std::int64_t>(cluster.controllers.size())));
+        line(2, "controllers",
+             fmt::to_string(static_cast<std::int64_t>(cluster.controllers.size())));
         settings_block(2, "config", core::ConfigRole::broker, cluster.config);
         std::vector<std::string> without;
         for (std::size_t i = 0; i < core::fix_count; ++i)
@@ -186,7 +187,7 @@ private:
     void client(const Client& client, std::int64_t instances) {
         line(2, client.family, "");
         line(4, "profile", client.profile);
-        line(4, "instances", number(instances));
+        line(4, "instances", fmt::to_string(instances));
         line(4, "start", span(client.start));
         if (client.quota != Quota{}) line(4, "quota", write_quota(client.quota));
         if (client.producer)
@@ -217,8 +218,8 @@ private:
         for (const Service& service : scenario_.services) {
             FlowMap map;
             map.add("takes", yaml_scalar(to_string(service.takes)));
-            if (service.rate > 0) map.add("rate", number(service.rate) + "/s");
-            map.add("queue", number(service.queue));
+            if (service.rate > 0) map.add("rate", fmt::to_string(service.rate) + "/s");
+            map.add("queue", fmt::to_string(service.queue));
             if (!service.effect.empty()) map.add("effect", yaml_scalar(service.effect));
             line(2, service.id, map.text());
         }
@@ -303,15 +304,16 @@ private:
     void draws() {
         FlowMap versions;
         for (const auto& [api, version] : scenario_.versions)
-            versions.add(core::to_string(api), number(version));
+            versions.add(core::to_string(api), fmt::to_string(version));
         if (!versions.empty()) line(0, "versions", versions.text());
         std::vector<std::string> choices;
         for (const Choice& choice : scenario_.choices) {
             FlowMap map;
-            map.add("stream", yaml_scalar(choice.stream)).add("index", number(choice.index));
+            map.add("stream", yaml_scalar(choice.stream))
+                .add("index", fmt::to_string(choice.index));
             map.add("value",
                     yaml_scalar(choice.is_duration ? to_string(core::Duration{choice.value})
-                                                   : number(choice.value)));
+                                                   : fmt::to_string(choice.value)));
             choices.push_back(map.text());
         }
         list("choices", choices);

@@ -227,7 +227,8 @@ void Gateway::Impl::read(const Pointer& connection) {
                                       connection->is_reading = false;
                                       if (connection->is_closed) return;
                                       if (failure) return close(*connection, "");
-                                      for (int i = 0; i < reads_max && read_some(*connection);) ++i;
+                                      for (int i = 0; i < reads_max; ++i)
+                                          if (!read_some(*connection)) break;
                                       read(connection);
                                   });
 }

@@ -178,7 +178,7 @@ std::string text_in(const nlohmann::json& json, const char* key) {
     const auto value = json.find(key);
     return value != json.end() && value->is_string() ? value->get<std::string>() : "";
 }
-std::int32_t number_in(const nlohmann::json& json, const char* key) {
+std::int32_t number_at(const nlohmann::json& json, const char* key) {
     const auto value = json.find(key);
     return value != json.end() && value->is_number_integer() ? value->get<std::int32_t>() : 1;
 }
@@ -191,10 +191,10 @@ scenario::Settings settings_in(const nlohmann::json& json) {
 
 scenario::Topic topic_in(const nlohmann::json& json) {
     return {.name = text_in(json, "name"),
-            .partitions = number_in(json, "partitions"),
-            .replication_factor = number_in(json, "replication.factor"),
+            .partitions = number_at(json, "partitions"),
+            .replication_factor = number_at(json, "replication.factor"),
             .config = settings_in(json.value("config", nlohmann::json::object())),
-            .grown = json.contains("grown") ? number_in(json, "grown") : 0,
+            .grown = json.contains("grown") ? number_at(json, "grown") : 0,
             .deleted = json.contains("deleted")};
 }
 

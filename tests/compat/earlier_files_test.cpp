@@ -20,19 +20,19 @@
 namespace brokerscope::sim {
 namespace {
 
-using Json = nlohmann::ordered_json;
+using OrderedJson = nlohmann::ordered_json;
 using testing::HasSubstr;
 using testing::StartsWith;
 
 const std::string folder = std::string(BROKERSCOPE_SOURCE_DIR) + "/tests/compat/f6cb8ed/";
 
-Json json_file(const std::string& name) {
+OrderedJson json_file(const std::string& name) {
     std::ifstream in(folder + name);
-    return Json::parse(in);
+    return OrderedJson::parse(in);
 }
 
 /// What `was` says and `is` does not; keys that `is` has beyond are no loss.
-void find_losses(const Json& was, const Json& is, const std::string& place,
+void find_losses(const OrderedJson& was, const OrderedJson& is, const std::string& place,
                  std::vector<std::string>& losses) {
     if (was.is_object() && is.is_object()) {
         for (const auto& [key, value] : was.items()) {
@@ -49,7 +49,7 @@ void find_losses(const Json& was, const Json& is, const std::string& place,
     }
 }
 
-std::vector<std::string> losses(const Json& was, const Json& is) {
+std::vector<std::string> losses(const OrderedJson& was, const OrderedJson& is) {
     std::vector<std::string> found;
     find_losses(was, is, "", found);
     return found;
@@ -58,14 +58,14 @@ std::vector<std::string> losses(const Json& was, const Json& is) {
 class EarlierTrace : public testing::TestWithParam<const char*> {
 protected:
     std::string path() const { return folder + GetParam() + ".trace"; }
-    Json report() const { return json_file(GetParam() + std::string(".json")); }
+    OrderedJson report() const { return json_file(GetParam() + std::string(".json")); }
 };
 
 TEST_P(EarlierTrace, opens_whole_with_its_hash) {
     const auto trace = load_trace(path());
     ASSERT_TRUE(trace.has_value()) << trace.error();
     EXPECT_FALSE(trace->damage.has_value()) << trace->damage->reason;
-    const Json was = report();
+    const OrderedJson was = report();
     EXPECT_EQ(fmt::format("{:016x}", trace->store->hash().value), was["trace_hash"]);
     EXPECT_EQ(trace->store->hash().events, was["events"]);
     EXPECT_GT(trace->store->size(), 500u);
@@ -74,17 +74,17 @@ TEST_P(EarlierTrace, opens_whole_with_its_hash) {
 TEST_P(EarlierTrace, is_judged_by_its_stored_events_as_it_was) {
     const auto stored = open_run(path());
     ASSERT_TRUE(stored.has_value()) << stored.error();
-    Json was = report();
+    OrderedJson was = report();
     // What a lasting cut touches beyond its first message stands in no event, and format 1 had no
     // other place for it.
-    for (Json& fault : was["faults"])
+    for (OrderedJson& fault : was["faults"])
         if (fault["action"] == "cut")
             fault["touched"] = {{"messages", 1}, {"bytes", 157}, {"connections", 2}};
     // It promised order and commits that never go back even where committed records were gone: a
     // leader that has lost a producer's records takes any batch as its first, and groups go back to
     // where the log ends now.
     const bool are_records_gone = GetParam() == std::string_view("repl-unclean-election");
-    for (Json& check : was["checks"])
+    for (OrderedJson& check : was["checks"])
         for (const char* name : {"order-log", "order-key", "order-global", "commit-regress"})
             if (are_records_gone && check["name"] == name) check["promised"] = false;
     // It counted a topic as unavailable from time 0 on, whenever it was made.
@@ -93,7 +93,7 @@ TEST_P(EarlierTrace, is_judged_by_its_stored_events_as_it_was) {
         for (const auto& [name, value] : was["metrics"].items())
             if (name.starts_with("unavailable.__consumer_offsets/")) later.push_back(name);
     for (const std::string& name : later) was["metrics"].erase(name);
-    EXPECT_THAT(losses(was, Json::parse(to_json(judge(*stored), {}))), testing::IsEmpty());
+    EXPECT_THAT(losses(was, OrderedJson::parse(to_json(judge(*stored), {}))), testing::IsEmpty());
 }
 
 TEST_P(EarlierTrace, is_shown_and_explained_without_a_new_run) {
@@ -145,8 +145,8 @@ TEST(EarlierCommand, every_way_to_look_at_a_trace_still_reads_it) {
 }
 
 TEST(EarlierCommand, json_of_run_keeps_its_keys) {
-    const Json was = json_file("dup-lost-response.json");
-    const Json is = Json::parse(run("run dup-lost-response --json").text);
+    const OrderedJson was = json_file("dup-lost-response.json");
+    const OrderedJson is = OrderedJson::parse(run("run dup-lost-response --json").text);
     std::vector<std::string> missing = losses(was, is);
     std::erase_if(missing, [](const std::string& loss) { return !loss.ends_with(" is missing"); });
     // A cluster may come to need another request than it did.

@@ -3,7 +3,6 @@
 # Core and world are gathered in a few large sources, because headers are what a compiler spends its
 # time on.
 
-set(groups 8)
 file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/core/*.cpp ${PROJECT_SOURCE_DIR}/sim/*.cpp)
 foreach(unused
@@ -16,22 +15,8 @@ foreach(unused
     list(FILTER sources EXCLUDE REGEX "^${unused}")
 endforeach()
 list(SORT sources)
-list(TRANSFORM sources PREPEND ${PROJECT_SOURCE_DIR}/ OUTPUT_VARIABLE source_paths)
-set(unity ${CMAKE_CURRENT_BINARY_DIR}/unity)
-file(MAKE_DIRECTORY ${unity})
-set(unity_sources "")
-math(EXPR last_group "${groups} - 1")
-foreach(group RANGE ${last_group})
-    list(APPEND unity_sources ${unity}/unity_${group}.cpp)
-endforeach()
-# The stamp is renewed at every change; the sources themselves only if their lists change.
-add_custom_command(OUTPUT ${unity}/stamp BYPRODUCTS ${unity_sources}
-    COMMAND awk -v groups=${groups} -v out=${unity} -f ${PROJECT_SOURCE_DIR}/.cmake/gather.awk
-            ${sources}
-    COMMAND ${CMAKE_COMMAND} -E touch ${unity}/stamp
-    DEPENDS ${PROJECT_SOURCE_DIR}/.cmake/gather.awk ${source_paths}
-    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
-    COMMENT "Gathering core and sim for the probes")
+list(TRANSFORM sources PREPEND ${PROJECT_SOURCE_DIR}/)
+write_gathered(gathered ${CMAKE_CURRENT_BINARY_DIR}/gathered 100 ${sources} ${CMAKE_CURRENT_SOURCE_DIR}/hash_probe.cpp)
 
 # probe_program(NAME COMPILER g++ FLAGS -O0) makes hash_probe_NAME with the
 # target NAME_probe, which is a part of `all` only with ALL.
@@ -44,13 +29,13 @@ function(probe_program name)
         "-DBROKERSCOPE_VERSION=\"${PROJECT_VERSION}\""
         "-DBROKERSCOPE_SCENARIO_FOLDER=\"${PROJECT_SOURCE_DIR}/scenarios\"")
     set(objects "")
-    foreach(source IN LISTS unity_sources ITEMS ${CMAKE_CURRENT_SOURCE_DIR}/hash_probe.cpp)
+    foreach(source IN LISTS gathered)
         get_filename_component(stem ${source} NAME_WE)
         set(object ${folder}/${stem}.o)
         list(APPEND objects ${object})
         add_custom_command(OUTPUT ${object}
             COMMAND ${compile} -MMD -MF ${object}.d -c ${source} -o ${object}
-            DEPENDS ${source} ${unity}/stamp
+            DEPENDS ${source}
             DEPFILE ${object}.d
             COMMENT "Probe: ${name}/${stem}" VERBATIM)
     endforeach()
@@ -67,6 +52,7 @@ endfunction()
 
 add_executable(hash_probe hash_probe.cpp)
 target_link_libraries(hash_probe PRIVATE sim_session brokerscope_flags)
+use_precompiled(hash_probe product)
 
 # Each probe against tests/scenarios/hashes.txt: the release build for seeds 1 to 3 and twice in its process,
 # the others for seed 1.

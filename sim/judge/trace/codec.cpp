@@ -79,7 +79,7 @@ std::uint64_t zigzag_of(std::uint64_t difference) {
 std::uint64_t unzigzag_of(std::uint64_t coded) {
     return static_cast<std::uint64_t>(core::unzigzag(coded));
 }
-bool take(core::BytesView& bytes, std::uint64_t& value) {
+bool take_number(core::BytesView& bytes, std::uint64_t& value) {
     if (!bytes.empty() && std::to_integer<std::uint8_t>(bytes[0]) < 0x80) {
         value = std::to_integer<std::uint64_t>(bytes[0]);
         bytes = bytes.subspan(1);
@@ -233,15 +233,15 @@ const CodecState::Slot* EventDecoder::take_event(core::BytesView& bytes) {
     std::uint64_t mask = 0;
     std::uint64_t gap = 0;
     std::uint64_t moved = 0;
-    if (!take(bytes, mask)) return nullptr;
-    if ((mask & gap_bit) != 0 && !take(bytes, gap)) return nullptr;
-    if ((mask & time_bit) != 0 && !take(bytes, moved)) return nullptr;
+    if (!take_number(bytes, mask)) return nullptr;
+    if ((mask & gap_bit) != 0 && !take_number(bytes, gap)) return nullptr;
+    if ((mask & time_bit) != 0 && !take_number(bytes, moved)) return nullptr;
     state_.id_ += gap + 1;
     state_.time_ =
         static_cast<std::int64_t>(static_cast<std::uint64_t>(state_.time_) + unzigzag_of(moved));
     if ((mask & cause_bit) != 0) {
         std::uint64_t cause = 0;
-        if (!take(bytes, cause)) return nullptr;
+        if (!take_number(bytes, cause)) return nullptr;
         state_.cause_ = cause == 0 ? UINT64_MAX : state_.id_ - unzigzag_of(cause - 1);
     }
     for (std::size_t i = 0; i < coding.count; ++i) {
@@ -251,7 +251,7 @@ const CodecState::Slot* EventDecoder::take_event(core::BytesView& bytes) {
         if ((mask >> (first_word_bit + i) & 1) != 0) {
             if (is_counter || i >= coding.plain_from) {
                 std::uint64_t difference = 0;
-                if (!take(bytes, difference)) return nullptr;
+                if (!take_number(bytes, difference)) return nullptr;
                 word += unzigzag_of(difference);
             } else {
                 std::uint8_t place = 0;

@@ -46,7 +46,7 @@ constexpr std::size_t enumerator_count() {
     }(std::make_index_sequence<32>{});
 }
 
-struct Writer {
+struct FieldPacker {
     std::uint64_t* out;
 
     template <class T>
@@ -100,7 +100,7 @@ struct HashingWriter {
     }
     template <class T>
     [[gnu::always_inline]] void put(const T& value) {
-        Writer writer{out};
+        FieldPacker writer{out};
         writer("", value);
         if constexpr (std::same_as<T, trace::Name>)
             fold(name_hashes[value.value]);
@@ -117,7 +117,7 @@ struct HashingWriter {
     std::uint64_t finish() const { return waits ? core::hash_step(hash, waiting) : hash; }
 };
 
-struct Reader {
+struct FieldUnpacker {
     const std::uint64_t* in;
     std::size_t names;
     bool valid = true;
@@ -245,7 +245,7 @@ using FromWords = bool (*)(const PackedFields&, std::size_t, trace::Payload&);
 template <std::size_t I>
 bool read_kind(const PackedFields& words, std::size_t names, trace::Payload& payload) {
     auto& fact = payload.emplace<I>();
-    Reader reader{words.data(), names};
+    FieldUnpacker reader{words.data(), names};
     fact.fields(fact, reader);
     return reader.valid;
 }
@@ -267,7 +267,7 @@ const KindSchema& schema(trace::KindIndex kind) { return schemas().at(kind); }
 std::size_t to_words(const trace::Payload& payload, PackedFields& words) {
     return std::visit(
         [&](const auto& fact) {
-            Writer writer{words.data()};
+            FieldPacker writer{words.data()};
             fact.fields(fact, writer);
             return static_cast<std::size_t>(writer.out - words.data());
         },

@@ -52,25 +52,25 @@ std::string hex_of(BytesView bytes) {
     return text;
 }
 
-Json json_of(const std::optional<BytesView>& bytes) {
+Json dumped(const std::optional<BytesView>& bytes) {
     if (!bytes) return nullptr;
     if (is_utf8(*bytes)) return {{"utf8", core::as_text(*bytes)}};
     return {{"hex", hex_of(*bytes)}};
 }
 
-Json json_of(const core::RecordView& record) {
+Json dumped(const core::RecordView& record) {
     Json json;
     json["offset"] = record.offset.value;
     json["offset_delta"] = record.offset_delta;
     json["timestamp"] = record.timestamp.value;
-    json["key"] = json_of(record.key);
-    json["value"] = json_of(record.value);
+    json["key"] = dumped(record.key);
+    json["value"] = dumped(record.value);
     json["headers"] = Json::array();
     record.headers.for_each([&](const core::RecordHeader& header) {
         const BytesView key = core::as_bytes(header.key);
         Json pair;
-        pair["key"] = is_utf8(key) ? Json(header.key) : json_of(key);
-        pair["value"] = json_of(header.value);
+        pair["key"] = is_utf8(key) ? Json(header.key) : dumped(key);
+        pair["value"] = dumped(header.value);
         json["headers"].push_back(std::move(pair));
     });
     return json;
@@ -88,7 +88,7 @@ Json framing_of(const BatchView& batch) {
     return nullptr;
 }
 
-Json json_of(const BatchView& batch, std::size_t position, bool crc_ok) {
+Json dumped(const BatchView& batch, std::size_t position, bool crc_ok) {
     const bool append_time = batch.timestamp_type() == core::TimestampType::log_append_time;
     Json json;
     json["position"] = position;
@@ -194,7 +194,7 @@ private:
 void dump_batch(const BatchView& batch, std::size_t position, Output& output) {
     const auto checked = batch.check();
     const bool crc_ok = checked || checked.error().reason != core::BatchFault::bad_crc;
-    Json json = json_of(batch, position, crc_ok);
+    Json json = dumped(batch, position, crc_ok);
     if (!checked) {
         json["records"] = nullptr;
         output.entry(json);
@@ -203,7 +203,7 @@ void dump_batch(const BatchView& batch, std::size_t position, Output& output) {
     json["records"] = Json::array();
     Bytes scratch;
     const auto read = core::for_each_record(batch, scratch, [&](const core::RecordView& record) {
-        json["records"].push_back(json_of(record));
+        json["records"].push_back(dumped(record));
     });
     output.entry(json);
     if (!read) output.damage(position, core::to_string(read.error().reason));

@@ -20,7 +20,7 @@ using scene::Item;
 using scene::Pen;
 
 /// At most hundredths, without zeros that say nothing.
-std::string number(double value) {
+std::string svg_number(double value) {
     std::string text = fmt::format("{:.2f}", value);
     while (text.ends_with('0')) text.pop_back();
     if (text.ends_with('.')) text.pop_back();
@@ -28,7 +28,7 @@ std::string number(double value) {
 }
 
 /// For text and attributes; characters that XML 1.0 does not have are left out.
-std::string escaped(std::string_view text) {
+std::string xml_escaped(std::string_view text) {
     std::string out;
     out.reserve(text.size());
     for (const char c : text) {
@@ -46,13 +46,13 @@ std::string escaped(std::string_view text) {
     return out;
 }
 
-std::string hex(Colour colour) {
+std::string svg_colour(Colour colour) {
     return fmt::format("#{:02x}{:02x}{:02x}", colour.red, colour.green, colour.blue);
 }
 
 std::string opacity(std::string_view attribute, Colour colour) {
     if (colour.alpha == 255) return "";
-    return fmt::format(" {}=\"{}\"", attribute, number(colour.alpha / 255.0));
+    return fmt::format(" {}=\"{}\"", attribute, svg_number(colour.alpha / 255.0));
 }
 
 class Writer {
@@ -61,18 +61,18 @@ public:
 
     std::string write() {
         if (options_.document) line("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
-        const std::string width = number(list_.size.width);
-        const std::string height = number(list_.size.height);
+        const std::string width = svg_number(list_.size.width);
+        const std::string height = svg_number(list_.size.height);
         line(
             fmt::format("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0}\" height=\"{1}\" "
                         "viewBox=\"0 0 {0} {1}\" lang=\"{2}\" role=\"group\" font-family=\"{3}\">",
-                        width, height, escaped(options_.language), text_faces));
+                        width, height, xml_escaped(options_.language), text_faces));
         if (!options_.title.empty())
-            line(fmt::format("<title>{}</title>", escaped(options_.title)));
+            line(fmt::format("<title>{}</title>", xml_escaped(options_.title)));
         patterns();
         if (list_.ground.alpha > 0)
             line(fmt::format("<rect width=\"{}\" height=\"{}\" fill=\"{}\"{}/>", width, height,
-                             hex(list_.ground), opacity("fill-opacity", list_.ground)));
+                             svg_colour(list_.ground), opacity("fill-opacity", list_.ground)));
         items();
         line("</svg>");
         return std::move(out_);
@@ -105,12 +105,13 @@ private:
 
     void pattern(std::size_t index) {
         const auto& [hatch, colour] = hatches_[index];
-        const std::string stroke = fmt::format("stroke=\"{}\"{} stroke-width=\"1.2\"", hex(colour),
-                                               opacity("stroke-opacity", colour));
+        const std::string stroke =
+            fmt::format("stroke=\"{}\"{} stroke-width=\"1.2\"", svg_colour(colour),
+                        opacity("stroke-opacity", colour));
         std::string marks;
         if (hatch == Hatch::dots)
-            marks = fmt::format("<circle cx=\"3\" cy=\"3\" r=\"1\" fill=\"{}\"{}/>", hex(colour),
-                                opacity("fill-opacity", colour));
+            marks = fmt::format("<circle cx=\"3\" cy=\"3\" r=\"1\" fill=\"{}\"{}/>",
+                                svg_colour(colour), opacity("fill-opacity", colour));
         else
             marks =
                 fmt::format("<path d=\"M-1 1l2 -2M0 7l7 -7M6 8l2 -2{}\" {} fill=\"none\"/>",
@@ -138,39 +139,40 @@ private:
     /// An entity's first run speaks; its later ones are silent, and all can be pointed at.
     void group(std::size_t index, std::vector<bool>& named) {
         const scene::Entity& entity = list_.entities[index];
-        std::string said = escaped(entity.name);
-        if (!entity.description.empty()) said += ": " + escaped(entity.description);
+        std::string said = xml_escaped(entity.name);
+        if (!entity.description.empty()) said += ": " + xml_escaped(entity.description);
         const std::string voice = named[index]
                                       ? std::string(" aria-hidden=\"true\"")
                                       : fmt::format(" role=\"img\" aria-label=\"{}\"", said);
         named[index] = true;
-        line(fmt::format("<g data-entity=\"{}\"{}><title>{}</title>", escaped(entity.id), voice,
+        line(fmt::format("<g data-entity=\"{}\"{}><title>{}</title>", xml_escaped(entity.id), voice,
                          said));
     }
 
     void print(const Item& item) {
         switch (item.kind) {
             case Item::Kind::box:
-                shape(item,
-                      fmt::format("rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"{}",
-                                  number(item.rect.x), number(item.rect.y),
-                                  number(std::max(0.0, item.rect.width)),
-                                  number(std::max(0.0, item.rect.height)),
-                                  item.radius > 0 ? fmt::format(" rx=\"{}\"", number(item.radius))
-                                                  : std::string()));
+                shape(item, fmt::format("rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"{}",
+                                        svg_number(item.rect.x), svg_number(item.rect.y),
+                                        svg_number(std::max(0.0, item.rect.width)),
+                                        svg_number(std::max(0.0, item.rect.height)),
+                                        item.radius > 0
+                                            ? fmt::format(" rx=\"{}\"", svg_number(item.radius))
+                                            : std::string()));
                 return;
             case Item::Kind::ellipse:
                 shape(item, fmt::format("ellipse cx=\"{}\" cy=\"{}\" rx=\"{}\" ry=\"{}\"",
-                                        number(item.rect.centre().x), number(item.rect.centre().y),
-                                        number(std::max(0.0, item.rect.width) / 2),
-                                        number(std::max(0.0, item.rect.height) / 2)));
+                                        svg_number(item.rect.centre().x),
+                                        svg_number(item.rect.centre().y),
+                                        svg_number(std::max(0.0, item.rect.width) / 2),
+                                        svg_number(std::max(0.0, item.rect.height) / 2)));
                 return;
             case Item::Kind::polyline:
             case Item::Kind::polygon: {
                 std::string points;
                 for (const scene::Point& point : item.points)
-                    points += fmt::format("{}{},{}", points.empty() ? "" : " ", number(point.x),
-                                          number(point.y));
+                    points += fmt::format("{}{},{}", points.empty() ? "" : " ", svg_number(point.x),
+                                          svg_number(point.y));
                 shape(item, fmt::format("{} points=\"{}\"",
                                         item.kind == Item::Kind::polygon ? "polygon" : "polyline",
                                         points));
@@ -185,7 +187,7 @@ private:
         const bool closed = item.kind != Item::Kind::polyline;
         const Brush& fill = item.fill;
         const std::string plain = closed && fill.colour.alpha > 0
-                                      ? fmt::format(" fill=\"{}\"{}", hex(fill.colour),
+                                      ? fmt::format(" fill=\"{}\"{}", svg_colour(fill.colour),
                                                     opacity("fill-opacity", fill.colour))
                                       : " fill=\"none\"";
         if (!closed || fill.hatch == Hatch::none) {
@@ -200,14 +202,15 @@ private:
 
     static std::string stroke(const Pen& pen) {
         if (pen.colour.alpha == 0 || pen.width <= 0) return "";
-        std::string out = fmt::format(" stroke=\"{}\" stroke-width=\"{}\"{}", hex(pen.colour),
-                                      number(pen.width), opacity("stroke-opacity", pen.colour));
+        std::string out =
+            fmt::format(" stroke=\"{}\" stroke-width=\"{}\"{}", svg_colour(pen.colour),
+                        svg_number(pen.width), opacity("stroke-opacity", pen.colour));
         if (pen.dash == scene::Dash::dashed)
-            out += fmt::format(" stroke-dasharray=\"{} {}\"", number(4 * pen.width),
-                               number(3 * pen.width));
+            out += fmt::format(" stroke-dasharray=\"{} {}\"", svg_number(4 * pen.width),
+                               svg_number(3 * pen.width));
         if (pen.dash == scene::Dash::dotted)
             out += fmt::format(" stroke-dasharray=\"0 {}\" stroke-linecap=\"round\"",
-                               number(2.5 * pen.width));
+                               svg_number(2.5 * pen.width));
         return out;
     }
 
@@ -227,12 +230,13 @@ private:
         line(fmt::format(
             "<text x=\"{}\" y=\"{}\" font-size=\"{}\"{}{}{}{} fill=\"{}\"{} xml:space=\"preserve\">"
             "{}</text>",
-            number(x), number(rect.centre().y + 0.36 * style.size), number(style.size), anchor,
-            style.bold ? " font-weight=\"bold\"" : "",
+            svg_number(x), svg_number(rect.centre().y + 0.36 * style.size), svg_number(style.size),
+            anchor, style.bold ? " font-weight=\"bold\"" : "",
             style.strike ? " text-decoration=\"line-through\"" : "",
             style.face == scene::Face::mono ? fmt::format(" font-family=\"{}\"", mono_faces)
                                             : std::string(),
-            hex(style.colour), opacity("fill-opacity", style.colour), escaped(item.text)));
+            svg_colour(style.colour), opacity("fill-opacity", style.colour),
+            xml_escaped(item.text)));
     }
 
     const DrawList& list_;

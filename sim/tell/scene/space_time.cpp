@@ -17,7 +17,7 @@ namespace brokerscope::sim::scene {
 
 namespace {
 
-struct Column {
+struct Lifeline {
     std::string node;
     double x = 0;
 };
@@ -69,12 +69,12 @@ public:
     }
 
     DrawList paint() {
-        for (const Column& column : columns_) paint_life(column);
+        for (const Lifeline& column : columns_) paint_life(column);
         for (const Row& row : rows_) paint_clock(row);
         for (const Row& row : rows_)
             for (const trace::Event* event : row.events) paint_message(*event);
         for (const Mark& mark : marks_) paint_mark(mark);
-        for (const Column& column : columns_) paint_head(column);
+        for (const Lifeline& column : columns_) paint_head(column);
         if (rows_.empty())
             easel_.text({0, 0, easel_.look().size.width, easel_.look().size.height},
                         easel_.say({"Nothing has happened yet.", "还什么都没有发生。"}),
@@ -143,8 +143,8 @@ private:
         });
     }
 
-    const Column* column_of(trace::Name node) const {
-        const auto found = std::ranges::find(columns_, name(node), &Column::node);
+    const Lifeline* column_of(trace::Name node) const {
+        const auto found = std::ranges::find(columns_, name(node), &Lifeline::node);
         return found == columns_.end() ? nullptr : &*found;
     }
 
@@ -162,7 +162,7 @@ private:
     }
 
     /// From the latest row upwards: what a process was before it changed is known by the change.
-    void paint_life(const Column& column) {
+    void paint_life(const Lifeline& column) {
         const NodeView* view = node_view(column.node);
         bool runs = view != nullptr && view->state == ProcessState::up;
         double lower = now_;
@@ -187,7 +187,7 @@ private:
         piece(head_.bottom());
     }
 
-    void paint_head(const Column& column) {
+    void paint_head(const Lifeline& column) {
         const TextStyle style{
             .size = text_, .bold = true, .align = Align::centre, .colour = theme_.ink};
         const double width = std::min(text_width(column.node, style) + text_, step_ * 0.96);
@@ -282,8 +282,8 @@ private:
     void paint_message(const trace::Event& event) {
         const auto* sent = as<trace::MessageSent>(event);
         if (sent == nullptr) return;
-        const Column* from = column_of(sent->from);
-        const Column* to = column_of(sent->to);
+        const Lifeline* from = column_of(sent->from);
+        const Lifeline* to = column_of(sent->to);
         const Flight* flight = moment_.flights.find(sent->message);
         if (from == nullptr || to == nullptr || flight == nullptr) return;
         // Nothing behind the cursor is known here, not even that it will arrive.
@@ -356,7 +356,7 @@ private:
                 as<trace::MessageDelivered>(*event) == nullptr && !word_of(*event).en.empty())
                 by_node[name(place_of(*event))].push_back(event);
         for (const auto& [node, events] : by_node) {
-            const auto column = std::ranges::find(columns_, node, &Column::node);
+            const auto column = std::ranges::find(columns_, node, &Lifeline::node);
             if (column == columns_.end()) continue;
             const double r = small_ * 0.32;
             const double room =
@@ -413,7 +413,7 @@ private:
     Easel easel_;
     double scale_ = 1, text_ = 16, small_ = 13, pitch_ = 24, bottom_ = 0, now_ = 0, step_ = 0;
     Rect head_;
-    std::vector<Column> columns_;
+    std::vector<Lifeline> columns_;
     std::vector<Row> rows_;
     std::vector<Mark> marks_;
     std::vector<Rect> labels_placed_;           ///< of messages

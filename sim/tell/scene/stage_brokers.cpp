@@ -150,7 +150,7 @@ std::vector<Waiting> waiting_at(const StageParts& parts, std::string_view broker
     return waiting;
 }
 
-std::string in_words(const StageParts& parts, const Waiting& kept) {
+std::string waiting_in_words(const StageParts& parts, const Waiting& kept) {
     Bilingual reason =
         kept.for_quota ? Bilingual{"waits for its quota", "等配额"} : reason_of(kept.api);
     for (const ConsumedView& one : parts.moment.view.consumed())
@@ -173,7 +173,7 @@ void draw_waiting(StageParts& parts, const std::vector<Waiting>& waiting, Rect r
             sum += text_width(text, style) + 2 * radius + small * 1.2;
         return sum;
     };
-    for (const Waiting& kept : waiting) texts.push_back(in_words(parts, kept));
+    for (const Waiting& kept : waiting) texts.push_back(waiting_in_words(parts, kept));
     if (width() > room.width)
         for (std::size_t i = 0; i < texts.size(); ++i) texts[i] = parts.name(waiting[i].client);
     while (!texts.empty() && width() > room.width) texts.pop_back();
@@ -250,7 +250,7 @@ void draw_broker(StageParts& parts, const StagePlace& place) {
     std::string state = state_in_words(parts, node) + isolation_in_words(parts, place.node) +
                         disks_in_words(parts, place.node);
     for (const Waiting& kept : waiting_at(parts, place.node))
-        state += fmt::format("{}{}", parts.say({", ", "，"}), in_words(parts, kept));
+        state += fmt::format("{}{}", parts.say({", ", "，"}), waiting_in_words(parts, kept));
     parts.sketch.begin(EntityKind::node, fmt::format("node:{}", place.node), place.rect, place.node,
                        fmt::format("broker, {}", state));
     draw_isolation(parts, place);

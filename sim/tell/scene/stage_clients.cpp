@@ -287,8 +287,8 @@ void fill_consumer(Column& whole, const scenario::Client& client) {
     fill_effects(whole, client);
 }
 
-std::string in_words(const StageParts& parts, const scenario::Client& client,
-                     const NodeView* node) {
+std::string client_in_words(const StageParts& parts, const scenario::Client& client,
+                            const NodeView* node) {
     std::string out = state_in_words(parts, node) + isolation_in_words(parts, client.id);
     if (client.producer) {
         if (const ProducerView* producer = producer_of(parts, client.id)) {
@@ -330,7 +330,7 @@ void draw_client(StageParts& parts, const StagePlace& place, const scenario::Cli
         EntityKind::node, fmt::format("node:{}", place.node), place.rect, place.node,
         fmt::format("{}, {}",
                     right ? parts.say({"producer", "生产者"}) : parts.say({"consumer", "消费者"}),
-                    in_words(parts, client, node)));
+                    client_in_words(parts, client, node)));
     draw_isolation(parts, place);
     parts.sketch.polygon(pill(place.rect, right, tip),
                          {ground, down ? Hatch::diagonal : Hatch::none, faded(theme.edge, 0.6)},

@@ -89,8 +89,8 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
 
 /// `order 3: charge ×2`, shorter where there is no room; without a repeat `charge: 5`. A number
 /// behind × always says how often one record had it.
-std::string in_words(const StageParts& parts, const std::string& effect, const Done& done,
-                     double width) {
+std::string effect_in_words(const StageParts& parts, const std::string& effect, const Done& done,
+                            double width) {
     if (done.again.empty()) return fmt::format("{}: {}", effect, done.count);
     const TextStyle style = parts.bold(parts.small({}));
     const bool orders = done.topic == "orders";
@@ -149,7 +149,7 @@ void fill_effects(Column& column, const scenario::Client& client) {
     if (effect.empty() || !column.fits(line)) return;
     Done done = done_by(parts, client);
     const bool beside = in_one_line(parts, done, column.room.height);
-    const std::string text = in_words(parts, effect, done, column.room.width);
+    const std::string text = effect_in_words(parts, effect, done, column.room.width);
     parts.sketch.begin(EntityKind::effect, fmt::format("effect:{}@{}", effect, client.id),
                        {column.room.x, column.room.y, column.room.width, column.room.height},
                        parts.fill({"effect {} of {}", "{}（{} 的业务效果）"}, {effect, client.id}),

@@ -27,7 +27,7 @@ constexpr double waits_at = 0.32;
 /// How far a message comes at most that is lost, so that its cross does not lie under a node.
 constexpr double lost_at_most = 0.85;
 
-enum class Sign : std::uint8_t { none, plus, minus };
+enum class AnswerSign : std::uint8_t { none, plus, minus };
 
 struct Dot {
     trace::MessageId message;
@@ -38,7 +38,7 @@ struct Dot {
     bool waits = false;
     bool lost = false;
     std::int32_t attempt = 1;
-    Sign sign = Sign::none;
+    AnswerSign sign = AnswerSign::none;
     core::ErrorCode error = core::ErrorCode::none;
     std::vector<std::string> records;  ///< their labels
     double share = 0;                  ///< of its way
@@ -157,7 +157,8 @@ void describe_produce(Dot& dot, const StageParts& parts, const MessageView& mess
         if (const auto* answer = std::get_if<trace::ProduceAnswered>(&event.payload);
             answer != nullptr && event.node == broker && answer->client == client &&
             answer->correlation_id == message.message.correlation_id) {
-            dot.sign = answer->error == core::ErrorCode::none ? Sign::plus : Sign::minus;
+            dot.sign =
+                answer->error == core::ErrorCode::none ? AnswerSign::plus : AnswerSign::minus;
             dot.error = answer->error;
         }
 }
@@ -197,14 +198,14 @@ std::string name_of(const StageParts& parts, const Dot& dot) {
            load;
 }
 
-std::string in_words(const StageParts& parts, const Dot& dot) {
+std::string flight_in_words(const StageParts& parts, const Dot& dot) {
     std::string out(dot.lost    ? parts.say({"lost here", "在此丢失"})
                     : dot.waits ? parts.say({"waits", "等待中"})
                                 : parts.say({"on its way", "传输中"}));
     if (dot.attempt > 1)
         out += parts.fill({", try {}", "，第 {} 次"}, {fmt::format("{}", dot.attempt)});
-    if (dot.sign == Sign::plus) out += parts.say({", written", "，已写入"});
-    if (dot.sign == Sign::minus) out += fmt::format(", {}", core::to_string(dot.error));
+    if (dot.sign == AnswerSign::plus) out += parts.say({", written", "，已写入"});
+    if (dot.sign == AnswerSign::minus) out += fmt::format(", {}", core::to_string(dot.error));
     if (dot.records.size() == 1)
         out += parts.say({", 1 record", "，1 条消息"});
     else if (!dot.records.empty())
@@ -345,13 +346,13 @@ void draw_note(StageParts& parts, Taken& taken, const Dot& dot, double radius) {
     Colour colour = parts.theme().ink;
     if (dot.attempt > 1 && dot.request)
         note = parts.fill({"try {}", "第 {} 次"}, {fmt::format("{}", dot.attempt)});
-    if (brings_word_only(dot) && dot.sign == Sign::plus && !dot.records.empty())
+    if (brings_word_only(dot) && dot.sign == AnswerSign::plus && !dot.records.empty())
         note = written_in_words(parts, dot);
     if (dot.lost) {
         note = parts.say({"lost", "丢失"});
         colour = parts.theme().violation;
     }
-    if (dot.sign == Sign::minus) {
+    if (dot.sign == AnswerSign::minus) {
         note = core::to_string(dot.error);
         colour = parts.theme().violation;
     }
@@ -397,7 +398,7 @@ void draw_dot(StageParts& parts, Taken& taken, const Dot& dot) {
     const double line = parts.line();
     parts.sketch.begin(EntityKind::message, fmt::format("message:{}", dot.message.value),
                        {c.x - radius - 2, c.y - radius - 2, 2 * radius + 4, 2 * radius + 4},
-                       name_of(parts, dot), in_words(parts, dot));
+                       name_of(parts, dot), flight_in_words(parts, dot));
     if (dot.lost) {
         draw_broken(parts, dot, radius * 0.9);
         if (!dot.faint) draw_note(parts, taken, dot, radius * 1.2);
@@ -408,15 +409,15 @@ void draw_dot(StageParts& parts, Taken& taken, const Dot& dot) {
         parts.sketch.circle(c, radius, {dot.request ? theme.edge : theme.ground},
                             {theme.edge, line * 0.8});
     } else {
-        const Colour edge = dot.sign == Sign::minus ? theme.violation : theme.request;
+        const Colour edge = dot.sign == AnswerSign::minus ? theme.violation : theme.request;
         const Colour fill = dot.request ? theme.request : theme.panel;
         if (dot.attempt > 1)
             parts.sketch.circle(c, radius * 1.32, {theme.ground}, {edge, line * 1.3});
         parts.sketch.circle(c, radius, {fill}, {edge, line * 1.5});
-        const std::string letter = dot.sign == Sign::plus    ? "+"
-                                   : dot.sign == Sign::minus ? "–"
-                                   : dot.is_numbered         ? dot.load[0]
-                                                             : letter_of(dot.api);
+        const std::string letter = dot.sign == AnswerSign::plus    ? "+"
+                                   : dot.sign == AnswerSign::minus ? "–"
+                                   : dot.is_numbered               ? dot.load[0]
+                                                                   : letter_of(dot.api);
         if (dot.has_letter)
             parts.sketch.text(letter_place(parts, dot), letter,
                               parts.centred(parts.bold(parts.small(ink_on(fill, theme)))));

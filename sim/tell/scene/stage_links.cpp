@@ -77,7 +77,7 @@ void draw_spring(StageParts& parts, std::span<const Point> way, double at) {
     parts.sketch.polyline(zigzag, {parts.theme().edge, parts.line() * 1.3});
 }
 
-std::string in_words(const StageParts& parts, const Pair& pair, const LinkState& link) {
+std::string link_in_words(const StageParts& parts, const Pair& pair, const LinkState& link) {
     const bool there = link.there == Barrier::cut, back = link.back == Barrier::cut;
     if (there && back) return std::string(parts.say({"cut: nothing arrives", "已切断：都到不了"}));
     if (there || back)
@@ -118,7 +118,7 @@ void draw_links(StageParts& parts) {
         if (way.size() < 2) continue;
         parts.sketch.begin(EntityKind::link, fmt::format("link:{}~{}", pair.first, pair.second),
                            grip(parts, way), fmt::format("{} ~ {}", pair.first, pair.second),
-                           in_words(parts, pair, link));
+                           link_in_words(parts, pair, link));
         const bool there = link.there == Barrier::cut, back = link.back == Barrier::cut;
         const bool quiet = parts.layout.tiles;
         parts.sketch.polyline(

@@ -4,9 +4,9 @@ namespace brokerscope::sim::scene {
 
 namespace {
 
-class Sign {
+class SignPainter {
 public:
-    Sign(Easel& easel, Rect rect, EntityIndex entity)
+    SignPainter(Easel& easel, Rect rect, EntityIndex entity)
         : easel_(easel),
           theme_(easel.theme()),
           rect_(rect),
@@ -116,7 +116,7 @@ int weight_of(MarkKind kind) {
 }
 
 void paint_sign(Easel& easel, MarkKind kind, Rect rect, EntityIndex entity) {
-    Sign(easel, rect, entity).paint(kind);
+    SignPainter(easel, rect, entity).paint(kind);
 }
 
 }  // namespace brokerscope::sim::scene

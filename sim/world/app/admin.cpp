@@ -11,7 +11,7 @@
 namespace brokerscope::sim {
 
 namespace {
-constexpr core::Duration retry_interval = core::milliseconds(200);
+constexpr core::Duration admin_backoff = core::milliseconds(200);
 }
 
 Admin::Admin(core::Env& env, core::Endpoint controller, std::vector<core::Endpoint> brokers,
@@ -68,7 +68,7 @@ void Admin::on_answer(const core::Answer<core::CreateTopicsResponse>& answer) {
                                          topic.error_message.value_or(""));
         }
     }
-    if (!tasks_.topics.empty()) return again_.arm(retry_interval);
+    if (!tasks_.topics.empty()) return again_.arm(admin_backoff);
     complaint_.clear();
     go_if_done();
 }
@@ -103,7 +103,7 @@ void Admin::grow(const core::CreatePartitionsRequest::CreatePartitionsTopic& top
         controller_, core::CreatePartitionsRequest{.topics = {topic}},
         [this](const core::Answer<core::CreatePartitionsResponse>& answer) {
             // Unanswered, it may have been done: asked again it is refused, and that is that.
-            if (!answer || answer->results.empty()) return next_order_.arm(retry_interval);
+            if (!answer || answer->results.empty()) return next_order_.arm(admin_backoff);
             end_order(answer->results.front().error_code);
         });
 }
@@ -112,7 +112,7 @@ void Admin::remove(const std::string& topic) {
     network_.send<core::DeleteTopicsRequest>(
         controller_, core::DeleteTopicsRequest{.topics = {{topic, {}}}},
         [this](const core::Answer<core::DeleteTopicsResponse>& answer) {
-            if (!answer || answer->responses.empty()) return next_order_.arm(retry_interval);
+            if (!answer || answer->responses.empty()) return next_order_.arm(admin_backoff);
             end_order(answer->responses.front().error_code);
             make_topics();
         });
@@ -121,7 +121,7 @@ void Admin::remove(const std::string& topic) {
 void Admin::set_quotas(const core::AlterClientQuotasRequest& quotas) {
     network_.send<core::AlterClientQuotasRequest>(
         controller_, quotas, [this](const core::Answer<core::AlterClientQuotasResponse>& answer) {
-            if (!answer || answer->entries.empty()) return next_order_.arm(retry_interval);
+            if (!answer || answer->entries.empty()) return next_order_.arm(admin_backoff);
             end_order(answer->entries.front().error_code);
         });
 }

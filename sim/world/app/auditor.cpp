@@ -8,7 +8,7 @@ namespace brokerscope::sim {
 
 namespace {
 
-constexpr core::Duration retry_interval = core::milliseconds(100);
+constexpr core::Duration audit_backoff = core::milliseconds(100);
 constexpr std::int32_t fetch_bytes = 1 << 20;
 /// From version 13 on topics go by id; names are all that an auditor needs.
 constexpr std::int16_t last_version_with_names = 12;
@@ -33,7 +33,7 @@ Auditor::Auditor(core::Env& env, std::vector<core::Endpoint> bootstrap,
 void Auditor::on_start() {
     for (const core::TopicPartition& partition : partitions_) metadata_.add_topic(partition.topic);
     metadata_.poll();
-    again_.arm(retry_interval);
+    again_.arm(audit_backoff);
 }
 
 void Auditor::read_on() {
@@ -60,7 +60,7 @@ void Auditor::try_again() {
     if (++tries_ >= tries_max) return end_partition(core::no_broker);
     metadata_.request_update();
     metadata_.poll();
-    again_.arm(retry_interval);
+    again_.arm(audit_backoff);
 }
 
 void Auditor::on_answer(const core::Answer<core::FetchResponse>& answer) {

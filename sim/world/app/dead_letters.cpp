@@ -5,7 +5,7 @@ namespace brokerscope::sim {
 namespace trace = core::trace;
 
 namespace {
-constexpr core::Duration retry_pause = core::milliseconds(100);
+constexpr core::Duration resend_pause = core::milliseconds(100);
 }
 
 DeadLetters::DeadLetters(core::Env& env, core::ProducerOptions options, const std::string& topic,
@@ -41,7 +41,7 @@ void DeadLetters::pump() {
         if (letter.value) record.value = *letter.value;
         const core::SendResult result = producer_.send(topic_, record);
         if (result.status == core::SendStatus::blocked) return;  // `on_writable` comes
-        if (result.status == core::SendStatus::refused) return again_.arm(retry_pause);
+        if (result.status == core::SendStatus::refused) return again_.arm(resend_pause);
         waiting_.pop_front();
     }
 }
@@ -52,7 +52,7 @@ void DeadLetters::on_delivery(const core::Delivery& delivery) {
              ++number) {
             if (delivery.status != core::DeliveryStatus::acknowledged) {
                 waiting_.push_back(number);
-                again_.arm(retry_pause);
+                again_.arm(resend_pause);
                 continue;
             }
             const auto written = open_.extract(number);

@@ -6,8 +6,9 @@ namespace brokerscope::sim {
 
 namespace {
 
-constexpr core::Duration retry_interval = core::milliseconds(100);
-constexpr core::Duration patience = core::seconds(60);  // default.api.timeout.ms of an admin client
+constexpr core::Duration reset_backoff = core::milliseconds(100);
+constexpr core::Duration reset_timeout =
+    core::seconds(60);  // default.api.timeout.ms of an admin client
 // ListOffsetsRequest.LATEST_TIMESTAMP, EARLIEST_TIMESTAMP
 constexpr std::int64_t latest = -1;
 constexpr std::int64_t earliest = -2;
@@ -24,7 +25,7 @@ OffsetReset::OffsetReset(core::Env& env, std::vector<core::Endpoint> bootstrap,
       coordinator_(env, network_, metadata_,
                    {.key = order_.group, .network = {.client_id = "admin"}}, [this] { go_on(); }),
       questions_(questions()),
-      give_up_at_(env.clock().now() + patience),
+      give_up_at_(env.clock().now() + reset_timeout),
       again_(env.clock(), [this] { go_on(); }) {
     network_.on_change([this] {
         metadata_.poll();
@@ -127,7 +128,7 @@ void OffsetReset::on_committed(const core::Answer<core::OffsetCommitResponse>& a
 void OffsetReset::try_again() {
     metadata_.request_update();
     metadata_.poll();
-    again_.arm(retry_interval);
+    again_.arm(reset_backoff);
 }
 
 void OffsetReset::finish(core::ErrorCode error) {

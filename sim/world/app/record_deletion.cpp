@@ -6,8 +6,9 @@ namespace brokerscope::sim {
 
 namespace {
 
-constexpr core::Duration retry_interval = core::milliseconds(100);
-constexpr core::Duration patience = core::seconds(60);  // default.api.timeout.ms of an admin client
+constexpr core::Duration deletion_backoff = core::milliseconds(100);
+constexpr core::Duration deletion_timeout =
+    core::seconds(60);  // default.api.timeout.ms of an admin client
 constexpr std::int32_t request_timeout_ms = 30'000;
 
 }  // namespace
@@ -20,7 +21,7 @@ RecordDeletion::RecordDeletion(core::Env& env, std::vector<core::Endpoint> boots
       done_(std::move(done)),
       network_(env, {.client_id = "admin", .purpose = "record-deletion"}),
       metadata_(env, network_, {.bootstrap = std::move(bootstrap)}, [this] { go_on(); }),
-      give_up_at_(env.clock().now() + patience),
+      give_up_at_(env.clock().now() + deletion_timeout),
       again_(env.clock(), [this] { go_on(); }) {
     network_.on_change([this] {
         metadata_.poll();
@@ -63,7 +64,7 @@ void RecordDeletion::on_answer(const core::Answer<core::DeleteRecordsResponse>& 
 void RecordDeletion::try_again() {
     metadata_.request_update();
     metadata_.poll();
-    again_.arm(retry_interval);
+    again_.arm(deletion_backoff);
 }
 
 void RecordDeletion::finish(core::ErrorCode error) {

@@ -16,7 +16,7 @@ sim::Notice notice_of(scenario::Notice notice) {
 }
 
 /// The one message that a filter names by its number.
-std::optional<trace::MessageId> message_of(const scenario::MessageFilter& filter) {
+std::optional<trace::MessageId> named_message(const scenario::MessageFilter& filter) {
     for (const scenario::FieldCondition& condition : filter.fields)
         if (condition.name == "message")
             if (const auto* number = std::get_if<std::int64_t>(&condition.value))
@@ -31,7 +31,8 @@ std::optional<trace::MessageId> message_of(const scenario::MessageFilter& filter
 Verdict Injector::Impl::act_on_messages(const std::optional<scenario::MessageFilter>& filter,
                                         const Doing& doing) {
     if (!filter) return doing.hand != nullptr ? treat(doing, *doing.hand) : Verdict{};
-    if (const auto one = message_of(*filter); one && act_on_flying(*one, *filter, doing)) return {};
+    if (const auto one = named_message(*filter); one && act_on_flying(*one, *filter, doing))
+        return {};
     FaultEffect& effect = doing.effect;
     effect.filter = *filter;
     effect.on_message = doing.action;

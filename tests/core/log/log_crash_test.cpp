@@ -16,7 +16,7 @@
 namespace brokerscope::tests {
 namespace {
 
-const Uuid some_topic{{1, 2, 3}};
+const Uuid crashed_topic{{1, 2, 3}};
 
 class LogCrash : public testing::Test {
 protected:
@@ -35,7 +35,7 @@ protected:
             if (!done) return false;
             if (*done) break;
         }
-        const auto made = manager->find_or_create(orders, some_topic, config);
+        const auto made = manager->find_or_create(orders, crashed_topic, config);
         log = made ? *made : nullptr;
         return log != nullptr;
     }

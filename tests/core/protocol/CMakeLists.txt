@@ -5,5 +5,5 @@ brokerscope_test(core/protocol
     DEPENDS core/protocol)
 # g++ 12 takes the unset half of an optional list for a read of it.
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    set_source_files_properties(message_vectors_test.cpp PROPERTIES COMPILE_OPTIONS -Wno-maybe-uninitialized)
+    target_compile_options(test_core_protocol PRIVATE -Wno-maybe-uninitialized)
 endif()

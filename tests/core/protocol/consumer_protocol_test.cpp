@@ -1,20 +1,15 @@
 #include "core/protocol/consumer_protocol.h"
 
 #include "fill.h"
+#include "tests/core/protocol/bytes_of.h"
 
 #include <gtest/gtest.h>
 
 namespace brokerscope::core {
 namespace {
 
-Bytes bytes_of(std::initializer_list<int> values) {
-    Bytes bytes;
-    for (const int value : values) bytes.push_back(static_cast<std::byte>(value));
-    return bytes;
-}
-
 template <class Fields>
-Fields filled(std::uint64_t seed, std::int16_t version) {
+Fields filled_fields(std::uint64_t seed, std::int16_t version) {
     RandomSource source{seed};
     Filler filler{source, version, false};
     Fields fields;
@@ -25,10 +20,10 @@ Fields filled(std::uint64_t seed, std::int16_t version) {
 TEST(ConsumerProtocol, comes_back_equal_in_every_version) {
     for (std::uint64_t seed = 0; seed < 200; ++seed)
         for (std::int16_t version = 0; version <= 3; ++version) {
-            const auto subscription = filled<ConsumerProtocolSubscription>(seed, version);
+            const auto subscription = filled_fields<ConsumerProtocolSubscription>(seed, version);
             EXPECT_EQ(decode_subscription(SharedBytes{encode_subscription(subscription, version)}),
                       subscription);
-            const auto assignment = filled<ConsumerProtocolAssignment>(seed, version);
+            const auto assignment = filled_fields<ConsumerProtocolAssignment>(seed, version);
             EXPECT_EQ(decode_assignment(SharedBytes{encode_assignment(assignment, version)}),
                       assignment);
         }

@@ -1,6 +1,7 @@
 #include "core/protocol/group_records.h"
 
 #include "fill.h"
+#include "tests/core/protocol/bytes_of.h"
 
 #include <gtest/gtest.h>
 
@@ -8,12 +9,6 @@
 
 namespace brokerscope::core {
 namespace {
-
-Bytes bytes_of(std::initializer_list<int> values) {
-    Bytes bytes;
-    for (const int value : values) bytes.push_back(static_cast<std::byte>(value));
-    return bytes;
-}
 
 TEST(GroupRecords, of_an_offset_are_written_as_kafka_writes_them) {
     EXPECT_EQ(encode_group_key(OffsetCommitKey{"g", "t", 3}),
@@ -32,7 +27,7 @@ TEST(GroupRecords, of_an_offset_that_expires_by_itself_say_when) {
 }
 
 template <class T>
-T filled(std::uint64_t seed, std::int16_t version) {
+T filled_record(std::uint64_t seed, std::int16_t version) {
     RandomSource source{seed};
     Filler filler{source, version, false};
     T fields;
@@ -41,13 +36,13 @@ T filled(std::uint64_t seed, std::int16_t version) {
 }
 
 template <std::size_t index>
-void round_trip(std::uint64_t seed) {
+void record_round_trip(std::uint64_t seed) {
     using Key = std::variant_alternative_t<index, GroupRecordKey>;
     using Value = std::variant_alternative_t<index, GroupRecordValue>;
-    const GroupRecordKey key = filled<Key>(seed, 0);
+    const GroupRecordKey key = filled_record<Key>(seed, 0);
     EXPECT_EQ(decode_group_key(encode_group_key(key)), key);
     constexpr std::int16_t written = Value::version_max == 4 ? 3 : 0;
-    auto fields = filled<Value>(seed, written);
+    auto fields = filled_record<Value>(seed, written);
     const GroupRecordValue value = fields;
     EXPECT_EQ(decode_group_value(key, encode_group_value(value)), value) << name_of(key);
 }
@@ -55,7 +50,7 @@ void round_trip(std::uint64_t seed) {
 TEST(GroupRecords, come_back_equal) {
     for (std::uint64_t seed = 0; seed < 100; ++seed)
         [seed]<std::size_t... index>(std::index_sequence<index...>) {
-            (round_trip<index>(seed), ...);
+            (record_round_trip<index>(seed), ...);
         }(std::make_index_sequence<std::variant_size_v<GroupRecordKey>>{});
 }
 

@@ -3,6 +3,7 @@
 #include "fill.h"
 
 #include "core/protocol/messages.h"
+#include "tests/core/protocol/bytes_of.h"
 
 #include <gtest/gtest.h>
 
@@ -46,12 +47,6 @@ TEST(Messages, random_ones_come_back_equal_in_every_version) {
                 round_trip<Request, Response>(version, seed);
         }
     });
-}
-
-Bytes bytes_of(std::initializer_list<int> values) {
-    Bytes bytes;
-    for (const int value : values) bytes.push_back(static_cast<std::byte>(value));
-    return bytes;
 }
 
 TEST(RequestHeader, has_a_short_client_id_and_then_tags_in_flexible_versions) {

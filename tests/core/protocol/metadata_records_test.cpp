@@ -1,15 +1,10 @@
 #include "core/protocol/metadata_records.h"
+#include "tests/core/protocol/bytes_of.h"
 
 #include <gtest/gtest.h>
 
 namespace brokerscope::core {
 namespace {
-
-Bytes bytes_of(std::initializer_list<int> values) {
-    Bytes bytes;
-    for (const int value : values) bytes.push_back(static_cast<std::byte>(value));
-    return bytes;
-}
 
 TEST(MetadataRecords, stand_in_a_frame_of_version_type_and_version) {
     const FenceBrokerRecord fence{.id = 2, .epoch = 9};

@@ -30,7 +30,7 @@ scenario::Scenario loaded(const std::string& path) {
     return std::move(*read);
 }
 
-scenario::Scenario library_scenario(const std::string& id) { return loaded(*find_scenario(id)); }
+scenario::Scenario from_library(const std::string& id) { return loaded(*find_scenario(id)); }
 
 /// Every thing of the picture that acts may be about.
 std::vector<std::string> things(const ClusterView& view, const scenario::Scenario& scenario) {
@@ -140,7 +140,7 @@ TEST(Acts, what_is_legal_touches_something_and_replays) {
 }
 
 TEST(Acts, a_message_on_its_way_is_lost_from_a_recording) {
-    Looking looking(Recording::make(library_scenario("life-of-a-record")));
+    Looking looking(Recording::make(from_library("life-of-a-record")));
     // The first response to a Produce request, half way.
     const Flight* answer = nullptr;
     for (std::int64_t number = 1; answer == nullptr; ++number) {
@@ -172,7 +172,7 @@ TEST(Acts, a_message_on_its_way_is_lost_from_a_recording) {
 }
 
 TEST(Acts, keys_take_what_is_legal_first) {
-    Looking looking(Recording::make(library_scenario("life-of-a-record")));
+    Looking looking(Recording::make(from_library("life-of-a-record")));
     const core::Instant moment = core::Instant{} + core::milliseconds(5);
     looking.seek(moment);
     const std::vector<Act> up = looking.acts("node:broker-2");
@@ -192,7 +192,7 @@ TEST(Acts, keys_take_what_is_legal_first) {
 }
 
 TEST(Acts, what_was_cut_by_hand_is_brought_back_by_hand) {
-    Looking looking(Recording::make(library_scenario("life-of-a-record")));
+    Looking looking(Recording::make(from_library("life-of-a-record")));
     const core::Instant moment = core::Instant{} + core::milliseconds(5);
     looking.seek(moment);
     const std::string link = "link:broker-1~broker-2";
@@ -214,7 +214,7 @@ TEST(Acts, what_was_cut_by_hand_is_brought_back_by_hand) {
 }
 
 TEST(Acts, nothing_is_done_outside_the_story_or_to_what_is_not_of_it) {
-    Looking looking(Recording::make(library_scenario("life-of-a-record")));
+    Looking looking(Recording::make(from_library("life-of-a-record")));
     looking.seek(looking.recording->end());
     for (const Act& act : looking.acts("node:broker-1")) EXPECT_FALSE(act.legal()) << act.id;
     EXPECT_TRUE(looking.acts("node:auditor").empty());
@@ -224,7 +224,7 @@ TEST(Acts, nothing_is_done_outside_the_story_or_to_what_is_not_of_it) {
 }
 
 TEST(Acts, an_election_names_a_replica_and_says_when_it_is_unclean) {
-    Looking looking(Recording::make(library_scenario("life-of-a-record")));
+    Looking looking(Recording::make(from_library("life-of-a-record")));
     looking.seek(core::Instant{} + core::milliseconds(5));
     const std::vector<Act> acts = looking.acts("partition:orders/0");
     EXPECT_EQ(
@@ -239,7 +239,7 @@ TEST(Acts, an_election_names_a_replica_and_says_when_it_is_unclean) {
 }
 
 TEST(Acts, a_disk_fails_and_a_stored_record_is_damaged_by_hand) {
-    Looking looking(Recording::make(library_scenario("dup-lost-response")));
+    Looking looking(Recording::make(from_library("dup-lost-response")));
     const core::Instant moment = core::Instant{} + core::milliseconds(7);
     looking.seek(moment);
     const Act* error = looking.find("node:broker-1", "disk.error");
@@ -263,7 +263,7 @@ TEST(Acts, a_disk_fails_and_a_stored_record_is_damaged_by_hand) {
 }
 
 TEST(Acts, offsets_are_reset_once_the_group_is_empty) {
-    Looking looking(Recording::make(library_scenario("dup-inbox-ttl")));
+    Looking looking(Recording::make(from_library("dup-inbox-ttl")));
     looking.seek(core::Instant{} + core::seconds(23));
     const Act* reset = looking.find("node:billing", "reset-offsets");
     ASSERT_NE(reset, nullptr);

@@ -31,7 +31,7 @@ expect: {{}}
     EXPECT_TRUE(scenario.has_value()) << scenario.error().lines().front();
     return std::make_unique<sim::Run>(std::move(*scenario));
 }
-Report play(std::string_view fault) {
+Report report_with(std::string_view fault) {
     const auto run = prepare(fault);
     run->finish();
     return run->report();
@@ -41,7 +41,7 @@ const FaultRow& row(const Report& report) { return report.faults.at(0); }
 
 TEST(MachineFaults, a_broker_whose_disk_fails_ends_and_comes_back) {
     for (const char* operation : {"write", "read"}) {
-        const Report report = play(fmt::format(
+        const Report report = report_with(fmt::format(
             "{{at: 300ms, do: {{disk.error: {{node: leader(orders/0), operation: {}}}}}, for: 4s}}",
             operation));
         EXPECT_EQ(report.verdict, RunVerdict::as_expected) << to_text(report, "en", false, false);
@@ -54,10 +54,10 @@ TEST(MachineFaults, nothing_acknowledged_is_lost_wherever_a_broker_dies) {
     std::int64_t deaths = 0;
     for (int operation = 1; operation <= 60; ++operation)
         for (const char* applied : {"none", "whole"}) {
-            const Report report =
-                play(fmt::format("{{at: 200ms, do: {{crash-at: {{node: broker-{}, operation: {}, "
-                                 "applied: {}}}}}, for: 3s}}",
-                                 operation % 3 + 1, operation, applied));
+            const Report report = report_with(
+                fmt::format("{{at: 200ms, do: {{crash-at: {{node: broker-{}, operation: {}, "
+                            "applied: {}}}}}, for: 3s}}",
+                            operation % 3 + 1, operation, applied));
             EXPECT_EQ(report.verdict, RunVerdict::as_expected)
                 << operation << " " << applied << "\n"
                 << to_text(report, "en", false, false);
@@ -67,7 +67,7 @@ TEST(MachineFaults, nothing_acknowledged_is_lost_wherever_a_broker_dies) {
 }
 
 std::int64_t latency(std::string_view fault) {
-    return play(fault).metrics.at("produce.latency.p50_ns");
+    return report_with(fault).metrics.at("produce.latency.p50_ns");
 }
 
 TEST(MachineFaults, a_slow_disk_and_a_slow_processor_make_senders_wait) {
@@ -81,7 +81,8 @@ TEST(MachineFaults, a_slow_disk_and_a_slow_processor_make_senders_wait) {
 }
 
 TEST(MachineFaults, a_sender_whose_clock_is_hours_ahead_is_refused) {
-    const Report report = play("{at: 500ms, do: {clock.skew: {node: shop, by: 2h}}, for: ever}");
+    const Report report =
+        report_with("{at: 500ms, do: {clock.skew: {node: shop, by: 2h}}, for: ever}");
     EXPECT_NEAR(static_cast<double>(report.counts.failed), 25, 2);
     EXPECT_EQ(report.counts.acked + report.counts.failed, 50);
 }
