@@ -55,6 +55,16 @@ std::vector<std::string> losses(const OrderedJson& was, const OrderedJson& is) {
     return found;
 }
 
+/// By `serve --record`: librdkafka, without idempotence, has lost an answer.
+TEST(EarlierRecording, is_explained_with_advice_and_without_logs_that_its_programs_never_wrote) {
+    const test::Output told = test::run_brokerscope("explain 9b0d3f2/real-programs.trace",
+                                                    BROKERSCOPE_SOURCE_DIR "/tests/compat");
+    EXPECT_THAT(told.text, HasSubstr("lies in t/0 twice, at offsets 3 and 4"));
+    EXPECT_THAT(told.text, HasSubstr("enable.idempotence=true"));
+    EXPECT_THAT(told.text, HasSubstr("[Broker id=3]"));
+    EXPECT_THAT(told.text, testing::Not(HasSubstr("org.apache.kafka.clients")));
+}
+
 class EarlierTrace : public testing::TestWithParam<const char*> {
 protected:
     std::string path() const { return folder + GetParam() + ".trace"; }

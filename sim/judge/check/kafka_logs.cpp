@@ -537,6 +537,11 @@ std::vector<LogLine> KafkaLog::lines() {
         std::visit([this](const auto& fact) { on(fact); }, event.payload);
         if (lines_.size() >= lines_max) break;
     }
+    // A real program has a log of its own, in the words of its library.
+    std::erase_if(lines_, [&](const LogLine& line) {
+        const scenario::Client* client = what_.scenario.client(line.node);
+        return client != nullptr && client->is_real();
+    });
     return std::move(lines_);
 }
 

@@ -164,7 +164,10 @@ std::vector<MetricMove> Gauges::moved() {
             if (phase->phase == trace::Phase::audit) break;
         std::visit([this](const auto& fact) { on(fact); }, event.payload);
     }
-    std::erase_if(gauges_, [](const MetricMove& gauge) {
+    std::erase_if(gauges_, [&](const MetricMove& gauge) {
+        // Which gauges a real program has, only its library knows.
+        const scenario::Client* client = what_.scenario.client(gauge.node);
+        if (client != nullptr && client->is_real()) return true;
         // Whoever reads is a few records behind now and then.
         const std::int64_t usual = gauge.name == "records-lag-max" ? 10 : 0;
         return gauge.highest - gauge.before <= usual && gauge.after == gauge.before;

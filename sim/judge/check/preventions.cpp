@@ -191,8 +191,10 @@ std::vector<Sentence> preventions(const Explainable& what, const Finding& findin
         say(promise.given ? Phrase::promised_and_broken : Phrase::not_promised,
             {{"check", root}, {"because", in_words(promise, words.language)}});
     const Tried tried = try_remedies(what, finding, words);
+    // Real programs cannot be run again with other settings.
+    const bool can_try = what.try_out && !what.scenario.came.outside;
     for (const Advice& advice : advices)
-        if (advice.because == promise.because && (!advice.is_setting || !what.try_out))
+        if (advice.because == promise.because && (!advice.is_setting || !can_try))
             say(advice.phrase, {});
     sentences.insert(sentences.end(), tried.good.begin(), tried.good.end());
     for (const Scenario& variant : what.variants) {
