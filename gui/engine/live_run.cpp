@@ -66,7 +66,8 @@ void LiveRun::take() {
     if (!happened) return;
     is_asked_ = false;
     is_making_ = true;
-    const core::Instant until = happened->came.outside->inputs.back().at.at;
+    // The last input sends everybody away, which has not happened.
+    const core::Instant until = happened->came.outside->inputs.back().at.at - core::nanoseconds(1);
     workspace_.engine().post(
         [happened = std::move(*happened)](const JobControl& control) {
             return sim::Recording::make(happened, {}, control.asker());

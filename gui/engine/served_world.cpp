@@ -1,8 +1,8 @@
 #include "gui/engine/served_world.h"
 
 #include "gui/engine/text.h"
-#include "sim/scenario/writer.h"
 #include "sim/serve/server.h"
+#include "sim/session/served_run.h"
 
 #include <utility>
 
@@ -11,19 +11,6 @@ namespace brokerscope::gui {
 namespace {
 
 constexpr qsizetype notes_shown = 3;
-
-/// What happened, and then nobody comes any more.
-sim::scenario::Scenario happened(sim::Run& run) {
-    sim::scenario::Scenario whole = run.whole_scenario();
-    auto outside = std::make_shared<sim::Outside>(*run.scenario().came.outside);
-    outside->inputs = run.inputs_from_outside();
-    outside->inputs.push_back(
-        {{run.now() + core::nanoseconds(1), std::nullopt}, {.kind = sim::GuestInput::Kind::end}});
-    for (const sim::StampedGuestInput& came : outside->inputs)
-        if (came.input.fault) whole.came.acts.push_back(*came.input.fault);
-    whole.came.outside = std::move(outside);
-    return whole;
-}
 
 }  // namespace
 
@@ -55,24 +42,17 @@ std::optional<sim::scenario::Scenario> ServedWorld::takeWhatHappened() {
 }
 
 void ServedWorld::act(sim::scenario::Action action, sim::scenario::End end) {
-    sim::scenario::Fault fault;
-    fault.trigger = sim::scenario::AtInstant{};  // long ago: at once
-    fault.action = std::move(action);
-    fault.end = std::move(end);
     const std::lock_guard lock(mutex_);
-    acts_.push_back(std::move(fault));
+    acts_.emplace_back(std::move(action), std::move(end));
 }
 
 void ServedWorld::doActs(sim::Run& run) {
-    std::vector<sim::scenario::Fault> acts;
+    Acts acts;
     {
         const std::lock_guard lock(mutex_);
         acts.swap(acts_);
     }
-    for (const sim::scenario::Fault& act : acts)
-        run.receive({.kind = sim::GuestInput::Kind::act,
-                     .text = to_yaml(act),
-                     .fault = std::make_shared<const sim::scenario::Fault>(act)});
+    for (auto& [action, end] : acts) sim::act_now(run, std::move(action), std::move(end));
 }
 
 void ServedWorld::serve(sim::scenario::Scenario scenario) {
@@ -92,7 +72,7 @@ void ServedWorld::serve(sim::scenario::Scenario scenario) {
         for (const std::string& note : server.notes()) state_.notes << toQt(note);
         while (state_.notes.size() > notes_shown) state_.notes.removeFirst();
         state_.seconds = static_cast<double>(server.run().now().ns) / 1e9;
-        if (is_asked_.exchange(false) || is_last) happened_ = happened(server.run());
+        if (is_asked_.exchange(false) || is_last) happened_ = sim::what_happened(server.run());
         lock.unlock();
         Q_EMIT changed();
     };

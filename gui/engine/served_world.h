@@ -12,6 +12,7 @@
 #include <mutex>
 #include <optional>
 #include <thread>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -55,6 +56,8 @@ Q_SIGNALS:
     void failed(const QString& why);
 
 private:
+    using Acts = std::vector<std::pair<sim::scenario::Action, sim::scenario::End>>;
+
     void serve(sim::scenario::Scenario scenario);
     void doActs(sim::Run& run);
 
@@ -64,7 +67,7 @@ private:
     std::mutex mutex_;
     ServedState state_;                                // under mutex_
     std::optional<sim::scenario::Scenario> happened_;  // under mutex_
-    std::vector<sim::scenario::Fault> acts_;           // under mutex_: to be done
+    Acts acts_;                                        // under mutex_: to be done
 };
 
 }  // namespace brokerscope::gui

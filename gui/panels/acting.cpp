@@ -1,6 +1,7 @@
 #include "gui/panels/acting.h"
 
 #include "gui/panels/drag_bin.h"
+#include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
 #include "sim/session/other_settings.h"
 
@@ -41,9 +42,9 @@ QWidgetAction* refused(QMenu& menu, const QString& title, const QString& why_not
     auto* rows = new QVBoxLayout(inside);
     rows->setContentsMargins(3 * grid, grid / 2, 4 * grid, grid / 2);
     rows->setSpacing(0);
-    auto* name = new QLabel(title, inside);
+    auto* name = plainLabel(inside, title);
     name->setObjectName(QStringLiteral("refused"));
-    auto* reason = new QLabel(why_not, inside);
+    auto* reason = plainLabel(inside, why_not);
     reason->setObjectName(QStringLiteral("quiet"));
     name->setEnabled(false);
     rows->addWidget(name);
@@ -82,9 +83,14 @@ std::vector<Act> Acting::actsOn(std::string_view entity) const {
     const sim::Recording& recording = playback->recording();
     std::vector<Act> acts =
         sim::acts_on(entity, playback->view(), recording.scenario(), recording.edits());
-    for (Act& act : acts)
-        if (act.legal() && refusal_)
+    for (Act& act : acts) {
+        if (recording.was_served() && !workspace_.actsElsewhere())
+            act.why_not = {
+                {{"en", "Real programs cannot answer another past: act while it is live (Ctrl+K)."},
+                 {"zh", "真实程序无法回应另一种过去：请在实时状态下操作（Ctrl+K）。"}}};
+        else if (act.legal() && refusal_)
             act.why_not = refusal_(scenario::name_of(act.choices.front().action), entity);
+    }
     return acts;
 }
 
@@ -216,7 +222,7 @@ void Acting::addCommands(Commands& commands, const std::function<bool()>& in_sig
                   .enabled = in_sight,
                   .line_before = true});
     commands.add({.id = QStringLiteral("saveScenario"),
-                  .name = {"Save as a scenario…", "另存为场景…"},
+                  .name = {"Save the run…", "保存这次运行…"},
                   .keys = {QKeySequence(Qt::CTRL | Qt::Key_S)},
                   .group = CommandGroup::file,
                   .run = [this] { askWhereToSave(); },
@@ -225,13 +231,14 @@ void Acting::addCommands(Commands& commands, const std::function<bool()>& in_sig
 
 void Acting::addToMenu(QMenu& menu, const std::string& entity, const Act& act) {
     const QString name = QStringLiteral("act:") + toQt(act.id);
-    const QString title = say(act.title);
+    QString title = say(act.title);
     if (!act.legal()) {
         QWidgetAction* entry = refused(menu, title, say(act.why_not));
         entry->setObjectName(name);
         menu.addAction(entry);
         return;
     }
+    title.replace(u'&', QStringLiteral("&&"));  // of a program's name, and no accelerator
     const QString key = act.key == 0 ? QString() : QStringLiteral("\t") + QLatin1Char(act.key);
     const auto add = [&](QMenu& to, const QString& text, const QString& object,
                          const std::string& choice) {
@@ -280,7 +287,7 @@ QMenu* Acting::makeMenu(const std::string& entity) {
     menu->setToolTipsVisible(true);
     if (!entity.empty()) {
         auto* head = new QWidgetAction(menu);
-        auto* title = new QLabel(nameOf(entity), menu);
+        auto* title = plainLabel(menu, nameOf(entity));
         title->setObjectName(QStringLiteral("title"));
         title->setContentsMargins(3 * grid, grid / 2, 4 * grid, grid / 2);
         head->setDefaultWidget(title);
@@ -423,6 +430,13 @@ void Acting::endDrag() {
 
 bool Acting::save(const QString& file) {
     if (!workspace_.isOpen()) return false;
+    if (workspace_.recording().was_served()) {
+        const auto saved = workspace_.recording().save_served(fromQt(file));
+        Q_EMIT told(
+            saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(file) : toQt(saved.error()),
+            {});
+        return saved.has_value();
+    }
     QSaveFile out(file);
     // Called as its file, so that it is not taken for the story that it came from.
     const std::string name = fromQt(QFileInfo(file).completeBaseName());
@@ -438,13 +452,18 @@ bool Acting::save(const QString& file) {
 }
 
 void Acting::askWhereToSave() {
-    const QString name = toQt(workspace_.branches().front().name) + QStringLiteral("-yours.yaml");
-    auto* dialog = new QFileDialog(&window_, workspace_.say({"Save as a scenario", "另存为场景"}),
-                                   {}, workspace_.say({"Scenarios (*.yaml)", "场景 (*.yaml)"}));
+    const bool was_served = workspace_.recording().was_served();
+    const QString suffix = was_served ? QStringLiteral("trace") : QStringLiteral("yaml");
+    const QString name =
+        toQt(workspace_.branches().front().name) + QStringLiteral("-yours.") + suffix;
+    auto* dialog =
+        new QFileDialog(&window_, workspace_.say({"Save the run", "保存这次运行"}), {},
+                        was_served ? workspace_.say({"Recordings (*.trace)", "录制文件 (*.trace)"})
+                                   : workspace_.say({"Scenarios (*.yaml)", "场景 (*.yaml)"}));
     dialog->setObjectName(QStringLiteral("saveScenarioAs"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("yaml"));
+    dialog->setDefaultSuffix(suffix);
     dialog->selectFile(name);
     connect(dialog, &QFileDialog::fileSelected, this, &Acting::save);
     dialog->open();

@@ -59,8 +59,8 @@ public:
     QMenu* makeMenu(const std::string& entity);
     void showMenu(const QString& clicked, QPoint global);
 
-    /// The scenario with all acts of this branch, as a file that the command line replays. False,
-    /// and told, if it cannot be written.
+    /// A file that the command line replays: the scenario with all acts of this branch, or the
+    /// recording of a run with real programs. False, and told, if it cannot be written.
     bool save(const QString& file);
     void askWhereToSave();
 

@@ -1,6 +1,7 @@
 #include "gui/panels/dialogs.h"
 
 #include "gui/engine/text.h"
+#include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
 #include "sim/tell/scene/logs.h"
 
@@ -204,7 +205,7 @@ GoToDialog::GoToDialog(Workspace& workspace, QWidget* parent)
     : QDialog(parent),
       workspace_(workspace),
       place_(new QLineEdit(this)),
-      complaint_(new QLabel(this)) {
+      complaint_(plainLabel(this)) {
     QVBoxLayout* rows = rowsOf(*this, u"goToDialog"_s);
     setWindowTitle(workspace.say({"Go to", "前往"}));
     place_->setObjectName(u"place"_s);

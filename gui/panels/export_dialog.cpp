@@ -5,6 +5,7 @@
 #include "gui/panels/choice_box.h"
 #include "gui/panels/file_row.h"
 #include "gui/panels/format.h"
+#include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
 #include "sim/tell/export/svg.h"
 
@@ -38,7 +39,7 @@ ExportDialog::ExportDialog(Workspace& workspace, WorldPanel& world, Sources sour
       what_(new ChoiceBox(this)),
       form_(new ChoiceBox(this)),
       file_(new QLineEdit(this)),
-      complaint_(new QLabel(this)) {
+      complaint_(plainLabel(this)) {
     setObjectName(u"exportDialog"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(web_page ? workspace.say({"Save as a web page", "保存为网页"})

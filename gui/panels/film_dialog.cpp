@@ -3,6 +3,7 @@
 #include "gui/canvas/painter.h"
 #include "gui/engine/text.h"
 #include "gui/panels/file_row.h"
+#include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
 #include "sim/scenario/forms.h"
 #include "sim/tell/scene/timeline.h"
@@ -45,7 +46,7 @@ FilmDialog::FilmDialog(Workspace& workspace, QWidget& picture, const QString& ti
       from_(new QLineEdit(this)),
       to_(new QLineEdit(this)),
       file_(new QLineEdit(this)),
-      state_(new QLabel(this)),
+      state_(plainLabel(this)),
       make_(new QPushButton(this)),
       film_(workspace, [this] { return frame(); }, this) {
     setObjectName(u"filmDialog"_s);

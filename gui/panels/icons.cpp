@@ -74,6 +74,12 @@ void draw(Sign sign, const Brushes& b) {
             b.frame({1.5, 3, 5, 10});
             b.frame({9.5, 3, 5, 10});
             break;
+        case Sign::plug:
+            b.stroke({{5.5, 1.5}, {5.5, 5}});
+            b.stroke({{10.5, 1.5}, {10.5, 5}});
+            b.stroke({{3, 5}, {13, 5}, {13, 8}, {10, 11}, {6, 11}, {3, 8}, {3, 5}});
+            b.stroke({{8, 11}, {8, 14.5}});
+            break;
         case Sign::present:
             b.frame({1.5, 2.5, 13, 8.5});
             b.stroke({{8, 11}, {8, 14}});

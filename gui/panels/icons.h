@@ -19,6 +19,7 @@ enum class Sign : std::uint8_t {
     faster,
     home,
     compare,
+    plug,
     present,
     close,
     search,

@@ -3,6 +3,7 @@
 #include "gui/engine/text.h"
 #include "gui/models/inspector_model.h"
 #include "gui/panels/link_delegate.h"
+#include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
 
 #include <QHBoxLayout>
@@ -44,7 +45,7 @@ InspectorPanel::InspectorPanel(Workspace& workspace, QWidget* parent)
     : QWidget(parent),
       workspace_(workspace),
       model_(new InspectorModel(workspace, this)),
-      title_(new QLabel(this)),
+      title_(plainLabel(this)),
       hint_(new QLabel(this)),
       back_(small(u"inspectorBack"_s, this)),
       forward_(small(u"inspectorForward"_s, this)),

@@ -1,13 +1,16 @@
 #include "gui/panels/serve_bar.h"
 
 #include "gui/engine/text.h"
+#include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
+#include "sim/session/served_run.h"
 
 #include <QApplication>
 #include <QClipboard>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
+#include <QTextDocument>
 
 namespace brokerscope::gui {
 
@@ -17,17 +20,16 @@ ServeBar::ServeBar(Workspace& workspace, QWidget* parent)
     : QFrame(parent),
       workspace_(workspace),
       live_(workspace, served_),
-      where_(new QLabel(this)),
-      who_(new QLabel(this)),
+      where_(plainLabel(this)),
+      who_(plainLabel(this)),
       copy_(new QPushButton(this)),
       follow_(new QPushButton(this)),
       end_(new QPushButton(this)) {
     setObjectName(u"serveBar"_s);
     where_->setObjectName(u"serveWhere"_s);
-    where_->setTextFormat(Qt::PlainText);
     where_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     who_->setObjectName(u"serveWho"_s);
-    who_->setTextFormat(Qt::PlainText);
+    who_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // however many come
     copy_->setObjectName(u"serveCopy"_s);
     follow_->setObjectName(u"serveLive"_s);
     follow_->setCheckable(true);
@@ -67,9 +69,7 @@ void ServeBar::toggle() {
         return;
     }
     if (!workspace_.isOpen()) return;
-    sim::scenario::Scenario scenario = workspace_.recording().scenario();
-    scenario.came = {};
-    served_.start(std::move(scenario));
+    served_.start(sim::before_anybody_came(workspace_.recording().scenario()));
     live_.start();
     refresh();
     show();
@@ -101,7 +101,8 @@ void ServeBar::refresh() {
                             .arg(state.programs.join(workspace_.say({", ", "、"})));
     if (!state.notes.isEmpty()) who += u" · "_s + state.notes.last();
     who_->setText(who);
-    who_->setToolTip(state.notes.join(u'\n'));
+    who_->setToolTip(state.notes.isEmpty() ? QString()
+                                           : Qt::convertFromPlainText(state.notes.join(u'\n')));
 }
 
 void ServeBar::retranslate() {

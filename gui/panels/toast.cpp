@@ -1,5 +1,6 @@
 #include "gui/panels/toast.h"
 
+#include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
 
 #include <QAccessible>
@@ -15,7 +16,7 @@ namespace {
 constexpr double seconds_shown = 3;
 }
 
-Toast::Toast(QWidget& over) : QFrame(&over), what_(new QLabel(this)), undo_(new QLabel(this)) {
+Toast::Toast(QWidget& over) : QFrame(&over), what_(plainLabel(this)), undo_(plainLabel(this)) {
     setObjectName(QStringLiteral("toast"));
     setAttribute(Qt::WA_TransparentForMouseEvents);
     setFocusPolicy(Qt::NoFocus);

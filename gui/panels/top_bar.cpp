@@ -4,6 +4,7 @@
 #include "gui/panels/choice_box.h"
 #include "gui/panels/commands.h"
 #include "gui/panels/icons.h"
+#include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
 
 #include <QAbstractItemView>
@@ -26,7 +27,7 @@ TopBar::TopBar(Workspace& workspace, Commands& commands, QWidget* parent)
       workspace_(workspace),
       commands_(commands),
       menus_(new QMenuBar(this)),
-      title_(new QLabel(this)),
+      title_(plainLabel(this)),
       variant_(new ChoiceBox(this)),
       home_(button(u"doors"_s)),
       present_(button(u"presenter"_s)),
@@ -39,7 +40,7 @@ TopBar::TopBar(Workspace& workspace, Commands& commands, QWidget* parent)
     title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     variant_->setObjectName(u"variant"_s);
     variant_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    variant_->setMaximumWidth(30 * grid);
+    variant_->setMaximumWidth(28 * grid);
     menus_->setNativeMenuBar(false);
     menus_->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Preferred);
 
@@ -48,10 +49,8 @@ TopBar::TopBar(Workspace& workspace, Commands& commands, QWidget* parent)
     row->setSpacing(grid / 2);
     row->addWidget(home_);
     row->addWidget(menus_);
-    row->addSpacing(grid);
     row->addWidget(title_, 1);
     row->addWidget(variant_);
-    row->addSpacing(grid);
     row->addWidget(present_);
     row->addWidget(language_);
 
@@ -85,10 +84,13 @@ void TopBar::fillMenus() {
     compare_->setToolButtonStyle(Qt::ToolButtonIconOnly);
     auto* row = static_cast<QHBoxLayout*>(layout());
     row->insertWidget(row->indexOf(present_), compare_);
+    serve_ = button(u"serve"_s);
+    serve_->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    row->insertWidget(row->indexOf(compare_), serve_);
     begin_ = button(u"beginLesson"_s);
     begin_->setToolButtonStyle(Qt::ToolButtonTextOnly);
     begin_->hide();
-    row->insertWidget(row->indexOf(compare_), begin_);
+    row->insertWidget(row->indexOf(serve_), begin_);
     retheme();
     for (const CommandGroup group : {CommandGroup::file, CommandGroup::run, CommandGroup::act,
                                      CommandGroup::view, CommandGroup::help}) {
@@ -130,6 +132,7 @@ void TopBar::retheme() {
     const QColor ink = colourOf(workspace_.theme().ink);
     home_->setIcon(icon(Sign::home, ink));
     present_->setIcon(icon(Sign::present, ink));
+    if (serve_ != nullptr) serve_->setIcon(icon(Sign::plug, ink));
     if (compare_ != nullptr) compare_->setIcon(icon(Sign::compare, ink));
 }
 

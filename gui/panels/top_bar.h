@@ -43,6 +43,7 @@ private:
     QComboBox* variant_;
     QToolButton* home_;
     QToolButton* begin_ = nullptr;
+    QToolButton* serve_ = nullptr;
     QToolButton* compare_ = nullptr;
     QToolButton* present_;
     QToolButton* language_;

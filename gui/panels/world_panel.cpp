@@ -1,6 +1,7 @@
 #include "gui/panels/world_panel.h"
 
 #include "gui/engine/text.h"
+#include "gui/panels/plain_label.h"
 #include "gui/panels/second_world.h"
 #include "gui/panels/style.h"
 #include "sim/tell/scene/stage.h"
@@ -55,8 +56,8 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
       disk_watch_(workspace.engine()),
       figures_(new Canvas(QStringLiteral("figures"), this)),
       second_(new SecondWorld(workspace, this)),
-      first_title_(new QLabel(this)),
-      second_title_(new QLabel(this)) {
+      first_title_(plainLabel(this)),
+      second_title_(plainLabel(this)) {
     layOut(*this, {first_title_, splitter_}, {second_title_, second_});
     for (QLabel* title : {first_title_, second_title_}) {
         title->setObjectName(QStringLiteral("title"));

@@ -77,6 +77,15 @@ const Service* Scenario::service(std::string_view wanted) const {
     return nullptr;
 }
 
+const Fault* Scenario::fault(std::int32_t number, std::span<const Fault> edits) const {
+    auto place = static_cast<std::size_t>(number);
+    for (const std::span<const Fault> part : {std::span(faults), std::span(came.acts), edits}) {
+        if (place < part.size()) return &part[place];
+        place -= part.size();
+    }
+    return nullptr;
+}
+
 std::string Scenario::node_called(std::string_view name) const {
     constexpr std::string_view first = "-1";
     if (!name.ends_with(first) || client(name) != nullptr) return std::string(name);

@@ -15,6 +15,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -319,6 +320,9 @@ struct Scenario {
     const Topic* topic(std::string_view name) const;
     const Client* client(std::string_view id) const;
     const Service* service(std::string_view id) const;
+    /// By its number in events: the file's own, then what was asked for while it was served, or
+    /// `edits`. Null: there is none.
+    const Fault* fault(std::int32_t number, std::span<const Fault> edits = {}) const;
     /// A node's id by either of its names: the first of a family that grew from one instance is
     /// `billing` and `billing-1`.
     std::string node_called(std::string_view name) const;

@@ -103,13 +103,6 @@ std::size_t Situation::connections(std::string_view a, std::string_view b) const
         }));
 }
 
-const scenario::Fault* Situation::fault(std::int32_t number) const {
-    const auto index = static_cast<std::size_t>(number);
-    if (index < scenario.faults.size()) return &scenario.faults[index];
-    const std::size_t edit = index - scenario.faults.size();
-    return edit < edits.size() ? &edits[edit] : nullptr;
-}
-
 namespace {
 
 bool is_lasting(const FaultView& seen, const scenario::Fault& fault) {
@@ -160,7 +153,7 @@ bool is_on_one_message(const Action& action) {
 std::vector<ActiveFault> Situation::active_faults() const {
     std::vector<ActiveFault> active;
     for (const FaultView& seen : view.faults()) {
-        const scenario::Fault* known = fault(seen.fault);
+        const scenario::Fault* known = scenario.fault(seen.fault, edits);
         if (known == nullptr || seen.ended || !is_lasting(seen, *known)) continue;
         std::string name = scenario::name_of(*known, static_cast<std::size_t>(seen.fault));
         active.push_back({&seen, known, std::move(name)});
@@ -185,6 +178,7 @@ Act Situation::end_of(const ActiveFault& active) const {
 }
 
 void Situation::add(std::vector<Act>& acts, Act act, Text why_not) const {
+    if (act.choices.empty()) return;
     act.why_not = !closed.by_language.empty() ? closed : std::move(why_not);
     acts.push_back(std::move(act));
 }

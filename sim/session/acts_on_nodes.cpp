@@ -126,6 +126,23 @@ void add_start(const Situation& now, const std::string& name, const NodeView* no
     now.add(acts, std::move(start), std::move(why_not));
 }
 
+/// Of a real program only its connections are ours.
+void add_acts_on_program(const Situation& now, const std::string& name, const NodeView* node,
+                         std::vector<Act>& acts) {
+    Act crash = make(
+        "crash", 'K', words("Lock " + name + " out", "把 " + name + " 拒之门外"),
+        words("Its connections are closed and new ones refused: to the cluster it has crashed.",
+              "关闭它的连接并拒绝新连接：在集群看来它已宕机。"));
+    now.add_spans(crash, {scenario::Crash{node_ref(name)}});
+    now.add(acts, std::move(crash), down_reason(node, name));
+    add_pause(now, name, node, acts);
+    if (node == nullptr || node->state != ProcessState::crashed) return;
+    Act start = make("start", 'U', words("Let " + name + " in again", "重新允许 " + name + " 接入"),
+                     words("Its next try to connect succeeds.", "它下一次连接会成功。"));
+    add_once(start, {scenario::Start{node_ref(name)}});
+    now.add(acts, std::move(start), {});
+}
+
 void add_apart(const Situation& now, const std::string& name, std::vector<Act>& acts) {
     Act isolate = make("isolate", 'C', words("Isolate " + name, "断开 " + name + " 的网络"),
                        words("Nothing reaches it and nothing leaves it: silence, not loss. What "
@@ -210,8 +227,7 @@ void add_corruption(const Situation& now, const std::string& name, std::vector<A
              {scenario::DiskCorrupt{node_ref(name), {topic, replica.partition.index}, last}},
              {}});
     }
-    if (!corrupt.choices.empty())
-        now.add(acts, std::move(corrupt), dark_reason(now.node(name), name));
+    now.add(acts, std::move(corrupt), dark_reason(now.node(name), name));
 }
 
 void add_disk(const Situation& now, const std::string& name, const NodeView* node,
@@ -277,7 +293,7 @@ void add_disk(const Situation& now, const std::string& name, const NodeView* nod
 
 void add_send(const Situation& now, const scenario::Client& client, const NodeView* node,
               std::vector<Act>& acts) {
-    if (!client.producer) return;
+    if (!client.producer || client.is_real()) return;
     Act send = make(
         "send", 0,
         words("Let " + client.id + " send one more record", "让 " + client.id + " 再发一条消息"),
@@ -336,13 +352,13 @@ void add_reset(const Situation& now, const scenario::Client& client, std::vector
                                  {scenario::ResetOffsets{group, topic, To::latest, {}, {}}},
                                  {}});
     }
-    if (!reset.choices.empty()) now.add(acts, std::move(reset), busy_reason(now, group));
+    now.add(acts, std::move(reset), busy_reason(now, group));
 }
 
 /// More or fewer members of a group. An instance that the scenario does not know yet is added to it
 /// (Recording::act).
 void add_scale(const Situation& now, const scenario::Client& client, std::vector<Act>& acts) {
-    if (!client.consumer || client.consumer->group().empty()) return;
+    if (!client.consumer || client.consumer->group().empty() || client.is_real()) return;
     constexpr std::int32_t most = 100;  // of the language
     std::int32_t running = 0;
     for (const scenario::Client& one : now.scenario.clients) {
@@ -356,8 +372,14 @@ void add_scale(const Situation& now, const scenario::Client& client, std::vector
                     words("It joins the group, and the partitions are shared anew.",
                           "它加入消费者组，分区重新分配。"));
     add_once(more, {scenario::Scale{name, running + 1}});
-    now.add(acts, std::move(more),
-            running < most ? Text{} : words("There are a hundred already.", "已经有一百个了。"));
+    Text why_not;
+    if (running >= most)
+        why_not = words("There are a hundred already.", "已经有一百个了。");
+    else if (now.scenario.came.outside &&
+             running >= std::ranges::count(now.scenario.clients, name, &scenario::Client::family))
+        why_not = words("A cluster that serves has the instances of its scenario, and no more.",
+                        "对外服务的集群只有场景里写明的实例。");
+    now.add(acts, std::move(more), std::move(why_not));
     if (running < 2) return;
     Act fewer =
         make("scale-down", 0, words("One " + name + " fewer", "减少一个 " + name),
@@ -407,12 +429,17 @@ std::vector<Act> acts_on_node(const Situation& now, std::string_view node_name) 
     const std::string name(node_name);
     const NodeView* node = now.node(name);
     std::vector<Act> acts;
-    add_ends_of_process(now, name, node, acts);
-    add_pause(now, name, node, acts);
-    add_start(now, name, node, acts);
+    const scenario::Client* client = now.scenario.client(name);
+    if (client != nullptr && client->is_real()) {
+        add_acts_on_program(now, name, node, acts);
+    } else {
+        add_ends_of_process(now, name, node, acts);
+        add_pause(now, name, node, acts);
+        add_start(now, name, node, acts);
+    }
     add_apart(now, name, acts);
     if (now.is_broker(name)) add_disk(now, name, node, acts);
-    if (const scenario::Client* client = now.scenario.client(name)) {
+    if (client != nullptr) {
         add_send(now, *client, node, acts);
         add_reset(now, *client, acts);
         add_scale(now, *client, acts);

@@ -43,10 +43,10 @@ struct Situation {
     bool is_up(std::string_view name) const;
     /// Between two nodes; of one node with others, if `b` is empty.
     std::size_t connections(std::string_view a, std::string_view b = {}) const;
-    const scenario::Fault* fault(std::int32_t number) const;
     std::vector<ActiveFault> active_faults() const;
 
     Act end_of(const ActiveFault& active) const;
+    /// Unless there is no way to do it.
     void add(std::vector<Act>& acts, Act act, scenario::Text why_not) const;
     /// Until undone, or for so long.
     void add_spans(Act& act, const scenario::Action& action) const;

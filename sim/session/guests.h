@@ -48,9 +48,10 @@ struct StampedGuestInput {
 /// What makes a run open to the outside. Its story ends when it is told to
 /// (`GuestInput::Kind::end`).
 struct Outside {
-    std::vector<core::Endpoint> advertised;  ///< where programs reach each broker
-    core::WallTime time_zero;                ///< what wall clocks say at time 0
-    std::vector<StampedGuestInput> inputs;   ///< of a recording
+    std::vector<core::Endpoint> advertised;            ///< where programs reach each broker
+    core::WallTime time_zero;                          ///< what wall clocks say at time 0
+    std::vector<StampedGuestInput> inputs;             ///< of a recording
+    std::shared_ptr<const scenario::Scenario> before;  ///< the scenario before anybody came
 };
 
 /// On which port of its node a broker listens for programs from outside.

@@ -154,6 +154,7 @@ private:
 }  // namespace
 
 std::vector<OtherSetting> other_settings(std::string_view entity, const Recording& recording) {
+    if (recording.was_served()) return {};
     std::vector<OtherSetting> offered = Offers(entity, recording.scenario()).take();
     const std::string text = recording.save();
     std::erase_if(offered, [&](const OtherSetting& one) {

@@ -2,9 +2,11 @@
 
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
+#include "sim/session/guest_recording.h"
 #include "sim/session/replay.h"
 #include "sim/session/session.h"
 #include "sim/session/stored_run.h"
+#include "sim/session/version.h"
 
 #include <fmt/format.h>
 
@@ -144,6 +146,18 @@ std::string Recording::save(const scenario::Text& title) const {
     saved.faults.insert(saved.faults.end(), edits().begin(), edits().end());
     if (!title.by_language.empty()) saved.title = title;
     return scenario::to_yaml(saved);
+}
+
+std::expected<void, std::string> Recording::save_served(const std::string& path) const {
+    ASSERT(was_served());
+    if (stored_) return save_trace(path, stored_->trace.header, store(), stored_->trace.inputs);
+    const Outside& outside = *scenario().came.outside;
+    TraceHeader header = this_product();
+    header.scenario = scenario::to_yaml(*outside.before);
+    header.seed = scenario().seed;
+    add_findings(session_->run(), header);
+    describe_guests(outside, scenario(), header);
+    return save_trace(path, header, store(), encode(outside.inputs));
 }
 
 }  // namespace brokerscope::sim

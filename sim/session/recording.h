@@ -13,6 +13,7 @@
 #include "sim/judge/view/flights.h"
 #include "sim/scenario/scenario.h"
 
+#include <expected>
 #include <functional>
 #include <memory>
 #include <string>
@@ -62,8 +63,14 @@ public:
     /// Of its last entry.
     core::Instant end() const { return end_; }
     /// The scenario with the edits among its faults, as a file; under a title of its own, if there
-    /// is one.
+    /// is one. Pre: it was not served.
     std::string save(const scenario::Text& title = {}) const;
+    /// Could real programs take part? What they did answers this very run: no scenario file can say
+    /// it, and no other run can be made of it.
+    bool was_served() const { return scenario().came.outside != nullptr; }
+    /// Writes it as `serve --record` does. Pre: it was served. Error: a sentence that names the
+    /// file.
+    std::expected<void, std::string> save_served(const std::string& path) const;
 
 private:
     explicit Recording(std::unique_ptr<Session> ended);

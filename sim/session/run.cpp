@@ -131,11 +131,14 @@ scenario::Scenario Run::judged_scenario() const {
     return whole;
 }
 
+scenario::AtInstant Run::next_stamp() {
+    world_.run_before(world_.now() + core::nanoseconds(1));
+    return {world_.now(), static_cast<std::int64_t>(world_.inputs())};
+}
+
 void Run::receive(GuestInput input) {
     if (has_ended()) return;
-    // As with edits: the stamp alone says where it stands.
-    world_.run_before(world_.now() + core::nanoseconds(1));
-    const scenario::AtInstant at{world_.now(), static_cast<std::int64_t>(world_.inputs())};
+    const scenario::AtInstant at = next_stamp();
     if (options_.keep_inputs) received_.push_back({at, input});
     take(input);
 }
@@ -369,10 +372,8 @@ const std::map<std::string, MetricValues>& Run::figures_of_others() {
 }
 
 scenario::Fault Run::edit(scenario::Action action, scenario::End end) {
-    // Behind all that this instant holds, so that the stamp alone says where the edit stands.
-    world_.run_before(world_.now() + core::nanoseconds(1));
     scenario::Fault fault;
-    fault.trigger = scenario::AtInstant{world_.now(), static_cast<std::int64_t>(world_.inputs())};
+    fault.trigger = next_stamp();
     fault.action = std::move(action);
     fault.end = std::move(end);
     do_edit(fault);

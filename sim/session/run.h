@@ -77,6 +77,9 @@ public:
     /// A program from outside does something now. Pre: this run is open to them.
     void receive(GuestInput input);
     const std::vector<StampedGuestInput>& inputs_from_outside() const { return received_; }
+    /// Goes behind all that this instant holds: there the stamp alone says where an edit or an
+    /// input stands.
+    scenario::AtInstant next_stamp();
     /// A row a fault so far, those of edits behind the scenario's.
     const std::vector<FaultRow>& faults() const { return injector_->ledger(); }
     /// Somebody will ask for `match` from now on.

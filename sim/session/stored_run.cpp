@@ -243,6 +243,7 @@ std::expected<StoredRun, std::string> open_run(const std::string& path) {
         return std::unexpected(fmt::format("{}: it names {} addresses for {} brokers", path,
                                            (*outside)->advertised.size(),
                                            scenario->cluster.brokers.size()));
+    if (*outside) (*outside)->before = std::make_shared<scenario::Scenario>(*scenario);
     add_guests(trace->header, *scenario);
     if (*outside) {
         scenario->came.outside = *outside;

@@ -10,6 +10,7 @@ namespace brokerscope::sim {
 std::optional<Report> try_settings(const Recording& recording,
                                    const std::vector<std::string>& settings,
                                    const std::function<bool()>& go_on) {
+    if (recording.was_served()) return std::nullopt;
     const std::string text = recording.save();
     const std::uint64_t seed = recording.scenario().seed;
     const auto was =

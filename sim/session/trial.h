@@ -11,7 +11,8 @@
 namespace brokerscope::sim {
 
 /// Runs the recording's scenario, with its edits and its seed, under `settings` (`PATH=VALUE`) and
-/// returns the report; nothing if they are refused or change nothing, or if `go_on` says no.
+/// returns the report; nothing if they are refused or change nothing, if real programs took part,
+/// or if `go_on` says no.
 std::optional<Report> try_settings(const Recording& recording,
                                    const std::vector<std::string>& settings,
                                    const std::function<bool()>& go_on = {});

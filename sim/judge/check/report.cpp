@@ -154,7 +154,9 @@ void add_invariants(const scenario::Scenario& scenario, const RunFacts& facts, R
 
 void add_clients(const scenario::Scenario& scenario, const RunFacts& facts, Report& report) {
     for (const scenario::Client& client : scenario.clients) {
-        ClientRow row{.name = client.id, .produces = client.producer.has_value()};
+        ClientRow row{.name = client.id,
+                      .produces = client.producer.has_value(),
+                      .is_real = client.is_real()};
         if (const trace::Name* name = facts.names.find(client.id))
             row.counts = facts.history.counts_of(*name);
         report.clients.push_back(std::move(row));

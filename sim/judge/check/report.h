@@ -103,6 +103,7 @@ struct OutsideRow {
 struct ClientRow {
     std::string name;
     bool produces = false;
+    bool is_real = false;  ///< a program from outside: what it processes is not seen
     Counts counts;
 };
 

@@ -87,6 +87,9 @@ void add_clients(const Report& report, const Speech& say, std::string& text) {
             add(counts.unknown, ", outcome unknown", "，结果未知");
             add(counts.retries, ", batches sent again", "，重发批次");
             add(counts.alarms, ", alarms", "，报警");
+            if (row.is_real) add(counts.polled, ", polled", "，读取");
+        } else if (row.is_real) {
+            text += say.fill("  {:<12} polled {}", "  {:<12} 读取 {}", row.name, counts.polled);
         } else {
             text += say.fill("  {:<12} polled {}, processed {}", "  {:<12} 读取 {}，处理 {}",
                              row.name, counts.polled, counts.processed);

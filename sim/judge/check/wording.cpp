@@ -118,14 +118,10 @@ std::string Wording::offsets(const std::vector<core::Offset>& offsets) const {
 }
 
 std::string Wording::fault(std::int32_t number) const {
-    const auto at = static_cast<std::size_t>(number);
     std::string action = "?";
-    const std::size_t written = scenario.faults.size();
-    if (number >= 0 && at < written + scenario.came.acts.size()) {
-        const scenario::Fault& fault =
-            at < written ? scenario.faults[at] : scenario.came.acts[at - written];
-        action = std::string(scenario::name_of(fault.action));
-        if (!fault.id.empty()) action = fault.id + ", " + action;
+    if (const scenario::Fault* known = scenario.fault(number)) {
+        action = std::string(scenario::name_of(known->action));
+        if (!known->id.empty()) action = known->id + ", " + action;
     }
     return say(Phrase::word_fault, {{"number", std::to_string(number)}, {"action", action}});
 }

@@ -6,14 +6,6 @@ namespace brokerscope::sim::scene {
 
 namespace {
 
-const scenario::Fault* written(std::int32_t fault, const Moment& moment) {
-    const auto number = static_cast<std::size_t>(fault);
-    const auto& faults = moment.scenario.faults;
-    if (number < faults.size()) return &faults[number];
-    const std::size_t edit = number - faults.size();
-    return edit < moment.edits.size() ? &moment.edits[edit] : nullptr;
-}
-
 /// Two that bear the same word are not told apart.
 const scenario::Action* drawn(const scenario::Action& action, std::string_view word) {
     const auto* one_of = std::get_if<scenario::OneOf>(&action.what);
@@ -29,7 +21,7 @@ std::vector<LastingFault> lasting_faults(const Moment& moment) {
     std::vector<LastingFault> lasting;
     for (const FaultView& seen : moment.view.faults()) {
         if (seen.ended || seen.fired == 0) continue;
-        const scenario::Fault* fault = written(seen.fault, moment);
+        const scenario::Fault* fault = moment.scenario.fault(seen.fault, moment.edits);
         const scenario::Action* action =
             fault == nullptr ? nullptr
                              : drawn(fault->action, moment.view.names().text(seen.action));

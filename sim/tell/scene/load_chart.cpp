@@ -255,6 +255,7 @@ std::vector<LoadPoint> load_points(const scenario::Scenario& scenario, TraceRead
         const trace::Event& event = reader.at(i);
         const auto* appended = std::get_if<trace::BatchAppended>(&event.payload);
         const auto* processed = std::get_if<trace::RecordProcessed>(&event.payload);
+        const auto* polled = std::get_if<trace::RecordPolled>(&event.payload);
         if (appended != nullptr && appended->role == trace::Role::leader && !appended->control &&
             !names.text(appended->partition.topic).starts_with("__"))
             sum.arrived += appended->count;
@@ -265,6 +266,9 @@ std::vector<LoadPoint> load_points(const scenario::Scenario& scenario, TraceRead
         else if (std::holds_alternative<trace::ServiceEffect>(event.payload) ||
                  (processed != nullptr && serves(event.node) && is_new_work(*processed)))
             ++sum.done;
+        else if (polled != nullptr && serves(event.node) &&
+                 scenario.client(names.text(event.node))->is_real())
+            sum.done += polled->count;  // the last that is seen of a real program's work
         else
             continue;
         sum.time = event.time;

@@ -53,10 +53,19 @@ private:
     Colour colour_of(const Reading& one) const {
         return row_.owned != nullptr || row_.is_shared ? band_of(one.number) : theme_.consumer;
     }
-    std::int64_t processed() const {
-        std::int64_t sum = 0;
-        for (const Reading& one : row_.all) sum += one.consumed->processed;
-        return sum;
+    /// What a real program does with its records, nobody sees.
+    std::string done_text() const {
+        std::int64_t polled = 0, processed = 0;
+        bool is_any_real = false;
+        for (const Reading& one : row_.all) {
+            polled += one.consumed->polled;
+            processed += one.consumed->processed;
+            const scenario::Client* client =
+                moment_.scenario.client(moment_.view.names().text(one.consumed->node));
+            is_any_real |= client != nullptr && client->is_real();
+        }
+        return is_any_real ? fmt::format("{} {}", say({"polled", "已取得"}), polled)
+                           : fmt::format("{} {}", say({"processed", "已处理"}), processed);
     }
     std::string position_text() const {
         if (const auto position = row_.position())
@@ -69,8 +78,8 @@ private:
             return std::string(say({"has read nothing yet", "还没有读取任何消息"}));
         std::size_t in_work = 0;
         for (const Reading& one : row_.all) in_work += one.consumed->in_work.size();
-        return fmt::format("{}, {} {}, {} {}", position_text(), say({"processed", "已处理"}),
-                           processed(), say({"in work", "处理中"}), in_work);
+        return fmt::format("{}, {}, {} {}", position_text(), done_text(),
+                           say({"in work", "处理中"}), in_work);
     }
 
     /// What was read, up to the position, whose head points up at the boundary. It lives in the
@@ -198,8 +207,7 @@ private:
         const auto and_also = [&](std::string first, const std::string& second) {
             return plan_.is_narrow ? std::move(first) : std::move(first) + "   " + second;
         };
-        const std::string finished =
-            fmt::format("{} {}", say({"processed", "已处理"}), processed());
+        const std::string finished = done_text();
         if (row_.owned != nullptr) {
             easel_.text(upper, committed_text(), small(theme_.ink, true), entity_);
             if (!row_.all.empty())

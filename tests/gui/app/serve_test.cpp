@@ -1,11 +1,14 @@
 // Real programs, while the window is open.
 
 #include "core/protocol/api_versions.h"
+#include "gui/panels/acting.h"
+#include "sim/session/replay.h"
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/real_client.h"
 
 #include <QDeadlineTimer>
 #include <QLabel>
+#include <QTemporaryDir>
 
 #include <functional>
 
@@ -51,6 +54,56 @@ TEST(Serve, shows_a_program_as_an_actor_while_it_runs_and_lets_the_person_act) {
     it.lines({"click widget:serveEnd", "wait idle"});
     EXPECT_FALSE(where->isVisible());
     EXPECT_TRUE(it.workspace.playback()->atEnd());
+}
+
+/// The window serves, and a program that the scenario does not know has written an order.
+class Serving : public testing::Test {
+protected:
+    void SetUp() override {
+        it.lines({"open dup-lost-response", "wait idle", "click widget:serve"});
+        const auto* where = it.window.findChild<QLabel*>(QStringLiteral("serveWhere"));
+        ASSERT_TRUE(soon([&] { return where->text().startsWith(QStringLiteral("bootstrap")); }));
+        program.emplace(first_broker(where->text()));
+        program->ask(test::frame(7, 1, test::order("mine")));
+        ASSERT_TRUE(soon([&] { return is(sim::ProcessState::up); }));
+    }
+    bool is(sim::ProcessState state) {
+        const sim::ClusterView& view = it.workspace.playback()->view();
+        const core::trace::Name* known = view.names().find("my-app");
+        const sim::NodeView* node = known != nullptr ? view.node(*known) : nullptr;
+        return node != nullptr && node->state == state;
+    }
+    void end() { it.lines({"click widget:serveEnd", "wait idle"}); }
+
+    ScriptedWindow it;
+    std::optional<test::RealClient> program;
+};
+
+TEST_F(Serving, what_was_done_until_it_is_undone_can_be_undone) {
+    ASSERT_TRUE(it.window.acting().act("node:my-app", "pause"));
+    ASSERT_TRUE(soon([&] { return is(sim::ProcessState::paused); }));
+    it.workspace.select("node:my-app");
+    it.lines({"key U"});
+    EXPECT_TRUE(soon([&] { return is(sim::ProcessState::up); }));
+}
+
+TEST_F(Serving, what_is_saved_is_a_recording_that_replays) {
+    ASSERT_TRUE(it.window.acting().act("node:broker-3", "crash"));
+    end();
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("mine.trace"));
+    ASSERT_TRUE(it.window.acting().save(file));
+    const auto stored = sim::open_run(gui::fromQt(file));
+    ASSERT_TRUE(stored.has_value()) << stored.error();
+    EXPECT_NE(stored->scenario.client("my-app"), nullptr);
+    EXPECT_EQ(sim::replay(*stored).value().hash, it.workspace.recording().hash());
+}
+
+TEST_F(Serving, the_past_of_real_programs_cannot_be_changed) {
+    const core::Instant then = it.workspace.playback()->time();
+    end();
+    it.workspace.playback()->seek(then);
+    EXPECT_FALSE(it.window.acting().act("node:broker-1", "crash"));
 }
 
 TEST(Serve, shows_the_next_cluster_too) {

@@ -86,9 +86,9 @@ constexpr const char* keys[] = {
 
 class RandomHand : private tests::ScriptedWindow {
 public:
-    explicit RandomHand(std::uint64_t seed)
-        : random_(core::RandomStream::named(seed, "hand")),
-          library_(sim::list_library(sim::library_folder())) {
+    /// `openable`: scenarios and files that it opens now and then.
+    RandomHand(std::uint64_t seed, QStringList openable)
+        : random_(core::RandomStream::named(seed, "hand")), openable_(std::move(openable)) {
         // Qt's own menus (a scroll bar's) and questions (a file dialog's) wait inside the act that
         // opened them: nobody else would close them.
         QObject::connect(&rescue_, &QTimer::timeout, [] {
@@ -175,7 +175,8 @@ private:
         } else if (kind < 98) {
             step(QStringLiteral("type ") + QStringLiteral("m7 k:1x").left(number(1, 7)));
         } else {
-            step(QStringLiteral("open ") + toQt(library_[below(library_.size())].id));
+            step(QStringLiteral("open ") +
+                 openable_[number(0, static_cast<int>(openable_.size()) - 1)]);
         }
     }
 
@@ -224,20 +225,33 @@ private:
     }
 
     core::RandomStream random_;
-    std::vector<sim::LibraryEntry> library_;
+    QStringList openable_;
     SimulatedInput input_;
     std::deque<QString> done_;
     QTimer rescue_;
 };
 
-TEST(RandomHand, whatever_it_does_nothing_breaks) {
+void let_loose(QStringList openable) {
     const int acts = qEnvironmentVariableIsSet("BROKERSCOPE_FUZZ_ACTS")
                          ? qEnvironmentVariableIntValue("BROKERSCOPE_FUZZ_ACTS")
                          : 500;
     const int seed = qEnvironmentVariableIsSet("BROKERSCOPE_FUZZ_SEED")
                          ? qEnvironmentVariableIntValue("BROKERSCOPE_FUZZ_SEED")
                          : 1;
-    RandomHand(static_cast<std::uint64_t>(seed)).run(acts);
+    RandomHand(static_cast<std::uint64_t>(seed), std::move(openable)).run(acts);
+}
+
+TEST(RandomHand, whatever_it_does_nothing_breaks) {
+    QStringList library;
+    for (const sim::LibraryEntry& entry : sim::list_library(sim::library_folder()))
+        library << toQt(entry.id);
+    let_loose(library);
+}
+
+/// By `serve --record`: kcat writes and reads, alone and in a group, and librdkafka loses an
+/// answer.
+TEST(RandomHand, nor_in_a_recording_of_real_programs) {
+    let_loose({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compat/9b0d3f2/real-programs.trace")});
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 brokerscope_test(sim/serve
     SOURCES fetch_sessions_test.cpp odd_requests_test.cpp program_verdicts_test.cpp
-            request_frames_test.cpp server_test.cpp
+            request_frames_test.cpp served_run_test.cpp server_test.cpp
     DEPENDS sim/serve sim/session sim/scenario core/env core/protocol core/record core/base
     LABEL story)
 

@@ -1,0 +1,34 @@
+#include "sim/session/served_run.h"
+
+#include "sim/scenario/writer.h"
+#include "sim/session/run.h"
+
+#include <memory>
+#include <utility>
+
+namespace brokerscope::sim {
+
+scenario::Scenario what_happened(Run& run) {
+    scenario::Scenario whole = run.whole_scenario();
+    auto outside = std::make_shared<Outside>(*run.scenario().came.outside);
+    outside->inputs = run.inputs_from_outside();
+    outside->inputs.push_back({run.next_stamp(), {.kind = GuestInput::Kind::end}});
+    for (const StampedGuestInput& came : outside->inputs)
+        if (came.input.fault) whole.came.acts.push_back(*came.input.fault);
+    whole.came.outside = std::move(outside);
+    return whole;
+}
+
+void act_now(Run& run, scenario::Action action, scenario::End end) {
+    auto fault = std::make_shared<scenario::Fault>();
+    fault->trigger = scenario::AtInstant{};  // long ago: at once
+    fault->action = std::move(action);
+    fault->end = std::move(end);
+    run.receive({.kind = GuestInput::Kind::act, .text = to_yaml(*fault), .fault = fault});
+}
+
+scenario::Scenario before_anybody_came(const scenario::Scenario& scenario) {
+    return scenario.came.outside ? *scenario.came.outside->before : scenario;
+}
+
+}  // namespace brokerscope::sim
