@@ -13,7 +13,7 @@ Edits::Edits(World& world, std::vector<OuterAct> acts) : world_(world), acts_(st
         if (!act.at.step) world_.at(act.at.at, Rank::edit, act.act);
 }
 
-void Edits::apply_due() {
+void Edits::apply_due(core::Instant until) {
     for (; next_ < acts_.size(); ++next_) {
         const scenario::AtInstant& at = acts_[next_].at;
         if (!at.step) continue;
@@ -24,6 +24,7 @@ void Edits::apply_due() {
                 stale_ = fmt::format("no input number {} at {}", step, format_time(at.at));
             continue;
         }
+        if (at.at > until) return;
         world_.run_before(at.at);
         world_.at(at.at, Rank::edit, acts_[next_].act);
     }

@@ -24,8 +24,8 @@ public:
     /// `acts` are in order. `world` outlives it.
     Edits(World& world, std::vector<OuterAct> acts);
 
-    /// Gives those their turn that come before the next input.
-    void apply_due();
+    /// Gives those their turn that come before the next input. Time does not go beyond `until`.
+    void apply_due(core::Instant until = core::Instant::never());
     /// The first act whose step has gone by without it; empty if none.
     const std::string& stale() const { return stale_; }
 

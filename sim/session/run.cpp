@@ -327,7 +327,7 @@ bool Run::step() {
 
 bool Run::run_until(core::Instant until) {
     while (!has_ended()) {
-        edits_->apply_due();
+        edits_->apply_due(until);
         if (world_.next_time() > until) {
             world_.run_until(until);
             return true;

@@ -70,6 +70,13 @@ TEST(DiskLook, whoever_goes_to_and_fro_sees_what_is_there) {
     }
 }
 
+TEST(DiskLook, its_charts_go_on_behind_an_act) {
+    const auto base = Recording::make(power_cut("power"));
+    const auto acted = Recording::act(*base, instant(777), {scenario::Heal{}});
+    EXPECT_GT(Looker(acted).at(instant(1'900)).samples.back().time, instant(1'800));
+    EXPECT_EQ(Looker(acted).at(instant(776)).time, instant(776));
+}
+
 TEST(DiskLook, each_event_of_one_input_has_its_own_state) {
     // A record is written and synced in one input: between the two it is only in memory.
     const auto recording = Recording::make(power_cut("flushed"));
