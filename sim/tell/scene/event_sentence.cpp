@@ -80,6 +80,8 @@ struct Sentence {
                    fact.message.value, fact.fault);
     }
     std::string operator()(const trace::FaultFired& fact) const {
+        if (name(fact.target).empty())
+            return say({"fault {}: {}", "故障 {}：{}"}, fact.fault, name(fact.action));
         return say({"fault {}: {} acts on {}", "故障 {}：{} 作用于 {}"}, fact.fault,
                    name(fact.action), name(fact.target));
     }

@@ -3,25 +3,48 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace brokerscope::sim::scene {
+
+namespace {
+
+/// The first `count` characters of UTF-8.
+std::string_view first_characters(std::string_view name, std::size_t count) {
+    for (std::size_t at = 0; at < name.size(); ++at) {
+        const bool begins_one = (static_cast<unsigned char>(name[at]) & 0xc0) != 0x80;
+        if (begins_one && count-- == 0) return name.substr(0, at);
+    }
+    return name;
+}
+
+}  // namespace
 
 RecordLabels::RecordLabels(const scenario::Scenario& scenario) {
     for (const scenario::Client& client : scenario.clients)
         if (client.producer) prefixes_.emplace_back(client.id, "");
     if (prefixes_.size() < 2) return;
+    std::set<std::string> taken;
+    bool are_clear = true;
     for (auto& [client, prefix] : prefixes_) {
-        const auto is_shared = [&](std::size_t length) {
-            return std::ranges::any_of(prefixes_, [&](const auto& other) {
-                return other.first != client &&
-                       other.first.substr(0, length) == client.substr(0, length);
-            });
+        const auto is_shared = [&](std::string_view head) {
+            return head != client && std::ranges::any_of(prefixes_, [&](const auto& other) {
+                       return other.first != client && other.first.starts_with(head);
+                   });
         };
         std::size_t length = 1;
-        while (length < client.size() && is_shared(length)) ++length;
+        while (is_shared(first_characters(client, length))) ++length;
+        prefix = first_characters(client, length);
         // shop-1 and shop-2: what differs is enough.
-        prefix = length <= 2 ? client.substr(0, length) : client.substr(length - 1, 1) + ":";
+        if (length > 2) prefix = prefix.substr(first_characters(client, length - 1).size()) + ":";
+        are_clear &= taken.insert(prefix).second && !prefix.contains(' ');
+    }
+    if (are_clear) return;
+    std::map<std::string_view, int> with_initial;
+    for (auto& [client, prefix] : prefixes_) {
+        const std::string_view initial = first_characters(client, 1);
+        prefix = fmt::format("{}{}:", initial, ++with_initial[initial]);
     }
 }
 
