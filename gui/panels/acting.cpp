@@ -86,8 +86,8 @@ std::vector<Act> Acting::actsOn(std::string_view entity) const {
     for (Act& act : acts) {
         if (recording.was_served() && !workspace_.actsElsewhere())
             act.why_not = {
-                {{"en", "Real programs cannot answer another past: act while it is live (Ctrl+K)."},
-                 {"zh", "真实程序无法回应另一种过去：请在实时状态下操作（Ctrl+K）。"}}};
+                {{"en", "Real programs cannot answer another past: act while it is live."},
+                 {"zh", "真实程序无法回应另一种过去：请在实时状态下操作。"}}};
         else if (act.legal() && refusal_)
             act.why_not = refusal_(scenario::name_of(act.choices.front().action), entity);
     }
