@@ -39,9 +39,6 @@ void LiveRun::start() {
     ++turn_;
     pause_ms_ = 0;
     since_.start();
-    workspace_.setActor([this](scenario::Action action, scenario::End end) {
-        served_.act(std::move(action), std::move(end));
-    });
     Q_EMIT toggled(true);
 }
 
@@ -87,7 +84,13 @@ void LiveRun::show(const RecordingPtr& recording, core::Instant until) {
     else
         workspace_.extend(recording);
     shown_ = recording;
-    if (is_first) workspace_.playback()->seek(until);
+    if (is_first) {
+        workspace_.playback()->seek(until);
+        // Only now does the picture show nodes that this cluster has.
+        workspace_.setActor([this](scenario::Action action, scenario::End end) {
+            served_.act(std::move(action), std::move(end));
+        });
+    }
     is_mine_ = false;
     from_ = workspace_.playback()->time();
     until_ = until;

@@ -2,6 +2,7 @@
 
 #include "core/protocol/api_versions.h"
 #include "gui/panels/acting.h"
+#include "gui/panels/serve_bar.h"
 #include "sim/session/replay.h"
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/real_client.h"
@@ -104,6 +105,14 @@ TEST_F(Serving, the_past_of_real_programs_cannot_be_changed) {
     end();
     it.workspace.playback()->seek(then);
     EXPECT_FALSE(it.window.acting().act("node:broker-1", "crash"));
+}
+
+TEST_F(Serving, the_picture_of_the_last_cluster_does_not_steer_the_next) {
+    const core::Instant then = it.workspace.playback()->time();
+    end();
+    it.workspace.playback()->seek(then);
+    it.window.findChild<gui::ServeBar*>()->toggle();
+    EXPECT_FALSE(it.window.acting().act("node:my-app", "crash"));
 }
 
 TEST(Serve, shows_the_next_cluster_too) {

@@ -119,7 +119,7 @@ public:
 private:
     std::uint64_t below(std::uint64_t bound) { return random_.below(bound); }
     int number(int from, int to) {
-        return from + static_cast<int>(below(static_cast<std::uint64_t>(to - from + 1)));
+        return from + static_cast<int>(below(static_cast<std::uint64_t>(to - from) + 1));
     }
     void note(QString what) {
         if (qEnvironmentVariableIsSet("BROKERSCOPE_FUZZ_TELL"))
