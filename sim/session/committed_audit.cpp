@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 
 namespace brokerscope::sim {
 
@@ -67,17 +68,24 @@ CommittedAudit::CommittedAudit(World& world, const Invariants& invariants)
 
 std::vector<std::string> CommittedAudit::compare(const CommittedOffsets& answered) const {
     Replayed stored;
+    std::set<std::int32_t> leaderless;
     for (std::size_t i = 0; i < began_.size(); ++i) {
         const core::TopicPartition name{std::string(offsets_topic), static_cast<std::int32_t>(i)};
         const trace::Partition partition{*world_.names().find(offsets_topic), name.partition};
         const auto leader = invariants_.leader_of(partition);
-        if (!leader) continue;
+        if (!leader) {
+            leaderless.insert(name.partition);
+            continue;
+        }
         const NodeId node = world_.node(world_.names().text(*leader));
         replay(stored_files(world_, node, name), began_[i], invariants_.high_watermark(partition),
                stored);
     }
     std::vector<std::string> found;
     for (const auto& [group, offsets] : answered) {
+        const auto partitions = static_cast<std::int32_t>(began_.size());
+        if (partitions > 0 && leaderless.contains(core::coordinator_partition(group, partitions)))
+            continue;
         auto& replayed = stored[group];
         for (const auto& [partition, offset] : offsets) replayed[partition];
         for (const auto& [partition, told] : replayed) {

@@ -18,7 +18,8 @@ public:
     /// Both outlive it.
     CommittedAudit(World& world, const Invariants& invariants);
 
-    /// What differs, a sentence each. Groups that nobody answered for are left out.
+    /// What differs, a sentence each. Groups that nobody answered for are left out, and those whose
+    /// log has lost its leader since.
     std::vector<std::string> compare(const CommittedOffsets& answered) const;
 
 private:
