@@ -284,8 +284,7 @@ void Finder::consumer(trace::Name node) {
             row.parts.push_back({say(what), value, {}, trace::no_event, {}});
         };
         part({"Polled", "已取得"}, number(consumed.polled));
-        const scenario::Client* client = story_.client(names_.text(node));
-        if (client != nullptr && client->is_real()) continue;  // its work is not seen
+        if (story_.is_real(names_.text(node))) continue;  // its work is not seen
         part({"Processed", "已处理"}, number(consumed.processed));
         part({"Processing failed", "处理失败"}, number(consumed.failures));
         QStringList work;

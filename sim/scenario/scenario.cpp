@@ -71,6 +71,11 @@ const Client* Scenario::client(std::string_view wanted) const {
     return nullptr;
 }
 
+bool Scenario::is_real(std::string_view node) const {
+    const Client* known = client(node);
+    return known != nullptr && known->is_real();
+}
+
 const Service* Scenario::service(std::string_view wanted) const {
     for (const Service& service : services)
         if (service.id == wanted) return &service;

@@ -319,6 +319,8 @@ struct Scenario {
 
     const Topic* topic(std::string_view name) const;
     const Client* client(std::string_view id) const;
+    /// Is this node a program from outside?
+    bool is_real(std::string_view node) const;
     const Service* service(std::string_view id) const;
     /// By its number in events: the file's own, then what was asked for while it was served, or
     /// `edits`. Null: there is none.

@@ -293,7 +293,7 @@ void add_disk(const Situation& now, const std::string& name, const NodeView* nod
 
 void add_send(const Situation& now, const scenario::Client& client, const NodeView* node,
               std::vector<Act>& acts) {
-    if (!client.producer || client.is_real()) return;
+    if (!client.producer) return;
     Act send = make(
         "send", 0,
         words("Let " + client.id + " send one more record", "让 " + client.id + " 再发一条消息"),
@@ -429,8 +429,7 @@ std::vector<Act> acts_on_node(const Situation& now, std::string_view node_name) 
     const std::string name(node_name);
     const NodeView* node = now.node(name);
     std::vector<Act> acts;
-    const scenario::Client* client = now.scenario.client(name);
-    if (client != nullptr && client->is_real()) {
+    if (now.scenario.is_real(name)) {
         add_acts_on_program(now, name, node, acts);
     } else {
         add_ends_of_process(now, name, node, acts);
@@ -439,7 +438,7 @@ std::vector<Act> acts_on_node(const Situation& now, std::string_view node_name) 
     }
     add_apart(now, name, acts);
     if (now.is_broker(name)) add_disk(now, name, node, acts);
-    if (client != nullptr) {
+    if (const scenario::Client* client = now.scenario.client(name)) {
         add_send(now, *client, node, acts);
         add_reset(now, *client, acts);
         add_scale(now, *client, acts);

@@ -115,6 +115,8 @@ private:
     };
 
     void add(std::string_view level, std::string_view source, std::string text) {
+        // A real program has a log of its own, in the words of its library.
+        if (words_.is_real(event_->node)) return;
         for (LogLine& line : lines_)
             if (line.text == text && line.node == words_.names.text(event_->node)) {
                 ++line.repeats;
@@ -125,6 +127,7 @@ private:
     }
     /// `what` failed like this before, and that is counted.
     bool comes_again(std::string_view what, core::ErrorCode error) {
+        if (words_.is_real(event_->node)) return false;
         const auto [first, is_new] =
             failures_.try_emplace({event_->node, what, error}, lines_.size());
         if (!is_new) ++lines_[first->second].repeats;
@@ -537,11 +540,6 @@ std::vector<LogLine> KafkaLog::lines() {
         std::visit([this](const auto& fact) { on(fact); }, event.payload);
         if (lines_.size() >= lines_max) break;
     }
-    // A real program has a log of its own, in the words of its library.
-    std::erase_if(lines_, [&](const LogLine& line) {
-        const scenario::Client* client = what_.scenario.client(line.node);
-        return client != nullptr && client->is_real();
-    });
     return std::move(lines_);
 }
 

@@ -166,8 +166,7 @@ std::vector<MetricMove> Gauges::moved() {
     }
     std::erase_if(gauges_, [&](const MetricMove& gauge) {
         // Which gauges a real program has, only its library knows.
-        const scenario::Client* client = what_.scenario.client(gauge.node);
-        if (client != nullptr && client->is_real()) return true;
+        if (what_.scenario.is_real(gauge.node)) return true;
         // Whoever reads is a few records behind now and then.
         const std::int64_t usual = gauge.name == "records-lag-max" ? 10 : 0;
         return gauge.highest - gauge.before <= usual && gauge.after == gauge.before;

@@ -184,10 +184,7 @@ struct Wording {
     std::string_view language;
 
     /// Is it a program from outside, of which only its requests are seen?
-    bool is_real(trace::Name node) const {
-        const scenario::Client* client = scenario.client(names.text(node));
-        return client != nullptr && client->is_real();
-    }
+    bool is_real(trace::Name node) const { return scenario.is_real(names.text(node)); }
     std::string name(trace::Name name) const { return std::string(names.text(name)); }
     std::string partition(trace::Partition partition) const;
     /// As Kafka itself writes it: `orders-0`.

@@ -267,7 +267,7 @@ std::vector<LoadPoint> load_points(const scenario::Scenario& scenario, TraceRead
                  (processed != nullptr && serves(event.node) && is_new_work(*processed)))
             ++sum.done;
         else if (polled != nullptr && serves(event.node) &&
-                 scenario.client(names.text(event.node))->is_real())
+                 scenario.is_real(names.text(event.node)))
             sum.done += polled->count;  // the last that is seen of a real program's work
         else
             continue;

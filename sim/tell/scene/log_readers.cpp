@@ -60,9 +60,7 @@ private:
         for (const Reading& one : row_.all) {
             polled += one.consumed->polled;
             processed += one.consumed->processed;
-            const scenario::Client* client =
-                moment_.scenario.client(moment_.view.names().text(one.consumed->node));
-            is_any_real |= client != nullptr && client->is_real();
+            is_any_real |= moment_.scenario.is_real(moment_.view.names().text(one.consumed->node));
         }
         return is_any_real ? fmt::format("{} {}", say({"polled", "已取得"}), polled)
                            : fmt::format("{} {}", say({"processed", "已处理"}), processed);
