@@ -4,7 +4,7 @@
 #include "sim/judge/trace/whole_file.h"
 #include "sim/scenario/forms.h"
 #include "sim/serve/server.h"
-#include "sim/session/guest_recording.h"
+#include "sim/session/served_run.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/version.h"
 
@@ -117,11 +117,7 @@ private:
 bool keep_recording(Server& server, const ServeFlags& options, const LoadedScenario& loaded) {
     Run& run = server.run();
     run.recorder().finish();
-    TraceHeader header = trace_header(loaded, options.choice);
-    add_findings(run, header);
-    describe_guests(*run.scenario().came.outside, run.whole_scenario(), header);
-    const auto saved = save_trace(options.record, header, run.recorder().store(),
-                                  encode(run.inputs_from_outside()));
+    const auto saved = save_recording(options.record, trace_header(loaded, options.choice), run);
     if (!saved) complain("brokerscope: " + saved.error());
     return saved.has_value();
 }

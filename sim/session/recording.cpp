@@ -2,8 +2,8 @@
 
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
-#include "sim/session/guest_recording.h"
 #include "sim/session/replay.h"
+#include "sim/session/served_run.h"
 #include "sim/session/session.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/version.h"
@@ -151,13 +151,10 @@ std::string Recording::save(const scenario::Text& title) const {
 std::expected<void, std::string> Recording::save_served(const std::string& path) const {
     ASSERT(was_served());
     if (stored_) return save_trace(path, stored_->trace.header, store(), stored_->trace.inputs);
-    const Outside& outside = *scenario().came.outside;
     TraceHeader header = this_product();
-    header.scenario = scenario::to_yaml(*outside.before);
+    header.scenario = scenario::to_yaml(before_anybody_came(scenario()));
     header.seed = scenario().seed;
-    add_findings(session_->run(), header);
-    describe_guests(outside, scenario(), header);
-    return save_trace(path, header, store(), encode(outside.inputs));
+    return save_recording(path, std::move(header), session_->run());
 }
 
 }  // namespace brokerscope::sim

@@ -1,7 +1,9 @@
 #include "sim/session/served_run.h"
 
 #include "sim/scenario/writer.h"
+#include "sim/session/guest_recording.h"
 #include "sim/session/run.h"
+#include "sim/session/stored_run.h"
 
 #include <memory>
 #include <utility>
@@ -25,6 +27,15 @@ void act_now(Run& run, scenario::Action action, scenario::End end) {
     fault->action = std::move(action);
     fault->end = std::move(end);
     run.receive({.kind = GuestInput::Kind::act, .text = to_yaml(*fault), .fault = fault});
+}
+
+std::expected<void, std::string> save_recording(const std::string& path, TraceHeader header,
+                                                Run& run) {
+    const Outside& outside = *run.scenario().came.outside;
+    add_findings(run, header);
+    describe_guests(outside, run.whole_scenario(), header);
+    return save_trace(path, header, run.recorder().store(),
+                      encode(outside.inputs.empty() ? run.inputs_from_outside() : outside.inputs));
 }
 
 scenario::Scenario before_anybody_came(const scenario::Scenario& scenario) {

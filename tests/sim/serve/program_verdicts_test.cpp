@@ -3,7 +3,7 @@
 
 #include "core/protocol/messages.h"
 #include "sim/session/acts_from_outside.h"
-#include "sim/session/guest_recording.h"
+#include "sim/session/served_run.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/version.h"
 #include "tests/sim/serve/played.h"
@@ -83,11 +83,8 @@ private:
         TraceHeader header = this_product();
         header.scenario = cluster_text;
         header.seed = run->scenario().seed;
-        add_findings(*run, header);
-        describe_guests(*run->scenario().came.outside, run->whole_scenario(), header);
         const std::string path = testing::TempDir() + "programs-" + std::to_string(getpid());
-        EXPECT_TRUE(
-            save_trace(path, header, run->recorder().store(), encode(run->inputs_from_outside())));
+        EXPECT_TRUE(save_recording(path, header, *run));
         auto stored = open_run(path);
         std::filesystem::remove(path);
         EXPECT_TRUE(stored) << stored.error();

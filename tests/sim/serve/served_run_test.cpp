@@ -8,11 +8,10 @@
 #include "sim/session/recording.h"
 #include "sim/session/replay.h"
 #include "tests/sim/serve/played.h"
+#include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-
-#include <filesystem>
 
 namespace brokerscope::sim {
 namespace {
@@ -54,7 +53,8 @@ TEST(ServedRun, offers_for_a_real_program_only_what_can_be_done_to_connections) 
 }
 
 TEST(ServedRun, is_saved_and_replays_whatever_was_done_and_undone) {
-    const std::string file = testing::TempDir() + "served_run_test.trace";
+    const test::TemporaryFolder folder;
+    const std::string file = folder.path() + "/served.trace";
     for (const std::string entity :
          {"node:Order Service", "node:broker-1", "node:controller-1", "link:Order Service~broker-1",
           "partition:orders/0", "partition:Audit.Log/0"}) {
@@ -74,7 +74,6 @@ TEST(ServedRun, is_saved_and_replays_whatever_was_done_and_undone) {
             EXPECT_EQ(judge(*stored).verdict, recording->report().verdict);
         }
     }
-    std::filesystem::remove(file);
 }
 
 TEST(ServedRun, leaves_nothing_to_the_next_cluster) {
