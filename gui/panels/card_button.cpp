@@ -1,5 +1,6 @@
 #include "gui/panels/card_button.h"
 
+#include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
 
 #include <QEvent>
@@ -14,9 +15,8 @@
 namespace brokerscope::gui {
 
 QLabel* wrapped(const QString& text, const QString& style, QWidget* parent) {
-    auto* label = new QLabel(text, parent);
+    auto* label = plainLabel(parent, text);
     label->setWordWrap(true);
-    label->setTextFormat(Qt::PlainText);
     if (!style.isEmpty()) label->setObjectName(style);
     label->setAttribute(Qt::WA_TransparentForMouseEvents);
     return label;

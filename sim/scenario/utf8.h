@@ -23,5 +23,7 @@ TextProblem find_text_problem(std::string_view text);
 
 /// Code points in a well-formed text.
 std::size_t count_characters(std::string_view text);
+/// The first `count` of them, or all that there are.
+std::string_view first_characters(std::string_view text, std::size_t count);
 
 }  // namespace brokerscope::sim::scenario

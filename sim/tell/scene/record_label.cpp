@@ -1,5 +1,7 @@
 #include "sim/tell/scene/record_label.h"
 
+#include "sim/scenario/utf8.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,18 +10,7 @@
 
 namespace brokerscope::sim::scene {
 
-namespace {
-
-/// The first `count` characters of UTF-8.
-std::string_view first_characters(std::string_view name, std::size_t count) {
-    for (std::size_t at = 0; at < name.size(); ++at) {
-        const bool begins_one = (static_cast<unsigned char>(name[at]) & 0xc0) != 0x80;
-        if (begins_one && count-- == 0) return name.substr(0, at);
-    }
-    return name;
-}
-
-}  // namespace
+using scenario::first_characters;
 
 RecordLabels::RecordLabels(const scenario::Scenario& scenario) {
     for (const scenario::Client& client : scenario.clients)
