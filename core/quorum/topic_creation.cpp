@@ -23,6 +23,8 @@ using Result = CreateTopicsResponse::CreatableTopicResult;
 
 /// Most records that one request may make (QuorumController.MAX_RECORDS_PER_USER_OP).
 constexpr std::int32_t records_max = 10'000;
+/// Most partitions that it may ask for (ReplicationControlManager.MAX_PARTITIONS_PER_BATCH).
+constexpr std::int32_t partitions_max = 10'000;
 
 struct CreationRefusal {
     ErrorCode error = ErrorCode::none;
@@ -109,15 +111,19 @@ Decided<std::vector<Replicas>> place_anywhere(const MetadataImage& image, std::i
     return std::move(*placed);
 }
 
+std::int32_t partitions_of(const TopicCreator& creator, const Topic& topic) {
+    if (!topic.assignments.empty()) return static_cast<std::int32_t>(topic.assignments.size());
+    return topic.num_partitions == -1 ? creator.default_partitions : topic.num_partitions;
+}
+
 Decided<std::vector<Replicas>> place(const TopicCreator& creator, const Topic& topic) {
     const std::int32_t factor = topic.replication_factor == -1 ? creator.default_replication_factor
                                                                : topic.replication_factor;
-    const std::int32_t partitions =
-        topic.num_partitions == -1 ? creator.default_partitions : topic.num_partitions;
+    const std::int32_t partitions = partitions_of(creator, topic);
     if (factor <= 0)
         return refuse(ErrorCode::invalid_replication_factor,
                       "Replication factor must be larger than 0, or -1 for the default.");
-    if (partitions <= 0 || partitions > records_max)
+    if (partitions <= 0)
         return refuse(ErrorCode::invalid_partitions,
                       fmt::format("{} is no possible number of partitions", partitions));
     return place_anywhere(creator.image, partitions, factor, creator.placement);
@@ -208,6 +214,16 @@ Decided<Result> create_topic(const TopicCreator& creator, const Topic& topic,
     return result;
 }
 
+/// A request that is too large makes none of its topics (KAFKA-17870).
+CreateTopicsResponse refuse_all(const CreateTopicsRequest& request, std::string_view why) {
+    CreateTopicsResponse response;
+    for (const Topic& topic : request.topics)
+        response.topics.push_back({.name = topic.name,
+                                   .error_code = ErrorCode::policy_violation,
+                                   .error_message = std::string(why)});
+    return response;
+}
+
 using Growth = CreatePartitionsRequest::CreatePartitionsTopic;
 
 /// Where the new partitions of a topic go: as asked, or where the controller likes.
@@ -249,7 +265,8 @@ Decided<void> grow_topic(const MetadataImage& image, const Growth& wanted, Rando
                                   "increase.",
                                   wanted.name, before, wanted.count));
     if (wanted.count - before + std::ssize(records) > records_max)
-        return refuse(ErrorCode::invalid_partitions, "too many partitions in one request");
+        return refuse(ErrorCode::invalid_partitions,
+                      fmt::format("one request adds at most {} partitions", records_max));
     const auto placed = place_growth(image, wanted, *topic, placement);
     if (!placed) return std::unexpected(placed.error());
     const auto partitions = register_partitions(image, *placed, wanted.assignments.has_value());
@@ -288,17 +305,23 @@ Uuid draw_uuid(RandomStream& stream) {
 CreateTopicsResponse create_topics(const TopicCreator& creator, const CreateTopicsRequest& request,
                                    MetadataRecords& records) {
     std::map<std::string_view, int> named;
-    for (const Topic& topic : request.topics) ++named[topic.name];
+    std::int64_t partitions = 0;
+    for (const Topic& topic : request.topics) {
+        ++named[topic.name];
+        partitions += std::max(0, partitions_of(creator, topic));
+    }
+    if (partitions > partitions_max)
+        return refuse_all(request, "Excessively large number of partitions per request.");
     CreateTopicsResponse response;
+    MetadataRecords added;
     for (const Topic& topic : request.topics) {
         // One that is named several times has one answer.
         const int times = std::exchange(named[topic.name], 0);
         if (times == 0) continue;
         Decided<Result> made = refuse(ErrorCode::invalid_request, "Duplicate topic name.");
-        MetadataRecords own;
-        if (times == 1) made = create_topic(creator, topic, own);
-        if (made && std::ssize(records) + std::ssize(own) > records_max)
-            made = refuse(ErrorCode::invalid_partitions, "too many partitions in one request");
+        if (times == 1) made = create_topic(creator, topic, added);
+        if (std::ssize(added) > records_max)
+            return refuse_all(request, "Unable to perform excessively large batch operation.");
         if (!made) {
             Result& refused = response.topics.emplace_back();
             refused.name = topic.name;
@@ -307,9 +330,8 @@ CreateTopicsResponse create_topics(const TopicCreator& creator, const CreateTopi
             continue;
         }
         response.topics.push_back(std::move(*made));
-        if (request.validate_only) continue;
-        records.insert(records.end(), own.begin(), own.end());
     }
+    if (!request.validate_only) records.insert(records.end(), added.begin(), added.end());
     return response;
 }
 

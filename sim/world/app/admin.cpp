@@ -50,8 +50,16 @@ void Admin::make_topics() {
         return std::holds_alternative<TopicRemoval>(order.what);
     });
     if (tasks_.topics.empty() || is_removing) return;
+    // The controller refuses all of a request that makes more records; the rest is asked for next.
+    std::int64_t room = 10'000;
+    core::CreateTopicsRequest request;
+    for (const auto& topic : tasks_.topics) {
+        room -= 1 + std::ssize(topic.configs) +
+                std::max<std::int64_t>(topic.num_partitions, std::ssize(topic.assignments));
+        if (room >= 0 || request.topics.empty()) request.topics.push_back(topic);
+    }
     network_.send<core::CreateTopicsRequest>(
-        controller_, core::CreateTopicsRequest{.topics = tasks_.topics},
+        controller_, std::move(request),
         [this](core::Answer<core::CreateTopicsResponse> answer) { on_answer(answer); });
 }
 

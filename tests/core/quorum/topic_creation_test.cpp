@@ -49,6 +49,18 @@ TEST_F(TopicCreation, placed_topic_has_leaders_in_sync) {
     EXPECT_TRUE(told[1].ends_with("first"));
 }
 
+TEST_F(TopicCreation, request_that_is_too_large_makes_none_of_its_topics) {
+    // With the records of the two topics themselves, 10 000 partitions are too many as well.
+    for (const std::int32_t partitions : {9'999, 10'000, INT32_MAX}) {
+        CreateTopicsRequest asked = request("small", 1, 1);
+        asked.topics.push_back(request("large", partitions, 1).topics[0]);
+        const auto response = submit(asked);
+        EXPECT_EQ(response.topics.at(0).error_code, ErrorCode::policy_violation) << partitions;
+        EXPECT_EQ(response.topics.at(1).error_code, ErrorCode::policy_violation) << partitions;
+    }
+    EXPECT_EQ(error_of(request("small", 9'999, 1)), ErrorCode::none);
+}
+
 TEST_F(TopicCreation, explicit_assignment_is_kept) {
     create("payments", {{2, 1, 3}});
     EXPECT_EQ(partition("payments").replicas, ids({2, 1, 3}));
@@ -72,7 +84,7 @@ TEST_F(TopicCreation, what_cannot_be_is_refused_with_its_reason) {
     EXPECT_EQ(error_of(request("a", 1, 4)), ErrorCode::invalid_replication_factor);
     EXPECT_EQ(error_of(request("a", 1, 0)), ErrorCode::invalid_replication_factor);
     EXPECT_EQ(error_of(request("a", 0, 1)), ErrorCode::invalid_partitions);
-    EXPECT_EQ(error_of(request("a", 20'000, 1)), ErrorCode::invalid_partitions);
+    EXPECT_EQ(error_of(request("a", 20'000, 1)), ErrorCode::policy_violation);
     EXPECT_EQ(error_of(request("", 1, 1)), ErrorCode::invalid_topic);
     EXPECT_EQ(error_of(request("..", 1, 1)), ErrorCode::invalid_topic);
     EXPECT_EQ(error_of(request("a b", 1, 1)), ErrorCode::invalid_topic);
