@@ -317,7 +317,7 @@ void WorldPanel::turnDisk(std::string_view entity) {
 }
 
 bool WorldPanel::findOnDisk(const std::string& what) {
-    const auto sought = sim::parse_sought(what);
+    const auto sought = sim::parse_sought(what, workspace_.recording().scenario().came.time_zero);
     if (!what.empty() && !sought) return false;
     if (sought_ == sought) return true;
     sought_ = sought;

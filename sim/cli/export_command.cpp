@@ -117,7 +117,7 @@ int export_pcap(const ExportOptions& options) {
     if (options.decodable) cap_versions(what->scenario);
     Destination out(options.out);
     Run run(what->scenario);
-    PcapExport capture(run.world().names(),
+    PcapExport capture(run.world().names(), what->scenario.came.time_zero,
                        [&](core::BytesView bytes) { return out.write(bytes); });
     for (const scenario::Service& service : what->scenario.services)
         capture.add_service(service.id);

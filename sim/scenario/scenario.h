@@ -278,6 +278,8 @@ struct Others {
 /// the scenario.
 struct Came {
     std::shared_ptr<const Outside> outside;
+    /// What wall clocks say at time 0: 2026-01-01T00:00:00Z, or when the cluster began to serve.
+    core::WallTime time_zero{1'767'225'600'000};
     std::vector<Fault> acts;  ///< that somebody asked for meanwhile: numbered behind `faults`
     /// By topic: the settings on which promises rest, at the weakest that they ever were.
     std::map<std::string, Settings, std::less<>> topic_settings;

@@ -30,8 +30,8 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
     std::unique_ptr<Server> server(new Server(*std::move(gateway), options.speed));
     scenario.came.outside = std::make_shared<Outside>(
         Outside{.advertised = server->endpoints(),
-                .time_zero = wall_clock(),
                 .before = std::make_shared<scenario::Scenario>(scenario)});
+    scenario.came.time_zero = wall_clock();
     server->run_ =
         std::make_unique<Run>(std::move(scenario), RunOptions{.record = options.records,
                                                               .store_trace = options.records,

@@ -241,11 +241,10 @@ void add_growth(scenario::Scenario& scenario, const scenario::Action& action) {
             if (topic.name == growth->topic) topic.grown = std::max(topic.grown, growth->to);
 }
 
-WorldOptions world_options(const scenario::Scenario& scenario, std::uint64_t seed,
-                           const Outside* outside) {
+WorldOptions world_options(const scenario::Scenario& scenario) {
     WorldOptions options;
-    options.seed = seed;
-    if (outside != nullptr) options.time_zero = outside->time_zero;
+    options.seed = scenario.seed;
+    options.time_zero = scenario.came.time_zero;
     options.network.latency = latency_of(scenario.cluster.network.latency);
     options.network.bandwidth = scenario.cluster.network.bandwidth;
     for (const scenario::Link& link : scenario.cluster.network.links)

@@ -18,12 +18,9 @@ namespace brokerscope::sim {
 /// What the applications of a run keep across their process lives, by client.
 struct ApplicationMemory;
 struct AdminTasks;
-struct Outside;
 using Memories = std::map<std::string, std::unique_ptr<ApplicationMemory>>;
 
-/// `outside`: null where nobody comes from there.
-WorldOptions world_options(const scenario::Scenario& scenario, std::uint64_t seed,
-                           const Outside* outside);
+WorldOptions world_options(const scenario::Scenario& scenario);
 
 /// Adds every node of the scenario and `admin`, in a fixed order. All but `seed` outlives the
 /// world. `tasks` receives the topics that are there from the beginning.

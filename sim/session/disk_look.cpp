@@ -195,18 +195,18 @@ DiskView DiskLook::SecondRun::look() {
         view = look_at(disk, directory, place_.sought, requests);
     }
     view.time = run_->now();
-    view.story_begin = core::WallTime{epoch_ms};
+    view.story_begin = run_->scenario().came.time_zero;
     for (const DiskSample& sample : samples_)
         if (sample.time <= view.time) view.samples.push_back(sample);
     return view;
 }
 
-std::optional<Sought> parse_sought(std::string_view text) {
+std::optional<Sought> parse_sought(std::string_view text, core::WallTime time_zero) {
     if (const auto offset = scenario::parse_integer(text); offset && *offset >= 0)
         return Sought{.offset = core::Offset{*offset}, .time = {}};
     const auto time = scenario::parse_duration(text);
     if (!time || time->ns < 0) return std::nullopt;
-    return Sought{.offset = {}, .time = core::WallTime{epoch_ms + time->ns / 1'000'000}};
+    return Sought{.offset = {}, .time = core::WallTime{time_zero.value + time->ns / 1'000'000}};
 }
 
 DiskLook::DiskLook(std::shared_ptr<const Recording> recording)

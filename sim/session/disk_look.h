@@ -25,7 +25,7 @@ struct DiskPlace {
 };
 
 /// `4711`, an offset; `3.2s`, a time of the story.
-std::optional<Sought> parse_sought(std::string_view text);
+std::optional<Sought> parse_sought(std::string_view text, core::WallTime time_zero);
 
 class DiskLook {
 public:

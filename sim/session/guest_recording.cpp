@@ -1,6 +1,7 @@
 #include "sim/session/guest_recording.h"
 
 #include "core/base/varint.h"
+#include "sim/scenario/forms.h"
 #include "sim/session/guest_topics.h"
 
 #include <fmt/format.h>
@@ -18,6 +19,8 @@ namespace {
 constexpr std::string_view advertised_key =
     "advertised";  ///< HOST:PORT of a broker, in their order
 constexpr std::string_view time_zero_key = "time_zero_ms";
+/// The year 2100: a damaged file must not overflow the nanoseconds of a capture.
+constexpr std::int64_t time_zero_max = 4'102'444'800'000;
 constexpr std::string_view client_key = "guest";
 constexpr std::string_view topic_key = "guest_topic";
 constexpr std::string_view shared_name_key = "producers_share_a_name";
@@ -122,7 +125,7 @@ core::Bytes encode(const std::vector<StampedGuestInput>& inputs) {
 void describe_guests(const Outside& outside, const scenario::Scenario& whole, TraceHeader& header) {
     for (const core::Endpoint& broker : outside.advertised)
         header.more.emplace_back(advertised_key, fmt::format("{}:{}", broker.host, broker.port));
-    header.more.emplace_back(time_zero_key, std::to_string(outside.time_zero.value));
+    header.more.emplace_back(time_zero_key, std::to_string(whole.came.time_zero.value));
     const auto text = [](const nlohmann::ordered_json& json) {
         return json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
     };
@@ -152,15 +155,10 @@ void describe_guests(const Outside& outside, const scenario::Scenario& whole, Tr
 std::expected<std::shared_ptr<Outside>, std::string> outside_of(const LoadedTrace& trace) {
     auto outside = std::make_shared<Outside>();
     for (const auto& [key, value] : trace.header.more) {
-        if (key == advertised_key) {
-            const auto endpoint = endpoint_from(value);
-            if (!endpoint) return std::unexpected(fmt::format("{} is no address", value));
-            outside->advertised.push_back(*endpoint);
-        } else if (key == time_zero_key) {
-            std::int64_t milliseconds = 0;
-            for (const char digit : value) milliseconds = milliseconds * 10 + (digit - '0');
-            outside->time_zero = core::WallTime{milliseconds};
-        }
+        if (key != advertised_key) continue;
+        const auto endpoint = endpoint_from(value);
+        if (!endpoint) return std::unexpected(fmt::format("{} is no address", value));
+        outside->advertised.push_back(*endpoint);
     }
     if (outside->advertised.empty()) return nullptr;
     InputReader reader(trace.inputs);
@@ -224,8 +222,13 @@ void add_guests(const TraceHeader& header, scenario::Scenario& scenario) {
                 add_seen_topic(scenario, topic_in(json));
         }
     }
-    scenario.came.producers_share_a_name = std::ranges::any_of(
-        header.more, [](const auto& entry) { return entry.first == shared_name_key; });
+    for (const auto& [key, value] : header.more) {
+        if (key == shared_name_key) scenario.came.producers_share_a_name = true;
+        if (key != time_zero_key) continue;
+        const std::int64_t milliseconds = scenario::parse_integer(value).value_or(0);
+        scenario.came.time_zero =
+            core::WallTime{std::clamp<std::int64_t>(milliseconds, 0, time_zero_max)};
+    }
 }
 
 }  // namespace brokerscope::sim

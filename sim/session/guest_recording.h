@@ -28,7 +28,7 @@ void describe_guests(const Outside& outside, const scenario::Scenario& whole, Tr
 /// What a trace tells of them; null if nobody could come. What acts mean is left to whoever knows
 /// the scenario. Error: a sentence.
 std::expected<std::shared_ptr<Outside>, std::string> outside_of(const LoadedTrace& trace);
-/// Adds the programs, and the topics that they made.
+/// Adds the programs, the topics that they made, and when it all began.
 void add_guests(const TraceHeader& header, scenario::Scenario& scenario);
 
 }  // namespace brokerscope::sim

@@ -49,7 +49,6 @@ struct StampedGuestInput {
 /// (`GuestInput::Kind::end`).
 struct Outside {
     std::vector<core::Endpoint> advertised;            ///< where programs reach each broker
-    core::WallTime time_zero;                          ///< what wall clocks say at time 0
     std::vector<StampedGuestInput> inputs;             ///< of a recording
     std::shared_ptr<const scenario::Scenario> before;  ///< the scenario before anybody came
 };

@@ -41,7 +41,7 @@ scenario::Scenario without_joined(scenario::Scenario scenario) {
 Run::Run(scenario::Scenario scenario, RunOptions options)
     : scenario_(without_joined(std::move(scenario))),
       options_(std::move(options)),
-      world_(world_options(scenario_, scenario_.seed, scenario_.came.outside.get())),
+      world_(world_options(scenario_)),
       observers_(world_.names(), {.record = options_.record,
                                   .store_trace = options_.store_trace,
                                   .run_checks = options_.run_checks}),

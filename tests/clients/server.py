@@ -62,6 +62,10 @@ class Server:
                                f"{again.stderr}instead of trace {report['trace_hash']}")
         return report
 
+    def of_recording(self, command: str, *options: str) -> bytes:
+        """What a command prints of the run that has ended."""
+        return subprocess.check_output([self.brokerscope, command, str(self.trace), *options])
+
     def stop(self) -> None:
         if self.process.poll() is None:
             self.process.kill()

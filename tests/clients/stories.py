@@ -3,9 +3,12 @@ against what the server says of it."""
 
 from __future__ import annotations
 
+import re
+import struct
 import time
 from collections import Counter
 from collections.abc import Callable, Iterable
+from datetime import datetime
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -301,6 +304,15 @@ def in_weather(weather: str, stage: Stage) -> None:
         raise AssertionError(f"the weather has stayed fair: {report['faults']}")
 
 
+def must_be_dated(server: Server) -> None:
+    """Log lines and packets of a recording can be laid beside what the program has logged itself."""
+    logged = re.findall(r"\[(\d{4}-[^,]*),\d{3}\]", server.of_recording("explain").decode())
+    times = [datetime.fromisoformat(f"{one}+00:00").timestamp() for one in logged]
+    times += struct.unpack_from(">I", server.of_recording("export", "--to", "pcap"), 24)
+    if len(times) < 2 or any(abs(one - time.time()) > 600 for one in times):
+        raise AssertionError(f"it is {time.time()}, and the recording is of {times}")
+
+
 def crashed_billing(stage: Stage) -> None:
     is_exact = done_twice(stage)
     report = stage.server.end()
@@ -308,6 +320,7 @@ def crashed_billing(stage: Stage) -> None:
     found = found_by(report, "dup-delivery")
     if found < 5 or (is_exact and found != 5):
         raise AssertionError(f"the server finds {found} deliveries that came twice, not 5")
+    must_be_dated(stage.server)
 
 
 STORIES: dict[str, Callable[[Stage], None]] = {

@@ -36,8 +36,9 @@ clients: {}
 expect: {}
 )",
                                       "open.yaml");
-    loaded->came.outside = std::make_shared<sim::Outside>(sim::Outside{
-        .advertised = {{"127.0.0.1", 9092}}, .time_zero = core::WallTime{1'800'000'000'000}});
+    loaded->came.outside =
+        std::make_shared<sim::Outside>(sim::Outside{.advertised = {{"127.0.0.1", 9092}}});
+    loaded->came.time_zero = core::WallTime{1'800'000'000'000};
     return std::move(*loaded);
 }
 

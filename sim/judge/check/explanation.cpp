@@ -47,6 +47,7 @@ public:
         made_.scenario = what.report.scenario;
         made_.variant = what.report.variant;
         made_.title = what.report.title.in(language);
+        made_.time_zero = what.scenario.came.time_zero;
     }
 
     Explanation clean(std::string_view check);

@@ -65,6 +65,7 @@ struct Explanation {
     std::vector<Sentence> prevention;
     std::vector<Sentence> logs_note;  ///< what the logs do not show
     std::vector<LogLine> logs;
+    core::WallTime time_zero;  ///< from which their lines are dated
     std::vector<MetricMove> metrics;
 };
 

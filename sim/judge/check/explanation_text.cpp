@@ -4,6 +4,7 @@
 #include "sim/judge/check/figure_text.h"
 #include "sim/judge/check/phrases.h"
 
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
@@ -69,11 +70,10 @@ std::string clock_text(core::Instant time) {
     return fmt::format("{}.{:03} s", us / 1'000'000, us / 1'000 % 1'000);
 }
 
-/// As Kafka's log4j prints it; time 0 of a run is 2026-01-01T00:00:00Z.
-std::string log_time(core::Instant time) {
-    const std::int64_t ms = time.ns / 1'000'000;
-    return fmt::format("[2026-01-{:02} {:02}:{:02}:{:02},{:03}]", ms / 86'400'000 + 1,
-                       ms / 3'600'000 % 24, ms / 60'000 % 60, ms / 1'000 % 60, ms % 1'000);
+/// As Kafka's log4j prints it, in UTC.
+std::string log_time(core::WallTime time_zero, core::Instant time) {
+    const std::int64_t ms = time_zero.value + time.ns / 1'000'000;
+    return fmt::format("[{:%F %T},{:03}]", fmt::gmtime(ms / 1'000), ms % 1'000);
 }
 
 std::string event_list(const std::vector<trace::EventId>& events) {
@@ -104,9 +104,9 @@ public:
     void paragraph(const Sentence& sentence) {
         text_ += "  " + wrap(sentence.text + event_list(sentence.events), 2, 2);
     }
-    void log(const LogLine& line) {
-        text_ +=
-            fmt::format("  {} {} {} ({})", log_time(line.time), line.level, line.text, line.source);
+    void log(const LogLine& line, core::WallTime time_zero) {
+        text_ += fmt::format("  {} {} {} ({})", log_time(time_zero, line.time), line.level,
+                             line.text, line.source);
         if (line.repeats > 0)
             text_ += " " + say(Phrase::logs_repeated, language_,
                                {{"count", std::to_string(line.repeats)}});
@@ -159,7 +159,7 @@ std::string to_text(const Explanation& explanation, std::string_view language, b
     if (!explanation.prevention.empty()) page.title(Phrase::title_prevention);
     for (const Sentence& sentence : explanation.prevention) page.paragraph(sentence);
     if (!explanation.logs.empty() || !explanation.logs_note.empty()) page.title(Phrase::title_logs);
-    for (const LogLine& line : explanation.logs) page.log(line);
+    for (const LogLine& line : explanation.logs) page.log(line, explanation.time_zero);
     for (const Sentence& sentence : explanation.logs_note) page.paragraph(sentence);
     if (!explanation.metrics.empty()) page.title(Phrase::title_metrics);
     for (const MetricMove& move : explanation.metrics) page.metric(move);

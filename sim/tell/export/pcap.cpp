@@ -10,7 +10,6 @@ namespace brokerscope::sim {
 
 namespace {
 
-constexpr std::int64_t epoch_seconds = 1'767'225'600;  // 2026-01-01T00:00:00Z
 constexpr std::int64_t second = 1'000'000'000;
 constexpr std::uint32_t first_address = 0x0a000001;  // 10.0.0.1
 constexpr std::size_t ip_head = 20;
@@ -69,8 +68,8 @@ core::Bytes ip_header(std::uint32_t from, std::uint32_t to, std::size_t payload)
 
 }  // namespace
 
-PcapExport::PcapExport(const core::trace::NameTable& names, PcapSink out)
-    : names_(names), out_(std::move(out)) {
+PcapExport::PcapExport(const core::trace::NameTable& names, core::WallTime time_zero, PcapSink out)
+    : names_(names), time_zero_(time_zero), out_(std::move(out)) {
     Packer head;
     head.u32(0xa1b23c4d);  // nanoseconds
     head.u16(2);
@@ -120,7 +119,7 @@ void PcapExport::send(core::Instant time, End& from, End& to, std::uint8_t flags
     core::store_big_endian(tcp.bytes.data() + 16, checksum.value());
 
     const core::Bytes ip = ip_header(from.address, to.address, tcp.bytes.size());
-    const std::int64_t since_epoch = time.ns + epoch_seconds * second;
+    const std::int64_t since_epoch = time.ns + core::milliseconds(time_zero_.value).ns;
     Packer record;
     record.u32(static_cast<std::uint32_t>(since_epoch / second));
     record.u32(static_cast<std::uint32_t>(since_epoch % second));

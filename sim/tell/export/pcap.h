@@ -4,8 +4,8 @@
 // Every node has an IPv4 address of its own (10.0.0.1, 10.0.0.2, … in order of appearance); brokers
 // listen on 9092, controllers on 9093, who connects has a port from 32768. Each connection is a TCP
 // stream with handshake, sequence and acknowledgement numbers, FIN or RST; each frame has Kafka's
-// length prefix. Times are virtual, from 2026-01-01T00:00:00Z, in nanoseconds (pcap magic
-// a1b23c4d); a frame stands where it was sent.
+// length prefix. Times are virtual, in nanoseconds (pcap magic a1b23c4d); a frame stands where it
+// was sent.
 
 #include "core/trace/event_sink.h"
 #include "core/trace/events.h"
@@ -26,8 +26,8 @@ using PcapSink = std::function<bool(core::BytesView)>;
 /// Listens to a run (events and frames) and writes the capture as it goes.
 class PcapExport final : public core::trace::EventSink, public FrameTap {
 public:
-    /// `names` is the run's table and outlives this.
-    PcapExport(const core::trace::NameTable& names, PcapSink out);
+    /// `names` is the run's table and outlives this. Packets are dated from `time_zero`.
+    PcapExport(const core::trace::NameTable& names, core::WallTime time_zero, PcapSink out);
 
     /// Calls to this node are not Kafka's protocol: it listens on port 8080.
     void add_service(std::string node) { services_.insert(std::move(node)); }
@@ -68,6 +68,7 @@ private:
     void write(core::BytesView bytes);
 
     const core::trace::NameTable& names_;
+    core::WallTime time_zero_;
     PcapSink out_;
     bool good_ = true;
     std::uint64_t packets_ = 0;

@@ -37,8 +37,8 @@ public:
     explicit Played(scenario::Scenario scenario = cluster()) {
         scenario.came.outside = std::make_shared<Outside>(Outside{
             .advertised = {{"127.0.0.1", 19092}, {"127.0.0.1", 19093}, {"127.0.0.1", 19094}},
-            .time_zero = core::WallTime{1'800'000'000'000},
             .before = std::make_shared<scenario::Scenario>(scenario)});
+        scenario.came.time_zero = core::WallTime{1'800'000'000'000};  // 2027-01-15T08:00:00Z
         run = std::make_unique<Run>(std::move(scenario),
                                     RunOptions{.carrier = this, .keep_inputs = true});
         run->run_until(core::Instant{0});

@@ -56,6 +56,7 @@ TEST(Guests, do_again_what_a_recording_says_they_did) {
     ASSERT_TRUE(outside.has_value());
     scenario::Scenario again = cluster();
     again.came.outside = *outside;
+    again.came.time_zero = played.run->scenario().came.time_zero;
     sim::Run run(std::move(again));
     run.finish();
     EXPECT_EQ(run.recorder().hash(), played.run->recorder().hash());

@@ -110,9 +110,11 @@ TEST(DiskLook, a_run_that_is_looked_at_stays_the_same) {
 }
 
 TEST(DiskLook, an_offset_and_a_time_are_told_apart) {
-    EXPECT_EQ(parse_sought("4711")->offset, core::Offset{4711});
-    EXPECT_TRUE(parse_sought("3.2s")->time);
-    for (const char* wrong : {"", "soon", "-1", "3.2"}) EXPECT_FALSE(parse_sought(wrong)) << wrong;
+    const core::WallTime time_zero{1'000'000};
+    EXPECT_EQ(parse_sought("4711", time_zero)->offset, core::Offset{4711});
+    EXPECT_EQ(parse_sought("3.2s", time_zero)->time, core::WallTime{1'003'200});
+    for (const char* wrong : {"", "soon", "-1", "3.2"})
+        EXPECT_FALSE(parse_sought(wrong, time_zero)) << wrong;
 }
 
 }  // namespace

@@ -98,7 +98,7 @@ protected:
     trace::Name controller_ = names_.intern("controller-1");
     trace::LinkId link_{7};
     core::Bytes file_;
-    PcapExport pcap_{names_, [this](core::BytesView part) {
+    PcapExport pcap_{names_, core::WallTime{1'767'225'600'000}, [this](core::BytesView part) {
                          file_.insert(file_.end(), part.begin(), part.end());
                          return true;
                      }};
@@ -166,7 +166,7 @@ TEST_F(Capture, a_break_is_a_reset_and_a_refusal_too) {
 }
 
 TEST_F(Capture, a_sink_that_fails_is_noticed) {
-    PcapExport full(names_, [](core::BytesView) { return false; });
+    PcapExport full(names_, core::WallTime{}, [](core::BytesView) { return false; });
     EXPECT_FALSE(full.good());
 }
 
