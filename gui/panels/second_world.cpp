@@ -116,6 +116,7 @@ void SecondWorld::setShows(Shows shows) {
     logs_->setVisible(shows.logs);
     load_->setVisible(shows.load);
     disk_->setVisible(shows.disk);
+    refresh();  // nobody has asked for a disk that was hidden
 }
 
 void SecondWorld::divide(const QList<int>& sizes) { splitter_->setSizes(sizes); }

@@ -1,5 +1,6 @@
 // A person's ways through the window.
 
+#include "gui/app/ui_dump.h"
 #include "gui/models/follow_model.h"
 #include "gui/models/verdict_model.h"
 #include "gui/panels/lesson_panel.h"
@@ -265,6 +266,13 @@ TEST(Story, a_brokers_disk_shows_what_a_power_loss_would_take) {
               "wait idle", "expect mark:synced:orders/0@broker-2"});
     it.lines({"key Ctrl+F", "type 3", "key Return", "wait idle", "expect button:disk-end",
               "click button:disk-end", "wait idle", "expect button:disk-find"});
+}
+
+TEST(Story, the_disk_of_a_second_run_is_read_as_soon_as_it_is_shown) {
+    ScriptedWindow it;
+    it.lines({"open dup-lost-response", "wait idle", "click button:compare",
+              "choose variant:idempotence", "wait idle", "key End", "key V", "key D", "wait idle"});
+    EXPECT_EQ(gui::uiDump(it.window).count("\"mark:synced:orders/0@broker-1\""), 2);
 }
 
 TEST(Story, the_presenters_caption_is_at_least_32_pixels_high) {
