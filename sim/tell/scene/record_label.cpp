@@ -75,4 +75,12 @@ void draw_tombstone(Sketch& sketch, const Rect& cell, const Theme& theme, double
     sketch.line({c.x - reach, c.y + reach}, {c.x + reach, c.y - reach}, {theme.ink, line});
 }
 
+void draw_deleted(Sketch& sketch, const Rect& cell, const Theme& theme, double line) {
+    const Point c = cell.centre();
+    const double reach = std::min(cell.width, cell.height) * 0.24;
+    const Pen pen{theme.quiet, line};
+    sketch.line({c.x - reach, c.y + reach}, {c.x + reach, c.y - reach}, pen);
+    sketch.line({c.x - reach, c.y - reach}, {c.x + reach, c.y + reach}, pen);
+}
+
 }  // namespace brokerscope::sim::scene

@@ -77,7 +77,7 @@ std::optional<std::size_t> ReplicaAxis::boundary(core::Offset offset) const {
 
 std::size_t places_for_all(const Moment& moment, trace::Partition partition) {
     const Extent extent = extent_of(moment, partition);
-    return static_cast<std::size_t>(extent.end - extent.start) + 1;
+    return static_cast<std::size_t>(extent.end - extent.start) + (extent.start.value > 0 ? 2 : 1);
 }
 
 ReplicaAxis axis_of(const Moment& moment, const Look& look, trace::Partition partition,
@@ -86,7 +86,11 @@ ReplicaAxis axis_of(const Moment& moment, const Look& look, trace::Partition par
     const auto count = static_cast<std::int64_t>(places);
     ReplicaAxis axis;
     if (extent.end.value <= count || extent.end - extent.start <= count) {
-        const core::Offset first = extent.end.value <= count ? core::Offset{0} : extent.start;
+        // Places that are to spare go to what was deleted; one of them before the free one.
+        const std::int64_t spare = count - (extent.end - extent.start);
+        const core::Offset first = extent.end.value <= count
+                                       ? core::Offset{0}
+                                       : extent.start - (spare > 1 ? spare - 1 : spare);
         for (std::int64_t i = 0; i < count; ++i) axis.shown.push_back(first + i);
         return axis;
     }

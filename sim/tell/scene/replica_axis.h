@@ -5,7 +5,8 @@
 //   ⋮ 3 ⋮ 8 9 10      what a lesson speaks of, the last record that each replica has, and records
 //                     that lie there twice always stay; then the newest
 //
-// The first place that is free shows where the next record will lie.
+// The first place that is free shows where the next record will lie. Where all that a log holds has
+// room, so has the last of what was deleted from it.
 
 #include "sim/tell/scene/moment.h"
 
@@ -29,7 +30,8 @@ struct ReplicaAxis {
     }
 };
 
-/// How many places would show all that its replicas hold, and the next free one.
+/// How many places would show all that its replicas hold, the last deleted one and the next free
+/// one.
 std::size_t places_for_all(const Moment& moment, trace::Partition partition);
 /// Pre: `places` is not 0.
 ReplicaAxis axis_of(const Moment& moment, const Look& look, trace::Partition partition,

@@ -135,10 +135,10 @@ void draw_rings(StageParts& parts) {
     const auto ring = [&](const Entity& entity, Emphasis why) {
         const auto [out, pen] = ring_of(why, parts.theme(), parts.line());
         Rect rect = entity.bounds.inset(-out * parts.layout.scale);
-        // Above a replica's row stands its broker's name.
+        // Above a replica's row stands its broker's name, and at its foot the offsets.
         if (entity.kind == EntityKind::replica) {
             rect.y = entity.bounds.y + pen.width / 2;
-            rect.height = entity.bounds.height - pen.width;
+            rect.height = entity.bounds.height + pen.width / 2;
         }
         if (entity.kind == EntityKind::message)
             parts.sketch.ellipse(rect, {}, pen);

@@ -26,6 +26,7 @@ enum class Sign : std::uint8_t {
     disk,
     damaged,
     tombstone,
+    deleted,
     word
 };
 
@@ -76,6 +77,7 @@ std::vector<LegendRow> rows_of(const StageParts& parts) {
     }
     rows.push_back({Sign::messages, {"request, its answer", "请求，响应"}});
     // Seldom there, so not known yet: they come first.
+    if (parts.has_deleted) rows.insert(rows.begin(), {Sign::deleted, deleted_words});
     if (parts.has_tombstone) rows.insert(rows.begin(), {Sign::tombstone, tombstone_words});
     if (parts.has_damaged)
         rows.insert(rows.begin(), {Sign::damaged, {"damaged on the disk", "磁盘上已损坏"}});
@@ -145,6 +147,9 @@ void draw_sign(StageParts& parts, const LegendRow& row, Point c) {
             if (row.sign == Sign::tombstone) return draw_tombstone(parts.sketch, cell, theme, line);
             return draw_crack(parts.sketch, cell, theme, line);
         }
+        case Sign::deleted:
+            return draw_deleted(parts.sketch, {c.x - size * 2, c.y - size * 2, size * 4, size * 4},
+                                theme, line);
         case Sign::word: return;
     }
 }

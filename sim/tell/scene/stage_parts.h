@@ -28,6 +28,7 @@ struct StageParts {
     bool has_lagging = false;    ///< a row is of a replica that is not in sync
     bool has_synced = false;     ///< a row has a line under what is on its disk
     bool has_damaged = false;    ///< a row has a record that its disk has damaged
+    bool has_deleted = false;    ///< a row has the place of a record that is there no more
     bool has_tombstone = false;  ///< a row has a record without a value
 
     const Theme& theme() const { return look.theme; }

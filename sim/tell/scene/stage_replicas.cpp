@@ -32,6 +32,12 @@ const PartitionView* decided(const StageParts& parts, const ReplicaView& replica
     return parts.moment.view.partition(replica.partition);
 }
 
+/// `orders/0@broker-1`
+std::string where_is(const StageParts& parts, const ReplicaView& replica) {
+    return fmt::format("{}/{}@{}", parts.name(replica.partition.topic), replica.partition.index,
+                       parts.name(replica.node));
+}
+
 bool is_in_isr(const StageParts& parts, const ReplicaView& replica, const NodeView* node) {
     const PartitionView* partition = decided(parts, replica);
     return partition != nullptr && node != nullptr && partition->isr.contains(node->broker);
@@ -218,8 +224,7 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
     const Theme& theme = parts.theme();
     const double height = cell_height(parts, row);
     const Rect rect{row.x_of(place), row.track.centre().y - height / 2, row.cell, height};
-    const std::string where = fmt::format("{}/{}@{}", parts.name(replica.partition.topic),
-                                          replica.partition.index, parts.name(replica.node));
+    const std::string where = where_is(parts, replica);
     const std::string name = cell.record ? fmt::format("{}/{}", parts.name(cell.record->client),
                                                        cell.record->number.value)
                                          : std::string(parts.say({"record", "消息"}));
@@ -258,12 +263,31 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
     parts.sketch.end();
 }
 
+/// Offsets below the end of a log at which it has nothing: else it would look scrolled, or young.
+void draw_deleted_places(StageParts& parts, const ReplicaView& replica, const ReplicaRowPlan& row,
+                         const std::vector<LogCell>& cells) {
+    const double height = cell_height(parts, row);
+    for (std::size_t place = 0; place < row.axis.shown.size(); ++place) {
+        const core::Offset offset = row.axis.shown[place];
+        if (offset >= replica.log_end ||
+            std::ranges::binary_search(cells, offset, {}, &LogCell::offset))
+            continue;
+        const Rect rect{row.x_of(place), row.track.centre().y - height / 2, row.cell, height};
+        const std::string where = where_is(parts, replica);
+        parts.sketch.begin(EntityKind::mark, fmt::format("mark:deleted:{}#{}", where, offset.value),
+                           rect, fmt::format("{} {}", where, offset.value),
+                           std::string(parts.say(deleted_words)));
+        draw_deleted(parts.sketch, rect, parts.theme(), parts.line());
+        parts.sketch.end();
+        parts.has_deleted = true;
+    }
+}
+
 void draw_watermark(StageParts& parts, const ReplicaView& replica, const ReplicaRowPlan& row,
                     bool is_offline) {
     const Theme& theme = parts.theme();
     const double small = parts.layout.small;
-    const std::string where = fmt::format("{}/{}@{}", parts.name(replica.partition.topic),
-                                          replica.partition.index, parts.name(replica.node));
+    const std::string where = where_is(parts, replica);
     const Colour colour = is_offline ? theme.quiet : theme.good;
     if (const auto place = row.axis.boundary(replica.hw)) {
         const double x = row.track.x + row.step * static_cast<double>(*place);
@@ -380,8 +404,7 @@ void draw_offsets(StageParts& parts, const ReplicaView& replica, const ReplicaRo
     const double room = (row.track.height - track) / 2;
     const std::string last = fmt::format("{}", row.axis.shown.back().value);
     if (room < offset_room(parts) * 0.99 || text_width(last, style) > row.cell) return;
-    const std::string where = fmt::format("{}/{}@{}", parts.name(replica.partition.topic),
-                                          replica.partition.index, parts.name(replica.node));
+    const std::string where = where_is(parts, replica);
     const Rect all{row.track.x, row.track.centre().y + track / 2, row.track.width, room};
     parts.sketch.begin(EntityKind::mark, "mark:offsets:" + where, all,
                        parts.fill({"offsets of {}", "{} 的偏移量"}, {where}),
@@ -445,6 +468,7 @@ void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
     for (const LogCell& cell : cells)
         if (const auto place = row.axis.place_of(cell.offset))
             draw_cell(parts, replica, look, row, cell, *place);
+    draw_deleted_places(parts, replica, row, cells);
     draw_watermark(parts, replica, row, offline);
     if (replica.role == ReplicaRole::leader && !offline && !parts.look.together)
         draw_offsets(parts, replica, row, track);

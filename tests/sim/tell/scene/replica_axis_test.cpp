@@ -44,6 +44,20 @@ TEST(ReplicaAxis, keeps_what_is_asked_about) {
     EXPECT_TRUE(axis.gap_before(3)) << "it says that something is left out";
 }
 
+TEST(Stage, shows_where_retention_and_compaction_have_deleted) {
+    const Look look{.theme = light_theme(), .size = {1280, 420}};
+    Film aged(library_file("basics/retention-replay.yaml"));
+    const DrawList week = stage(aged.at(core::Instant{9'600'000'000}), look);
+    EXPECT_NE(week.find("mark:deleted:orders/0@broker-1#2"), nullptr);
+    EXPECT_EQ(week.find("mark:deleted:orders/0@broker-1#3"), nullptr);
+    EXPECT_EQ(week.find("mark:deleted:orders/0@broker-1#10"), nullptr)
+        << "that one is still to come";
+    Film compacted(library_file("disk/compaction-basics.yaml"));
+    const DrawList rooms = stage(compacted.at(core::Instant{2'100'000'000}), look);
+    EXPECT_NE(rooms.find("record:rooms/0@broker-1#4"), nullptr);
+    EXPECT_NE(rooms.find("mark:deleted:rooms/0@broker-1#5"), nullptr);
+}
+
 TEST(Stage, a_repeated_charge_names_its_order_also_where_another_member_did_it) {
     Film film(library_file("duplicates/dup-crash-before-commit.yaml"));
     Look look{.theme = light_theme(), .size = {1280, 300}};
