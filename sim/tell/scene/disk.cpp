@@ -140,7 +140,8 @@ private:
     void paint_steps() {
         const LogLookup& lookup = *shown_.view->lookup;
         if (const SegmentBox* box = box_of(lookup.segment))
-            paint_step(picture_, {box->rect.right() - plan_.text * 0.3, box->rect.y}, 1);
+            paint_step(picture_, {box->rect.right() - plan_.text, box->rect.y + plan_.text * 0.9},
+                       1);
         const auto cell_at = [&](std::int64_t position) {
             return std::ranges::find_if(
                 plan_.cells, [&](const DiskCell& one) { return one.batch->position == position; });
@@ -149,7 +150,7 @@ private:
         const auto found = cell_at(lookup.found->position);
         if (found == plan_.cells.end()) return;
         const double from = start != plan_.cells.end() ? start->rect.x : plan_.cells.front().rect.x;
-        paint_step(picture_, {from, plan_.index.y + plan_.text * 0.2}, 2);
+        paint_step(picture_, {from - plan_.text * 0.8, plan_.index.centre().y}, 2);
         easel_.box(found->rect, 4 * plan_.scale, {}, picture_.pen(theme_.lit, 2.4));
         const double y = plan_.memory.bottom() + plan_.text * 0.2;
         easel_.line({from, y}, {found->rect.centre().x, y}, picture_.pen(theme_.lit, 2.4));
@@ -235,7 +236,7 @@ private:
         paint_label(plan_.index, {"Index", "索引"}, {});
         if (shown_.view->close_up.entries.empty())
             easel_.text(plan_.index,
-                        easel_.say({"no entry yet: each index.interval.bytes has one",
+                        easel_.say({"no entry yet: one is made every index.interval.bytes",
                                     "还没有条目：每隔 index.interval.bytes 才有一条"}),
                         picture_.small(theme_.quiet));
         for (const StoredEntry& entry : shown_.view->close_up.entries) {
@@ -267,8 +268,15 @@ private:
             const Colour fill = memory ? theme_.in_sync : theme_.leader;
             const std::int64_t there = std::min(memory ? cached : segment.synced, bytes);
             if (there <= 0) continue;
-            easel_.box(rect, 3 * plan_.scale, {.colour = faded(fill, there < bytes ? 0.3 : 0.75)},
-                       {});
+            const Colour ground = faded(fill, there < bytes ? 0.3 : 0.75);
+            easel_.box(rect, 3 * plan_.scale, {.colour = ground}, {});
+            if (memory && segment.synced < bytes) {
+                const double share =
+                    static_cast<double>(bytes - segment.synced) / static_cast<double>(bytes);
+                easel_.box(
+                    {rect.right() - rect.width * share, rect.y, rect.width * share, rect.height},
+                    3 * plan_.scale, unsynced_, {});
+            }
             easel_.text(
                 rect, fmt::format("… {}", bytes_text(there)),
                 picture_.small(there < bytes ? theme_.ink : ink_on(fill, theme_), Align::centre));
@@ -338,6 +346,8 @@ private:
             words = fmt::format(fmt::runtime(easel_.say({"synced up to {}", "已刷盘到 {}"})),
                                 end.value);
         }
+        if (segment.synced == 0 && segment.base.value == 0)
+            words = easel_.say({"nothing is synced yet", "还没有刷过盘"});
         const Rect below{plan_.device.x, plan_.device.bottom() + 2 * plan_.scale,
                          plan_.device.width, plan_.small * 1.5};
         const TextStyle style = picture_.small(theme_.ink, Align::left, true);

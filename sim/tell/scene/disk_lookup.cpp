@@ -99,7 +99,7 @@ private:
         for (const StoredSegment& one : picture_.view.segments) all += one.size;
         const std::int64_t from = lookup_.start ? lookup_.start->position : 0;
         const Bilingual words{
-            "Read on from byte {}: batches passed {} ({}), then it is there. The log has {}.",
+            "Reading begins at byte {0}, {2} before its batch. The whole log has {3}.",
             "从第 {} 字节读起：跳过批次 {} 个（{}），然后就找到了。整个日志有 {}。"};
         tell(3, fmt::format(fmt::runtime(picture_.easel.say(words)), from, lookup_.passed_batches,
                             bytes_text(lookup_.passed_bytes), bytes_text(all)));

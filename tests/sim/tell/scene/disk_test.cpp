@@ -86,6 +86,17 @@ TEST(DiskPicture, of_earlier_batches_the_disk_has_only_what_is_synced) {
     EXPECT_EQ(earlier(20'000), (std::vector<std::string>{"… 5.0 MB", "… 2.0 MB"}));
 }
 
+TEST(DiskPicture, earlier_batches_that_are_only_in_memory_look_so) {
+    Shown shown;
+    const DiskView view = log_of(50'000, 100'000, 0);
+    const DrawList list = shown.picture(&view);
+    const auto words = std::ranges::find(list.items, "… 5.0 MB", &Item::text);
+    ASSERT_NE(words, list.items.end());
+    EXPECT_EQ(std::prev(words)->fill.hatch, Hatch::diagonal);
+    EXPECT_NEAR(std::prev(words)->rect.centre().x, words->rect.centre().x, 1);
+    EXPECT_EQ(list.find("mark:synced:orders/0@broker-1")->name, "nothing is synced yet");
+}
+
 TEST(DiskPicture, of_hundreds_of_segments_the_first_and_the_last_stand_alone) {
     Shown shown;
     const DiskView view = log_of(1'000'000, 2'500, 1'000'000);
