@@ -190,7 +190,7 @@ private:
     bool judge_answer() const;
     bool is_held(std::string_view pointed) const;
     /// The step whose chart stands on the screen: this one, once it is told, or the one before
-    /// while the next question is put. Nothing: the world is there.
+    /// while the next question is put, or the last word. Nothing: the world is there.
     std::optional<std::size_t> charted() const;
     void fill_question(Screen& screen, const Cursor& cursor, const Glossary& glossary,
                        std::string_view language) const;

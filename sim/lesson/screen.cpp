@@ -33,6 +33,24 @@ scene::FigureChart table_of(const PreparedStep& step, std::string_view language)
     return table;
 }
 
+/// What a changed setting has done to the first figure of the goal that was amiss.
+scene::FigureChart gain_of(const Try& challenge, const Recording& before, const Recording& after,
+                           std::string_view language) {
+    scenario::Expect figures;
+    figures.metrics = challenge.goal.metrics;
+    const std::vector<Finding> was = hold_against(figures, before);
+    const auto amiss = std::ranges::find(was, false, &Finding::holds);
+    if (amiss == was.end()) return {};
+    const auto bar = [&](const scene::Bilingual& name, std::int64_t value) {
+        return scene::FigureBar{std::string(name.in(language)), figure_text(amiss->name, value),
+                                value};
+    };
+    const std::int64_t is = find_metric(after.report().metrics, amiss->name).value_or(0);
+    return {.title = figure_words(amiss->name, language),
+            .bars = {bar({"Before the change", "改之前"}, amiss->found),
+                     bar({"After it", "改之后"}, is)}};
+}
+
 }  // namespace
 
 FigureRow row_of(const Figure& figure, std::string_view language) {
@@ -59,7 +77,9 @@ std::optional<std::size_t> LessonPlayer::charted() const {
         return lesson().steps[step].chart ||
                (lesson().has_table && !prepared_->steps[step].figures.empty());
     };
-    if (yours_ != nullptr || now() == nullptr) return std::nullopt;
+    if (yours_ != nullptr) return std::nullopt;
+    if (const std::size_t last = lesson().steps.size() - 1; now() == nullptr)
+        return has_chart(last) ? std::optional(last) : std::nullopt;
     if (phase_ == Phase::told && has_chart(step_)) return step_;
     if (phase_ == Phase::asking && step_ > 0 && has_chart(step_ - 1)) return step_ - 1;
     return std::nullopt;
@@ -74,9 +94,14 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
     screen.title = lesson().title.in(language);
     screen.can_go_back = step_ > 0 || (phase_ == Phase::told && now()->stop != now()->begin);
     screen.can_go_on = phase_ != Phase::asking && phase_ != Phase::finished;
+    if (const auto charted = this->charted()) {
+        const PreparedStep& drawn = prepared_->steps[*charted];
+        const auto& chart = lesson().steps[*charted].chart;
+        screen.chart =
+            chart ? chart_of(*prepared_, drawn, *chart, language) : table_of(drawn, language);
+    }
     if (now() == nullptr) {
         fill_end(screen, cursor, glossary, language);
-        if (lesson().has_table) screen.chart = table_of(prepared_->steps.back(), language);
         return screen;
     }
     const Step& step = lesson().steps[step_];
@@ -87,12 +112,6 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
     if (phase_ != Phase::going) screen.focus = std::move(subject.pointed_at);
     if (const auto* say = std::get_if<Say>(&step.what); say != nullptr && phase_ == Phase::told)
         screen.caption = runs_of(say->text, &cursor, glossary, language);
-    if (const auto charted = this->charted()) {
-        const PreparedStep& drawn = prepared_->steps[*charted];
-        const auto& chart = lesson().steps[*charted].chart;
-        screen.chart =
-            chart ? chart_of(*prepared_, drawn, *chart, language) : table_of(drawn, language);
-    }
     fill_question(screen, cursor, glossary, language);
     fill_challenge(screen, cursor, glossary, language);
     return screen;
@@ -158,8 +177,11 @@ void LessonPlayer::fill_challenge(Screen& screen, const Cursor& cursor, const Gl
     screen.may_say_impossible = phase_ == Phase::trying;
     if (judged_seen_ && !exploration_) screen.judged = judged_;
     if (exploration_) screen.explored = sentence_of(*exploration_, language);
-    if (phase_ == Phase::told)
-        screen.debrief = runs(attempt->impossible.empty() ? attempt->debrief : attempt->impossible);
+    if (phase_ != Phase::told) return;
+    screen.debrief = runs(attempt->impossible.empty() ? attempt->debrief : attempt->impossible);
+    // What an act has done is seen in the world; what a setting has done to a figure is not.
+    if (yours_ != nullptr && !sets_.empty())
+        screen.chart = gain_of(*attempt, *prepared_->runs[now()->run], *yours_, language);
 }
 
 void LessonPlayer::fill_end(Screen& screen, const Cursor& cursor, const Glossary& glossary,

@@ -12,8 +12,10 @@ namespace brokerscope::sim::scene {
 DrawList figure_chart(const FigureChart& chart, const Look& look) {
     const Theme& theme = look.theme;
     Easel easel(look);
-    const double scale =
-        std::clamp(std::min(look.size.width / 1280, look.size.height / 560), 0.7, 2.0);
+    // Few bars are read from the last row of a class; many have to fit.
+    const double lines = 5 + 3.2 * static_cast<double>(std::max<std::size_t>(chart.bars.size(), 4));
+    const double scale = std::clamp(
+        std::min(look.size.width / 900, look.size.height / (theme.text * lines)), 0.7, 2.5);
     const TextStyle title{.size = theme.text * 1.2 * scale, .bold = true, .colour = theme.ink};
     const TextStyle name{.size = theme.text * scale, .colour = theme.ink};
     const TextStyle value{.size = theme.text * 1.2 * scale, .bold = true, .colour = theme.ink};
@@ -27,8 +29,8 @@ DrawList figure_chart(const FigureChart& chart, const Look& look) {
         most = std::max(most, bar.amount);
         widest = std::max(widest, text_width(bar.value, value));
     }
-    const double row = (look.size.height - head - margin) /
-                       static_cast<double>(std::max<std::size_t>(chart.bars.size(), 1));
+    const double row = (look.size.height - head - margin * 0.4) /
+                       static_cast<double>(std::max<std::size_t>(chart.bars.size(), 3));
     const double thick = std::min(row - name.size * 1.9, theme.text * 2.4 * scale);
     const double room = look.size.width - 2 * margin - widest - value.size * 1.5;
     double y = head;

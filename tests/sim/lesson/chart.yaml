@@ -21,4 +21,9 @@ lesson:
       reveal: {en: Fewer., zh: 更少。}
     - ask: {en: "And then?", zh: 然后呢？}
       answers: [{text: {en: "One", zh: 一}, right: true}, {text: {en: "Two", zh: 二}}]
+    - try: {en: "Send fewer.", zh: 少发一些。}
+      goal: {metrics: {produce.throughput: ">= 1", requests.produce: "<= 2"}}
+      acts: {set: {'clients.shop.producer."batch.size"': [0, 16384]}}
+      solution.set: {'clients.shop.producer."batch.size"': 16384}
+      debrief: {en: Batches., zh: 批次。}
   takeaway: {en: Together., zh: 一起。}

@@ -45,6 +45,23 @@ TEST(Chart, is_drawn_once_it_is_told_and_stays_for_the_next_question) {
     EXPECT_TRUE(screen_of(player).chart.bars.empty());
 }
 
+TEST(Chart, a_setting_that_reaches_a_figure_shows_what_it_has_brought) {
+    const auto prepared = with_chart();
+    ASSERT_NE(prepared, nullptr);
+    LessonPlayer player(prepared);
+    player.stand_at(3);
+    const Try& attempt = *player.challenge();
+    player.choose_settings(attempt.solution_sets);
+    player.student_acted(
+        solve(attempt, with_settings(prepared->lesson, attempt, attempt.solution_sets).value()));
+    EXPECT_TRUE(screen_of(player).chart.bars.empty()) << "the run has not been seen yet";
+    player.arrived();
+    const scene::FigureChart chart = screen_of(player).chart;
+    ASSERT_EQ(chart.bars.size(), 2u);
+    EXPECT_EQ(chart.bars[0].amount, 20) << "of the figure that was amiss";
+    EXPECT_LE(chart.bars[1].amount, 2);
+}
+
 TEST(Chart, an_answer_is_right_by_the_figures_of_two_runs) {
     const auto prepared = with_chart();
     ASSERT_NE(prepared, nullptr);
