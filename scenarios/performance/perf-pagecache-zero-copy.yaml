@@ -40,6 +40,10 @@ variants:
     title: {en: "Memory for all orders", zh: 内存装得下所有订单}
     set: {'cluster.disk.profile."page.cache"': 1GiB}
     expect: {lost-acked: 0, metrics: {page.cache.misses: 0, device.reads: 0}}
+  - name: zero-copy
+    title: {en: "Zero copy", zh: 零拷贝}
+    set: {'cluster.disk.profile."page.cache"': 1GiB}
+    expect: {lost-acked: 0, metrics: {page.cache.misses: 0}}
   - name: copied
     title: {en: "The broker copies what it sends", zh: Broker 先拷贝再发送}
     set: {'cluster.disk.profile."page.cache"': 1GiB, cluster.cpu.copies: four}
@@ -119,10 +123,9 @@ lesson:
         reveal:
           en: "Four times: into the request, into the [[page-cache]] of broker-1, out of it, into the answer. No program of the broker touched them."
           zh: 四次：进请求、进 broker-1 的[[page-cache]]、从中取出、进响应。Broker 的程序没碰过它们。
-      - compare: [memory, copied]
+      - compare: [zero-copy, copied]
         pace: express
-        focus: [broker-1]
-        look: [consume.throughput, cpu.time]
+        chart: {figure: consume.throughput, of: [zero-copy, copied]}
         ask:
           en: "Many orders, two readers. Now all is encrypted, so the broker copies the bytes into its own memory. How much slower is reading?"
           zh: 上万笔订单，两个消费者。现在要加密，Broker 得先把字节拷进自己的内存。读取慢多少？
@@ -138,8 +141,12 @@ lesson:
         hints:
           - {en: "What do the readers wait for: the broker's processor, or new orders?", zh: 消费者在等什么？是 Broker 的处理器，还是新订单？}
         reveal:
-          en: "Not at all: they wait for new orders. The extra copies cost the processor, and show only when it has no time left."
-          zh: 一点没慢：它们在等新订单。多出来的拷贝花的是处理器，忙不过来时才看得出。
+          en: "Not at all: they wait for new orders, not for the broker."
+          zh: 一点没慢：它们在等新订单，不是在等 Broker。
+      - say:
+          en: "The copies are paid for here, by the processor. Readers notice it only when that has no time left."
+          zh: 拷贝的代价在这里，由处理器来付。等它忙不过来，消费者才会察觉。
+        chart: {figure: cpu.time, of: [zero-copy, copied]}
     takeaway:
       en: "One format from the sender to the reader: so nobody in between has to unpack, copy or even look."
       zh: 从发送到读取，格式始终不变，所以中间谁也不用拆、不用拷、不用看。
@@ -190,9 +197,7 @@ lesson:
           zh: 从机器的内存，也就是[[page-cache]]。读最新消息，不碰磁盘。
       - compare: story
         pace: express
-        focus: [broker-1]
-        look: [produce.latency.p99, device.reads, page.cache.misses]
-        until: {record.polled: {node: stats, record: shop/4000}}
+        chart: {figure: produce.latency.p99, of: [alone, story]}
         ask:
           en: "Now a third one comes: stats reads from order 1 on. Those have long left the memory. Who notices?"
           zh: 现在多了 stats，从订单 1 读起，而这些早已不在内存里。谁会察觉？

@@ -29,6 +29,9 @@ expect:
   order-key: 0
   compare: [{metric: consume.throughput, variant: four, at.most: 0.4x}]
 variants:
+  - name: one
+    title: {en: "One partition", zh: 一个分区}
+    expect: {lost-acked: 0, processed: 4000, order-key: 0}
   - name: two
     title: {en: "Two partitions", zh: 两个分区}
     set: {cluster.topics.orders.partitions: 2}
@@ -94,8 +97,7 @@ lesson:
         zh: 处理变快：每个成员负责一个分区。代价在发送方：每批装的订单少了，请求就多了。
     - compare: [four, sixty-four]
       pace: express
-      look: [consume.throughput, batch.records.p50, requests.fetch]
-      focus: [shop]
+      chart: {figure: consume.throughput, of: [one, two, four, sixty-four]}
       ask:
         en: "Next: sixty-four partitions instead of four. How much faster will billing be?"
         zh: 接下来，分区从四个变成六十四个。billing 又会快多少？
@@ -111,8 +113,12 @@ lesson:
       hints:
         - {en: "How many members are there?", zh: 一共有几个成员？}
       reveal:
-        en: "No faster: four members were busy already. But now nearly every order travels in a batch of its own."
-        zh: 没有变快：四个成员早就忙满了。而现在，差不多每笔订单都单独成批。
+        en: "No faster: four members were busy already."
+        zh: 没有变快：四个成员早就忙满了。
+    - say:
+        en: "And it has a price. A batch is for one partition: with sixty-four, nearly every order travels in a batch of its own."
+        zh: 而且有代价。一个批次只属于一个分区：六十四个分区时，差不多每笔订单都单独成批。
+      chart: {figure: batch.records.p50, of: [one, two, four, sixty-four]}
     - try:
         en: "Your turn: charge at least 3000 orders a second, and keep 4 orders or more in a usual batch."
         zh: 轮到你了：每秒至少处理 3000 笔订单，而且通常每批不少于 4 笔。

@@ -36,7 +36,7 @@ lesson:
   id: the-noisy-neighbour
   title: {en: The noisy neighbour, zh: 吵闹的邻居}
   question: {en: "Why is my producer slow when somebody else sends much?", zh: 别人发得多，为什么我变慢？}
-  minutes: 4
+  minutes: 6
   needs: [one-by-one-or-by-the-box]
   terms: [producer, broker, request]
   show: {views: [stage], nodes: [shop, broker-1, backup], metrics: [produce.latency.p50]}
@@ -70,8 +70,9 @@ lesson:
         zh: 一半的响应至少要 {figure(produce.latency.p50)}：每笔订单都排在备份的大请求后面。
     - compare: quota
       pace: express
-      focus: [shop]
-      look: [produce.latency.p50, failed]
+      until: {batch.acknowledged: {record: shop/1250}}
+      focus: [backup]
+      look: [throttle.time, failed]
       ask:
         en: "Now the backup has a quota: 1 MB a second. How does the broker hold it to that?"
         zh: 现在给备份设了配额：每秒 1 MB。Broker 怎么让它遵守？
@@ -87,8 +88,40 @@ lesson:
       hints:
         - {en: "The answer has a field throttle_time_ms.", zh: 响应里有一个字段：throttle_time_ms。}
       reveal:
-        en: "It writes all of it, says in the answer how long to wait, and listens no sooner. The shop is served as if it were alone."
-        zh: 全部写入，在响应里说明要等多久，到点才继续听。shop 又像独享一样快。
+        en: "It writes all of it, says in the answer how long to wait, and listens no sooner. So the backup has not come far yet."
+        zh: 全部写入，在响应里说明要等多久，到点才继续听。所以备份还没传多少。
+    - ask:
+        en: "The backup waits, and the broker has time. How long does the shop wait for its answers now?"
+        zh: 备份在等，Broker 就有空了。现在 shop 的响应要等多久？
+      answers:
+        - text: {en: "As long as in the flood", zh: 和洪水时一样久}
+          right: {compare: [{metric: produce.latency.p50, variant: quota, at.most: 2x}]}
+          why: {en: "Most of the time nobody stands before it any more.", zh: 多数时候，它前面已经没人排队了。}
+        - text: {en: "As if it were alone", zh: 像独享时一样快}
+          right: {compare: [{metric: produce.latency.p50, variant: quota, at.least: 20x}]}
+        - text: {en: "Longer: the quota holds it back, too", zh: 更久：配额也限制了它}
+          right: {compare: [{metric: produce.latency.p50, variant: quota, at.most: 1x}]}
+          why: {en: "A quota is for one client.id.", zh: 配额只针对一个 client.id。}
+      hints:
+        - {en: "Does a client that waits take a thread?", zh: 等待中的客户端，会占着线程吗？}
+      chart: {figure: produce.latency.p50, of: [alone, story, quota]}
+      reveal:
+        en: "As if it were alone. Who waits for a quota takes no thread: the broker just does not read its connection."
+        zh: 像独享时一样快。等配额的客户端不占线程：Broker 只是不读它的连接。
+    - try:
+        en: "Your turn: the backup is too slow. Let each record of it succeed within 15 s, and the shop's usually within 5 ms."
+        zh: 轮到你了：备份太慢。让它的每条消息 15 秒内成功，shop 的通常仍在 5 毫秒内。
+      in: quota
+      goal: {metrics: {produce.latency.max: "<= 15s", produce.latency.p50: "<= 5ms"}}
+      acts:
+        set: {'clients.backup.quota."producer.byte.rate"': [1MB/s, 2MB/s, 4MB/s, 8MB/s]}
+        at.most: 1
+      hints:
+        - {en: "This broker manages 10 MB a second. How much of that may the backup have?", zh: 这个 Broker 每秒能处理 10 MB。可以分给备份多少？}
+      solution.set: {'clients.backup.quota."producer.byte.rate"': 4MB/s}
+      debrief:
+        en: "Less than half of what the broker manages. A quota close to its limit protects nobody."
+        zh: 不到 Broker 能力的一半。配额贴近它的上限，就谁也保护不了。
   takeaway:
     en: "Who shares a broker shares its threads. A quota slows the loud one down; it refuses nothing and loses nothing."
     zh: 共用 Broker 就是共用它的线程。配额让吵的那个慢下来，不拒绝，也不丢失。

@@ -43,6 +43,7 @@ constexpr FigureName figure_names[] = {
     {"batch.records.p50", "records in a batch", "每批消息数"},
     {"batch.size.p50", "size of a batch", "每批大小"},
     {"copies", "copies of each byte", "每个字节的拷贝次数"},
+    {"throttle.time", "held back by a quota", "因配额等待"},
     {"cpu.time", "brokers' processors at work", "Broker 处理器工作时间"},
     {"page.cache.misses", "pages read from disk", "从磁盘读的页"},
     {"produce.latency.p50", "usual wait for success", "成功通常要等"},
