@@ -303,10 +303,12 @@ QString Script::waiting(const QString& what) {
     settle();
     if (what == u"idle"_s) return {};
     const auto until = [&](const auto& reached) {
-        for (double passed = 0; passed < wait_seconds_max; passed += frame) {
-            if (reached()) return true;
-            frames(frame / 2);
+        for (int passed = 1; passed * frame < wait_seconds_max && !reached(); ++passed) {
+            window_.advance(frame);
+            // To paint is most of a frame's work, and nobody looks.
+            if (passed % 8 == 0) QCoreApplication::processEvents();
         }
+        QCoreApplication::processEvents();
         return reached();
     };
     if (what == u"paused"_s) {
