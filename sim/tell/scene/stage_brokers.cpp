@@ -175,7 +175,9 @@ void draw_waiting(StageParts& parts, const std::vector<Waiting>& waiting, Rect r
     };
     for (const Waiting& kept : waiting) texts.push_back(waiting_in_words(parts, kept));
     if (width() > room.width)
-        for (std::size_t i = 0; i < texts.size(); ++i) texts[i] = parts.name(waiting[i].client);
+        for (std::size_t i = 0; i < texts.size(); ++i)
+            texts[i] = fmt::format("{}{}", parts.name(waiting[i].client),
+                                   waiting[i].for_quota ? parts.say({": quota", "：配额"}) : "");
     while (!texts.empty() && width() > room.width) texts.pop_back();
     double x = room.right() - width();
     for (std::size_t i = 0; i < texts.size(); ++i) {
