@@ -48,6 +48,10 @@ if(NOT BROKERSCOPE_GATHER)
     # A name of one file may stand in another: together they are no one's scope.
     target_compile_options(brokerscope_flags INTERFACE -Wshadow)
 endif()
+if(BROKERSCOPE_GATHER AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    # Else a tenth of the time goes into collecting garbage. In KiB: a compiler stays below 2 GiB.
+    target_compile_options(brokerscope_flags INTERFACE --param=ggc-min-heapsize=900000)
+endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
     # libstdc++ 12 itself uses what C++17 deprecated, inside std::stable_sort.
     target_compile_options(brokerscope_flags INTERFACE
@@ -150,7 +154,8 @@ endfunction()
 # A library a folder. Its include path is a folder of links that holds this folder alone, and a user
 # sees the folders that it names under DEPENDS (and those that their headers need): an include that is
 # no arrow of docs/architecture.md does not compile. Without SOURCES it is headers only. With QT its
-# headers go through moc. COLD code waits for people: -O1 takes a third less time to compile.
+# headers go through moc. COLD code waits for people, or runs once a world: -O1 takes a third less
+# time to compile.
 function(brokerscope_library folder)
     cmake_parse_arguments(ARG "QT;COLD" "" "SOURCES;DEPENDS;LIBRARIES" ${ARGN})
     string(REPLACE "/" "_" target ${folder})
