@@ -62,7 +62,7 @@ Decided<void> check_name(const MetadataImage& image, const Topic& topic) {
 
 /// Replicas as a person wrote them: brokers that there are, each once.
 Decided<Replicas> take_replicas(const MetadataImage& image, const std::vector<std::int32_t>& ids) {
-    const Replicas replicas = replicas_of(ids);
+    Replicas replicas = replicas_of(ids);
     const std::set<BrokerId> distinct(replicas.begin(), replicas.end());
     if (replicas.empty() || distinct.size() != replicas.size())
         return refuse(ErrorCode::invalid_replica_assignment,

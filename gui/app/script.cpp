@@ -125,7 +125,7 @@ void Script::settle() {
 }
 
 void Script::frames(double seconds) {
-    for (double passed = 0; passed < seconds; passed += frame) {
+    for (int passed = 0; passed * frame < seconds; ++passed) {
         window_.advance(frame);
         QCoreApplication::processEvents();
     }

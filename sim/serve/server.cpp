@@ -90,11 +90,11 @@ void Server::serve(const std::function<bool()>& go_on) {
     while (!run_->has_ended()) {
         const auto until = catch_up() ? time_.when(run_->world().next_time(), ask_every)
                                       : RealTime::Clock::time_point{};
-        std::vector<GuestInput> inputs = gateway_->take(until);
+        const std::vector<GuestInput> inputs = gateway_->take(until);
         // What has come is of now, not of when the wait began: else its latency would be over.
         catch_up();
-        for (GuestInput& input : inputs) {
-            run_->receive(std::move(input));
+        for (const GuestInput& input : inputs) {
+            run_->receive(input);
             gateway_->flush();
         }
         if (control_) {

@@ -136,7 +136,7 @@ scenario::AtInstant Run::next_stamp() {
     return {world_.now(), static_cast<std::int64_t>(world_.inputs())};
 }
 
-void Run::receive(GuestInput input) {
+void Run::receive(const GuestInput& input) {
     if (has_ended()) return;
     const scenario::AtInstant at = next_stamp();
     if (options_.keep_inputs) received_.push_back({at, input});

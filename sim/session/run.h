@@ -75,7 +75,7 @@ public:
     scenario::Fault edit(scenario::Action action, scenario::End end);
 
     /// A program from outside does something now. Pre: this run is open to them.
-    void receive(GuestInput input);
+    void receive(const GuestInput& input);
     const std::vector<StampedGuestInput>& inputs_from_outside() const { return received_; }
     /// Goes behind all that this instant holds: there the stamp alone says where an edit or an
     /// input stands.

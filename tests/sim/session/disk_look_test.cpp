@@ -23,7 +23,7 @@ scenario::Scenario power_cut(const std::string& variant) {
 /// Looks at the first broker's disk at any time of a run.
 class Looker {
 public:
-    explicit Looker(std::shared_ptr<const Recording> recording)
+    explicit Looker(const std::shared_ptr<const Recording>& recording)
         : look_(recording), reader_(recording->store()) {}
 
     DiskView at(core::Instant time) {
