@@ -2,7 +2,7 @@
  * mock cluster, for comparison, in a process of its own.
  *
  *     speed load BOOTSTRAP TOPIC PARTITIONS RECORDS    prints the seconds of writing and of reading
- *     speed mock BROKERS PARTITIONS REPLICAS TOPIC...  prints its bootstrap.servers; ends with stdin
+ *     speed mock BROKERS PARTITIONS REPLICAS TOPIC     prints its bootstrap.servers; ends with stdin
  */
 #include <librdkafka/rdkafka.h>
 #include <librdkafka/rdkafka_mock.h>
@@ -85,12 +85,11 @@ static double read_all(const char* bootstrap, const char* topic, int partitions,
     return took;
 }
 
-static void mock(int brokers, int partitions, int replicas, char** topics) {
+static void mock(int brokers, int partitions, int replicas, const char* topic) {
     const char* settings[] = {NULL};
     rd_kafka_t* host = client(RD_KAFKA_PRODUCER, settings);
     rd_kafka_mock_cluster_t* cluster = rd_kafka_mock_cluster_new(host, brokers);
-    for (; *topics; ++topics)
-        must(rd_kafka_mock_topic_create(cluster, *topics, partitions, replicas) == 0, *topics);
+    must(rd_kafka_mock_topic_create(cluster, topic, partitions, replicas) == 0, topic);
     puts(rd_kafka_mock_cluster_bootstraps(cluster));
     fflush(stdout);
     while (getchar() != EOF) {}
@@ -102,10 +101,10 @@ int main(int count, char** words) {
     if (count == 6 && strcmp(words[1], "load") == 0) {
         const double written = write_all(words[2], words[3], atoi(words[4]), atoi(words[5]));
         printf("%.3f %.3f\n", written, read_all(words[2], words[3], atoi(words[4]), atoi(words[5])));
-    } else if (count > 5 && strcmp(words[1], "mock") == 0) {
-        mock(atoi(words[2]), atoi(words[3]), atoi(words[4]), words + 5);
+    } else if (count == 6 && strcmp(words[1], "mock") == 0) {
+        mock(atoi(words[2]), atoi(words[3]), atoi(words[4]), words[5]);
     } else {
-        fputs("speed load BOOTSTRAP TOPIC PARTITIONS RECORDS | speed mock BROKERS PARTITIONS REPLICAS TOPIC...\n",
+        fputs("speed load BOOTSTRAP TOPIC PARTITIONS RECORDS | speed mock BROKERS PARTITIONS REPLICAS TOPIC\n",
               stderr);
         return 2;
     }

@@ -15,7 +15,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
@@ -24,7 +24,7 @@ sys.path.insert(0, str(HERE.parent))
 
 from server import Server  # noqa: E402
 
-PARTITIONS, BROKERS = 12, 3
+TOPIC, PARTITIONS, BROKERS = "orders", 12, 3
 CLUSTER = """\
 scenario: speed
 title: Nothing costs time but the work itself
@@ -34,7 +34,7 @@ cluster:
   disk: {{profile: none}}
   network: {{latency: 0ms}}
   topics:
-{topics}
+    {topic}: {{partitions: {partitions}, replication.factor: {replicas}}}
 clients: {{}}
 expect: {{}}
 """
@@ -64,12 +64,11 @@ class Took(NamedTuple):
 
 
 @contextmanager
-def simulated(brokerscope: str, topics: list[str], replicas: int) -> Iterator[Cluster]:
+def simulated(brokerscope: str, replicas: int) -> Iterator[Cluster]:
     with tempfile.TemporaryDirectory() as name:
         scenario = Path(name, "speed.yaml")
-        scenario.write_text(CLUSTER.format(brokers=BROKERS, topics="\n".join(
-            f"    {topic}: {{partitions: {PARTITIONS}, replication.factor: {replicas}}}"
-            for topic in topics)))
+        scenario.write_text(CLUSTER.format(brokers=BROKERS, topic=TOPIC, partitions=PARTITIONS,
+                                           replicas=replicas))
         server = Server(brokerscope, Path(name), scenario, recorded=False)
         try:
             yield Cluster(server.bootstrap, server.process.pid)
@@ -78,9 +77,9 @@ def simulated(brokerscope: str, topics: list[str], replicas: int) -> Iterator[Cl
 
 
 @contextmanager
-def mock(program: Path, topics: list[str], replicas: int) -> Iterator[Cluster]:
+def mock(program: Path, replicas: int) -> Iterator[Cluster]:
     process = subprocess.Popen(
-        [program, "mock", str(BROKERS), str(PARTITIONS), str(replicas), *topics],
+        [program, "mock", str(BROKERS), str(PARTITIONS), str(replicas), TOPIC],
         stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
     assert process.stdin and process.stdout
     try:
@@ -90,13 +89,13 @@ def mock(program: Path, topics: list[str], replicas: int) -> Iterator[Cluster]:
         process.wait()
 
 
-def load(program: Path, cluster: Cluster, topic: str, records: int) -> Took:
+def load(program: Path, cluster: Cluster, records: int) -> Took:
     def children() -> float:
         times = os.times()
         return times.children_user + times.children_system
 
     server, client = cluster.worked(), children()
-    command = [program, "load", cluster.bootstrap, topic, str(PARTITIONS), str(records)]
+    command = [program, "load", cluster.bootstrap, TOPIC, str(PARTITIONS), str(records)]
     writing, reading = subprocess.check_output(command, text=True).split()
     return Took(float(writing), float(reading), cluster.worked() - server, children() - client)
 
@@ -115,13 +114,15 @@ def main() -> int:
             print(f"librdkafka's speed is not measured:\n{made.stderr}")
             return 77
         print(f"{asked.records} records of 100 bytes, {PARTITIONS} partitions; seconds of writing + "
-              f"reading, median of {asked.rounds} rounds, each with a topic of its own")
-        topics = [f"round-{number}" for number in range(asked.rounds)]
+              f"reading, median of {asked.rounds} rounds, each on a new cluster")
+
+        def on(new: AbstractContextManager[Cluster]) -> Took:
+            with new as cluster:
+                return load(program, cluster, asked.records)
+
         for replicas in (1, 3):
-            with (simulated(asked.brokerscope, topics, replicas) as ours,
-                  mock(program, topics, replicas) as theirs):
-                rounds = [(load(program, ours, topic, asked.records),
-                           load(program, theirs, topic, asked.records)) for topic in topics]
+            rounds = [(on(simulated(asked.brokerscope, replicas)), on(mock(program, replicas)))
+                      for _ in range(asked.rounds)]
             for name, each in zip(("brokerscope", "mock"), zip(*rounds, strict=True), strict=True):
                 print(f"  replicas {replicas}  {name:12}"
                       f"{statistics.median(one.writing for one in each):5.2f} +"
