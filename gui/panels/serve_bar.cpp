@@ -96,7 +96,7 @@ void ServeBar::refresh() {
     where_->setText(is_up ? u"bootstrap.servers=%1"_s.arg(state.bootstrap)
                           : workspace_.say({"The cluster starts …", "集群正在启动……"}));
     QString who = state.programs.isEmpty()
-                      ? workspace_.say({"Nobody is there yet", "还没有客户端"})
+                      ? workspace_.say({"Nobody is connected", "没有客户端连接"})
                       : workspace_.say({"There: %1", "已连接：%1"})
                             .arg(state.programs.join(workspace_.say({", ", "、"})));
     if (!state.notes.isEmpty()) who += u" · "_s + state.notes.last();
