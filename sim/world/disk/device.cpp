@@ -18,6 +18,8 @@ PageRange pages_of(std::int64_t position, std::int64_t count) {
 DeviceCounters Device::counters() const {
     DeviceCounters all = counters_;
     all.requests = queue_.counters();
+    all.requests.writes += counters_.requests.writes;
+    all.requests.written_bytes += counters_.requests.written_bytes;
     return all;
 }
 

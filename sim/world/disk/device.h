@@ -60,6 +60,11 @@ public:
     void hold_writer(core::Instant now, std::int64_t dirty, std::int64_t limit);
     /// Write-behind: no process waits, but whoever comes next does.
     void write_behind(core::Instant now, std::uint64_t file, const std::vector<Request>& dirty);
+    /// A fault has made so many bytes durable, past the queue and in no time.
+    void count_write(std::int64_t bytes) {
+        ++counters_.requests.writes;
+        counters_.requests.written_bytes += bytes;
+    }
     std::int64_t unwritten(core::Instant now) { return queue_.unwritten(now); }
     /// There is no more of `file` than that.
     void resize(std::uint64_t file, std::int64_t size) { files_[file].size = size; }

@@ -225,6 +225,7 @@ std::vector<DurableContent> Disk::flush_all() {
     if (is_stalled_) return flushed;
     for (const auto& [path, inode] : names_) {
         if (!inode->content.is_dirty()) continue;
+        device_.count_write(inode->content.dirty_bytes());
         make_durable(*inode);
         flushed.push_back({path, inode->content.durable_size()});
     }

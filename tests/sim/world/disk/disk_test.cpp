@@ -121,7 +121,9 @@ TEST(Disk, a_directory_is_renamed_with_all_that_is_in_it) {
 TEST(Disk, flush_all_and_wipe_do_what_they_say) {
     Machine machine;
     machine.write("a", "12345");
+    const std::int64_t written = machine.disk.counters().requests.written_bytes;
     ASSERT_EQ(machine.disk.flush_all().size(), 1u);
+    EXPECT_EQ(machine.disk.counters().requests.written_bytes - written, 4096) << "one page";
     EXPECT_TRUE(machine.disk.flush_all().empty());
     machine.lose_power(Keep::none);
     EXPECT_EQ(machine.content("a"), "12345");
