@@ -59,6 +59,7 @@ constexpr SignRow signs[] = {
      {"records that compaction removed", "被日志压实删除的消息"}},
     {{"struck circle on a record", "消息上的斜线圆圈"},
      {"a tombstone: it has no value, and deletes its key", "墓碑消息：没有值，用来删除它的键"}},
+    {{"a cross", "叉"}, {"the record that lay there is deleted", "这里的消息已被删除"}},
     {{"cracked edge of a record", "消息边缘的裂纹"},
      {"the disk has something else there than was written", "磁盘上的内容与写入的不同"}},
     {{"grey with hatching", "灰色斜线"}, {"down", "已停机"}},
