@@ -258,7 +258,7 @@ function(brokerscope_part name)
     target_include_directories(brokerscope_${name} INTERFACE ${forwarding_folder})
     target_compile_features(brokerscope_${name} INTERFACE cxx_std_23)
 endfunction()
-brokerscope_part(core core_broker core_producer core_consumer)
+brokerscope_part(core core_broker core_controller core_producer core_consumer)
 brokerscope_part(world sim_world_node)
 brokerscope_part(session sim_session)
 

@@ -1,12 +1,12 @@
 #include "core/broker/admin_handler.h"
 
 #include "core/broker/metadata_queries.h"
+#include "core/metadata/identifiers.h"
 #include "core/protocol/alter_configs.h"
 #include "core/protocol/api_versions.h"
 #include "core/protocol/incremental_alter_configs.h"
 #include "core/protocol/init_producer_id.h"
 #include "core/protocol/metadata.h"
-#include "core/quorum/topic_creation.h"
 
 #include <algorithm>
 #include <array>

@@ -11,11 +11,11 @@
 #include "core/broker/producer_ids.h"
 #include "core/broker/request.h"
 #include "core/client/network_client.h"
+#include "core/metadata/metadata_image.h"
 #include "core/protocol/create_partitions.h"
 #include "core/protocol/create_topics.h"
 #include "core/protocol/delete_topics.h"
 #include "core/protocol/elect_leaders.h"
-#include "core/quorum/metadata_image.h"
 
 #include <set>
 #include <string>

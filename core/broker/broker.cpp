@@ -3,6 +3,7 @@
 #include "core/base/assert.h"
 #include "core/base/hash.h"
 #include "core/broker/admin_handler.h"
+#include "core/broker/broker_lifecycle.h"
 #include "core/broker/coordinator_finder.h"
 #include "core/broker/delete_records_handler.h"
 #include "core/broker/describe_handler.h"
@@ -20,9 +21,8 @@
 #include "core/broker/request_queue.h"
 #include "core/client/network_client.h"
 #include "core/log/log_dirs.h"
-#include "core/quorum/broker_lifecycle.h"
-#include "core/quorum/metadata_observer.h"
-#include "core/quorum/topic_creation.h"
+#include "core/metadata/identifiers.h"
+#include "core/raft/metadata_observer.h"
 
 #include <fmt/format.h>
 

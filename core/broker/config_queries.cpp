@@ -1,8 +1,8 @@
 #include "core/broker/config_queries.h"
 
 #include "core/config/config_sources.h"
-#include "core/quorum/record_values.h"
-#include "core/quorum/topic_creation.h"
+#include "core/metadata/identifiers.h"
+#include "core/metadata/record_values.h"
 
 #include <fmt/format.h>
 

@@ -3,8 +3,8 @@
 // (ConfigHelper.describeConfigs). What Kafka writes about a setting for people is left out.
 
 #include "core/broker/broker.h"
+#include "core/metadata/metadata_image.h"
 #include "core/protocol/describe_configs.h"
-#include "core/quorum/metadata_image.h"
 
 namespace brokerscope::core {
 

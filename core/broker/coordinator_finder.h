@@ -5,8 +5,8 @@
 #include "core/broker/broker.h"
 #include "core/broker/request.h"
 #include "core/client/network_client.h"
+#include "core/metadata/metadata_image.h"
 #include "core/protocol/find_coordinator.h"
-#include "core/quorum/metadata_image.h"
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,6 @@
 #include "core/broker/delete_records_handler.h"
 
-#include "core/quorum/topic_creation.h"
+#include "core/metadata/identifiers.h"
 
 #include <algorithm>
 #include <utility>

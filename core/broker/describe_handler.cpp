@@ -3,8 +3,8 @@
 #include "core/broker/authorized_operations.h"
 #include "core/broker/config_queries.h"
 #include "core/broker/metadata_queries.h"
-#include "core/quorum/record_values.h"
-#include "core/quorum/topic_creation.h"
+#include "core/metadata/identifiers.h"
+#include "core/metadata/record_values.h"
 
 #include <fmt/format.h>
 

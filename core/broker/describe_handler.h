@@ -6,11 +6,11 @@
 #include "core/broker/broker.h"
 #include "core/broker/request.h"
 #include "core/log/log_dirs.h"
+#include "core/metadata/metadata_image.h"
 #include "core/protocol/describe_cluster.h"
 #include "core/protocol/describe_configs.h"
 #include "core/protocol/describe_log_dirs.h"
 #include "core/protocol/describe_topic_partitions.h"
-#include "core/quorum/metadata_image.h"
 
 #include <vector>
 

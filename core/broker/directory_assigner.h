@@ -4,8 +4,8 @@
 
 #include "core/broker/broker.h"
 #include "core/client/network_client.h"
+#include "core/metadata/metadata_image.h"
 #include "core/protocol/assign_replicas_to_dirs.h"
-#include "core/quorum/metadata_image.h"
 
 #include <functional>
 #include <map>

@@ -4,7 +4,7 @@
 #include "core/broker/request.h"
 #include "core/env/env.h"
 #include "core/group/group_coordinator.h"
-#include "core/quorum/metadata_image.h"
+#include "core/metadata/metadata_image.h"
 
 #include <cstdint>
 #include <map>

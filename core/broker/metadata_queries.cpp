@@ -1,7 +1,7 @@
 #include "core/broker/metadata_queries.h"
 
 #include "core/broker/authorized_operations.h"
-#include "core/quorum/topic_creation.h"
+#include "core/metadata/identifiers.h"
 
 namespace brokerscope::core {
 

@@ -4,8 +4,8 @@
 #include "core/base/error_code.h"
 #include "core/broker/listeners.h"
 #include "core/broker/request.h"
+#include "core/metadata/metadata_image.h"
 #include "core/protocol/metadata.h"
-#include "core/quorum/metadata_image.h"
 
 #include <optional>
 #include <string>

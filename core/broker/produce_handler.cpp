@@ -2,7 +2,7 @@
 
 #include "core/base/mutant.h"
 #include "core/broker/metadata_queries.h"
-#include "core/quorum/topic_creation.h"
+#include "core/metadata/identifiers.h"
 
 #include <algorithm>
 #include <utility>

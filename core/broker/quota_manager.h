@@ -14,7 +14,7 @@
 // As in Kafka each broker counts for itself, and only from the first quota of a kind on.
 
 #include "core/broker/quota_rate.h"
-#include "core/quorum/client_quotas.h"
+#include "core/metadata/client_quotas.h"
 #include "core/trace/cluster_events.h"
 
 #include <algorithm>

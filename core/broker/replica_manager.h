@@ -8,7 +8,7 @@
 
 #include "core/broker/broker.h"
 #include "core/log/log_dirs.h"
-#include "core/quorum/metadata_image.h"
+#include "core/metadata/metadata_image.h"
 #include "core/replica/partition.h"
 
 #include <functional>

@@ -1,8 +1,8 @@
 #include "sim/session/builder.h"
 
 #include "core/broker/broker.h"
-#include "core/quorum/client_quotas.h"
-#include "core/quorum/controller.h"
+#include "core/controller/controller.h"
+#include "core/metadata/client_quotas.h"
 #include "sim/judge/check/promises.h"
 #include "sim/scenario/bootstrap.h"
 #include "sim/session/guests.h"

@@ -1,7 +1,7 @@
 #include "sim/session/guest_topics.h"
 
 #include "core/config/topic_config.h"
-#include "core/quorum/topic_creation.h"
+#include "core/metadata/identifiers.h"
 #include "sim/scenario/forms.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 // have to know it. A topic counts with all partitions that it ever had, and with the least that its
 // settings ever promised.
 
-#include "core/quorum/metadata_image.h"
+#include "core/metadata/metadata_image.h"
 #include "core/trace/events.h"
 #include "sim/scenario/scenario.h"
 

@@ -3,7 +3,7 @@
 // partitions, offsets, elections by Kafka's own requests from the node `admin`; more records by the
 // application that sends them.
 
-#include "core/quorum/controller.h"
+#include "core/controller/controller.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/app/admin.h"
 #include "sim/world/node/world.h"

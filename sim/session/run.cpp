@@ -1,7 +1,7 @@
 #include "sim/session/run.h"
 
 #include "core/broker/broker.h"
-#include "core/quorum/controller.h"
+#include "core/controller/controller.h"
 #include "sim/session/disk_audit.h"
 #include "sim/session/process_of.h"
 #include "sim/world/app/auditor.h"

@@ -15,6 +15,7 @@
 // What is asked is answered when the answer arrives: a parked request prints "…" and its answer
 // comes with a later command. Events are told as they occur.
 #include "core/broker/broker.h"
+#include "core/controller/controller.h"
 #include "core/protocol/create_topics.h"
 #include "core/protocol/delete_records.h"
 #include "core/protocol/elect_leaders.h"
@@ -24,7 +25,6 @@
 #include "core/protocol/metadata.h"
 #include "core/protocol/offset_for_leader_epoch.h"
 #include "core/protocol/produce.h"
-#include "core/quorum/controller.h"
 #include "core/record/builder.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/world/node/world.h"

@@ -3,8 +3,8 @@
 // the disks: processes die, stop and stand still, and nodes cannot reach each other.
 
 #include "core/broker/broker.h"
+#include "core/controller/controller.h"
 #include "core/protocol/create_topics.h"
-#include "core/quorum/controller.h"
 #include "sim/world/node/world.h"
 #include "tests/core/broker/story_client.h"
 

@@ -13,6 +13,7 @@
 // comes with a later command. The group is `billing`, its records are in __consumer_offsets/0, and
 // offsets are kept for two minutes.
 #include "core/broker/broker.h"
+#include "core/controller/controller.h"
 #include "core/protocol/consumer_group_describe.h"
 #include "core/protocol/consumer_group_heartbeat.h"
 #include "core/protocol/create_topics.h"
@@ -28,7 +29,6 @@
 #include "core/protocol/offset_delete.h"
 #include "core/protocol/offset_fetch.h"
 #include "core/protocol/sync_group.h"
-#include "core/quorum/controller.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/world/node/world.h"
 #include "tests/core/broker/story_client.h"

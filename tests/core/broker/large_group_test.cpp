@@ -2,8 +2,8 @@
 // everybody his part must cost no more than they are many.
 #include "core/broker/broker.h"
 #include "core/consumer/consumer.h"
+#include "core/controller/controller.h"
 #include "core/protocol/create_topics.h"
-#include "core/quorum/controller.h"
 #include "sim/world/node/world.h"
 #include "tests/core/broker/story_client.h"
 

@@ -2,9 +2,9 @@
 
 #include "core/broker/broker.h"
 #include "core/consumer/consumer.h"
+#include "core/controller/controller.h"
 #include "core/producer/producer.h"
 #include "core/protocol/create_topics.h"
-#include "core/quorum/controller.h"
 #include "tests/support/recorded_world.h"
 
 #include <fmt/format.h>

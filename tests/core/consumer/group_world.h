@@ -4,9 +4,9 @@
 
 #include "core/broker/broker.h"
 #include "core/consumer/consumer.h"
+#include "core/controller/controller.h"
 #include "core/protocol/create_topics.h"
 #include "core/protocol/produce.h"
-#include "core/quorum/controller.h"
 #include "core/record/builder.h"
 #include "sim/world/node/world.h"
 #include "tests/core/broker/story_client.h"

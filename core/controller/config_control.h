@@ -1,0 +1,31 @@
+#pragma once
+// Settings of topics, and of all brokers, that change while the cluster runs: decided as records
+// (ConfigurationControlManager.java).
+//
+// One resource's error does not touch the others. Of brokers only what is for topics can change,
+// and for all of them at once; of what Kafka lets an administrator change elsewhere (one broker,
+// loggers, groups, metrics) nothing is heeded here, and so it is refused.
+
+#include "core/config/topic_config.h"
+#include "core/controller/replication_control.h"
+#include "core/metadata/metadata_image.h"
+#include "core/protocol/alter_configs.h"
+#include "core/protocol/incremental_alter_configs.h"
+
+namespace brokerscope::core {
+
+struct ConfigControl {
+    const MetadataImage& image;
+    const TopicConfig& defaults;  ///< of what topics do not say themselves
+    bool elr_enabled = false;     ///< ReplicationControl::elr_enabled
+};
+
+/// Errors: INVALID_REQUEST, INVALID_CONFIG, UNKNOWN_TOPIC_OR_PARTITION.
+IncrementalAlterConfigsResponse alter_configs(const ConfigControl& control,
+                                              const IncrementalAlterConfigsRequest& request,
+                                              MetadataRecords& records);
+/// The same for all settings of a resource at once: what is not named loses its value.
+AlterConfigsResponse alter_configs(const ConfigControl& control, const AlterConfigsRequest& request,
+                                   MetadataRecords& records);
+
+}  // namespace brokerscope::core
