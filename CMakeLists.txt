@@ -82,7 +82,7 @@ set(precompiled_headers
     <string> <string_view> <utility> <variant> <vector> <fmt/format.h> <core/trace/event_sink.h>)
 set(precompiled_for_window
     <QApplication> <QBoxLayout> <QLabel> <QMainWindow> <QMenu> <QPainter> <QPushButton> <QString> <QToolButton>
-    <sim/judge/check/report.h> <sim/session/recording.h>)
+    <sim/judge/verdict/report.h> <sim/session/recording.h>)
 function(precompile kind)
     cmake_parse_arguments(ARG "" "" "LIBRARIES;HEADERS;OPTIONS" ${ARGN})
     if(NOT BROKERSCOPE_PRECOMPILE)
@@ -260,7 +260,7 @@ function(brokerscope_part name)
 endfunction()
 brokerscope_part(core core_broker core_controller core_producer core_consumer)
 brokerscope_part(world sim_world_node)
-brokerscope_part(session sim_session)
+brokerscope_part(session sim_session sim_tell_explain)
 
 if(PROJECT_IS_TOP_LEVEL)
     include(.packaging/install.cmake)

@@ -2,8 +2,8 @@
 # them all.
 foreach(room scenario events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest
-        judge/trace judge/view judge/check
-        tell/scene tell/export
+        judge/trace judge/view judge/check judge/guarantee judge/invariant judge/metrics judge/verdict
+        tell/report tell/explain tell/scene tell/export
         session serve search lesson bench cli)
     add_subdirectory(${room})
 endforeach()

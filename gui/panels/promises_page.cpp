@@ -2,7 +2,7 @@
 
 #include "gui/panels/format.h"
 #include "gui/panels/style.h"
-#include "sim/judge/check/promises.h"
+#include "sim/judge/guarantee/promises.h"
 
 #include <QTextBrowser>
 #include <QUrl>

@@ -10,6 +10,7 @@
 #include "sim/session/disk_audit.h"
 #include "sim/session/library.h"
 #include "sim/session/run.h"
+#include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>
 

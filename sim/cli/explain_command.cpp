@@ -2,11 +2,11 @@
 
 #include "sim/cli/command.h"
 #include "sim/cli/trace_source.h"
-#include "sim/judge/check/explanation.h"
 #include "sim/session/acts_from_outside.h"
 #include "sim/session/recording.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/trial.h"
+#include "sim/tell/explain/explanation.h"
 
 #include <fmt/format.h>
 

@@ -4,10 +4,10 @@
 #include "sim/cli/command.h"
 #include "sim/cli/compared_runs.h"
 #include "sim/cli/verdict.h"
-#include "sim/judge/check/side_by_side.h"
 #include "sim/scenario/forms.h"
 #include "sim/session/run.h"
 #include "sim/session/stored_run.h"
+#include "sim/tell/report/side_by_side.h"
 
 #include <fmt/format.h>
 

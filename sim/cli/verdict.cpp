@@ -1,5 +1,7 @@
 #include "sim/cli/verdict.h"
 
+#include "sim/tell/report/report_text.h"
+
 #include <string>
 
 namespace brokerscope::sim::cli {

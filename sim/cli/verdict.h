@@ -2,7 +2,7 @@
 // How a command that ran something tells how it came out.
 
 #include "sim/cli/command.h"
-#include "sim/judge/check/report.h"
+#include "sim/judge/verdict/report.h"
 
 #include <string_view>
 

@@ -1,6 +1,6 @@
 #include "sim/lesson/challenge_words.h"
 
-#include "sim/judge/check/figure_words.h"
+#include "sim/tell/report/figure_words.h"
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/disk_plan.h"
 

@@ -1,6 +1,6 @@
 #include "sim/lesson/prepared_lesson.h"
 
-#include "sim/judge/check/compared_figures.h"
+#include "sim/judge/metrics/compared_figures.h"
 #include "sim/judge/view/nodes_named.h"
 #include "sim/lesson/find_stop.h"
 #include "sim/scenario/load.h"

@@ -1,12 +1,12 @@
 // What stands on the screen beside the pictures, in each phase.
 
-#include "sim/judge/check/figure_text.h"
-#include "sim/judge/check/figure_words.h"
 #include "sim/lesson/challenge_words.h"
 #include "sim/lesson/contains.h"
 #include "sim/lesson/figure_value.h"
 #include "sim/lesson/player.h"
 #include "sim/lesson/subject.h"
+#include "sim/tell/report/figure_text.h"
+#include "sim/tell/report/figure_words.h"
 #include "sim/tell/scene/bilingual.h"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "sim/lesson/wording.h"
 
-#include "sim/judge/check/figure_words.h"
+#include "sim/tell/report/figure_words.h"
 
 #include <fmt/format.h>
 

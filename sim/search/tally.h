@@ -5,8 +5,8 @@
 // Tallies add up: those of a sweep that is continued, and those of several machines. Whatever the
 // order in which runs are told, the sum is the same.
 
-#include "sim/judge/check/report.h"
 #include "sim/search/seeds.h"
+#include "sim/tell/report/report_text.h"
 
 #include <array>
 #include <cstdint>

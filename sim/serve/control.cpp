@@ -3,6 +3,7 @@
 #include "sim/judge/trace/event_text.h"
 #include "sim/scenario/forms.h"
 #include "sim/session/topic_content.h"
+#include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>

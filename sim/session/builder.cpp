@@ -3,7 +3,7 @@
 #include "core/broker/broker.h"
 #include "core/controller/controller.h"
 #include "core/metadata/client_quotas.h"
-#include "sim/judge/check/promises.h"
+#include "sim/judge/guarantee/promises.h"
 #include "sim/scenario/bootstrap.h"
 #include "sim/session/guests.h"
 #include "sim/world/app/admin.h"

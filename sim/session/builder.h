@@ -3,7 +3,7 @@
 // Nothing is started yet.
 
 #include "core/protocol/alter_client_quotas.h"
-#include "sim/judge/check/invariants.h"
+#include "sim/judge/invariant/invariants.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/app/record_directory.h"
 #include "sim/world/node/world.h"

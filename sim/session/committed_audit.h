@@ -3,7 +3,7 @@
 // clients ask, and by the records of `__consumer_offsets` on the disks of its leaders, replayed
 // here. Both must say the same (I-group).
 
-#include "sim/judge/check/invariants.h"
+#include "sim/judge/invariant/invariants.h"
 #include "sim/world/app/committed_reader.h"
 #include "sim/world/node/world.h"
 

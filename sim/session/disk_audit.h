@@ -10,7 +10,7 @@
 // nothing and changes nothing.
 
 #include "core/log/stored_log.h"
-#include "sim/judge/check/invariants.h"
+#include "sim/judge/invariant/invariants.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/node/world.h"
 

@@ -2,7 +2,7 @@
 // What the disks and processors of the brokers have done since time 0. No event tells of it: they
 // count, and are asked at the beginning and at the end.
 
-#include "sim/judge/check/metric_values.h"
+#include "sim/judge/metrics/metric_values.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/node/world.h"
 

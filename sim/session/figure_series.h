@@ -2,7 +2,7 @@
 // The figures of a run as they grow: what each broker's disk and each client has done by now. Who
 // samples only looks between two inputs, so that the run stays the same.
 
-#include "sim/judge/check/metric_values.h"
+#include "sim/judge/metrics/metric_values.h"
 #include "sim/session/run.h"
 
 #include <cstdint>

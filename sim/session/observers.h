@@ -5,8 +5,8 @@
 // until it has heard everything, and may use it until the next event.
 
 #include "sim/judge/check/client_history.h"
-#include "sim/judge/check/invariants.h"
-#include "sim/judge/check/metrics.h"
+#include "sim/judge/invariant/invariants.h"
+#include "sim/judge/metrics/metrics.h"
 #include "sim/judge/trace/recorder.h"
 #include "sim/session/lagging_sink.h"
 

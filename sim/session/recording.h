@@ -6,12 +6,12 @@
 // at as it is; only an act in it needs a new run, which may come out another way than the stored
 // one.
 
-#include "sim/judge/check/report.h"
 #include "sim/judge/trace/causal_graph.h"
 #include "sim/judge/trace/trace_file.h"
 #include "sim/judge/trace/trace_index.h"
 #include "sim/judge/view/flights.h"
 #include "sim/scenario/scenario.h"
+#include "sim/tell/report/report_text.h"
 
 #include <expected>
 #include <functional>

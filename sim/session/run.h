@@ -9,7 +9,7 @@
 // to rest; then an auditor reads every partition. The checks listen all the way and change nothing:
 // a run without them has the same trace.
 
-#include "sim/judge/check/report.h"
+#include "sim/judge/verdict/report.h"
 #include "sim/scenario/scenario.h"
 #include "sim/session/boot.h"
 #include "sim/session/builder.h"

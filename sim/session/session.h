@@ -11,6 +11,7 @@
 #include "sim/judge/view/cluster_view.h"
 #include "sim/judge/view/view_timeline.h"
 #include "sim/session/run.h"
+#include "sim/tell/report/report_text.h"
 
 #include <expected>
 #include <memory>

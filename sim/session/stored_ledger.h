@@ -1,8 +1,8 @@
 #pragma once
 // What each fault did, as far as the events of a trace tell it.
 
-#include "sim/judge/check/report.h"
 #include "sim/scenario/scenario.h"
+#include "sim/tell/report/report_text.h"
 #include "sim/world/fault/consequences.h"
 
 #include <utility>

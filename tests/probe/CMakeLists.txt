@@ -8,7 +8,6 @@ file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
 foreach(unused
         "core/posix/"
         "sim/(bench|cli|lesson|search|serve|tell|judge/view)/"
-        "sim/judge/check/(explanation|failed_sends|group_story|kafka_|phrases|preventions|reasons|record_story|remedies|report_|surroundings|vacuous_faults|wording)"
         "sim/scenario/(differences|schema|write)"
         "sim/session/(acts|batch_bytes|disk_look|figure_series|guest_recording|log_on_disk|other_settings|recording|replay|served_run|session|stored_|topic_content|trial|version)"
         "sim/judge/trace/(carriers|causal_graph|schema_|stored_schema|trace_difference|trace_file|trace_index)")

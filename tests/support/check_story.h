@@ -4,7 +4,7 @@
 
 #include "core/trace/events.h"
 #include "sim/judge/check/checks.h"
-#include "sim/judge/check/invariants.h"
+#include "sim/judge/invariant/invariants.h"
 
 #include <functional>
 #include <string>

@@ -1,6 +1,7 @@
 # Whatever an ordinary scenario breaks without being allowed to is a false verdict: those that did
 # once, the smallest of each kind, and some hundred that are drawn anew from their seeds.
-brokerscope_test(verdicts SOURCES verdicts_test.cpp DEPENDS sim/session sim/scenario core/base
+brokerscope_test(verdicts SOURCES verdicts_test.cpp DEPENDS sim/tell/report sim/session sim/scenario
+            core/base
                  LABEL scenario)
 add_test(NAME verdicts.random COMMAND brokerscope sweep --random --seeds 1..300)
 set_tests_properties(verdicts.random PROPERTIES LABELS scenario TIMEOUT 300)

@@ -4,6 +4,7 @@
 
 #include "sim/scenario/load.h"
 #include "sim/session/run.h"
+#include "sim/tell/report/report_text.h"
 
 #include <gtest/gtest.h>
 

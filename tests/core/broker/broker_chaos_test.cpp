@@ -2,7 +2,7 @@
 // event: without a power loss nothing that was committed is lost, and in the end all is equal.
 #include "core/protocol/produce.h"
 #include "core/record/builder.h"
-#include "sim/judge/check/invariants.h"
+#include "sim/judge/invariant/invariants.h"
 #include "tests/core/broker/chaos_cluster.h"
 
 #include <gtest/gtest.h>

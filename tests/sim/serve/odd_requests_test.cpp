@@ -3,6 +3,7 @@
 // BROKERSCOPE_SEEDS=FIRST-LAST tries other seeds than the first few.
 
 #include "core/protocol/messages.h"
+#include "sim/tell/report/report_text.h"
 #include "tests/core/protocol/fill.h"
 #include "tests/sim/serve/played.h"
 

@@ -1,8 +1,9 @@
 // Brokers with several log directories, each on a disk of its own, of which one fails.
 
-#include "sim/judge/check/report.h"
+#include "sim/judge/verdict/report.h"
 #include "sim/scenario/load.h"
 #include "sim/session/run.h"
+#include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

@@ -1,8 +1,9 @@
 // Faults of a machine's disk, processor and clocks, as a user of the cluster notices them.
 
-#include "sim/judge/check/report.h"
+#include "sim/judge/verdict/report.h"
 #include "sim/scenario/load.h"
 #include "sim/session/run.h"
+#include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // How long applications wait, told by hand.
 
-#include "sim/judge/check/metrics.h"
+#include "sim/judge/metrics/metrics.h"
 
 #include <gtest/gtest.h>
 

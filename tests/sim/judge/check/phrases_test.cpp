@@ -1,9 +1,10 @@
 // The sentences of explanations: all are there in every language, and tell the same facts.
 
-#include "sim/judge/check/phrases.h"
-#include "sim/judge/check/promises.h"
+#include "sim/tell/explain/phrases.h"
+#include "sim/judge/guarantee/promises.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
+#include "sim/tell/report/report_text.h"
 
 #include <gtest/gtest.h>
 

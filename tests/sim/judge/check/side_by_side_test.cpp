@@ -1,6 +1,6 @@
 // What a person who compares runs sees first.
 
-#include "sim/judge/check/side_by_side.h"
+#include "sim/tell/report/side_by_side.h"
 
 #include <gmock/gmock.h>
 

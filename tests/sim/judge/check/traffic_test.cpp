@@ -1,6 +1,6 @@
 // How much goes through, and how fast, told by hand.
 
-#include "sim/judge/check/traffic.h"
+#include "sim/judge/metrics/traffic.h"
 
 #include <gmock/gmock.h>
 

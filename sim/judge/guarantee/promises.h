@@ -1,0 +1,51 @@
+#pragma once
+// The permission table: which checks a configuration promises to be zero.
+//
+// Kafka promises nothing in general; acks, replicas, idempotence and what an application does with
+// answers and records decide. A check that is promised must be zero even where the scenario does
+// not name it; one that is not may find something without anybody being at fault. docs/checks.md
+// has the table with its reasons.
+
+#include "sim/judge/guarantee/circumstances.h"
+#include "sim/scenario/scenario.h"
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace brokerscope::sim {
+
+struct Promise {
+    bool given = false;
+    std::string because;  ///< the setting that gives it, or the one that takes it away
+};
+
+/// By check name, all of `check_names`.
+using Promises = std::map<std::string_view, Promise>;
+Promises promises_of(const scenario::Scenario& scenario);
+
+/// Those of `checks` that are promised are so no more.
+void take_back(Promises& promises, std::initializer_list<std::string_view> checks,
+               std::string_view why);
+/// Takes back what cannot be promised of the scenario's real programs; `promises_of` has done it.
+void take_back_for_programs(Promises& promises, const scenario::Scenario& scenario);
+/// Takes back what the run's circumstances rule out.
+void take_back(Promises& promises, const Circumstances& circumstances);
+
+/// Does a fault outlive even the settling, so that not everything comes to rest?
+bool has_endless_fault(const std::vector<scenario::Fault>& faults);
+/// Does it read a partition from its beginning where it has no offset?
+bool resets_to_earliest(const scenario::Client& client);
+
+/// Does it elect a leader that may not be in sync, now or as one of several choices?
+bool asks_unclean_election(const scenario::Action& action);
+
+/// The topic's setting as real programs left it, else its own, else the cluster's, else
+/// `otherwise`.
+std::string topic_setting(const scenario::Scenario& scenario, std::string_view topic,
+                          std::string_view name, std::string_view otherwise);
+/// min.insync.replicas as the broker applies it: never more than there are replicas.
+std::int32_t effective_min_isr(const scenario::Scenario& scenario, const scenario::Topic& topic);
+
+}  // namespace brokerscope::sim

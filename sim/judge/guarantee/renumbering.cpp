@@ -1,0 +1,76 @@
+#include "sim/judge/guarantee/renumbering.h"
+
+#include <variant>
+
+namespace brokerscope::sim {
+
+void RenumberingFinder::on_written(const trace::BatchAppended& batch,
+                                   Circumstances& circumstances) {
+    if (batch.role != trace::Role::leader || batch.producer_id == core::no_producer_id) return;
+    const Producer producer{batch.partition, batch.producer_id};
+    const Numbers numbers{batch.producer_epoch, batch.base_sequence};
+    Written& written = written_.try_emplace(producer, Written{numbers, numbers}).first->second;
+    if (written.first.epoch != numbers.epoch) written.first = numbers;
+    written.last = numbers;
+    if (renumbered_.contains({producer, numbers})) circumstances.retry_renumbered = true;
+}
+
+/// A batch that is out of order and not behind the last one is an old one, or it was overtaken when
+/// it was the first.
+void RenumberingFinder::on_out_of_order(const trace::Event& event,
+                                        const trace::BatchRejected& refused,
+                                        Circumstances& circumstances) {
+    const Producer producer{refused.partition, refused.producer_id};
+    const auto written = written_.find(producer);
+    if (written == written_.end() || refused.base_sequence > written->second.last.sequence) return;
+    if (refused.base_sequence < written->second.first.sequence)
+        gap_in_[producer] = written->second.first.epoch;
+    if (starts_[event.node] > 1) circumstances.retry_forgotten = true;
+}
+
+void RenumberingFinder::on_failed(trace::Name client, const trace::BatchFailed& failed) {
+    const auto last = sent_.extract({client, failed.batch});
+    const bool is_final = !core::is_retriable(failed.error) &&
+                          failed.error != core::ErrorCode::out_of_order_sequence_number;
+    if (last && is_final)
+        gap_in_[{failed.partition, last.mapped().producer_id}] = last.mapped().producer_epoch;
+}
+
+void RenumberingFinder::on_sent(trace::Name client, const trace::BatchSent& sent,
+                                Circumstances& circumstances) {
+    if (sent.producer_id == core::no_producer_id) return;
+    if (sent.producer_epoch.value > 0) circumstances.with_new_epoch.insert(client);
+    const auto known = sent_.try_emplace({client, sent.batch}, sent).first;
+    const trace::BatchSent before = std::exchange(known->second, sent);
+    const Producer producer{sent.partition, sent.producer_id};
+    const auto gap = gap_in_.find(producer);
+    const bool is_for_gap = before.producer_id == sent.producer_id &&
+                            before.producer_epoch < sent.producer_epoch && gap != gap_in_.end() &&
+                            gap->second >= before.producer_epoch;
+    if (!is_for_gap) return;
+    const Numbers numbers{before.producer_epoch, before.base_sequence};
+    renumbered_.insert({producer, numbers});
+    const auto written = written_.find(producer);
+    if (written != written_.end() && written->second.first <= numbers &&
+        numbers <= written->second.last)
+        circumstances.retry_renumbered = true;
+}
+
+void RenumberingFinder::on_event(const trace::Event& event, Circumstances& circumstances) {
+    if (std::holds_alternative<trace::NodeStarted>(event.payload)) ++starts_[event.node];
+    if (const auto* written = std::get_if<trace::BatchAppended>(&event.payload))
+        on_written(*written, circumstances);
+    const auto* refused = std::get_if<trace::BatchRejected>(&event.payload);
+    if (refused != nullptr && refused->error == core::ErrorCode::out_of_order_sequence_number)
+        on_out_of_order(event, *refused, circumstances);
+    if (const auto* sent = std::get_if<trace::BatchSent>(&event.payload))
+        on_sent(event.node, *sent, circumstances);
+    if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload))
+        on_failed(event.node, *failed);
+    if (const auto* done = std::get_if<trace::BatchAcknowledged>(&event.payload))
+        sent_.erase({event.node, done->batch});
+    if (const auto* parts = std::get_if<trace::BatchSplit>(&event.payload))
+        sent_.erase({event.node, parts->batch});
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,78 @@
+#include "sim/judge/invariant/group_owners.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope::sim {
+
+std::string GroupOwners::name(const Share& share) const {
+    return fmt::format("{}/{} of group {}", names_.text(share.second.topic), share.second.index,
+                       names_.text(share.first));
+}
+
+std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
+    const trace::Payload& payload = event.payload;
+    if (const auto* assigned = std::get_if<trace::PartitionAssigned>(&payload))
+        return on_assigned(*assigned);
+    if (const auto* acquired = std::get_if<trace::PartitionAcquired>(&payload))
+        return on_acquired(event.node, *acquired);
+    if (const auto* joined = std::get_if<trace::MemberJoined>(&payload)) {
+        in_[joined->group].insert(joined->client);
+    } else if (const auto* left = std::get_if<trace::MemberLeft>(&payload)) {
+        in_[left->group].erase(left->client);
+        // Who takes a static member's place has what it had, in the same generation (KIP-345).
+        if (left->departure == trace::Departure::replaced)
+            std::erase_if(given_, [&](const auto& given) {
+                return given.first.first == left->group && given.second.member == left->member;
+            });
+    } else if (const auto* revoked = std::get_if<trace::PartitionRevoked>(&payload)) {
+        const auto held = held_.find({revoked->group, revoked->partition});
+        if (held != held_.end() && held->second.by == event.node) held_.erase(held);
+    } else if (const auto* crashed = std::get_if<trace::NodeCrashed>(&payload)) {
+        forget(event.node);
+        if (crashed->power) lost_storage_.insert(event.node);
+    } else if (std::holds_alternative<trace::NodeStopped>(payload)) {
+        forget(event.node);
+    } else if (std::holds_alternative<trace::DiskLost>(payload)) {
+        lost_storage_.insert(event.node);
+    } else if (std::holds_alternative<trace::CoordinatorStarted>(payload)) {
+        // With the end of its log it may have lost members, who do not know it yet, and
+        // generations, whose numbers come again.
+        if (lost_storage_.contains(event.node)) {
+            in_.clear();
+            given_.clear();
+        }
+    } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&payload)) {
+        // What is made anew under its name is another topic: nobody has anything of it yet.
+        std::erase_if(held_,
+                      [&](const auto& held) { return held.first.second.topic == deleted->topic; });
+    }
+    return std::nullopt;
+}
+
+void GroupOwners::forget(trace::Name node) {
+    lost_storage_.erase(node);
+    std::erase_if(held_, [&](const auto& held) { return held.second.by == node; });
+}
+
+std::optional<std::string> GroupOwners::on_assigned(const trace::PartitionAssigned& fact) {
+    const Share share{fact.group, fact.partition};
+    const Given before = std::exchange(given_[share], {fact.generation, fact.member, fact.client});
+    // A static member that came back has another member id and what it had before.
+    if (before.generation != fact.generation || before.client == fact.client) return std::nullopt;
+    return fmt::format("{} was given to {} and to {} in generation {}", name(share),
+                       names_.text(before.client), names_.text(fact.client), fact.generation);
+}
+
+std::optional<std::string> GroupOwners::on_acquired(trace::Name node,
+                                                    const trace::PartitionAcquired& fact) {
+    const Share share{fact.group, fact.partition};
+    // Who hears late of an older generation is fenced with its first word.
+    if (held_[share].generation > fact.generation) return std::nullopt;
+    const trace::Name before = std::exchange(held_[share], {fact.generation, node}).by;
+    if (before == trace::Name{} || before == node || !in_[fact.group].contains(before))
+        return std::nullopt;
+    return fmt::format("{} is {}'s in generation {}, and {}, still a member, has not given it up",
+                       name(share), names_.text(node), fact.generation, names_.text(before));
+}
+
+}  // namespace brokerscope::sim

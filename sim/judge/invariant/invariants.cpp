@@ -1,0 +1,588 @@
+#include "sim/judge/invariant/invariants.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// `broker-2` is broker 2: node ids end in their number.
+core::BrokerId number_of(std::string_view node) {
+    const std::size_t dash = node.rfind('-');
+    if (dash == std::string_view::npos) return core::no_broker;
+    std::int32_t number = 0;
+    for (const char digit : node.substr(dash + 1)) {
+        if (digit < '0' || digit > '9' || number > 100'000) return core::no_broker;
+        number = 10 * number + (digit - '0');
+    }
+    return core::BrokerId{number};
+}
+
+}  // namespace
+
+void Invariants::set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others) {
+    others_ = others;
+    for (const PartitionRule& rule : rules) {
+        model(rule.partition).min_insync_replicas = rule.min_insync_replicas;
+        model(rule.partition).unclean_elections = rule.unclean_elections;
+    }
+}
+
+void Invariants::on_event(const trace::Event& event) {
+    circumstance_finder_.on_event(event, circumstances_);
+    renumbering_finder_.on_event(event, circumstances_);
+    std::visit(
+        [&](const auto& fact) {
+            if constexpr (requires { fact.partition.topic; })
+                if (!doomed_.empty() && doomed_.contains({fact.partition, event.node}) &&
+                    !std::is_same_v<std::decay_t<decltype(fact)>, trace::LogDeleted>)
+                    return;
+            on(event, fact);
+        },
+        event.payload);
+    if (auto fault = owners_.on_event(event)) broke(Invariant::group, event, std::move(*fault));
+}
+
+Invariants::PartitionModel& Invariants::model(trace::Partition partition) {
+    const auto [at, fresh] = models_.try_emplace(partition);
+    if (fresh) {
+        at->second.min_insync_replicas = others_.min_insync_replicas;
+        at->second.unclean_elections = others_.unclean_elections;
+    }
+    return at->second;
+}
+
+std::string Invariants::name(trace::Partition partition) const {
+    return fmt::format("{}/{}", names_.text(partition.topic), partition.index);
+}
+
+std::string Invariants::node_name(const trace::Event& event) const {
+    return std::string(names_.text(event.node));
+}
+
+void Invariants::broke(Invariant invariant, trace::EventId event, core::Instant time,
+                       std::string what) {
+    if (circumstances_.outside) return;
+    ++counts_[static_cast<std::size_t>(invariant)];
+    if (breaks_.size() < breaks_max) breaks_.push_back({invariant, event, time, std::move(what)});
+}
+
+std::optional<Invariants::Storage> Invariants::storage_of(trace::Partition partition,
+                                                          trace::Name node) const {
+    const auto model = models_.find(partition);
+    if (model == models_.end()) return std::nullopt;
+    const auto replica = model->second.replicas.find(node);
+    if (replica == model->second.replicas.end()) return std::nullopt;
+    const Replica& found = replica->second;
+    return Storage{found.storage_open, found.storage_lost, found.log, model->second.clean_to,
+                   found.synced};
+}
+
+void Invariants::add_stored_fault(trace::EventId end, core::Instant time, std::string what) {
+    broke(Invariant::log, end, time, std::move(what));
+}
+
+void Invariants::add_committed_fault(trace::EventId end, core::Instant time, std::string what) {
+    broke(Invariant::group, end, time, std::move(what));
+}
+
+void Invariants::add_unsettled(trace::EventId now, core::Instant time) {
+    broke(
+        Invariant::conv, now, time,
+        "no fault acts any more, and there are still replicas that are down, behind or different");
+}
+
+/// A producer's records come one after the other, or not at all (KIP-98).
+void Invariants::check_sequence(const trace::Event& event, PartitionModel& model, Replica& leader,
+                                const trace::BatchAppended& fact) {
+    if (fact.control || fact.producer_id == core::no_producer_id) return;
+    const core::Sequence next = core::advance(fact.base_sequence, fact.count);
+    const auto [known, fresh] =
+        model.next_sequence.try_emplace({fact.producer_id, fact.producer_epoch}, next);
+    const core::Sequence expected = std::exchange(known->second, next);
+    // From a producer that is not in its log a leader takes any batch as the first: one that was
+    // refused before, or went to a leader whose end is forgotten, comes behind it
+    // (ProducerAppendInfo.checkSequence).
+    if (!leader.producers.contains(fact.producer_id) && fact.base_sequence != core::Sequence{0})
+        circumstances_.first_batch_overtaken = true;
+    if (fresh || expected == fact.base_sequence) return;
+    broke(Invariant::pid, event,
+          fmt::format("{} appended record {} of producer {} to {}; the one before was not {}",
+                      node_name(event), fact.base_sequence.value, fact.producer_id.value,
+                      name(fact.partition), fact.base_sequence.value - 1));
+}
+
+bool Invariants::is_legitimate(const PartitionModel& model, const Replica& replica) const {
+    return replica.leads && !model.leader_of.empty() &&
+           model.leader_of.rbegin()->first == replica.epoch;
+}
+
+/// Does `log` hold, below `to`, all that is canonical and nothing else?
+bool Invariants::is_canonical(const PartitionModel& model, const TracedLog& log, core::Offset to) {
+    // What a log need not keep any more proves nothing.
+    const core::Offset start =
+        std::max({model.canonical.start(), log.start(), model.kept_from, model.clean_to});
+    return log.hash_between(start, to) == model.canonical.hash_between(start, to);
+}
+
+/// What is committed lies on min.insync.replicas copies. Where that many ended without closing
+/// their logs, and one of them has lost a part of it, that one may be all that is left to elect
+/// (KIP-966: whoever comes back so leaves the ISR and the ELR).
+bool Invariants::may_be_replaced(const PartitionModel& model) {
+    if (model.is_led_uncleanly) return true;
+    std::int32_t in_doubt = 0;
+    bool is_a_part_lost = false;
+    for (const auto& [node, replica] : model.replicas) {
+        if (replica.ended_badly) ++in_doubt;
+        is_a_part_lost |= replica.lost_a_part;
+    }
+    return is_a_part_lost && in_doubt >= model.min_insync_replicas;
+}
+
+/// From here on the canonical log is what `leader` holds below `true_hw`.
+void Invariants::adopt(PartitionModel& model, const Replica& leader, core::Offset true_hw) {
+    for (const TracedLog::Batch& batch : model.canonical.batches())
+        if (batch.base < model.kept_from) model.let_go_before.push_back(batch);
+    model.canonical.copy_prefix(leader.log, std::min(true_hw, leader.log.end()));
+    model.true_hw = model.canonical.end();
+}
+
+void Invariants::check_members(const trace::Event& event, trace::Partition partition,
+                               PartitionModel& model) {
+    for (auto& [node, replica] : model.replicas) {
+        const core::BrokerId id = number_of(names_.text(node));
+        const auto registered = registered_.find(node);
+        if (!replica.running || registered == registered_.end() || !registered->second) continue;
+        if (!model.isr.contains(id)) continue;
+        if (replica.log.end() >= model.true_hw && is_canonical(model, replica.log, model.true_hw))
+            continue;
+        if (may_be_replaced(model)) continue;
+        broke(Invariant::strong, event,
+              fmt::format("{} is in the ISR of {} and ends at {}, but {} is committed",
+                          names_.text(node), name(partition), replica.log.end().value,
+                          model.true_hw.value));
+    }
+}
+
+void Invariants::check_match(const trace::Event& event, trace::Partition partition,
+                             PartitionModel& model, const Replica& replica) {
+    // An answer of a leader from before may come late, and speaks of what was committed then.
+    if (replica.epoch < model.replaced_in) return;
+    if (replica.hw > model.true_hw || is_canonical(model, replica.log, replica.hw)) return;
+    if (may_be_replaced(model)) return;
+    broke(
+        Invariant::match, event,
+        fmt::format("{} holds other records of {} below its high watermark {} than were committed",
+                    node_name(event), name(partition), replica.hw.value));
+}
+
+void Invariants::on(const trace::Event& event, const trace::NodeStarted&) {
+    registered_[event.node] = false;
+    for (auto& [partition, model] : models_)
+        if (const auto at = model.replicas.find(event.node); at != model.replicas.end()) {
+            at->second.running = true;
+            at->second.storage_open = false;
+        }
+}
+
+void Invariants::on(const trace::Event& event, const trace::NodeStopped&) {
+    end_process(event.node);
+}
+
+void Invariants::on(const trace::Event& event, const trace::NodeCrashed& fact) {
+    end_process(event.node);
+    for (auto& [partition, model] : models_) {
+        const auto at = model.replicas.find(event.node);
+        if (at == model.replicas.end()) continue;
+        at->second.ended_badly = true;
+        if (fact.power) at->second.storage_lost = true;
+    }
+}
+
+void Invariants::end_process(trace::Name node) {
+    registered_[node] = false;
+    for (auto& [partition, model] : models_) {
+        const auto at = model.replicas.find(node);
+        if (at == model.replicas.end()) continue;
+        at->second.running = false;
+        at->second.storage_open = false;
+        at->second.leads = false;
+    }
+}
+
+void Invariants::on(const trace::Event& event, const trace::ReplicaOffline& fact) {
+    Replica& replica = model(fact.partition).replicas[event.node];
+    replica.running = replica.storage_open = replica.leads = false;
+    replica.ended_badly = true;
+}
+
+void Invariants::on(const trace::Event& event, const trace::DiskLost& fact) {
+    const std::string_view file = names_.text(fact.file);
+    // One of several disks may have held any of the node's logs.
+    const bool took_all = file.empty() || file.ends_with('/');
+    if (took_all)
+        std::erase_if(doomed_, [&](const auto& replica) { return replica.second == event.node; });
+    for (auto& [partition, model] : models_)
+        if (const auto at = model.replicas.find(event.node); at != model.replicas.end()) {
+            at->second.storage_lost = true;
+            if (took_all) at->second.synced = core::Offset{0};
+        }
+}
+
+void Invariants::on(const trace::Event& event, const trace::LogFlushed& fact) {
+    if (names_.text(fact.partition.topic) == "__cluster_metadata") return;
+    Replica& replica = model(fact.partition).replicas[event.node];
+    replica.synced = fact.offset;
+    replica.uncut.reset();
+}
+
+void Invariants::on(const trace::Event&, const trace::BrokerRegistered& fact) {
+    for (auto& [node, registered] : registered_)
+        if (number_of(names_.text(node)) == fact.broker) registered = true;
+}
+
+/// One that comes back because a client asked for it may have fewer copies than it was declared
+/// with.
+void Invariants::on(const trace::Event&, const trace::TopicCreated& fact) {
+    for (auto& [partition, model] : models_)
+        if (partition.topic == fact.topic)
+            model.min_insync_replicas =
+                std::min(model.min_insync_replicas, fact.replication_factor);
+}
+
+/// What its replicas still do concerns nobody. A topic of that name that is made later has nothing
+/// of it but the rules.
+void Invariants::on(const trace::Event&, const trace::TopicDeleted& fact) {
+    for (auto& [partition, model] : models_) {
+        if (partition.topic != fact.topic) continue;
+        for (const auto& [node, replica] : model.replicas) doomed_.insert({partition, node});
+        PartitionModel fresh;
+        fresh.min_insync_replicas = model.min_insync_replicas;
+        fresh.unclean_elections = model.unclean_elections;
+        fresh.is_deleted = true;
+        model = std::move(fresh);
+    }
+}
+
+void Invariants::on(const trace::Event& event, const trace::LogDeleted& fact) {
+    doomed_.erase({fact.partition, event.node});
+}
+
+/// From a producer that it does not know a leader takes any sequence (KIP-360).
+void Invariants::on(const trace::Event& event, const trace::ProducersExpired& fact) {
+    model(fact.partition).forgets_producers = true;
+    model(fact.partition).next_sequence.clear();
+    model(fact.partition).replicas[event.node].producers.clear();
+}
+
+void Invariants::on(const trace::Event& event, const trace::LeaderElected& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    model.is_deleted = false;
+    if (fact.epoch < model.controller_epoch)
+        broke(Invariant::epoch, event,
+              fmt::format("the controller went back from leader epoch {} to {} in {}",
+                          model.controller_epoch.value, fact.epoch.value, name(fact.partition)));
+    model.controller_epoch = fact.epoch;
+    model.isr = fact.isr;
+    // Where nobody allowed it, an unclean election is the controller's mistake, and excuses
+    // nothing.
+    if (fact.unclean && (model.unclean_elections || unclean_elections_))
+        model.is_led_uncleanly = true;
+}
+
+void Invariants::on(const trace::Event& event, const trace::IsrShrunk& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    model.isr = fact.isr;
+    check_members(event, fact.partition, model);
+}
+
+void Invariants::on(const trace::Event& event, const trace::IsrExpanded& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    model.isr = fact.isr;
+    for (auto& [node, replica] : model.replicas)
+        if (number_of(names_.text(node)) == fact.added)
+            replica.ended_badly = replica.lost_a_part = false;
+    check_members(event, fact.partition, model);
+}
+
+/// A replica takes up a part: its log must be what it was, unless its storage was hit.
+void Invariants::take_up(const trace::Event& event, trace::Partition partition, Replica& replica,
+                         core::Offset log_end, core::LeaderEpoch epoch) {
+    replica.running = true;
+    if (epoch < replica.epoch)
+        broke(Invariant::epoch, event,
+              fmt::format("{} went back from leader epoch {} to {} in {}", node_name(event),
+                          replica.epoch.value, epoch.value, name(partition)));
+    replica.epoch = epoch;
+    if (log_end == replica.log.end()) return;
+    reopen(event, partition, replica, core::Offset{0}, log_end);
+}
+
+/// A process that died in a write, or was refused one, may have done a part of it and told nobody.
+/// Such batches came from a replica that has them.
+void Invariants::add_untold(const PartitionModel& model, Replica& replica, core::Offset log_end) {
+    for (const auto& [node, other] : model.replicas) {
+        const auto& batches = other.log.batches();
+        auto next =
+            std::ranges::lower_bound(batches, replica.log.end(), {}, &TracedLog::Batch::base);
+        const auto last = std::ranges::find(next, batches.end(), log_end, &TracedLog::Batch::end);
+        if (last == batches.end() || next->base != replica.log.end()) continue;
+        for (; next <= last; ++next)
+            replica.log.append(next->base, next->count, next->epoch, next->content);
+        return;
+    }
+}
+
+/// The log of a replica is read again and ends at `log_end`.
+void Invariants::reopen(const trace::Event& event, trace::Partition partition, Replica& replica,
+                        core::Offset log_start, core::Offset log_end) {
+    const bool cut_is_undone = replica.storage_lost && replica.uncut;
+    if (log_end > replica.log.end() && !cut_is_undone)
+        add_untold(model(partition), replica, log_end);
+    const core::Offset before = replica.log.end();
+    if (log_end == before) return;
+    if (replica.storage_lost && log_end < replica.synced)
+        broke(Invariant::disk, event,
+              fmt::format("{} found {} to end at {}; what is below {} had been synced",
+                          node_name(event), name(partition), log_end.value, replica.synced.value));
+    replica.synced = std::min(replica.synced, log_end);
+    if (log_end < before && replica.storage_lost) {
+        replica.ended_badly = replica.lost_a_part = true;
+    } else if (log_end > before && cut_is_undone && log_end <= replica.uncut->log.end()) {
+        replica.log = replica.uncut->log;
+        replica.producers = replica.uncut->producers;
+    } else if (log_end != before) {
+        broke(Invariant::disk, event,
+              fmt::format("{} found {} to end at {}; it ended at {} and no storage was lost",
+                          node_name(event), name(partition), log_end.value, before.value));
+    }
+    replica.storage_lost = false;
+    replica.truncate(log_end);
+    if (replica.log.end() != log_end) replica.log.restart_at(log_start);
+}
+
+void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    Replica& replica = model.replicas[event.node];
+    const auto [leader, fresh] = model.leader_of.try_emplace(fact.epoch, event.node);
+    if (!fresh && leader->second != event.node)
+        broke(Invariant::epoch, event,
+              fmt::format("{} and {} both lead {} in epoch {}", names_.text(leader->second),
+                          node_name(event), name(fact.partition), fact.epoch.value));
+    take_up(event, fact.partition, replica, fact.log_end_offset, fact.epoch);
+    replica.leads = true;
+    replica.hw = fact.hw;
+    model.next_sequence.clear();
+    if (!is_legitimate(model, replica)) return;
+    const bool complete =
+        replica.log.end() >= model.true_hw && is_canonical(model, replica.log, model.true_hw);
+    if (!complete && may_be_replaced(model)) {
+        circumstances_.logs_replaced = true;
+    } else if (!complete) {
+        broke(
+            Invariant::leader, event,
+            fmt::format("{} leads {} from epoch {} with a log that ends at {}, but {} is committed",
+                        node_name(event), name(fact.partition), fact.epoch.value,
+                        replica.log.end().value, model.true_hw.value));
+        broke(Invariant::truehw, event,
+              fmt::format("committed records of {} below {} are gone", name(fact.partition),
+                          model.true_hw.value));
+    }
+    if (!complete) {
+        adopt(model, replica, model.true_hw);
+        model.replaced_in = fact.epoch;
+    }
+    // Its log is the reference now, whatever was allowed.
+    model.is_led_uncleanly = false;
+    replica.ended_badly = replica.lost_a_part = false;
+}
+
+void Invariants::on(const trace::Event& event, const trace::FollowerStarted& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    Replica& replica = model.replicas[event.node];
+    replica.leads = false;
+    replica.hw = fact.hw;
+    take_up(event, fact.partition, replica, fact.log_end_offset, fact.epoch);
+}
+
+void Invariants::on(const trace::Event& event, const trace::BatchAppended& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    Replica& replica = model.replicas[event.node];
+    replica.running = true;
+    const bool rises = fact.role == trace::Role::leader ? fact.base_offset == replica.log.end()
+                                                        : fact.base_offset >= replica.log.end();
+    if (!rises)
+        broke(Invariant::log, event,
+              fmt::format("{} appended offset {} to {}, whose log ended at {}", node_name(event),
+                          fact.base_offset.value, name(fact.partition), replica.log.end().value));
+    if (fact.epoch < replica.log.last_epoch())
+        broke(Invariant::log, event,
+              fmt::format("{} appended a batch of leader epoch {} behind one of {} in {}",
+                          node_name(event), fact.epoch.value, replica.log.last_epoch().value,
+                          name(fact.partition)));
+    if (is_legitimate(model, replica)) check_sequence(event, model, replica, fact);
+    replica.log.append(fact.base_offset, fact.count, fact.epoch, fact.content);
+    if (fact.producer_id != core::no_producer_id)
+        replica.producers.try_emplace(fact.producer_id, fact.base_offset);
+    replica.last_event = event.id;
+}
+
+void Invariants::on(const trace::Event& event, const trace::HwAdvanced& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    Replica& replica = model.replicas[event.node];
+    replica.hw = fact.hw;
+    if (fact.hw > replica.log.end())
+        broke(Invariant::log, event,
+              fmt::format("{} moved the high watermark of {} to {}, beyond its log's end {}",
+                          node_name(event), name(fact.partition), fact.hw.value,
+                          replica.log.end().value));
+    if (is_legitimate(model, replica) && fact.hw > model.true_hw) {
+        // What is newly covered becomes canonical.
+        const auto& batches = replica.log.batches();
+        auto next =
+            std::ranges::lower_bound(batches, model.canonical.end(), {}, &TracedLog::Batch::base);
+        for (; next != batches.end() && next->end() <= fact.hw; ++next)
+            model.canonical.append(next->base, next->count, next->epoch, next->content);
+        model.true_hw = fact.hw;
+        check_members(event, fact.partition, model);
+    }
+    check_match(event, fact.partition, model, replica);
+}
+
+void Invariants::on(const trace::Event& event, const trace::HwLowered& fact) {
+    model(fact.partition).replicas[event.node].hw = fact.hw;
+}
+
+void Invariants::on(const trace::Event& event, const trace::LogTruncated& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    Replica& replica = model.replicas[event.node];
+    const bool in_sync = model.isr.contains(number_of(names_.text(event.node)));
+    if (in_sync && fact.to < model.true_hw && !may_be_replaced(model))
+        broke(Invariant::trunc, event,
+              fmt::format("{} is in sync and cut {} back to {}, but {} is committed",
+                          node_name(event), name(fact.partition), fact.to.value,
+                          model.true_hw.value));
+    if (fact.to < replica.synced && !replica.uncut)
+        replica.uncut = {.log = replica.log, .producers = replica.producers};
+    replica.truncate(fact.to);
+    const bool begins_anew = fact.to > fact.from;  // behind what its leader has let go
+    if (replica.log.end() != fact.to || begins_anew) replica.log.restart_at(fact.to);
+    replica.hw = begins_anew ? fact.hw : std::min(replica.hw, fact.to);
+    replica.synced = std::min(replica.synced, fact.to);
+}
+
+void Invariants::on(const trace::Event& event, const trace::LogStartAdvanced& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    Replica& replica = model.replicas[event.node];
+    if (fact.log_start_offset > replica.hw)
+        broke(Invariant::log, event,
+              fmt::format("{} let {} begin at {}, and knows only what is below {} to be committed",
+                          node_name(event), name(fact.partition), fact.log_start_offset.value,
+                          replica.hw.value));
+    replica.log.begin_at(fact.log_start_offset);
+    // Who never saw those records does not know their producers.
+    model.forgets_producers = true;
+    if (fact.log_start_offset <= model.kept_from) return;
+    model.kept_from = fact.log_start_offset;
+    model.kept_since = event.id;
+}
+
+/// Replicas are compacted at times of their own: what was is compared no more.
+void Invariants::on(const trace::Event& event, const trace::LogShrunk& fact) {
+    if (fact.bytes_after == 0) return;
+    PartitionModel& model = this->model(fact.partition);
+    model.clean_to = std::max(model.clean_to, fact.to);
+    model.clean_since = event.id;
+    model.forgets_producers = true;
+}
+
+void Invariants::on(const trace::Event& event, const trace::LogRecovered& fact) {
+    // The metadata log is opened too; it is the controller's, and no partition of the cluster.
+    if (names_.text(fact.partition.topic) == "__cluster_metadata") return;
+    PartitionModel& model = this->model(fact.partition);
+    Replica& replica = model.replicas[event.node];
+    replica.running = true;
+    if (fact.clean && fact.cut_bytes > 0)
+        broke(Invariant::disk, event,
+              fmt::format("{} cut {} bytes of {} although it had been stopped in good order",
+                          node_name(event), fact.cut_bytes, name(fact.partition)));
+    replica.hw = fact.hw;
+    if (fact.log_end_offset != replica.log.end())
+        reopen(event, fact.partition, replica, fact.log_start_offset, fact.log_end_offset);
+    // What was let go may come back with the files that had not been renamed.
+    if (fact.log_start_offset < replica.log.start()) replica.log.begin_at(fact.log_start_offset);
+    if (!fact.clean) replica.ended_badly = true;
+    replica.storage_lost = false;
+    replica.storage_open = true;
+}
+
+void Invariants::on(const trace::Event& event, const trace::StateDigest& fact) {
+    PartitionModel& model = this->model(fact.partition);
+    // A log may begin behind records that another replica still has: they were committed.
+    const std::uint64_t removed =
+        model.canonical.hash_between(model.canonical.start(), fact.hashed_from);
+    const std::pair key{fact.log_end_offset, removed + fact.log_hash};
+    const auto [at, fresh] = model.producers_of.try_emplace(key, fact.producers_hash);
+    if (fresh || model.forgets_producers || at->second == fact.producers_hash) return;
+    broke(
+        Invariant::pid, event,
+        fmt::format("{} remembers other producers of {} up to {} than a replica with the same log",
+                    node_name(event), name(fact.partition), fact.log_end_offset.value));
+}
+
+std::optional<trace::Name> Invariants::leader_of(trace::Partition partition) const {
+    const auto model = models_.find(partition);
+    if (model == models_.end()) return std::nullopt;
+    for (const auto& [node, replica] : model->second.replicas)
+        if (replica.running && is_legitimate(model->second, replica)) return node;
+    return std::nullopt;
+}
+
+bool Invariants::is_deposed_unheard(trace::Name node) const {
+    return std::ranges::any_of(models_, [&](const auto& entry) {
+        const auto at = entry.second.replicas.find(node);
+        return at != entry.second.replicas.end() && at->second.leads &&
+               !is_legitimate(entry.second, at->second);
+    });
+}
+
+core::Offset Invariants::leaders_watermark(trace::Partition partition) const {
+    const auto leader = leader_of(partition);
+    return leader ? models_.at(partition).replicas.at(*leader).hw : core::Offset{0};
+}
+
+core::Offset Invariants::high_watermark(trace::Partition partition) const {
+    const auto at = models_.find(partition);
+    return at == models_.end() ? core::Offset{0} : at->second.true_hw;
+}
+
+bool Invariants::replicas_are_equal() const {
+    // Who runs will hear of a deleted topic, and until then answers as if it were there.
+    for (const auto& [partition, node] : doomed_)
+        if (const auto known = registered_.find(node); known != registered_.end() && known->second)
+            return false;
+    for (const auto& [partition, model] : models_) {
+        const bool is_unheard_of =
+            model.replicas.empty() && model.controller_epoch == core::no_leader_epoch;
+        if (model.is_deleted || is_unheard_of) continue;
+        const auto leader = std::ranges::find_if(model.replicas, [&](const auto& entry) {
+            return entry.second.running && is_legitimate(model, entry.second);
+        });
+        if (leader == model.replicas.end()) return false;
+        const core::Offset end = leader->second.log.end();
+        if (model.true_hw != end) return false;
+        // Offsets may be committed for ever; a follower learns of the last one with the next.
+        const bool is_internal = names_.text(partition.topic).starts_with("__");
+        for (const auto& [node, replica] : model.replicas) {
+            if (!replica.running) continue;
+            if (replica.log.end() != end || (!is_internal && replica.hw != end)) return false;
+        }
+    }
+    return true;
+}
+
+}  // namespace brokerscope::sim

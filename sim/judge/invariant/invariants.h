@@ -1,0 +1,238 @@
+#pragma once
+// The white-box invariants, judged at every event from the trace alone.
+//
+// The model keeps, for every partition, what each replica's log holds, what the controller decided
+// and the *canonical* log: the records that a legitimate leader's high watermark has covered (ghost
+// variable `true high watermark`). A break names the invariant, the event and, in a sentence, what
+// was expected. Where a loss is outside what the configuration promises (an unclean election,
+// more copies hit at a time than may be), the canonical log is legally replaced by the new
+// leader's, and the invariants hold for that one from there on.
+//
+// Bytes on disk are in no event: a reader of the simulated disks tells at the end what it found.
+// What is not verified: anything that a broker believes and does not report.
+
+#include "core/trace/events.h"
+#include "sim/judge/check/checks.h"
+#include "sim/judge/guarantee/circumstances.h"
+#include "sim/judge/guarantee/renumbering.h"
+#include "sim/judge/invariant/group_owners.h"
+#include "sim/judge/invariant/traced_log.h"
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace brokerscope::sim {
+
+enum class Invariant : std::uint8_t {
+    epoch,   ///< at most one leader an epoch; a node's epochs never fall
+    truehw,  ///< what was committed once stays committed
+    match,   ///< two replicas are equal below both high watermarks
+    log,     ///< offsets rise, leader epochs never fall within a log; its files say the same
+    leader,  ///< a leader has everything that was committed
+    strong,  ///< every running in-sync replica has everything that was committed
+    trunc,   ///< an in-sync replica never cuts what was committed
+    disk,    ///< after a restart a log is a prefix of what it was: all of it without a power loss,
+             ///< all that was synced with one
+    pid,     ///< equal logs have equal producer states; a producer's records have no gap
+    group,  ///< a partition has at most one owner in a generation of a group; a coordinator answers
+            ///< with the offsets that are in its log
+    conv,   ///< when no fault acts any more, replicas become equal
+};
+inline constexpr std::array<std::string_view, 11> invariant_names{
+    "I-epoch", "I-truehw", "I-match", "I-log",   "I-leader", "I-strong",
+    "I-trunc", "I-disk",   "I-pid",   "I-group", "Q-conv"};
+
+struct Break {
+    Invariant invariant;
+    trace::EventId event;
+    core::Instant time;
+    std::string what;  ///< a sentence: what was found, what had to be
+};
+
+/// What a partition's configuration promises about losses.
+struct PartitionRule {
+    trace::Partition partition;
+    std::int32_t min_insync_replicas = 1;
+    bool unclean_elections = false;  ///< a replica that was not in sync may be elected
+};
+
+class Invariants {
+public:
+    explicit Invariants(const trace::NameTable& names) : names_(names), owners_(names) {}
+
+    /// `others`: of partitions that no rule names, as of __consumer_offsets.
+    void set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others = {});
+    /// A person may ask for such an election too, whatever the configuration says.
+    void allow_unclean_elections() { unclean_elections_ = true; }
+    void on_event(const trace::Event& event);
+
+    /// How a replica's files must have been left, by what happened to its node.
+    struct Storage {
+        bool is_open = false;   ///< by a running process, which has read all of it
+        bool was_hit = false;   ///< since the log was last opened: a start may find any damage
+        const TracedLog& log;   ///< what was written, less what was cut
+        core::Offset clean_to;  ///< some of what lies below may be gone
+        core::Offset synced;    ///< what lies below it no power loss takes
+    };
+    /// Nothing if the node never opened a log of this partition.
+    std::optional<Storage> storage_of(trace::Partition partition, trace::Name node) const;
+    /// A break of I-log that the bytes on a disk show, by the end of the run.
+    void add_stored_fault(trace::EventId end, core::Instant time, std::string what);
+    /// A break of I-group: a coordinator answers something else than its log says.
+    void add_committed_fault(trace::EventId end, core::Instant time, std::string what);
+
+    /// What happened beyond the faults that a configuration stands.
+    const Circumstances& circumstances() const { return circumstances_; }
+    const std::vector<Break>& breaks() const { return breaks_; }
+    std::int64_t broken(Invariant invariant) const {
+        return counts_[static_cast<std::size_t>(invariant)];
+    }
+    /// A break of Q-conv: everything has had its time to come to rest, and did not.
+    void add_unsettled(trace::EventId now, core::Instant time);
+    /// Did any replica ever tell of it?
+    bool knows(trace::Partition partition) const { return models_.contains(partition); }
+    /// Who leads a partition at this moment; nothing if nobody does.
+    std::optional<trace::Name> leader_of(trace::Partition partition) const;
+    /// Has this broker not heard that another one leads a partition of its own?
+    bool is_deposed_unheard(trace::Name node) const;
+    /// How far its leader knows a partition to be committed at this moment; a new one learns it.
+    core::Offset leaders_watermark(trace::Partition partition) const;
+    /// How far a partition is committed, by its legitimate leader's word.
+    core::Offset high_watermark(trace::Partition partition) const;
+    /// Every partition has a running leader, all its running replicas end where it ends, and all of
+    /// it is committed.
+    bool replicas_are_equal() const;
+    /// What leaders have above their high watermarks, and what logs had let go that were replaced.
+    std::vector<Unread> held_back() const;
+    /// What was committed and had to be kept no longer, by retention or DeleteRecords.
+    std::vector<Unread> let_go() const;
+    /// All that was committed to logs of which some records may be gone.
+    std::vector<Unread> compacted() const;
+    /// Compares all replicas below both their high watermarks, as they stand now.
+    std::vector<Divergence> divergences() const;
+
+private:
+    static constexpr std::size_t breaks_max = 64;
+
+    struct Replica {
+        TracedLog log;
+        core::Offset hw{0};
+        core::Offset synced{0};
+        core::LeaderEpoch epoch = core::no_leader_epoch;  ///< highest it took part in
+        bool leads = false;
+        bool running = false;
+        bool storage_lost = false;  ///< since its last recovery
+        bool storage_open = false;  ///< it was recovered in this life of the process
+        // Since it was last known to be complete:
+        bool ended_badly = false;  ///< its process ended without closing it in good order
+        bool lost_a_part = false;  ///< and was shorter than before
+        trace::EventId last_event = trace::no_event;
+        std::map<core::ProducerId, core::Offset> producers;  ///< in its log, from where on
+        /// As its log was when less than had been synced was left of it: until the next sync, a
+        /// power loss takes the cut back.
+        struct Uncut {
+            TracedLog log;
+            std::map<core::ProducerId, core::Offset> producers;
+        };
+        std::optional<Uncut> uncut;
+        void truncate(core::Offset to) {
+            log.truncate(to);
+            std::erase_if(producers, [&](const auto& known) { return known.second >= to; });
+        }
+    };
+    struct PartitionModel {
+        std::map<trace::Name, Replica> replicas;
+        std::map<core::LeaderEpoch, trace::Name> leader_of;  ///< who started to lead, by epoch
+        core::LeaderEpoch controller_epoch = core::no_leader_epoch;
+        trace::BrokerList isr;
+        TracedLog canonical;
+        core::Offset true_hw{0};
+        core::LeaderEpoch replaced_in =
+            core::no_leader_epoch;  ///< the last in which a leader came without all of it
+        core::Offset clean_to{0};   ///< the latest end of a compaction
+        trace::EventId clean_since = trace::no_event;
+        core::Offset kept_from{0};                    ///< where the latest log begins
+        trace::EventId kept_since = trace::no_event;  ///< that let go what lies before
+        std::vector<TracedLog::Batch> let_go_before;  ///< by a log that was replaced since
+        std::int32_t min_insync_replicas = 1;
+        bool unclean_elections = false;
+        bool is_deleted = false;        ///< with its topic, which has not come back
+        bool is_led_uncleanly = false;  ///< as is allowed: its next leader may lack anything
+        std::map<std::pair<core::Offset, std::uint64_t>, std::uint64_t> producers_of;  // I-pid
+        bool forgets_producers = false;  ///< replicas do so at times of their own
+        /// By producer and its epoch: the sequence of its next record, as long as one leader leads.
+        std::map<std::pair<core::ProducerId, core::ProducerEpoch>, core::Sequence> next_sequence;
+    };
+
+    void check_sequence(const trace::Event&, PartitionModel&, Replica& leader,
+                        const trace::BatchAppended&);
+    PartitionModel& model(trace::Partition partition);
+    void broke(Invariant invariant, trace::EventId event, core::Instant time, std::string what);
+    void broke(Invariant invariant, const trace::Event& event, std::string what) {
+        broke(invariant, event.id, event.time, std::move(what));
+    }
+    static bool may_be_replaced(const PartitionModel& model);
+    static bool is_canonical(const PartitionModel& model, const TracedLog& log, core::Offset to);
+    void adopt(PartitionModel& model, const Replica& leader, core::Offset true_hw);
+    void take_up(const trace::Event&, trace::Partition, Replica&, core::Offset log_end,
+                 core::LeaderEpoch epoch);
+    static void add_untold(const PartitionModel& model, Replica& replica, core::Offset log_end);
+    void reopen(const trace::Event&, trace::Partition, Replica&, core::Offset log_start,
+                core::Offset log_end);
+    void check_members(const trace::Event&, trace::Partition, PartitionModel&);
+    void check_match(const trace::Event&, trace::Partition, PartitionModel&, const Replica&);
+    bool is_legitimate(const PartitionModel& model, const Replica& replica) const;
+    std::string name(trace::Partition partition) const;
+    std::string node_name(const trace::Event& event) const;
+
+    void on(const trace::Event&, const trace::NodeStarted&);
+    void on(const trace::Event&, const trace::NodeStopped&);
+    void on(const trace::Event&, const trace::NodeCrashed&);
+    void end_process(trace::Name node);
+    void on(const trace::Event&, const trace::DiskLost&);
+    void on(const trace::Event&, const trace::BrokerRegistered&);
+    void on(const trace::Event&, const trace::TopicCreated&);
+    void on(const trace::Event&, const trace::TopicDeleted&);
+    void on(const trace::Event&, const trace::LeaderElected&);
+    void on(const trace::Event&, const trace::IsrShrunk&);
+    void on(const trace::Event&, const trace::IsrExpanded&);
+    void on(const trace::Event&, const trace::LeaderStarted&);
+    void on(const trace::Event&, const trace::FollowerStarted&);
+    void on(const trace::Event&, const trace::BatchAppended&);
+    void on(const trace::Event&, const trace::HwAdvanced&);
+    void on(const trace::Event&, const trace::HwLowered&);
+    void on(const trace::Event&, const trace::LogTruncated&);
+    void on(const trace::Event&, const trace::LogStartAdvanced&);
+    void on(const trace::Event&, const trace::LogShrunk&);
+    void on(const trace::Event&, const trace::LogRecovered&);
+    void on(const trace::Event&, const trace::LogFlushed&);
+    void on(const trace::Event&, const trace::LogDeleted&);
+    void on(const trace::Event&, const trace::ReplicaOffline&);
+    void on(const trace::Event&, const trace::ProducersExpired&);
+    void on(const trace::Event&, const trace::StateDigest&);
+    template <class Other>
+    void on(const trace::Event&, const Other&) {}
+
+    const trace::NameTable& names_;
+    GroupOwners owners_;
+    std::map<trace::Partition, PartitionModel> models_;
+    /// Replicas of topics that are gone, whose brokers have not heard of it.
+    std::set<std::pair<trace::Partition, trace::Name>> doomed_;
+    std::map<trace::Name, bool> registered_;  ///< under its present incarnation
+    bool unclean_elections_ = false;
+    PartitionRule others_;
+    Circumstances circumstances_;
+    CircumstanceFinder circumstance_finder_;
+    RenumberingFinder renumbering_finder_;
+    std::vector<Break> breaks_;
+    std::array<std::int64_t, invariant_names.size()> counts_{};
+};
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,139 @@
+#pragma once
+// A run's verdict with everything it rests on, as plain values: what was expected and found, what
+// happened to whom, what each fault did.
+
+#include "sim/events/fault_row.h"
+#include "sim/judge/check/checks.h"
+#include "sim/judge/guarantee/promises.h"
+#include "sim/judge/invariant/invariants.h"
+#include "sim/judge/metrics/metrics.h"
+#include "sim/scenario/scenario.h"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace brokerscope::sim {
+
+/// How a run went, as far as its events do not say.
+struct RunFacts {
+    const ClientHistory& history;
+    const Invariants& invariants;
+    const trace::NameTable& names;
+    CheckResults checks;
+    MetricValues metrics;
+    /// Of the variants that `expect: compare` names.
+    std::map<std::string, MetricValues> others;
+    std::vector<FaultRow> faults;
+    std::vector<bool> kinds_seen;  ///< by KindIndex
+    std::uint64_t seed = 1;
+    std::uint64_t trace_hash = 0;
+    std::uint64_t events = 0;
+    core::Instant end;
+    bool reached_duration = false;  ///< it ended by its time, not by its own end
+    bool incomplete = false;        ///< stopped by --until
+};
+
+enum class RunVerdict : std::uint8_t {
+    as_expected,
+    not_as_expected,
+    vacuous,
+    invariant_broken,
+    incomplete
+};
+std::string_view to_string(RunVerdict verdict);
+
+/// A check, or one scope of it, held against what was expected.
+struct CheckRow {
+    std::string name;
+    std::optional<std::string> scope;
+    std::optional<scenario::Comparison> expected;
+    std::int64_t found = 0;
+    Promise promise;
+    bool holds = true;
+    /// Somebody wants to know. One order over all partitions nobody has, and few need: what breaks
+    /// it is told only to who expects something of it, or numbers the records.
+    bool is_asked = true;
+    struct Seen {
+        std::vector<std::string> records;  ///< `shop/3`
+        std::string partition;             ///< `orders/0`; empty: none
+        std::vector<std::int64_t> offsets;
+        std::optional<std::uint64_t> event;
+    };
+    std::vector<Seen> witnesses;
+};
+
+/// A count or a metric that the scenario names. `scope`, where it is compared with a variant:
+/// `5x no-batching`; `expected` is then so many times what the variant has.
+struct FigureRow {
+    std::string name;
+    std::string scope;
+    scenario::Comparison expected;
+    std::int64_t found = 0;
+    bool holds = true;
+};
+
+/// A figure of this run and of a variant that it is compared with.
+struct BesideRow {
+    std::string figure;  ///< as in `metrics`
+    std::string variant;
+    scenario::Text title;  ///< of the variant
+    std::int64_t here = 0;
+    std::int64_t there = 0;
+};
+
+struct InvariantRow {
+    std::string name;
+    std::int64_t broken = 0;
+    bool allowed = false;  ///< named under `broken`
+    std::optional<Break> first;
+};
+
+/// From this moment on the run proves nothing against Kafka or its configuration.
+struct OutsideRow {
+    std::uint64_t event = 0;
+    std::int64_t time_ns = 0;
+    std::string node;  ///< whose disk has not kept what it confirmed
+    std::string how;   ///< as in the event disk.damaged
+};
+
+struct ClientRow {
+    std::string name;
+    bool produces = false;
+    bool is_real = false;  ///< a program from outside: what it processes is not seen
+    Counts counts;
+};
+
+struct Report {
+    std::string scenario;
+    std::string variant;  ///< empty: the story itself
+    scenario::Text title;
+    std::uint64_t seed = 1;
+    std::uint64_t trace_hash = 0;
+    std::int64_t virtual_time_ns = 0;
+    std::uint64_t events = 0;
+    RunVerdict verdict = RunVerdict::as_expected;
+    bool reached_duration = false;
+    std::vector<CheckRow> checks;
+    std::vector<FigureRow> figures;
+    std::vector<BesideRow> beside;
+    std::vector<InvariantRow> invariants;
+    std::optional<OutsideRow> outside;
+    std::vector<std::string> not_reached;  ///< kinds of `reaches` that never occurred
+    Counts counts;
+    std::vector<ClientRow> clients;
+    std::vector<FaultRow> faults;
+    MetricValues metrics;
+    /// By check: what was found, by effect, consumer or partition.
+    std::map<std::string, std::map<std::string, std::int64_t>, std::less<>> scopes;
+};
+
+/// A count by its name in `expect`.
+std::int64_t count_named(const Counts& counts, std::string_view name);
+
+Report make_report(const scenario::Scenario& scenario, const RunFacts& facts);
+
+}  // namespace brokerscope::sim

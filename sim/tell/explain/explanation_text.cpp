@@ -1,0 +1,203 @@
+// An explanation as text for a terminal, and as JSON.
+
+#include "sim/tell/explain/explanation.h"
+#include "sim/tell/explain/phrases.h"
+#include "sim/tell/report/figure_text.h"
+
+#include <fmt/chrono.h>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include <utility>
+
+namespace brokerscope::sim {
+
+namespace {
+
+constexpr std::size_t width = 98;
+
+/// What stays in one piece at the front of `text`: up to a space, or an ideograph with the signs
+/// that must not begin a line, and those that must not end one.
+std::string_view piece_of(std::string_view text) {
+    for (const std::string_view opening : {"（", "“"})
+        if (text.starts_with(opening) && text.size() > opening.size())
+            return text.substr(0, opening.size() + piece_of(text.substr(opening.size())).size());
+    constexpr std::string_view closing[] = {"，", "。", "：", "；", "、", "）", "”", "？", "！"};
+    std::size_t end = 0;
+    while (end < text.size() && text[end] != ' ') {
+        const auto byte = static_cast<unsigned char>(text[end]);
+        const bool ideograph = byte >= 0xe3 && byte < 0xf0;
+        if (ideograph && end > 0) break;
+        end += byte < 0x80 ? 1 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4;
+        if (ideograph) break;
+    }
+    for (bool more = true; std::exchange(more, false);)
+        for (const std::string_view sign : closing)
+            if (text.substr(end).starts_with(sign)) {
+                end += sign.size();
+                more = true;
+            }
+    return text.substr(0, end);
+}
+
+/// Breaks `text` at spaces and between ideographs; lines after the first begin with `indent`
+/// spaces.
+std::string wrap(std::string_view text, std::size_t first_column, std::size_t indent) {
+    std::string out;
+    std::size_t column = first_column;
+    bool space = false;
+    while (!text.empty()) {
+        const std::string_view piece = piece_of(text);
+        const std::size_t size = columns_of(piece) + (space ? 1 : 0);
+        if (column > indent && column + size > width) {
+            out += "\n" + std::string(indent, ' ');
+            column = indent + size - (space ? 1 : 0);
+        } else {
+            if (space) out += ' ';
+            column += size;
+        }
+        out += piece;
+        text.remove_prefix(piece.size());
+        space = text.starts_with(' ');
+        if (space) text.remove_prefix(1);
+    }
+    return out + "\n";
+}
+
+std::string clock_text(core::Instant time) {
+    const std::int64_t us = time.ns / 1'000;
+    if (us < 10'000'000) return fmt::format("{}.{:03} ms", us / 1'000, us % 1'000);
+    return fmt::format("{}.{:03} s", us / 1'000'000, us / 1'000 % 1'000);
+}
+
+/// As Kafka's log4j prints it, in UTC.
+std::string log_time(core::WallTime time_zero, core::Instant time) {
+    const std::int64_t ms = time_zero.value + time.ns / 1'000'000;
+    return fmt::format("[{:%F %T},{:03}]", fmt::gmtime(ms / 1'000), ms % 1'000);
+}
+
+std::string event_list(const std::vector<trace::EventId>& events) {
+    std::string text;
+    for (const trace::EventId event : events)
+        text += fmt::format("{}#{}", text.empty() ? "" : " ", event.value);
+    return text.empty() ? "" : " [" + text + "]";
+}
+
+class Page {
+public:
+    Page(std::string_view language, bool colour) : language_(language), colour_(colour) {}
+
+    void title(Phrase phrase) { text_ += "\n" + strong(say(phrase, language_, {})) + "\n"; }
+    void headline(const Explanation& explanation) {
+        const std::string variant = explanation.variant.empty() ? "" : " · " + explanation.variant;
+        text_ += strong(explanation.scenario) + variant + "  " + explanation.title + "\n\n";
+        if (!explanation.check.empty()) text_ += strong(explanation.check) + ": ";
+        const std::size_t column = explanation.check.empty() ? 0 : explanation.check.size() + 2;
+        text_ += wrap(explanation.headline, column, 0);
+    }
+    void sentence(const Sentence& sentence, bool marks) {
+        const std::string mark = marks && sentence.on_chain ? "*" : " ";
+        const std::string time = sentence.time ? clock_text(*sentence.time) : "";
+        text_ += fmt::format("{} {:>11}  ", mark, time);
+        text_ += wrap(sentence.text + event_list(sentence.events), 15, 15);
+    }
+    void paragraph(const Sentence& sentence) {
+        text_ += "  " + wrap(sentence.text + event_list(sentence.events), 2, 2);
+    }
+    void log(const LogLine& line, core::WallTime time_zero) {
+        text_ += fmt::format("  {} {} {} ({})", log_time(time_zero, line.time), line.level,
+                             line.text, line.source);
+        if (line.repeats > 0)
+            text_ += " " + say(Phrase::logs_repeated, language_,
+                               {{"count", std::to_string(line.repeats)}});
+        text_ += '\n';
+    }
+    void metric(const MetricMove& move) {
+        text_ += fmt::format("  {:<12} {:<34} {} → {} → {}   ({})\n", move.node, move.name,
+                             move.before, move.highest, move.after, move.mbean);
+    }
+    void plain(std::string_view line) { text_ += fmt::format("  {}\n", line); }
+    std::string text() && { return std::move(text_); }
+
+private:
+    std::string strong(std::string_view text) const {
+        return colour_ ? fmt::format("\x1b[1m{}\x1b[0m", text) : std::string(text);
+    }
+    std::string_view language_;
+    bool colour_;
+    std::string text_;
+};
+
+using Json = nlohmann::ordered_json;
+
+Json json_of(const std::vector<Sentence>& sentences) {
+    Json list = Json::array();
+    for (const Sentence& sentence : sentences) {
+        Json json;
+        json["time_ns"] = sentence.time ? Json(sentence.time->ns) : Json(nullptr);
+        json["text"] = sentence.text;
+        json["events"] = Json::array();
+        for (const trace::EventId event : sentence.events) json["events"].push_back(event.value);
+        json["on_chain"] = sentence.on_chain;
+        list.push_back(std::move(json));
+    }
+    return list;
+}
+
+}  // namespace
+
+std::string to_text(const Explanation& explanation, std::string_view language, bool colour) {
+    Page page(language, colour);
+    page.headline(explanation);
+    bool marks = false;
+    for (const Sentence& sentence : explanation.story) marks = marks || sentence.on_chain;
+    if (!explanation.story.empty()) page.title(Phrase::title_story);
+    for (const Sentence& sentence : explanation.story) page.sentence(sentence, marks);
+    if (marks) page.plain(say(Phrase::title_chain, language, {}));
+    if (!explanation.why.empty()) page.title(Phrase::title_why);
+    for (const Sentence& sentence : explanation.why) page.paragraph(sentence);
+    if (!explanation.prevention.empty()) page.title(Phrase::title_prevention);
+    for (const Sentence& sentence : explanation.prevention) page.paragraph(sentence);
+    if (!explanation.logs.empty() || !explanation.logs_note.empty()) page.title(Phrase::title_logs);
+    for (const LogLine& line : explanation.logs) page.log(line, explanation.time_zero);
+    for (const Sentence& sentence : explanation.logs_note) page.paragraph(sentence);
+    if (!explanation.metrics.empty()) page.title(Phrase::title_metrics);
+    for (const MetricMove& move : explanation.metrics) page.metric(move);
+    return std::move(page).text();
+}
+
+std::string to_json(const Explanation& explanation, int indent) {
+    Json json;
+    json["scenario"] = explanation.scenario;
+    json["variant"] = explanation.variant.empty() ? Json(nullptr) : Json(explanation.variant);
+    json["check"] = explanation.check.empty() ? Json(nullptr) : Json(explanation.check);
+    json["records"] = explanation.records;
+    json["headline"] = explanation.headline;
+    json["story"] = json_of(explanation.story);
+    json["why"] = json_of(explanation.why);
+    json["prevention"] = json_of(explanation.prevention);
+    json["logs"] = Json::array();
+    for (const LogLine& line : explanation.logs) {
+        Json entry;
+        entry["time_ns"] = line.time.ns;
+        entry["node"] = line.node;
+        entry["level"] = line.level;
+        entry["text"] = line.text;
+        entry["source"] = line.source;
+        entry["event"] = line.event.value;
+        entry["repeats"] = line.repeats;
+        json["logs"].push_back(std::move(entry));
+    }
+    json["logs_note"] = json_of(explanation.logs_note);
+    json["metrics"] = Json::array();
+    for (const MetricMove& move : explanation.metrics)
+        json["metrics"].push_back({{"node", move.node},
+                                   {"name", move.name},
+                                   {"mbean", move.mbean},
+                                   {"before", move.before},
+                                   {"highest", move.highest},
+                                   {"after", move.after}});
+    return json.dump(indent, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace brokerscope::sim

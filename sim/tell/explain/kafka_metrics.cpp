@@ -1,0 +1,181 @@
+// Which of Kafka's own metrics would have moved, by their JMX names: those of ReplicaManager.scala,
+// ControllerMetadataMetrics.java and GroupCoordinatorMetrics.java, of KafkaProducer and
+// KafkaConsumer.
+
+#include "sim/tell/explain/explanation_parts.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim {
+
+namespace {
+
+class Gauges {
+public:
+    explicit Gauges(const Explainable& what) : what_(what), names_(what.reader.names()) {}
+
+    std::vector<MetricMove> moved();
+
+private:
+    struct PartitionState {
+        core::BrokerId leader = core::no_broker;
+        std::int32_t in_sync = 0;
+        std::int32_t replicas = 0;  ///< the most that ever were in sync
+        std::int32_t min_isr = 1;   ///< what its leader asks for
+    };
+
+    void set(std::string node, std::string_view name, std::string mbean, std::int64_t value);
+    void add(std::string node, std::string_view name, std::string mbean, std::int64_t more) {
+        const auto at = places_.find({node, std::string(name)});
+        const std::int64_t now = at == places_.end() ? 0 : gauges_[at->second].after;
+        set(std::move(node), name, std::move(mbean), now + more);
+    }
+    std::string broker(core::BrokerId id) const {
+        for (const scenario::Broker& known : what_.scenario.cluster.brokers)
+            if (known.node_id == id) return known.id;
+        return {};
+    }
+    std::string here() const { return std::string(names_.text(event_->node)); }
+    void count_replicas();
+    void note_lag(trace::Name reader, trace::Partition partition);
+
+    void on(const trace::LeaderElected& fact) {
+        PartitionState& state = partitions_[fact.partition];
+        state.leader = fact.leader;
+        state.in_sync = fact.isr.count;
+        state.replicas = std::max<std::int32_t>(state.replicas, fact.isr.count);
+        if (fact.first)
+            state.min_isr = Wording{names_, what_.scenario, "en"}.min_isr(fact.partition);
+        if (fact.unclean && fact.leader != core::no_broker)
+            add(here(), "UncleanLeaderElectionsPerSec", "kafka.controller:type=ControllerStats", 1);
+        count_replicas();
+    }
+    void on_isr(const trace::Partition& partition, const trace::BrokerList& isr,
+                std::string_view name) {
+        PartitionState& state = partitions_[partition];
+        state.in_sync = isr.count;
+        state.replicas = std::max<std::int32_t>(state.replicas, isr.count);
+        if (!is_before()) add(broker(state.leader), name, std::string(replica_manager), 1);
+        count_replicas();
+    }
+    void on(const trace::IsrShrunk& fact) { on_isr(fact.partition, fact.isr, "IsrShrinksPerSec"); }
+    void on(const trace::IsrExpanded& fact) {
+        on_isr(fact.partition, fact.isr, "IsrExpandsPerSec");
+    }
+    void on(const trace::TopicDeleted& fact) {
+        std::erase_if(partitions_, [&](const auto& one) { return one.first.topic == fact.topic; });
+        count_replicas();
+    }
+    void on(const trace::BatchSent& fact) { counts_[{event_->node, fact.batch}] = fact.count; }
+    void on(const trace::BatchRetried& fact) {
+        add(here(), "record-retry-total", producer(), counts_[{event_->node, fact.batch}]);
+    }
+    void on(const trace::BatchFailed& fact) {
+        add(here(), "record-error-total", producer(), fact.count);
+    }
+    void on(const trace::RecordPolled& fact) {
+        positions_[{event_->node, fact.partition}] = fact.offset + fact.count;
+        note_lag(event_->node, fact.partition);
+    }
+    void on(const trace::HwAdvanced& fact) {
+        if (fact.role != trace::Role::leader) return;
+        ends_[fact.partition] = fact.hw;
+        for (const auto& [reader, position] : positions_)
+            if (reader.second == fact.partition) note_lag(reader.first, fact.partition);
+    }
+    void on(const trace::GroupRebalanced& fact) {
+        if (is_before()) return;
+        add(here(), "group-completed-rebalance-count",
+            fmt::format("kafka.server:type=group-coordinator-metrics (group {})",
+                        names_.text(fact.group)),
+            1);
+    }
+    template <class Other>
+    void on(const Other&) {}
+
+    bool is_before() const { return event_->time < core::Instant{}; }
+    std::string producer() const {
+        return fmt::format("kafka.producer:type=producer-metrics,client-id={}", here());
+    }
+
+    static constexpr std::string_view replica_manager = "kafka.server:type=ReplicaManager";
+
+    const Explainable& what_;
+    const trace::NameTable& names_;
+    const trace::Event* event_ = nullptr;
+    std::map<trace::Partition, PartitionState> partitions_;
+    std::map<std::pair<trace::Name, trace::BatchNumber>, std::int32_t> counts_;
+    std::map<std::pair<trace::Name, trace::Partition>, core::Offset> positions_;
+    std::map<trace::Partition, core::Offset> ends_;
+    std::map<std::pair<std::string, std::string>, std::size_t> places_;
+    std::vector<MetricMove> gauges_;
+};
+
+void Gauges::set(std::string node, std::string_view name, std::string mbean, std::int64_t value) {
+    if (node.empty()) return;
+    const auto [at, is_new] = places_.try_emplace({node, std::string(name)}, gauges_.size());
+    if (is_new)
+        gauges_.push_back(
+            {.node = std::move(node), .name = std::string(name), .mbean = std::move(mbean)});
+    MetricMove& gauge = gauges_[at->second];
+    gauge.after = value;
+    if (is_before()) gauge.before = gauge.highest = value;
+    gauge.highest = std::max(gauge.highest, value);
+}
+
+/// The gauges that leaders and the controller work out from the state of all partitions.
+void Gauges::count_replicas() {
+    std::map<std::string, std::int64_t> behind, below;
+    std::int64_t offline = 0;
+    for (const scenario::Broker& known : what_.scenario.cluster.brokers)
+        behind[known.id] = below[known.id] = 0;
+    for (const auto& [partition, state] : partitions_) {
+        if (state.leader == core::no_broker) ++offline;
+        if (state.in_sync < state.replicas && state.leader != core::no_broker)
+            ++behind[broker(state.leader)];
+        if (state.in_sync < state.min_isr && state.leader != core::no_broker)
+            ++below[broker(state.leader)];
+    }
+    for (const auto& [leader, count] : behind)
+        set(leader, "UnderReplicatedPartitions", std::string(replica_manager), count);
+    for (const auto& [leader, count] : below)
+        set(leader, "UnderMinIsrPartitionCount", std::string(replica_manager), count);
+    set(here(), "OfflinePartitionsCount", "kafka.controller:type=KafkaController", offline);
+}
+
+void Gauges::note_lag(trace::Name reader, trace::Partition partition) {
+    const auto end = ends_.find(partition);
+    if (end == ends_.end()) return;
+    const std::string client(names_.text(reader));
+    const std::int64_t lag =
+        std::max<std::int64_t>(end->second - positions_[{reader, partition}], 0);
+    set(client, "records-lag-max",
+        fmt::format("kafka.consumer:type=consumer-fetch-manager-metrics,client-id={}", client),
+        lag);
+}
+
+std::vector<MetricMove> Gauges::moved() {
+    for (Place place = 0; place < what_.reader.size(); ++place) {
+        const trace::Event event = what_.reader.at(place);
+        event_ = &event;
+        if (const auto* phase = std::get_if<trace::RunPhase>(&event.payload))
+            if (phase->phase == trace::Phase::audit) break;
+        std::visit([this](const auto& fact) { on(fact); }, event.payload);
+    }
+    std::erase_if(gauges_, [&](const MetricMove& gauge) {
+        // Which gauges a real program has, only its library knows.
+        if (what_.scenario.is_real(gauge.node)) return true;
+        // Whoever reads is a few records behind now and then.
+        const std::int64_t usual = gauge.name == "records-lag-max" ? 10 : 0;
+        return gauge.highest - gauge.before <= usual && gauge.after == gauge.before;
+    });
+    return std::move(gauges_);
+}
+
+}  // namespace
+
+std::vector<MetricMove> kafka_metrics(const Explainable& what) { return Gauges(what).moved(); }
+
+}  // namespace brokerscope::sim

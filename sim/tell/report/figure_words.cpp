@@ -1,0 +1,75 @@
+#include "sim/tell/report/figure_words.h"
+
+namespace brokerscope::sim {
+
+namespace {
+
+struct FigureName {
+    std::string_view name;
+    std::string_view en;
+    std::string_view zh;
+};
+
+constexpr FigureName figure_names[] = {
+    {"sent", "sent", "已发送"},
+    {"acked", "acked", "已确认"},
+    {"failed", "failed", "失败"},
+    {"unknown", "unknown", "不明"},
+    {"polled", "read", "已取到"},
+    {"processed", "processed", "已处理"},
+    {"alarms", "alarms", "报警"},
+    {"retries", "retries", "重试"},
+    {"rebalances", "rebalances", "重平衡"},
+    {"elections", "elections", "选举"},
+    {"lost-acked", "acked and lost", "确认后丢失"},
+    {"lost-delivery", "never read", "没有取到"},
+    {"lost-effect", "without effect", "没有生效"},
+    {"lost-silent", "lost unnoticed", "丢失且无人知晓"},
+    {"lost-unheard", "given up unheard", "放弃且无人理会"},
+    {"dup-log", "twice in the log", "日志中重复"},
+    {"dup-delivery", "delivered twice", "重复投递"},
+    {"dup-effect", "effects twice", "重复生效"},
+    {"order-log", "pairs out of order in the log", "日志中乱序的消息对"},
+    {"order-key", "pairs out of order by key", "同键乱序的消息对"},
+    {"order-global", "pairs out of order as a whole", "整体乱序的消息对"},
+    {"ghost-effect", "half done", "只做了一半"},
+    {"phantom", "read, but never sent there", "读到了，却没人发到这里"},
+    {"unseen", "not reached by a reader", "消费者没有读到"},
+    {"requests.fetch", "Fetch requests", "Fetch 请求"},
+    {"requests.produce", "Produce requests", "Produce 请求"},
+    {"produce.throughput.bytes", "bytes written", "写入字节"},
+    {"consume.throughput", "records read a second", "每秒读取的消息"},
+    {"consume.throughput.bytes", "bytes read", "读取字节"},
+    {"batch.records.p50", "records in a batch", "每批消息数"},
+    {"batch.size.p50", "size of a batch", "每批大小"},
+    {"copies", "copies of each byte", "每个字节的拷贝次数"},
+    {"throttle.time", "held back by a quota", "因配额等待"},
+    {"cpu.time", "brokers' processors at work", "Broker 处理器工作时间"},
+    {"page.cache.misses", "pages read from disk", "从磁盘读的页"},
+    {"produce.latency.p50", "usual wait for success", "成功通常要等"},
+    {"produce.latency.p99", "99 % succeed within", "99% 在此时间内成功"},
+    {"produce.latency.max", "all succeed within", "全部在此时间内成功"},
+    {"append.latency.p50", "usual time to write one", "写入一条通常用时"},
+    {"consume.latency.p50", "usual time until it is read", "读到通常用时"},
+    {"produce.throughput", "records written a second", "每秒写入的消息"},
+    {"device.writes", "writes to the disk", "写磁盘的次数"},
+    {"device.reads", "reads from the disk", "读磁盘的次数"},
+    {"device.reads.bytes", "read from the disk", "从磁盘读取"},
+    {"call.latency.p50", "usual wait for an answer", "响应通常要等"},
+};
+
+constexpr std::string_view unavailable = "unavailable.";
+
+}  // namespace
+
+std::string figure_words(std::string_view name, std::string_view language) {
+    const bool chinese = language == "zh";
+    for (const FigureName& figure : figure_names)
+        if (figure.name == name) return std::string(chinese ? figure.zh : figure.en);
+    if (name.starts_with(unavailable))
+        return std::string(name.substr(unavailable.size())) +
+               (chinese ? " 不可用" : " unavailable");
+    return std::string(name);
+}
+
+}  // namespace brokerscope::sim
