@@ -260,7 +260,7 @@ function(brokerscope_part name)
 endfunction()
 brokerscope_part(core core_broker core_controller core_producer core_consumer)
 brokerscope_part(world sim_world_node)
-brokerscope_part(session sim_session sim_tell_explain)
+brokerscope_part(session sim_session sim_actions sim_inspect sim_tell_explain)
 
 if(PROJECT_IS_TOP_LEVEL)
     include(.packaging/install.cmake)

@@ -4,6 +4,6 @@ foreach(room scenario events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest
         judge/trace judge/view judge/check judge/guarantee judge/invariant judge/metrics judge/verdict
         tell/report tell/explain tell/scene tell/export
-        session serve search lesson bench cli)
+        run session actions inspect serve search lesson bench cli)
     add_subdirectory(${room})
 endforeach()

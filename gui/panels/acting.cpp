@@ -3,7 +3,7 @@
 #include "gui/panels/drag_bin.h"
 #include "gui/panels/plain_label.h"
 #include "gui/panels/style.h"
-#include "sim/session/other_settings.h"
+#include "sim/actions/other_settings.h"
 
 #include <QFileDialog>
 #include <QFileInfo>

@@ -4,8 +4,8 @@
 #include "gui/panels/lesson_view.h"
 #include "gui/panels/setting_boxes.h"
 #include "gui/panels/style.h"
+#include "sim/actions/acts.h"
 #include "sim/lesson/challenge_words.h"
-#include "sim/session/acts.h"
 
 #include <QLabel>
 #include <QProgressBar>

@@ -5,11 +5,11 @@
 #include "sim/bench/phold.h"
 #include "sim/bench/view_bench.h"
 #include "sim/cli/command.h"
+#include "sim/run/disk_audit.h"
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/search/crew.h"
-#include "sim/session/disk_audit.h"
 #include "sim/session/library.h"
-#include "sim/session/run.h"
 #include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>

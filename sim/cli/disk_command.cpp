@@ -3,8 +3,8 @@
 #include "sim/cli/command.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/trace/whole_file.h"
+#include "sim/run/run.h"
 #include "sim/scenario/forms.h"
-#include "sim/session/run.h"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 
 #include "sim/cli/command.h"
 #include "sim/cli/trace_source.h"
-#include "sim/session/acts_from_outside.h"
+#include "sim/run/acts_from_outside.h"
 #include "sim/session/recording.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/trial.h"

@@ -4,8 +4,8 @@
 #include "sim/cli/command.h"
 #include "sim/cli/compared_runs.h"
 #include "sim/cli/verdict.h"
+#include "sim/run/run.h"
 #include "sim/scenario/forms.h"
-#include "sim/session/run.h"
 #include "sim/session/stored_run.h"
 #include "sim/tell/report/side_by_side.h"
 

@@ -4,7 +4,7 @@
 
 #include "sim/cli/command.h"
 #include "sim/judge/trace/trace_index.h"
-#include "sim/session/run.h"
+#include "sim/run/run.h"
 #include "sim/session/stored_run.h"
 
 #include <memory>

@@ -40,6 +40,7 @@ brokerscope_library(sim/lesson COLD
         wording.cpp
         written_text.cpp
         ${CMAKE_CURRENT_BINARY_DIR}/lesson_pattern.cpp
-    DEPENDS sim/judge/metrics sim/tell/report sim/tell/export sim/tell/scene sim/search sim/session
-            sim/events sim/judge/trace sim/judge/view sim/judge/check sim/scenario core/base
+    DEPENDS sim/run sim/actions sim/judge/metrics sim/tell/report sim/tell/export sim/tell/scene
+            sim/search sim/session sim/events sim/judge/trace sim/judge/view sim/judge/check
+            sim/scenario core/base
     LIBRARIES fmt::fmt)

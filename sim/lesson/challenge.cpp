@@ -1,9 +1,9 @@
 #include "sim/lesson/challenge.h"
 #include "sim/lesson/contains.h"
 
+#include "sim/actions/acts.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
-#include "sim/session/acts.h"
 
 #include <fmt/format.h>
 

@@ -4,9 +4,9 @@
 #include "sim/lesson/challenge_words.h"
 #include "sim/lesson/placements.h"
 #include "sim/lesson/prepared_lesson.h"
+#include "sim/run/run.h"
 #include "sim/scenario/writer.h"
 #include "sim/search/crew.h"
-#include "sim/session/run.h"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #include "sim/lesson/player.h"
+#include "sim/actions/acts.h"
 #include "sim/lesson/contains.h"
-#include "sim/session/acts.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "sim/lesson/caption.h"
 #include "sim/lesson/figure_value.h"
 #include "sim/lesson/prepared_lesson.h"
-#include "sim/session/builder.h"
+#include "sim/run/builder.h"
 
 #include <fmt/format.h>
 

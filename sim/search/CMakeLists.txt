@@ -1,5 +1,5 @@
 brokerscope_library(sim/search COLD
     SOURCES crew.cpp ordinary_faults.cpp ordinary_scenario.cpp seeds.cpp shrink.cpp smaller.cpp
             sweep.cpp symptoms.cpp tally.cpp tally_json.cpp tally_text.cpp
-    DEPENDS sim/tell/report core/base sim/scenario sim/session
+    DEPENDS sim/run sim/tell/report core/base sim/scenario sim/session
     LIBRARIES fmt::fmt)

@@ -1,11 +1,11 @@
 #include "sim/search/sweep.h"
 
 #include "core/base/hash.h"
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/search/crew.h"
 #include "sim/search/ordinary_scenario.h"
-#include "sim/session/run.h"
 #include "sim/session/version.h"
 
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 #include "sim/search/symptoms.h"
 
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 
 #include <fmt/format.h>
 

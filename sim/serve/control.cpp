@@ -1,8 +1,8 @@
 #include "sim/serve/control.h"
 
+#include "sim/inspect/topic_content.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/scenario/forms.h"
-#include "sim/session/topic_content.h"
 #include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>

@@ -9,9 +9,9 @@
 //   {"end": true}        ends the server; answered with the last report
 
 #include "core/trace/event_sink.h"
+#include "sim/run/acts_from_outside.h"
+#include "sim/run/run.h"
 #include "sim/serve/control_socket.h"
-#include "sim/session/acts_from_outside.h"
-#include "sim/session/run.h"
 
 #include <nlohmann/json_fwd.hpp>
 

@@ -6,7 +6,7 @@
 // and what the cluster answers leaves with `flush`. Who sends faster than the world works, or reads
 // slower than it answers, waits, as TCP has it: his socket is not read meanwhile.
 
-#include "sim/session/guests.h"
+#include "sim/run/guests.h"
 #include "sim/world/guest/guest_link.h"
 
 #include <chrono>

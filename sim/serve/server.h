@@ -4,10 +4,10 @@
 //   sockets ──▶ Gateway ──▶ inputs, stamped ──▶ Run ──▶ answers ──▶ Gateway ──▶ sockets
 //               its thread                    the caller's thread
 
+#include "sim/run/run.h"
 #include "sim/serve/control.h"
 #include "sim/serve/gateway.h"
 #include "sim/serve/real_time.h"
-#include "sim/session/run.h"
 
 #include <expected>
 #include <functional>

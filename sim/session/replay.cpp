@@ -2,7 +2,7 @@
 
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/trace/trace_difference.h"
-#include "sim/session/run.h"
+#include "sim/run/run.h"
 
 #include <fmt/format.h>
 

@@ -10,7 +10,7 @@
 #include "sim/judge/trace/trace_store.h"
 #include "sim/judge/view/cluster_view.h"
 #include "sim/judge/view/view_timeline.h"
-#include "sim/session/run.h"
+#include "sim/run/run.h"
 #include "sim/tell/report/report_text.h"
 
 #include <expected>

@@ -1,9 +1,9 @@
 #include "sim/session/stored_run.h"
 
-#include "sim/session/acts_from_outside.h"
-#include "sim/session/builder.h"
-#include "sim/session/guest_recording.h"
-#include "sim/session/run.h"
+#include "sim/run/acts_from_outside.h"
+#include "sim/run/builder.h"
+#include "sim/run/guest_recording.h"
+#include "sim/run/run.h"
 #include "sim/session/stored_ledger.h"
 #include "sim/session/version.h"
 

@@ -1,7 +1,7 @@
 #include "sim/session/trial.h"
 
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 
 #include <utility>
 

@@ -22,7 +22,7 @@ function(brokerscope_fuzzer name)
     set_tests_properties(${name} PROPERTIES LABELS fuzz TIMEOUT 3600)
 endfunction()
 
-brokerscope_fuzzer(dump_fuzz DEPENDS core/base sim/tell/export)
+brokerscope_fuzzer(dump_fuzz DEPENDS sim/run sim/session core/base sim/tell/export)
 brokerscope_fuzzer(log_index_fuzz DEPENDS core/log sim/world/disk)
 brokerscope_fuzzer(message_fuzz DEPENDS core/protocol)
 brokerscope_fuzzer(metadata_record_fuzz DEPENDS core/protocol)

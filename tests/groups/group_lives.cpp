@@ -5,8 +5,8 @@
 //
 // With --deletion the group's topic is deleted in the middle of it, and made anew.
 
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 #include "tests/groups/random_life.h"
 
 #include <fmt/format.h>

@@ -10,8 +10,8 @@
 //   mutant_probe --play MUTANT FILE      what fires in a story that is still being written
 
 #include "core/base/mutant.h"
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 #include "tests/mutants/stories.h"
 
 #include <fmt/format.h>

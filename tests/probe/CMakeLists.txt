@@ -7,9 +7,10 @@ file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/core/*.cpp ${PROJECT_SOURCE_DIR}/sim/*.cpp)
 foreach(unused
         "core/posix/"
-        "sim/(bench|cli|lesson|search|serve|tell|judge/view)/"
+        "sim/(actions|bench|cli|inspect|lesson|search|serve|tell|judge/view)/"
         "sim/scenario/(differences|schema|write)"
-        "sim/session/(acts|batch_bytes|disk_look|figure_series|guest_recording|log_on_disk|other_settings|recording|replay|served_run|session|stored_|topic_content|trial|version)"
+        "sim/run/(acts_from_outside|guest_recording)"
+        "sim/session/(recording|replay|served_run|session|stored_|trial|version)"
         "sim/judge/trace/(carriers|causal_graph|schema_|stored_schema|trace_difference|trace_file|trace_index)")
     list(FILTER sources EXCLUDE REGEX "^${unused}")
 endforeach()

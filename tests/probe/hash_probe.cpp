@@ -8,8 +8,8 @@
 // without optimisation would take minutes for them. `--expect` wants every verdict to be
 // as-expected; what differs is complained about on stderr, and the exit status is 1.
 
+#include "sim/run/run.h"
 #include "sim/session/library.h"
-#include "sim/session/run.h"
 
 #include <fmt/format.h>
 

@@ -85,9 +85,9 @@ TEST(Tidy, world_judge_and_tellers_keep_apart) {
     const std::map<std::string, std::vector<std::string>> never = {
         {"core/", {"sim/", "gui/"}},
         {"sim/", {"gui/"}},
-        {"sim/world/", {"sim/judge/", "sim/tell/", "sim/session", "sim/lesson"}},
-        {"sim/judge/", {"sim/world/", "sim/tell/", "sim/session", "sim/lesson"}},
-        {"sim/tell/", {"sim/world/", "sim/session", "sim/lesson"}},
+        {"sim/world/", {"sim/judge/", "sim/tell/", "sim/run", "sim/session", "sim/lesson"}},
+        {"sim/judge/", {"sim/world/", "sim/tell/", "sim/run", "sim/session", "sim/lesson"}},
+        {"sim/tell/", {"sim/world/", "sim/run", "sim/session", "sim/lesson"}},
     };
     for (const auto& [room, used] : includes_of_rooms()) {
         for (const auto& [group, banned] : never) {
@@ -184,7 +184,7 @@ bool may_see_the_real_world(const std::string& room) {
 /// decides nothing either: it may do so on a thread of its own.
 bool decides_nothing(const std::string& path, const std::string& line) {
     return (room_of(path) == "sim/tell/scene" && line == "#include <cmath>") ||
-           (path.starts_with("sim/session/lagging_sink.") &&
+           (path.starts_with("sim/run/lagging_sink.") &&
             (line == "#include <thread>" || line == "#include <mutex>"));
 }
 

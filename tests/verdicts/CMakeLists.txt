@@ -1,6 +1,6 @@
 # Whatever an ordinary scenario breaks without being allowed to is a false verdict: those that did
 # once, the smallest of each kind, and some hundred that are drawn anew from their seeds.
-brokerscope_test(verdicts SOURCES verdicts_test.cpp DEPENDS sim/tell/report sim/session sim/scenario
+brokerscope_test(verdicts SOURCES verdicts_test.cpp DEPENDS sim/run sim/tell/report sim/scenario
             core/base
                  LABEL scenario)
 add_test(NAME verdicts.random COMMAND brokerscope sweep --random --seeds 1..300)

@@ -2,8 +2,8 @@
 // line `# vacuous` names another verdict than as-expected, `# seeds 1..20` more than the file's
 // own.
 
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 #include "sim/tell/report/report_text.h"
 
 #include <gtest/gtest.h>

@@ -8,7 +8,7 @@
 //     'S'  schema      names and types of the events' fields (stored_schema.h); before any event
 //     'N'  names       those that the blocks behind use first
 //     'E'  events      one chunk: count, first and last id, from, until, coded events
-//     'i'  inputs      what came from outside the run (sim/session/guest_recording.h), in pieces
+//     'i'  inputs      what came from outside the run (sim/run/guest_recording.h), in pieces
 //     'F'  footer      events, hash, checkpoints, offset of each 'E' block
 //
 // Numbers are big-endian; the content's own integers are Kafka's varints. A file that was cut or

@@ -1,8 +1,8 @@
 #pragma once
 // A cluster that is open to the outside, and a program that comes to it without sockets.
 
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 #include "tests/support/real_client.h"
 
 #include <gtest/gtest.h>

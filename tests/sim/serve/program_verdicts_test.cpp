@@ -2,7 +2,7 @@
 // judged alike and runs again alike.
 
 #include "core/protocol/messages.h"
-#include "sim/session/acts_from_outside.h"
+#include "sim/run/acts_from_outside.h"
 #include "sim/session/served_run.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/version.h"

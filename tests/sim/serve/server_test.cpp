@@ -4,8 +4,8 @@
 #include "core/protocol/api_versions.h"
 #include "core/protocol/fetch.h"
 #include "core/protocol/metadata.h"
-#include "sim/session/guest_recording.h"
-#include "sim/session/topic_content.h"
+#include "sim/inspect/topic_content.h"
+#include "sim/run/guest_recording.h"
 #include "tests/sim/serve/played.h"
 #include "tests/support/real_client.h"
 

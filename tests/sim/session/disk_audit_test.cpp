@@ -1,7 +1,7 @@
 // The end of a run, read from the disks: damage that no process noticed breaks I-log.
 
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 
 #include <gtest/gtest.h>
 

@@ -1,12 +1,12 @@
 // A broker's disk at moments of a recorded run.
 
-#include "sim/session/disk_look.h"
+#include "sim/inspect/disk_look.h"
 
 #include "core/base/random.h"
+#include "sim/inspect/log_on_disk.h"
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
-#include "sim/session/log_on_disk.h"
-#include "sim/session/run.h"
 
 #include <gtest/gtest.h>
 

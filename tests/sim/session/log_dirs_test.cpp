@@ -1,8 +1,8 @@
 // Brokers with several log directories, each on a disk of its own, of which one fails.
 
 #include "sim/judge/verdict/report.h"
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 #include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 // Faults of a machine's disk, processor and clocks, as a user of the cluster notices them.
 
 #include "sim/judge/verdict/report.h"
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 #include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 // Who only listens may hear a long run on a second thread: nobody can tell from what they say.
 
 #include "sim/judge/verdict/report.h"
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 #include "sim/tell/report/report_text.h"
 
 #include <gtest/gtest.h>

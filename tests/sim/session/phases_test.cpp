@@ -1,9 +1,9 @@
 // When a story is over: not while somebody still has work that nobody has begun.
 
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
 #include "sim/session/recording.h"
-#include "sim/session/run.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 // Stories of clients that have a quota: they get their rate, nothing of theirs is refused, and
 // whoever shares the broker with them is served as if they were not there.
 
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/session/run.h"
 
 #include <gtest/gtest.h>
 

@@ -1,10 +1,10 @@
 // What a trace file says of its run is what the run said of itself.
 
 #include "sim/session/stored_run.h"
+#include "sim/run/run.h"
 #include "sim/session/library.h"
 #include "sim/session/recording.h"
 #include "sim/session/replay.h"
-#include "sim/session/run.h"
 #include "sim/session/version.h"
 
 #include <gmock/gmock.h>

@@ -1,0 +1,37 @@
+#include "sim/run/boot.h"
+
+#include "sim/run/builder.h"
+
+#include <fmt/format.h>
+
+#include <variant>
+
+namespace brokerscope::sim {
+
+namespace trace = core::trace;
+
+void Boot::on_event(const trace::Event& event) {
+    if (const auto* started = std::get_if<trace::LeaderStarted>(&event.payload))
+        led_.insert(started->partition);
+    if (std::holds_alternative<trace::BrokerUnfenced>(event.payload)) ++unfenced_;
+}
+
+std::string Boot::missing() const {
+    std::string missing;
+    const auto add = [&](const std::string& what) {
+        missing += (missing.empty() ? "" : "; ") + what;
+    };
+    if (unfenced_ < scenario_.cluster.brokers.size())
+        add(fmt::format("{} of {} brokers are registered and unfenced", unfenced_,
+                        scenario_.cluster.brokers.size()));
+    for (const core::TopicPartition& partition : partitions_of(scenario_)) {
+        const scenario::Topic& declared = *scenario_.topic(partition.topic);
+        if (declared.later || partition.partition >= declared.partitions) continue;
+        const trace::Name* topic = names_.find(partition.topic);
+        if (topic == nullptr || !led_.contains({*topic, partition.partition}))
+            add(to_string(partition) + " has no leader");
+    }
+    return missing;
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,429 @@
+#include "sim/run/builder.h"
+
+#include "core/broker/broker.h"
+#include "core/controller/controller.h"
+#include "core/metadata/client_quotas.h"
+#include "sim/judge/guarantee/promises.h"
+#include "sim/run/guests.h"
+#include "sim/scenario/bootstrap.h"
+#include "sim/world/app/admin.h"
+#include "sim/world/app/application.h"
+#include "sim/world/app/service.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace brokerscope::sim {
+
+namespace {
+
+constexpr std::int32_t broker_port = 9092;
+constexpr std::int32_t controller_port = 9093;
+constexpr std::string_view cluster_id = "brokerscope-cluster-00";  // 22 characters, as Kafka's are
+
+Latency latency_of(const scenario::Latency& spec) {
+    using Shape = scenario::Latency::Shape;
+    switch (spec.shape) {
+        case Shape::constant: return Latency::constant(spec.first);
+        case Shape::uniform: return Latency::uniform(spec.first, spec.second);
+        case Shape::exponential: return Latency::exponential(spec.first);
+        case Shape::lognormal: return Latency::lognormal(spec.first, spec.second);
+    }
+    UNREACHABLE("a latency without a shape");
+}
+
+void change(DiskProfile& profile, scenario::Disk::Part part, std::int64_t value) {
+    using Part = scenario::Disk::Part;
+    switch (part) {
+        case Part::latency: profile.latency = core::Duration{value}; return;
+        case Part::seek: profile.seek = core::Duration{value}; return;
+        case Part::rotation: profile.rotation = core::Duration{value}; return;
+        case Part::throughput: profile.throughput = value; return;
+        case Part::piece: profile.piece = value; return;
+        case Part::page_cache: profile.page_cache = value; return;
+        case Part::read_ahead: profile.read_ahead = value; return;
+        case Part::writeback: profile.writeback = core::Duration{value}; return;
+        case Part::dirty_background: profile.dirty_background = value; return;
+        case Part::dirty_limit: profile.dirty_limit = value; return;
+    }
+    UNREACHABLE("a part that is none");
+}
+
+DiskProfile disk_of(const scenario::Disk& disk) {
+    using Profile = scenario::Disk::Profile;
+    std::optional<DiskProfile> profile = [&] {
+        switch (disk.profile) {
+            case Profile::hdd: return disk_profile("hdd");
+            case Profile::ssd: return disk_profile("ssd");
+            case Profile::nvme: return disk_profile("nvme");
+            case Profile::memory: return disk_profile("memory");
+            case Profile::none: return disk_profile("none");
+        }
+        UNREACHABLE("a disk without a profile");
+    }();
+    ASSERT(profile.has_value());
+    for (const auto& [part, value] : disk.changed) change(*profile, part, value);
+    profile->content_commits_names = disk.file_system == scenario::Disk::FileSystem::ext4;
+    return *profile;
+}
+
+CpuModel cpu_of(const scenario::Cpu& cpu) {
+    return {
+        .per_request = cpu.per_request, .per_kib = cpu.per_kib, .copies = cpu.four_copies ? 4 : 1};
+}
+
+/// Applies settings that the language has judged: each is known and has a value of its type.
+template <class Config>
+void apply(Config& config, const scenario::Settings& settings) {
+    for (const auto& [name, text] : settings) {
+        const core::ConfigResult applied = config.apply(name, text);
+        ASSERT(applied.has_value(), applied ? "" : applied.error());
+    }
+}
+
+core::Endpoint controller_endpoint(const scenario::Scenario& scenario) {
+    return {scenario.cluster.controllers.front().id, controller_port};
+}
+
+core::ControllerOptions controller_options(const scenario::Scenario& scenario) {
+    core::ControllerOptions options;
+    options.node_id = scenario.cluster.controllers.front().node_id;
+    options.port = controller_port;
+    options.cluster_id = cluster_id;
+    options.fixes = scenario.cluster.fixes;
+    apply(options.config, scenario.cluster.config);
+    return options;
+}
+
+core::BrokerOptions broker_options(const scenario::Scenario& scenario,
+                                   const scenario::Broker& broker) {
+    core::BrokerOptions options;
+    options.id = broker.node_id;
+    options.cluster_id = cluster_id;
+    options.host = broker.id;
+    options.port = broker_port;
+    if (!broker.rack.empty()) options.rack = broker.rack;
+    options.controller = scenario.cluster.controllers.front().node_id;
+    options.controller_endpoint = controller_endpoint(scenario);
+    options.fixes = scenario.cluster.fixes;
+    apply(options.config, broker.config);
+    // A small cluster would not get its offsets topic with Kafka's three copies.
+    std::int16_t& copies = options.config.group.offsets_topic_replication_factor;
+    copies = static_cast<std::int16_t>(
+        std::min<std::size_t>(static_cast<std::size_t>(copies), scenario.cluster.brokers.size()));
+    return options;
+}
+
+void add_servers(World& world, const scenario::Scenario& scenario, const Outside* outside) {
+    const CpuModel cpu = cpu_of(scenario.cluster.cpu);
+    for (const scenario::Controller& controller : scenario.cluster.controllers)
+        world.add_node({.name = controller.id,
+                        .make =
+                            [options = controller_options(scenario)](core::Env& env) {
+                                return std::make_unique<core::Controller>(env, options);
+                            },
+                        .cpu = cpu,
+                        .disk = disk_of(scenario.cluster.disk)});
+    for (std::size_t i = 0; i < scenario.cluster.brokers.size(); ++i) {
+        const scenario::Broker& broker = scenario.cluster.brokers[i];
+        core::BrokerOptions options = broker_options(scenario, broker);
+        if (outside != nullptr)
+            options.outside = {.port = outside_port, .advertised = outside->advertised.at(i)};
+        world.add_node(
+            {.name = broker.id,
+             .lanes = options.config.num_io_threads,
+             .make =
+                 [options](core::Env& env) { return std::make_unique<core::Broker>(env, options); },
+             .cpu = cpu,
+             .disk = disk_of(broker.disk),
+             .mounts = broker.log_dirs()});
+    }
+}
+
+/// What the client knows before anybody has answered.
+std::vector<core::Endpoint> bootstrap_endpoints(const scenario::Scenario& scenario,
+                                                const core::ClientConfig& config) {
+    const auto brokers = scenario::bootstrap_brokers(config.bootstrap_servers, scenario.cluster);
+    ASSERT(brokers.has_value(), brokers ? "" : brokers.error());
+    std::vector<core::Endpoint> endpoints;
+    for (const std::string& broker : *brokers) endpoints.push_back({broker, broker_port});
+    return endpoints;
+}
+
+core::ProducerOptions producer_options(const scenario::Scenario& scenario,
+                                       const scenario::Client& client,
+                                       const scenario::Settings& settings) {
+    core::ProducerOptions options{.client_id = client.id};
+    apply(options.config, settings);
+    options.bootstrap = bootstrap_endpoints(scenario, options.config.client);
+    const core::ConfigResult resolved = options.config.resolve();
+    ASSERT(resolved.has_value(), resolved ? "" : resolved.error());
+    options.caps = scenario.versions;
+    options.fixes = scenario.cluster.fixes;
+    options.forgets_missing_topics = client.profile == "librdkafka-1.8";
+    return options;
+}
+
+core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
+                                       const scenario::Client& client) {
+    core::ConsumerOptions options{.client_id = client.id};
+    apply(options.config, client.consumer->config);
+    options.bootstrap = bootstrap_endpoints(scenario, options.config.client);
+    // Who tells its group itself how far it is leaves nothing to the consumer.
+    if (client.consumer->process.commit.when != scenario::Commit::When::automatic)
+        options.config.enable_auto_commit = false;
+    // Instances of a family are members of their own: desk-1, desk-2.
+    if (!options.config.group_instance_id.empty())
+        options.config.group_instance_id += client.id.substr(client.family.size());
+    const core::ConfigResult checked = options.config.check();
+    ASSERT(checked.has_value(), checked ? "" : checked.error());
+    options.caps = scenario.versions;
+    options.fixes = scenario.cluster.fixes;
+    if (client.profile.starts_with("librdkafka")) options.profile = core::ClientProfile::librdkafka;
+    return options;
+}
+
+/// Several instances write to one database: it lies on a volume of the family.
+bool shares_a_sink(const scenario::Scenario& scenario, const scenario::Client& client) {
+    return client.consumer && client.consumer->process.sink &&
+           std::ranges::count(scenario.clients, client.family, &scenario::Client::family) > 1;
+}
+
+}  // namespace
+
+void add_task(AdminTasks& tasks, const scenario::Topic& topic) {
+    core::CreateTopicsRequest::CreatableTopic wanted{.name = topic.name};
+    if (topic.replicas.empty()) {
+        wanted.num_partitions = topic.partitions;
+        wanted.replication_factor = static_cast<std::int16_t>(topic.replication_factor);
+    } else {
+        wanted.num_partitions = -1;
+        wanted.replication_factor = -1;
+        for (std::size_t i = 0; i < topic.replicas.size(); ++i) {
+            auto& assignment = wanted.assignments.emplace_back();
+            assignment.partition_index = static_cast<std::int32_t>(i);
+            for (const core::BrokerId broker : topic.replicas[i])
+                assignment.broker_ids.push_back(broker.value);
+        }
+    }
+    for (const auto& [name, value] : topic.config) wanted.configs.push_back({name, value});
+    tasks.topics.push_back(std::move(wanted));
+}
+
+core::AlterClientQuotasRequest quota_request(const std::vector<std::string>& clients,
+                                             const scenario::Quota& quota) {
+    using Entry = core::AlterClientQuotasRequest::EntryData;
+    Entry entry{.entity = {{std::string(core::client_id_entity), std::nullopt}}};
+    const auto set = [&](std::string_view key, const std::optional<std::int64_t>& value) {
+        if (value)
+            entry.ops.push_back({.key = std::string(key),
+                                 .value = static_cast<double>(*value),
+                                 .remove = *value == scenario::Quota::none});
+    };
+    set(core::producer_byte_rate, quota.producer_byte_rate);
+    set(core::consumer_byte_rate, quota.consumer_byte_rate);
+    set(core::request_percentage, quota.request_percentage);
+    if (clients.empty()) return {.entries = {entry}};
+    core::AlterClientQuotasRequest request;
+    for (const std::string& client : clients) {
+        entry.entity.front().entity_name = client;
+        request.entries.push_back(entry);
+    }
+    return request;
+}
+
+void add_growth(scenario::Scenario& scenario, const scenario::Action& action) {
+    if (const auto* one_of = std::get_if<scenario::OneOf>(&action.what))
+        for (const scenario::Action& inner : one_of->actions) add_growth(scenario, inner);
+    if (const auto* growth = std::get_if<scenario::AddPartitions>(&action.what))
+        for (scenario::Topic& topic : scenario.cluster.topics)
+            if (topic.name == growth->topic) topic.grown = std::max(topic.grown, growth->to);
+}
+
+WorldOptions world_options(const scenario::Scenario& scenario) {
+    WorldOptions options;
+    options.seed = scenario.seed;
+    options.time_zero = scenario.came.time_zero;
+    options.network.latency = latency_of(scenario.cluster.network.latency);
+    options.network.bandwidth = scenario.cluster.network.bandwidth;
+    for (const scenario::Link& link : scenario.cluster.network.links)
+        options.network.links.push_back({link.a, link.b, latency_of(link.latency), link.bandwidth});
+    for (const scenario::Choice& choice : scenario.choices)
+        options.choices[choice.stream][static_cast<std::uint64_t>(choice.index)] = choice.value;
+    return options;
+}
+
+void add_nodes(World& world, const scenario::Scenario& scenario, std::uint64_t seed,
+               Memories& memories, const RecordDirectory& records, AdminTasks& tasks,
+               const Outside* outside) {
+    add_servers(world, scenario, outside);
+    for (const scenario::Client& client : scenario.clients) {
+        if (client.profile == scenario::Client::outside) continue;  // see Guests
+        auto& memory = memories[client.id];
+        memory = std::make_unique<ApplicationMemory>();
+        ApplicationOptions options{.spec = client, .seed = seed};
+        if (client.producer)
+            options.producer = producer_options(scenario, client, client.producer->config);
+        if (client.consumer) {
+            options.consumer = consumer_options(scenario, client);
+            if (client.consumer->process.on_error == scenario::OnError::dead_letter)
+                options.output = producer_options(scenario, client, client.consumer->output);
+        }
+        const bool shares = shares_a_sink(scenario, client);
+        const auto first =
+            std::ranges::find(scenario.clients, client.family, &scenario::Client::family);
+        if (shares) options.sink_rows = &memories[first->id]->sink_rows;
+        world.add_node({.name = client.id,
+                        .make = [options = std::move(options), &memory = *memory,
+                                 &records](core::Env& env) -> std::unique_ptr<core::Handler> {
+                            return std::make_unique<Application>(env, options, memory, records);
+                        },
+                        .cpu = cpu_of(scenario.cluster.cpu),
+                        .disk = disk_of(scenario.cluster.disk),
+                        .volume = shares ? client.family : ""});
+    }
+    for (const scenario::Service& service : scenario.services)
+        world.add_node({.name = service.id,
+                        .make = [&service](core::Env& env) -> std::unique_ptr<core::Handler> {
+                            return std::make_unique<Service>(env, service);
+                        }});
+    for (const scenario::Topic& topic : scenario.cluster.topics)
+        if (!topic.later) add_task(tasks, topic);
+    for (const scenario::Client& client : scenario.clients)
+        if (client.quota != scenario::Quota{})
+            tasks.orders.push_back({quota_request({client.id}, client.quota), {}});
+    world.add_node({.name = "admin",
+                    .make = [controller = controller_endpoint(scenario),
+                             brokers = broker_endpoints(scenario), &tasks](core::Env& env) {
+                        return std::make_unique<Admin>(env, controller, brokers, tasks);
+                    }});
+}
+
+std::vector<core::TopicPartition> partitions_of(const scenario::Scenario& scenario) {
+    std::vector<core::TopicPartition> partitions;
+    for (const scenario::Topic& topic : scenario.cluster.topics)
+        for (std::int32_t i = 0; i < topic.partitions_max(); ++i)
+            partitions.push_back({topic.name, i});
+    return partitions;
+}
+
+std::vector<core::Endpoint> broker_endpoints(const scenario::Scenario& scenario) {
+    std::vector<core::Endpoint> endpoints;
+    for (const scenario::Broker& broker : scenario.cluster.brokers)
+        endpoints.push_back({broker.id, broker_port});
+    return endpoints;
+}
+
+namespace {
+bool is_ever_started(const scenario::Scenario& scenario, const scenario::Client& client) {
+    return std::ranges::any_of(scenario.faults, [&](const scenario::Fault& fault) {
+        const auto* scale = std::get_if<scenario::Scale>(&fault.action.what);
+        return scale != nullptr && scale->client == client.family && scale->instances > 0;
+    });
+}
+}  // namespace
+
+std::vector<ScopeRule> scope_rules(const scenario::Scenario& scenario, trace::NameTable& names) {
+    std::vector<ScopeRule> rules;
+    // By place in `rules`: a group may have a thousand members, and its topics as many partitions.
+    std::set<std::pair<std::ptrdiff_t, trace::Partition>> assigned;
+    std::set<std::pair<std::ptrdiff_t, trace::Name>> subscribed;
+    for (const scenario::Client& client : scenario.clients) {
+        if (!client.consumer ||
+            (client.dormant && !client.is_real() && !is_ever_started(scenario, client)))
+            continue;
+        const std::string group = client.consumer->group();
+        const auto known =
+            group.empty() ? rules.end() : std::ranges::find(rules, group, &ScopeRule::name);
+        if (known != rules.end()) {
+            ++known->members;
+            known->nodes.push_back(names.intern(client.id));
+            known->processes &= client.consumer->process.given;
+        }
+        ScopeRule fresh{.name = group.empty() ? client.id : group,
+                        .nodes = {names.intern(client.id)},
+                        .is_group = !group.empty(),
+                        .processes = client.consumer->process.given,
+                        .begins_at_start = resets_to_earliest(client),
+                        .effect = client.consumer->process.effect};
+        ScopeRule& rule = known != rules.end() ? *known : rules.emplace_back(std::move(fresh));
+        const std::ptrdiff_t place = &rule - rules.data();
+        const auto add = [&](trace::Partition partition) {
+            if (assigned.emplace(place, partition).second) rule.assigned.push_back(partition);
+        };
+        for (const core::TopicPartition& partition : client.consumer->assign)
+            add({names.intern(partition.topic), partition.partition});
+        for (const std::string& topic : client.consumer->subscribe) {
+            const trace::Name name = names.intern(topic);
+            if (!subscribed.emplace(place, name).second) continue;
+            for (std::int32_t i = 0; i < scenario.topic(topic)->partitions_max(); ++i)
+                add({name, i});
+        }
+    }
+    return rules;
+}
+
+namespace {
+
+std::vector<TableRule> table_rules(const scenario::Scenario& scenario, trace::NameTable& names) {
+    std::vector<TableRule> rules;
+    for (const scenario::Client& client : scenario.clients) {
+        if (!client.producer) continue;
+        const trace::Name name = names.intern(client.id);
+        for (const scenario::DatabaseSpec& table : client.producer->database)
+            rules.push_back({name, names.intern(table.topic)});
+    }
+    return rules;
+}
+
+}  // namespace
+
+Judgement judgement_of(const scenario::Scenario& scenario, trace::NameTable& names,
+                       const ClientHistory& history, const Invariants& invariants) {
+    return {.history = history,
+            .names = names,
+            .scopes = scope_rules(scenario, names),
+            .tables = table_rules(scenario, names),
+            .divergences = invariants.divergences(),
+            .held_back = invariants.held_back(),
+            .let_go = invariants.let_go(),
+            .compacted = invariants.compacted()};
+}
+
+void set_groups(const scenario::Scenario& scenario, trace::NameTable& names,
+                ClientHistory& history) {
+    for (const scenario::Client& client : scenario.clients) {
+        if (!client.consumer) continue;
+        const trace::Name node = names.intern(client.id);
+        if (!client.consumer->group().empty())
+            history.set_group(node, names.intern(client.consumer->group()));
+        if (!client.consumer->process.given) history.set_only_polls(node);
+    }
+}
+
+PartitionRule rule_of_internal_topics(const scenario::Scenario& scenario) {
+    const core::BrokerOptions broker = broker_options(scenario, scenario.cluster.brokers.front());
+    scenario::Topic offsets;
+    offsets.name = "__consumer_offsets";
+    offsets.replication_factor = broker.config.group.offsets_topic_replication_factor;
+    return {.partition = {},
+            .min_insync_replicas = effective_min_isr(scenario, offsets),
+            .unclean_elections =
+                topic_setting(scenario, offsets.name, "unclean.leader.election.enable", "false") ==
+                "true"};
+}
+
+std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
+                                           trace::NameTable& names) {
+    std::vector<PartitionRule> rules;
+    for (const scenario::Topic& topic : scenario.cluster.topics)
+        for (std::int32_t i = 0; i < topic.partitions_max(); ++i)
+            rules.push_back({{names.intern(topic.name), i},
+                             effective_min_isr(scenario, topic),
+                             topic_setting(scenario, topic.name, "unclean.leader.election.enable",
+                                           "false") == "true"});
+    return rules;
+}
+
+}  // namespace brokerscope::sim

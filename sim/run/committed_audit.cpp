@@ -1,0 +1,106 @@
+#include "sim/run/committed_audit.h"
+
+#include "core/protocol/coordinator_partition.h"
+#include "core/protocol/group_records.h"
+#include "core/record/record.h"
+#include "sim/run/disk_audit.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+
+namespace brokerscope::sim {
+
+namespace {
+
+using core::offsets_topic;
+
+/// Nothing: no offset is committed.
+using Committed = std::optional<core::Offset>;
+/// What may be answered for each partition of each group.
+using Replayed = std::map<std::string, std::map<core::TopicPartition, std::vector<Committed>>>;
+
+/// Reads the log below `end`; what lies below `began` was committed before anybody was asked.
+void replay(const std::vector<core::StoredFile>& files, core::Offset began, core::Offset end,
+            Replayed& offsets) {
+    core::Bytes scratch;
+    const auto take = [&](const core::RecordView& record) {
+        if (!record.key || record.offset >= end) return;
+        const auto key = core::decode_group_key(*record.key);
+        const auto* const of = key ? std::get_if<core::OffsetCommitKey>(&*key) : nullptr;
+        if (of == nullptr) return;
+        Committed committed;
+        if (record.value)
+            if (const auto value = core::decode_group_value(*key, *record.value))
+                committed = core::Offset{std::get<core::OffsetCommitValue>(*value).offset};
+        auto& told = offsets[of->group][{of->topic, of->partition}];
+        if (record.offset < began)
+            told.clear();
+        else if (told.empty())
+            told.emplace_back();
+        told.push_back(committed);
+    };
+    const core::StoredLogRules rules{.judges_index = false,
+                                     .meet = [&](const core::BatchView& batch) {
+                                         if (!batch.is_control())
+                                             (void)core::for_each_record(batch, scratch, take);
+                                         return std::optional<std::string>{};
+                                     }};
+    (void)core::inspect_stored_log(files, rules);
+}
+
+std::string text(Committed committed) {
+    return committed ? fmt::format("{}", committed->value) : "nothing";
+}
+
+}  // namespace
+
+CommittedAudit::CommittedAudit(World& world, const Invariants& invariants)
+    : world_(world), invariants_(invariants) {
+    const trace::Name* const topic = world.names().find(offsets_topic);
+    if (topic == nullptr) return;
+    for (std::int32_t i = 0; invariants.knows({*topic, i}); ++i)
+        began_.push_back(invariants.leaders_watermark({*topic, i}));
+}
+
+std::vector<std::string> CommittedAudit::compare(const CommittedOffsets& answered) const {
+    Replayed stored;
+    std::set<std::int32_t> leaderless;
+    for (std::size_t i = 0; i < began_.size(); ++i) {
+        const core::TopicPartition name{std::string(offsets_topic), static_cast<std::int32_t>(i)};
+        const trace::Partition partition{*world_.names().find(offsets_topic), name.partition};
+        const auto leader = invariants_.leader_of(partition);
+        if (!leader) {
+            leaderless.insert(name.partition);
+            continue;
+        }
+        const NodeId node = world_.node(world_.names().text(*leader));
+        replay(stored_files(world_, node, name), began_[i], invariants_.high_watermark(partition),
+               stored);
+    }
+    std::vector<std::string> found;
+    for (const auto& [group, offsets] : answered) {
+        const auto partitions = static_cast<std::int32_t>(began_.size());
+        if (partitions > 0 && leaderless.contains(core::coordinator_partition(group, partitions)))
+            continue;
+        auto& replayed = stored[group];
+        for (const auto& [partition, offset] : offsets) replayed[partition];
+        for (const auto& [partition, told] : replayed) {
+            const auto answer = offsets.find(partition);
+            const Committed committed =
+                answer == offsets.end() ? Committed{} : Committed{answer->second};
+            const Committed last = told.empty() ? Committed{} : told.back();
+            if (committed == last || std::ranges::find(told, committed) != told.end()) continue;
+            found.push_back(
+                fmt::format("the coordinator of group {} answers that {} is committed "
+                            "for {}; its log says {}",
+                            group, text(committed), to_string(partition), text(last)));
+        }
+    }
+    return found;
+}
+
+}  // namespace brokerscope::sim

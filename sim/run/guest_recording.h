@@ -1,0 +1,34 @@
+#pragma once
+// What programs from outside did, as a trace file keeps it: whoever has it can make the same run
+// again, on any machine and without them.
+//
+//   an input   nanoseconds since the one before · inputs of the world since then · kind · link
+//     open     the broker's place · the program's name
+//     frame    its bytes
+//     act      its text
+//
+// Numbers are Kafka's unsigned varints; texts and bytes have their length in front.
+
+#include "sim/judge/trace/trace_file.h"
+#include "sim/run/guests.h"
+
+#include <expected>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace brokerscope::sim {
+
+core::Bytes encode(const std::vector<StampedGuestInput>& inputs);
+
+/// Puts into a trace's header what `outside` is and who came, as `whole` (Run::whole_scenario)
+/// knows them.
+void describe_guests(const Outside& outside, const scenario::Scenario& whole, TraceHeader& header);
+
+/// What a trace tells of them; null if nobody could come. What acts mean is left to whoever knows
+/// the scenario. Error: a sentence.
+std::expected<std::shared_ptr<Outside>, std::string> outside_of(const LoadedTrace& trace);
+/// Adds the programs, the topics that they made, and when it all began.
+void add_guests(const TraceHeader& header, scenario::Scenario& scenario);
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,178 @@
+#include "sim/run/guests.h"
+
+#include "sim/run/process_of.h"
+#include "sim/scenario/forms.h"
+#include "sim/world/guest/guest.h"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope::sim {
+
+namespace trace = core::trace;
+
+std::string program_name(std::string_view client_id) {
+    constexpr std::size_t name_bytes_max = 100;
+    std::string name(client_id.substr(0, name_bytes_max));
+    std::ranges::replace_if(
+        name, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, '?');
+    if (name.empty()) return "client";
+    // Reports and recordings hold UTF-8 alone.
+    using nlohmann::json;
+    return json::parse(json(name).dump(-1, ' ', false, json::error_handler_t::replace))
+        .get<std::string>();
+}
+
+scenario::Client& part_of_program(scenario::Scenario& scenario, const std::string& name) {
+    const auto known = std::ranges::find(scenario.clients, name, &scenario::Client::id);
+    if (known != scenario.clients.end()) return *known;
+    return scenario.clients.emplace_back(scenario::Client{
+        .id = name, .family = name, .profile = std::string(scenario::Client::joined)});
+}
+
+class Guests::Nobody final : public GuestCarrier {
+public:
+    void on_answer(GuestLink, const core::SharedBytes&) override {}
+    void on_gone(GuestLink) override {}
+};
+
+Guests::Guests(World& world, const scenario::Scenario& scenario, GuestCarrier* carrier,
+               std::function<void(trace::Name, const std::string&)> on_reader)
+    : world_(world),
+      scenario_(scenario),
+      nobody_(std::make_unique<Nobody>()),
+      carrier_(carrier == nullptr ? *nobody_ : *carrier),
+      on_reader_(std::move(on_reader)),
+      topics_(scenario, world.names()) {
+    for (const scenario::Client& client : scenario.clients) {
+        if (client.profile != scenario::Client::outside) continue;
+        auto& expected = programs_[client.id] = std::make_unique<Program>();
+        expected->name = client.id;
+        add_node(*expected);
+    }
+}
+
+Guests::~Guests() = default;
+
+Guests::Program& Guests::program(const std::string& client_id) {
+    std::unique_ptr<Program>& known = programs_[client_id];
+    if (known) return *known;
+    known = std::make_unique<Program>();
+    Program& fresh = *known;
+    fresh.name = program_name(client_id);
+    while (world_.find(fresh.name) || scenario::is_reserved_name(fresh.name))
+        fresh.name += " (outside)";
+    add_node(fresh);
+    return fresh;
+}
+
+void Guests::add_node(Program& fresh) {
+    fresh.memory.on_group = [this, &fresh](const std::string& group) {
+        on_reader_(world_.names().intern(fresh.name), group);
+    };
+    fresh.memory.on_second_group = [this, &fresh](const std::string& group) {
+        advice_.push_back(
+            fmt::format("{} reads for the groups {} and {}, and the checks count both as one: give "
+                        "each consumer a client.id of its own",
+                        fresh.name, program_name(fresh.memory.group), program_name(group)));
+    };
+    fresh.node = world_.add_node({.name = fresh.name, .make = [this, &fresh](core::Env& env) {
+                                      return std::make_unique<Guest>(env, fresh.memory, carrier_);
+                                  }});
+    on_reader_(world_.names().intern(fresh.name), "");
+}
+
+void Guests::receive(const GuestInput& input) {
+    switch (input.kind) {
+        case GuestInput::Kind::open: open(input); return;
+        case GuestInput::Kind::frame:
+            if (const auto at = links_.find(input.link); at != links_.end())
+                world_.call(at->second->node,
+                            [link = input.link, frame = input.frame](core::Handler& handler) {
+                                as<Guest>(handler).send(link, frame);
+                            });
+            return;
+        case GuestInput::Kind::close: close(input.link); return;
+        case GuestInput::Kind::act: return;
+        case GuestInput::Kind::end: send_away(); return;
+    }
+}
+
+void Guests::open(const GuestInput& input) {
+    Program& who = program(input.program);
+    if (has_ended_ || who.is_down || input.broker >= scenario_.cluster.brokers.size()) {
+        carrier_.on_gone(input.link);
+        return;
+    }
+    if (!world_.has_process(who.node)) world_.start(who.node);
+    links_[input.link] = &who;
+    who.links.insert(input.link);
+    world_.call(who.node,
+                [link = input.link,
+                 broker = core::Endpoint{scenario_.cluster.brokers[input.broker].id, outside_port}](
+                    core::Handler& handler) { as<Guest>(handler).open(link, broker); });
+}
+
+void Guests::close(GuestLink link) {
+    const auto at = links_.find(link);
+    if (at == links_.end()) return;
+    Program& who = *at->second;
+    world_.call(who.node, [link](core::Handler& handler) { as<Guest>(handler).close(link); });
+    who.links.erase(link);
+    links_.erase(at);
+}
+
+void Guests::send_away() {
+    has_ended_ = true;
+    for (const auto& [client_id, who] : programs_)
+        if (world_.has_process(who->node)) world_.shutdown(who->node);
+}
+
+void Guests::on_event(const trace::Event& event) {
+    topics_.on_event(event);
+    const bool is_struck = std::holds_alternative<trace::NodeCrashed>(event.payload);
+    const bool is_back = std::holds_alternative<trace::NodeStarted>(event.payload);
+    if (!is_struck && !is_back) return;
+    for (const auto& [client_id, who] : programs_) {
+        if (world_.names().text(event.node) != who->name) continue;
+        who->is_down = is_struck;
+        if (is_back) return;
+        for (const GuestLink link : std::exchange(who->links, {})) {
+            links_.erase(link);
+            carrier_.on_gone(link);
+        }
+    }
+}
+
+void Guests::add_to(scenario::Scenario& scenario) const {
+    topics_.add_to(scenario);
+    for (const auto& [client_id, who] : programs_) {
+        scenario::Client& client = part_of_program(scenario, who->name);
+        scenario.came.producers_share_a_name |= who->memory.has_several_producers;
+        if (const auto acks = who->memory.acks) {
+            client.producer.emplace();
+            client.producer->config["acks"] = *acks < 0 ? "all" : std::to_string(*acks);
+            client.producer->config["enable.idempotence"] =
+                who->memory.is_idempotent ? "true" : "false";
+        }
+        if (!who->memory.read_topics.empty()) {
+            client.consumer.emplace();
+            if (!who->memory.group.empty()) client.consumer->config["group.id"] = who->memory.group;
+            for (const trace::Name topic : who->memory.read_topics)
+                if (scenario.topic(world_.names().text(topic)) != nullptr)
+                    client.consumer->subscribe.emplace_back(world_.names().text(topic));
+        }
+    }
+}
+
+std::vector<std::string> Guests::present() const {
+    std::vector<std::string> names;
+    for (const auto& [client_id, who] : programs_)
+        if (!who->links.empty()) names.push_back(who->name);
+    return names;
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,116 @@
+#pragma once
+// Programs from outside that take part in a run. What they do comes as inputs, each with its stamp,
+// and nothing else of them is visible inside: a recording of the inputs is the same run again,
+// without them.
+
+#include "core/base/time.h"
+#include "core/env/network.h"
+#include "core/trace/events.h"
+#include "sim/run/guest_topics.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/guest/guest_link.h"
+#include "sim/world/guest/guest_witness.h"
+#include "sim/world/node/world.h"
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace brokerscope::sim {
+
+struct GuestInput {
+    enum class Kind : std::uint8_t {
+        open,   ///< `program` connects to `broker`
+        frame,  ///< it sends a request
+        close,  ///< it closes, or its process died
+        act,    ///< whoever steers the run asks for a fault
+        end     ///< nobody will come any more: the story is over
+    };
+    Kind kind = Kind::end;
+    GuestLink link;
+    std::string program;      ///< by its client.id
+    std::size_t broker = 0;   ///< its place in the scenario
+    core::SharedBytes frame;  ///< without the length in front
+    std::string text;         ///< of an act: a fault as a scenario file writes it
+    std::shared_ptr<const scenario::Fault> fault;  ///< and what it means
+};
+struct StampedGuestInput {
+    scenario::AtInstant at;
+    GuestInput input;
+};
+
+/// What makes a run open to the outside. Its story ends when it is told to
+/// (`GuestInput::Kind::end`).
+struct Outside {
+    std::vector<core::Endpoint> advertised;            ///< where programs reach each broker
+    std::vector<StampedGuestInput> inputs;             ///< of a recording
+    std::shared_ptr<const scenario::Scenario> before;  ///< the scenario before anybody came
+};
+
+/// On which port of its node a broker listens for programs from outside.
+inline constexpr std::int32_t outside_port = 9094;
+
+/// A client.id as it is shown: a program may call itself anything.
+std::string program_name(std::string_view client_id);
+/// The client of this name; one that nobody had foreseen is added.
+scenario::Client& part_of_program(scenario::Scenario& scenario, const std::string& name);
+
+class Guests {
+public:
+    /// `world`, `scenario` and `carrier` outlive it. `on_reader(node, group)`: a program is
+    /// new, or has named the group for which it reads.
+    Guests(World& world, const scenario::Scenario& scenario, GuestCarrier* carrier,
+           std::function<void(core::trace::Name node, const std::string& group)> on_reader);
+    ~Guests();
+
+    /// Pre: it is no act.
+    void receive(const GuestInput& input);
+    void on_event(const core::trace::Event& event);
+
+    /// The story is over: all of them are sent away.
+    bool has_ended() const { return has_ended_; }
+    GuestTopics& topics() { return topics_; }
+    const GuestTopics& topics() const { return topics_; }
+    /// Adds the programs, and the topics that they made, to what the scenario knows.
+    void add_to(scenario::Scenario& scenario) const;
+    /// Lines for whoever runs the programs: which of them the checks cannot tell apart.
+    const std::vector<std::string>& advice() const { return advice_; }
+    /// Names of those that are there.
+    std::vector<std::string> present() const;
+
+private:
+    struct Program {
+        std::string name;
+        NodeId node;
+        GuestMemory memory;
+        bool is_down = false;  ///< a fault took it: it is let in when the fault has ended
+        std::set<GuestLink> links;
+    };
+    /// Carries to nobody, where there is nobody.
+    class Nobody;
+
+    Program& program(const std::string& client_id);
+    void add_node(Program& program);
+    void open(const GuestInput& input);
+    void close(GuestLink link);
+    void send_away();
+
+    World& world_;
+    const scenario::Scenario& scenario_;
+    std::unique_ptr<Nobody> nobody_;
+    GuestCarrier& carrier_;
+    std::function<void(core::trace::Name, const std::string&)> on_reader_;
+    std::map<std::string, std::unique_ptr<Program>> programs_;  ///< by client.id
+    std::map<GuestLink, Program*> links_;
+    GuestTopics topics_;
+    std::vector<std::string> advice_;
+    bool has_ended_ = false;
+};
+
+}  // namespace brokerscope::sim

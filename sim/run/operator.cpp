@@ -1,0 +1,63 @@
+#include "sim/run/operator.h"
+
+#include "sim/run/builder.h"
+#include "sim/run/process_of.h"
+#include "sim/world/app/application.h"
+
+#include <utility>
+
+namespace brokerscope::sim {
+
+core::ErrorCode Operator::elect(core::Handler& controller, const core::TopicPartition& partition,
+                                core::BrokerId leader, bool unclean) {
+    auto& own = as<core::Controller>(controller);
+    if (leader == core::no_broker) {
+        const auto* known = own.image().find_partition(partition);
+        if (known == nullptr || known->replicas.empty())
+            return core::ErrorCode::unknown_topic_or_partition;
+        leader = known->replicas.front();
+    }
+    return own.elect(partition, leader, unclean);
+}
+
+void Operator::carry_out(const scenario::Action& action, core::trace::EventId cause,
+                         std::function<void()> done) {
+    if (const auto* more = std::get_if<scenario::SendMore>(&action.what)) {
+        const NodeId client = world_.node(more->client);
+        if (!world_.has_process(client)) return;
+        done();
+        return world_.call(
+            client,
+            [entry = more->entry](core::Handler& handler) { as<Application>(handler).send(entry); },
+            cause);
+    }
+    if (const auto* create = std::get_if<scenario::CreateTopic>(&action.what)) {
+        add_task(tasks_, create->topic);
+        done();
+    } else if (const auto* removal = std::get_if<scenario::DeleteTopic>(&action.what)) {
+        tasks_.orders.push_back({TopicRemoval{removal->topic}, std::move(done)});
+    } else if (const auto* growth = std::get_if<scenario::AddPartitions>(&action.what)) {
+        tasks_.orders.push_back(
+            {core::CreatePartitionsRequest::CreatePartitionsTopic{growth->topic, growth->to, {}},
+             std::move(done)});
+    } else if (const auto* deletion = std::get_if<scenario::DeleteRecords>(&action.what)) {
+        tasks_.orders.push_back({*deletion, std::move(done)});
+    } else if (const auto* reset = std::get_if<scenario::ResetOffsets>(&action.what)) {
+        tasks_.orders.push_back({*reset, std::move(done)});
+    } else if (const auto* set = std::get_if<scenario::SetQuota>(&action.what)) {
+        tasks_.orders.push_back({quota_request(set->clients, set->quota), std::move(done)});
+    }
+    const NodeId admin = world_.node("admin");
+    if (!world_.has_process(admin)) return world_.start(admin, cause);
+    world_.call(admin, [](core::Handler& handler) { as<Admin>(handler).ask(); }, cause);
+}
+
+void Operator::on_event(const core::trace::Event& event) {
+    if (!std::holds_alternative<core::trace::NodeStopped>(event.payload) || tasks_.are_done())
+        return;
+    const NodeId admin = world_.node("admin");
+    if (world_.names().text(event.node) != world_.name(admin)) return;
+    world_.at(world_.now(), Rank::story, [this, admin] { world_.start(admin); });
+}
+
+}  // namespace brokerscope::sim

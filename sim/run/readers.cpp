@@ -1,0 +1,168 @@
+#include "sim/run/readers.h"
+
+#include <algorithm>
+#include <variant>
+
+namespace brokerscope::sim {
+
+namespace trace = core::trace;
+
+Readers::Readers(const scenario::Scenario& scenario, trace::NameTable& names,
+                 const Replication& replication)
+    : replication_(replication) {
+    for (ClientIndex i = 0; i < scenario.clients.size(); ++i) {
+        const scenario::Client& client = scenario.clients[i];
+        if (!client.consumer) continue;
+        const trace::Name node = names.intern(client.id);
+        const std::string group = client.consumer->group();
+        Consumer& consumer = consumers_[i];
+        consumer.scope = scopes_.size();
+        if (!group.empty())
+            consumer.scope =
+                scope_of_group_.try_emplace(names.intern(group), scopes_.size()).first->second;
+        if (consumer.scope == scopes_.size()) scopes_.emplace_back().is_group = !group.empty();
+        scope_of_node_[node] = consumer.scope;
+        for (const std::string& topic : client.consumer->subscribe)
+            consumer.subscribed.insert(names.intern(topic));
+        for (const core::TopicPartition& partition : client.consumer->assign)
+            consumer.assigned.insert({names.intern(partition.topic), partition.partition});
+        for (const trace::Name topic : consumer.subscribed)
+            readers_of_[topic].insert(consumer.scope);
+        for (const trace::Partition partition : consumer.assigned)
+            readers_of_[partition.topic].insert(consumer.scope);
+    }
+}
+
+void Readers::on_event(const trace::Event& event) {
+    std::visit([&](const auto& fact) { on(event, fact); }, event.payload);
+}
+
+Readers::Scope& Readers::judge(ClientIndex consumer) {
+    for (const trace::Partition partition : moved_)
+        for (const std::size_t reader : readers_of_[partition.topic])
+            change(scopes_[reader], partition);
+    moved_.clear();
+    Scope& scope = scopes_[consumers_.at(consumer).scope];
+    for (const trace::Partition partition : scope.changed) {
+        Progress& progress = scope.partitions.at(partition);
+        progress.has_changed = false;
+        judge(scope, partition, progress);
+    }
+    scope.changed.clear();
+    return scope;
+}
+
+void Readers::judge(Scope& scope, trace::Partition partition, const Progress& progress) const {
+    const auto note = [&](std::set<trace::Partition>& open, bool is_open) {
+        if (is_open)
+            open.insert(partition);
+        else
+            open.erase(partition);
+    };
+    const ReaderProgress& reader = progress.reader;
+    const bool exists = !deleted_.contains(partition);
+    const core::Offset end = replication_.committed(partition);
+    // A group may have committed more than a topic holds that was made anew: whoever goes on there
+    // is set back first.
+    const bool is_beyond = scope.is_group && reader.position > end;
+    note(scope.unread, exists && (std::max(reader.position, core::Offset{0}) < end || is_beyond));
+    note(scope.uncommitted, exists && progress.has_polled && reader.committed < reader.position);
+    note(scope.ownerless, exists && progress.was_read && reader.owner == trace::Name{});
+}
+
+bool Readers::has_read_all(ClientIndex client) {
+    const Consumer& consumer = consumers_.at(client);
+    return std::ranges::none_of(judge(client).unread, [&](trace::Partition partition) {
+        return consumer.subscribed.contains(partition.topic) ||
+               consumer.assigned.contains(partition);
+    });
+}
+
+bool Readers::has_committed_all(ClientIndex client) { return judge(client).uncommitted.empty(); }
+
+bool Readers::has_owners(ClientIndex client) { return judge(client).ownerless.empty(); }
+
+Readers::Progress& Readers::change(Scope& scope, trace::Partition partition) {
+    Progress& progress = scope.partitions[partition];
+    if (!std::exchange(progress.has_changed, true)) scope.changed.push_back(partition);
+    return progress;
+}
+
+Readers::Told Readers::told_by(trace::Name node, trace::Partition partition) {
+    const auto known = scope_of_node_.find(node);
+    if (known == scope_of_node_.end()) return {};
+    Scope& scope = scopes_[known->second];
+    scope.was_met = true;
+    Progress& progress = change(scope, partition);
+    progress.was_read = true;
+    return {&progress, scope.is_group ? node : trace::Name{}};
+}
+
+void Readers::on(const trace::Event& event, const trace::RecordPolled& fact) {
+    const auto [progress, member] = told_by(event.node, fact.partition);
+    if (progress == nullptr) return;
+    progress->reader.poll(member, fact.offset + fact.count);
+    progress->has_polled = true;
+}
+
+void Readers::on(const trace::Event& event, const trace::PositionReset& fact) {
+    const auto [progress, member] = told_by(event.node, fact.partition);
+    if (progress != nullptr) progress->reader.reset(member, fact.to);
+}
+
+void Readers::on(const trace::Event& event, const trace::PartitionAcquired& fact) {
+    const auto [progress, member] = told_by(event.node, fact.partition);
+    if (progress != nullptr) progress->reader.acquire(member);
+}
+
+void Readers::on(const trace::Event& event, const trace::PartitionRevoked& fact) {
+    const auto [progress, member] = told_by(event.node, fact.partition);
+    if (progress != nullptr) progress->reader.give_up(member);
+}
+
+/// The process of a consumer is gone: what it had is nobody's.
+void Readers::leave(trace::Name node) {
+    const auto known = scope_of_node_.find(node);
+    if (known == scope_of_node_.end() || !scopes_[known->second].is_group) return;
+    Scope& scope = scopes_[known->second];
+    scope.was_met = true;
+    for (auto& [partition, progress] : scope.partitions)
+        if (progress.reader.owner == node) change(scope, partition).reader.give_up(node);
+}
+
+void Readers::on(const trace::Event& event, const trace::CoordinatorStarted&) {
+    coordinators_.start(event.node, event.id);
+}
+
+void Readers::on(const trace::Event& event, const trace::OffsetsCommitted& fact) {
+    const auto known = scope_of_group_.find(fact.group);
+    if (known == scope_of_group_.end()) return;
+    Scope& scope = scopes_[known->second];
+    if (!scope.was_met || !coordinators_.is_current(event.node, scope.coordinated_since)) return;
+    Progress& progress = change(scope, fact.partition);
+    progress.was_read = true;
+    progress.reader.commit(fact.client, fact.offset);
+}
+
+void Readers::on(const trace::Event&, const trace::HwAdvanced& fact) {
+    moved_.insert(fact.partition);
+}
+
+/// The first leader after a deletion: from here on the name means another log.
+void Readers::on(const trace::Event&, const trace::LeaderStarted& fact) {
+    moved_.insert(fact.partition);
+    if (deleted_.erase(fact.partition) == 0) return;
+    for (const std::size_t reader : readers_of_[fact.partition.topic])
+        change(scopes_[reader], fact.partition) = {.has_changed = true};
+}
+
+void Readers::on(const trace::Event&, const trace::TopicDeleted& fact) {
+    for (const std::size_t reader : readers_of_[fact.topic])
+        for (const auto& [partition, progress] : scopes_[reader].partitions)
+            if (partition.topic == fact.topic) {
+                deleted_.insert(partition);
+                moved_.insert(partition);
+            }
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,422 @@
+#include "sim/run/run.h"
+
+#include "core/broker/broker.h"
+#include "core/controller/controller.h"
+#include "sim/run/disk_audit.h"
+#include "sim/run/process_of.h"
+#include "sim/world/app/auditor.h"
+
+#include <algorithm>
+#include <set>
+
+namespace brokerscope::sim {
+
+namespace {
+
+constexpr core::Instant story_start{0};
+/// How often a run looks whether a phase is over.
+constexpr core::Duration look_interval = core::milliseconds(50);
+/// How long a cluster may need to come to rest after the faults (the liveness bound).
+constexpr core::Duration audit_limit = core::seconds(600);
+/// How long a run that goes on writing may take to a moment at which nothing is on its way.
+constexpr core::Duration calm_limit = core::seconds(10);
+/// Beyond them a second thread is worth its start.
+constexpr std::uint64_t events_of_a_short_run = 50'000;
+
+/// Those who joined an earlier run come again by themselves, and show again what they do.
+scenario::Scenario without_joined(scenario::Scenario scenario) {
+    std::erase_if(scenario.clients, [](const scenario::Client& client) {
+        return client.profile == scenario::Client::joined;
+    });
+    for (scenario::Client& client : scenario.clients) {
+        if (!client.is_real()) continue;
+        client.producer.reset();
+        client.consumer.reset();
+    }
+    return scenario;
+}
+
+}  // namespace
+
+Run::Run(scenario::Scenario scenario, RunOptions options)
+    : scenario_(without_joined(std::move(scenario))),
+      options_(std::move(options)),
+      world_(world_options(scenario_)),
+      observers_(world_.names(), {.record = options_.record,
+                                  .store_trace = options_.store_trace,
+                                  .run_checks = options_.run_checks}),
+      disks_(world_, scenario_),
+      directory_(records_, world_.names()),
+      operator_(world_, admin_tasks_),
+      boot_(scenario_, world_.names()),
+      kinds_seen_(trace::kind_count, false) {
+    for (const scenario::Fault& edit : options_.edits) add_growth(scenario_, edit.action);
+    if (options_.record || options_.run_checks) world_.subscribe(observers_);
+    if (options_.listener != nullptr) world_.subscribe(*options_.listener);
+    world_.subscribe(*this);
+    if (options_.tap != nullptr) world_.network().set_tap(options_.tap);
+    for (const scenario::Client& client : scenario_.clients)
+        if (client.consumer && RecordDirectory::is_needed(*client.consumer)) records_.begin();
+    add_nodes(world_, scenario_, scenario_.seed, memories_, directory_, admin_tasks_,
+              scenario_.came.outside.get());
+    set_groups(scenario_, world_.names(), observers_.history());
+    if (scenario_.came.outside || expects_programs())
+        guests_ = std::make_unique<Guests>(world_, scenario_, options_.carrier,
+                                           [this](trace::Name node, const std::string& group) {
+                                               observers_.history().set_only_polls(node);
+                                               if (!group.empty())
+                                                   observers_.history().set_group(
+                                                       node, world_.names().intern(group));
+                                           });
+    set_rules();
+    // Any program may ask for one, by ElectLeaders or by a setting.
+    if (scenario_.came.outside) observers_.invariants().allow_unclean_elections();
+    for (const auto* faults : {&scenario_.faults, &options_.edits})
+        for (const scenario::Fault& fault : *faults)
+            if (asks_unclean_election(fault.action))
+                observers_.invariants().allow_unclean_elections();
+    injector_ = std::make_unique<Injector>(
+        world_, scenario_, records_, Operator::elect,
+        [this](const scenario::Action& action, trace::EventId cause, std::function<void()> done) {
+            operator_.carry_out(action, cause, std::move(done));
+        });
+    rest_ = std::make_unique<Rest>(world_, scenario_, admin_tasks_, *injector_);
+    edits_ = std::make_unique<Edits>(world_, outer_acts());
+    begin_boot();
+}
+
+Run::~Run() = default;
+
+/// What was done to this run before, in its order.
+std::vector<OuterAct> Run::outer_acts() {
+    std::vector<OuterAct> acts;
+    for (const scenario::Fault& edit : options_.edits)
+        acts.push_back(
+            {std::get<scenario::AtInstant>(edit.trigger), [this, &edit] { injector_->act(edit); }});
+    const Outside* outside = scenario_.came.outside.get();
+    if (outside == nullptr || outside->inputs.empty()) return acts;
+    for (const StampedGuestInput& came : outside->inputs)
+        acts.push_back({came.at, [this, &came] { take(came.input); }});
+    std::ranges::stable_sort(acts, {}, [](const OuterAct& act) { return act.at.at; });
+    return acts;
+}
+
+void Run::set_rules() {
+    const scenario::Scenario whole = whole_scenario();
+    observers_.invariants().set_rules(partition_rules(whole, world_.names()),
+                                      rule_of_internal_topics(whole));
+}
+
+void Run::look_at_topics() {
+    const auto* controller =
+        process_of<core::Controller>(world_, world_.node(scenario_.cluster.controllers.front().id));
+    if (guests_->topics().look(controller == nullptr ? nullptr : &controller->image())) set_rules();
+}
+
+bool Run::expects_programs() const {
+    return std::ranges::any_of(scenario_.clients, [](const scenario::Client& client) {
+        return client.profile == scenario::Client::outside;
+    });
+}
+
+scenario::Scenario Run::whole_scenario() const {
+    scenario::Scenario whole = scenario_;
+    if (guests_) guests_->add_to(whole);
+    return whole;
+}
+
+scenario::Scenario Run::judged_scenario() const {
+    scenario::Scenario whole = whole_scenario();
+    whole.faults.insert(whole.faults.end(), acts_.begin(), acts_.end());
+    return whole;
+}
+
+scenario::AtInstant Run::next_stamp() {
+    world_.run_before(world_.now() + core::nanoseconds(1));
+    return {world_.now(), static_cast<std::int64_t>(world_.inputs())};
+}
+
+void Run::receive(const GuestInput& input) {
+    if (has_ended()) return;
+    const scenario::AtInstant at = next_stamp();
+    if (options_.keep_inputs) received_.push_back({at, input});
+    take(input);
+}
+
+void Run::take(const GuestInput& input) {
+    if (input.kind != GuestInput::Kind::act) return guests_->receive(input);
+    acts_.push_back(*input.fault);
+    do_edit(*input.fault);
+}
+
+void Run::do_edit(const scenario::Fault& edit) {
+    add_growth(scenario_, edit.action);
+    set_rules();
+    if (asks_unclean_election(edit.action)) observers_.invariants().allow_unclean_elections();
+    injector_->act(edit);
+}
+
+void Run::on_event(const trace::Event& event) {
+    kinds_seen_[event.payload.index()] = true;
+    records_.on_event(event);
+    rest_->on_event(event);
+    operator_.on_event(event);
+    if (guests_) guests_->on_event(event);
+    if (phase_ == trace::Phase::boot) boot_.on_event(event);
+    if (scenario_.until && !until_seen_ && phase_ == trace::Phase::story)
+        until_seen_ = injector_->matches(*scenario_.until, event);
+}
+
+trace::EventId Run::enter(trace::Phase phase) {
+    phase_ = phase;
+    phase_since_ = world_.now();
+    return world_.emit(trace::RunPhase{phase});
+}
+
+void Run::begin_boot() {
+    world_.at(world_.now(), Rank::story, [this] {
+        enter(trace::Phase::boot);
+        for (const scenario::Controller& controller : scenario_.cluster.controllers)
+            world_.start(world_.node(controller.id));
+        for (const scenario::Broker& broker : scenario_.cluster.brokers)
+            world_.start(world_.node(broker.id));
+        for (const scenario::Service& service : scenario_.services)
+            world_.start(world_.node(service.id));
+        world_.start(world_.node("admin"));
+    });
+    world_.at(story_start, Rank::story, [this] { begin_story(); });
+}
+
+std::string Run::missing_at_boot() const {
+    std::string missing = boot_.missing();
+    const auto* admin = process_of<Admin>(world_, world_.node("admin"));
+    if (admin != nullptr && !admin->is_done())
+        missing += (missing.empty() ? "" : "; ") + admin->complaint();
+    return missing;
+}
+
+void Run::begin_story() {
+    boot_error_ = missing_at_boot();
+    world_.shutdown(world_.node("admin"));
+    if (!boot_error_.empty()) return end();
+    enter(trace::Phase::story);
+    disks_.begin();
+    for (const scenario::Client& client : scenario_.clients)
+        if (!client.dormant)
+            world_.at(story_start + client.start, Rank::story,
+                      [this, node = world_.node(client.id)] { world_.start(node); });
+    injector_->begin_story();
+    look_again();
+}
+
+void Run::begin_settling() {
+    if (scenario_.settle == scenario::Settle::none) return begin_audit();
+    enter(trace::Phase::settle);
+    injector_->settle(scenario_.settle);
+    look_again();
+}
+
+void Run::begin_audit() {
+    const bool had_time = phase_ == trace::Phase::settle &&
+                          scenario_.settle == scenario::Settle::all &&
+                          !has_endless_fault(scenario_.faults) &&
+                          !has_endless_fault(options_.edits) && !has_endless_fault(acts_);
+    disks_.end();
+    const trace::EventId began = enter(trace::Phase::audit);
+    if (had_time && !observers_.invariants().replicas_are_equal())
+        observers_.invariants().add_unsettled(began, world_.now());
+    for (const scenario::Broker& broker : scenario_.cluster.brokers)
+        world_.call(world_.node(broker.id),
+                    [](core::Handler& handler) { as<core::Broker>(handler).emit_digests(); });
+    committed_audit_.emplace(world_, observers_.invariants());
+    const NodeId auditor = world_.add_node(
+        {.name = "auditor", .make = [this](core::Env& env) {
+             return std::make_unique<Auditor>(
+                 env, brokers_in_touch(), partitions_of(whole_scenario()), groups_with_offsets());
+         }});
+    world_.start(auditor);
+    look_again();
+}
+
+/// Whom a fault without an end has cut off sends the auditor to leaders that are none any more.
+std::vector<core::Endpoint> Run::brokers_in_touch() {
+    std::vector<core::Endpoint> all = broker_endpoints(scenario_);
+    std::vector<core::Endpoint> in_touch = all;
+    std::erase_if(in_touch, [&](const core::Endpoint& broker) {
+        const trace::Name* name = world_.names().find(broker.host);
+        return name != nullptr && observers_.invariants().is_deposed_unheard(*name);
+    });
+    return in_touch.empty() ? all : in_touch;
+}
+
+/// Without a commit nobody is asked: looking for a coordinator makes the topic that it keeps.
+std::vector<std::string> Run::groups_with_offsets() const {
+    std::set<std::string> groups;
+    if (kinds_seen_[*trace::kind_index(trace::OffsetsCommitted::kind_name)])
+        for (const scenario::Client& client : whole_scenario().clients)
+            if (client.consumer && !client.consumer->group().empty())
+                groups.insert(client.consumer->group());
+    return {groups.begin(), groups.end()};
+}
+
+void Run::judge_disks(trace::EventId ended) {
+    for (std::string& fault : audit_disks(world_, whole_scenario(), observers_.invariants()))
+        observers_.invariants().add_stored_fault(ended, world_.now(), std::move(fault));
+    const auto* auditor = process_of<Auditor>(world_, world_.node("auditor"));
+    if (auditor == nullptr) return;
+    for (std::string& fault : committed_audit_->compare(auditor->committed()))
+        observers_.invariants().add_committed_fault(ended, world_.now(), std::move(fault));
+}
+
+void Run::end() {
+    const trace::EventId ended = enter(trace::Phase::ended);
+    if (options_.run_checks && boot_error_.empty()) judge_disks(ended);
+    // The step that ends a run may go on to one more input: nobody listens to it.
+    world_.unsubscribe(observers_);
+    world_.unsubscribe(*this);
+    if (options_.listener != nullptr) world_.unsubscribe(*options_.listener);
+    world_.network().set_tap(nullptr);
+    observers_.recorder().finish();
+}
+
+void Run::look_again() {
+    world_.at(world_.now() + look_interval, Rank::story, [this] { look(); });
+}
+
+void Run::look() {
+    const core::Duration spent = world_.now() - phase_since_;
+    switch (phase_) {
+        case trace::Phase::story: {
+            if (scenario_.came.outside) {
+                look_at_topics();
+                if (guests_->has_ended()) return begin_settling();
+                break;
+            }
+            const bool out_of_time = world_.now() >= story_start + scenario_.duration;
+            const bool over = scenario_.until ? until_seen_ : rest_->is_story_over();
+            reached_duration_ = out_of_time && !over;
+            if (over || out_of_time) return begin_settling();
+            break;
+        }
+        case trace::Phase::settle:
+            if (rest_->is_complete()) return begin_audit();
+            // Who never comes to an end goes on to write: replicas are compared between two writes.
+            if (spent >= settle_limit + calm_limit ||
+                (spent >= settle_limit && rest_->replicas_agree())) {
+                reached_duration_ = true;
+                return begin_audit();
+            }
+            break;
+        case trace::Phase::audit: {
+            const auto* auditor = process_of<Auditor>(world_, world_.node("auditor"));
+            if (auditor == nullptr || auditor->is_done() || spent >= audit_limit) return end();
+            break;
+        }
+        case trace::Phase::boot:
+        case trace::Phase::ended: return;
+    }
+    look_again();
+}
+
+bool Run::step() {
+    if (has_ended()) return false;
+    edits_->apply_due();
+    world_.step();
+    return !has_ended();
+}
+
+bool Run::run_until(core::Instant until) {
+    while (!has_ended()) {
+        edits_->apply_due(until);
+        if (world_.next_time() > until) {
+            world_.run_until(until);
+            return true;
+        }
+        world_.step(until);
+    }
+    return false;
+}
+
+void Run::finish(const std::function<bool()>& go_on) {
+    constexpr std::uint64_t ask_every = 8192;
+    const auto work = [this] { return inputs() + events(); };
+    for (std::uint64_t next_ask = work(); step();) {
+        if (work() < next_ask) continue;
+        next_ask = work() + ask_every;
+        if (events() > events_of_a_short_run) observers_.lag();
+        if (go_on && !go_on()) break;
+    }
+    observers_.keep_up();
+    if (has_ended()) run_others(go_on);
+}
+
+void Run::run_others(const std::function<bool()>& go_on) {
+    if (!boot_error_.empty() || !options_.run_checks) return;
+    for (const auto& [variant, scenario] : scenario_.others.by_variant) {
+        if (others_.contains(variant) || is_given_up_) continue;
+        scenario::Scenario other = *scenario;
+        other.seed = scenario_.seed;
+        Run run(std::move(other), {.record = false, .edits = options_.edits});
+        run.finish([&] {
+            is_given_up_ = go_on && !go_on();
+            return !is_given_up_;
+        });
+        if (!is_given_up_) others_[variant] = run.figures();
+    }
+}
+
+const std::map<std::string, MetricValues>& Run::figures_of_others() {
+    ASSERT(has_ended());
+    run_others({});
+    return others_;
+}
+
+scenario::Fault Run::edit(scenario::Action action, scenario::End end) {
+    scenario::Fault fault;
+    fault.trigger = next_stamp();
+    fault.action = std::move(action);
+    fault.end = std::move(end);
+    do_edit(fault);
+    return fault;
+}
+
+MetricValues Run::untraced_figures() {
+    MetricValues values = disks_.values();
+    const Traffic& traffic = observers_.metrics().traffic();
+    if (const std::int64_t written = traffic.written_bytes(); written > 0) {
+        const std::int64_t in_frames =
+            traffic.framed_bytes() * (scenario_.cluster.cpu.four_copies ? 4 : 1);
+        values["copies"] = (in_frames + disks_.copied_bytes() + written / 2) / written;
+    }
+    return values;
+}
+
+MetricValues Run::figures() {
+    MetricValues values = untraced_figures();
+    values.merge(observers_.metrics().values(end_or_now()));
+    return values;
+}
+
+Report Run::report() {
+    if (has_ended()) run_others({});
+    const scenario::Scenario whole = judged_scenario();
+    const Judgement judgement =
+        judgement_of(whole, world_.names(), observers_.history(), observers_.invariants());
+    return make_report(whole, {.history = observers_.history(),
+                               .invariants = observers_.invariants(),
+                               .names = world_.names(),
+                               .checks = judge(judgement),
+                               .metrics = figures(),
+                               .others = others_,
+                               .faults = injector_->ledger(),
+                               .kinds_seen = kinds_seen_,
+                               .seed = scenario_.seed,
+                               .trace_hash = observers_.recorder().hash(),
+                               .events = observers_.recorder().event_count(),
+                               .end = end_or_now(),
+                               .reached_duration = reached_duration_,
+                               .incomplete = !has_ended() || is_given_up_ ||
+                                             (expects_programs() && !scenario_.came.outside)});
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,175 @@
+#pragma once
+// One execution of a scenario: a function of (scenario, seed, edits), told as a trace.
+//
+//   -10s boot ──▶ 0 story ──▶ settle ──▶ audit ──▶ ended
+//                 faults act   they end   what can still be read
+//
+// The story ends when its own end is reached (`until`: by default quiet, nothing left to do), or
+// with its duration. Then faults end, as `settle` says, and everything that was promised must come
+// to rest; then an auditor reads every partition. The checks listen all the way and change nothing:
+// a run without them has the same trace.
+
+#include "sim/judge/verdict/report.h"
+#include "sim/run/boot.h"
+#include "sim/run/builder.h"
+#include "sim/run/committed_audit.h"
+#include "sim/run/disk_figures.h"
+#include "sim/run/edits.h"
+#include "sim/run/guests.h"
+#include "sim/run/observers.h"
+#include "sim/run/operator.h"
+#include "sim/run/rest.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/fault/injector.h"
+#include "sim/world/node/world.h"
+
+#include <expected>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace brokerscope::sim {
+
+struct RunOptions {
+    bool record = true;       ///< false: no trace and no hash (benchmarks compare)
+    bool store_trace = true;  ///< false: only its hash
+    bool run_checks = true;   ///< false: no history, no invariants, and no verdict
+    /// What a person did, stamped (virtual time, step), in order; faults with `AtInstant`.
+    std::vector<scenario::Fault> edits;
+    /// Told each event; may be null.
+    core::trace::EventSink* listener = nullptr;
+    FrameTap* tap = nullptr;
+    /// Who carries answers to programs from outside, if the scenario is open to them (`came`);
+    /// null: nobody is there.
+    GuestCarrier* carrier = nullptr;
+    bool keep_inputs = false;  ///< of programs from outside: see `inputs_from_outside`
+};
+
+class Run final : private core::trace::EventSink {
+public:
+    /// `scenario` is kept; its seed is the run's.
+    explicit Run(scenario::Scenario scenario, RunOptions options = {});
+    ~Run() override;
+    Run(const Run&) = delete;
+    Run& operator=(const Run&) = delete;
+
+    /// Delivers one input. False once the run has ended.
+    bool step();
+    /// Runs all that is due up to and including `until`. False once the run has ended.
+    bool run_until(core::Instant until);
+    /// Runs to the end. `go_on` is asked every few thousand events; false stops there.
+    void finish(const std::function<bool()>& go_on = {});
+
+    bool has_ended() const { return phase_ == trace::Phase::ended; }
+    trace::Phase phase() const { return phase_; }
+    /// Why the cluster was not up by time 0; empty if it was. Such a run has ended.
+    const std::string& boot_error() const { return boot_error_; }
+    /// The first edit whose step has gone by without it; empty if none.
+    const std::string& stale_edit() const { return edits_->stale(); }
+
+    /// Does an edit behind everything of this instant, one nanosecond later, and returns it with
+    /// its stamp.
+    scenario::Fault edit(scenario::Action action, scenario::End end);
+
+    /// A program from outside does something now. Pre: this run is open to them.
+    void receive(const GuestInput& input);
+    const std::vector<StampedGuestInput>& inputs_from_outside() const { return received_; }
+    /// Goes behind all that this instant holds: there the stamp alone says where an edit or an
+    /// input stands.
+    scenario::AtInstant next_stamp();
+    /// A row a fault so far, those of edits behind the scenario's.
+    const std::vector<FaultRow>& faults() const { return injector_->ledger(); }
+    /// Somebody will ask for `match` from now on.
+    void prepare(const scenario::EventMatch& match) {
+        if (match.record) records_.begin();
+    }
+    /// Does `event` fit `match`, by what is known now?
+    bool matches(const scenario::EventMatch& match, const trace::Event& event) {
+        return injector_->matches(match, event);
+    }
+    /// Null: nobody comes from there.
+    const Guests* guests() const { return guests_.get(); }
+    /// The scenario with whoever came from outside, and the topics that they made.
+    scenario::Scenario whole_scenario() const;
+    /// The same, and what was asked for from outside among its faults: what a verdict rests on.
+    scenario::Scenario judged_scenario() const;
+
+    core::Instant now() const { return world_.now(); }
+    std::uint64_t inputs() const { return world_.inputs(); }
+    const scenario::Scenario& scenario() const { return scenario_; }
+    const std::vector<scenario::Fault>& edits() const { return options_.edits; }
+    World& world() { return world_; }
+    /// How many events there were.
+    std::uint64_t events() const { return world_.event_count(); }
+    Recorder& recorder() { return observers_.recorder(); }
+    const ClientHistory& history() { return observers_.history(); }
+    const Invariants& invariants() { return observers_.invariants(); }
+    const DiskFigures& disks() const { return disks_; }
+
+    /// The verdict on what happened so far; `incomplete` if the run has not ended. Runs the
+    /// variants that the scenario compares it with, if `finish` has not.
+    Report report();
+    /// The figures of the report that no event tells (docs/metrics.md). Pre: the checks run.
+    MetricValues untraced_figures();
+    /// All figures of the report. Pre: as above.
+    MetricValues figures();
+    /// Those of the variants that the scenario compares this run with. Pre: it has ended.
+    const std::map<std::string, MetricValues>& figures_of_others();
+
+private:
+    void on_event(const trace::Event& event) override;
+    void run_others(const std::function<bool()>& go_on);
+    std::vector<OuterAct> outer_acts();
+    void set_rules();
+    void look_at_topics();
+    /// The scenario has parts for real programs: without them nothing is to be judged.
+    bool expects_programs() const;
+    void take(const GuestInput& input);
+    void do_edit(const scenario::Fault& edit);
+
+    trace::EventId enter(trace::Phase phase);
+    void begin_boot();
+    void begin_story();
+    void begin_settling();
+    void begin_audit();
+    std::vector<core::Endpoint> brokers_in_touch();
+    std::vector<std::string> groups_with_offsets() const;
+    void judge_disks(trace::EventId ended);
+    void end();
+    void look();  // the periodic look whether a phase is over
+    void look_again();
+    std::string missing_at_boot() const;
+    core::Instant end_or_now() const { return has_ended() ? phase_since_ : world_.now(); }
+
+    scenario::Scenario scenario_;
+    RunOptions options_;
+    World world_;
+    Observers observers_;
+    DiskFigures disks_;
+    RecordIndex records_;
+    RecordDirectory directory_;
+    Memories memories_;
+    AdminTasks admin_tasks_;
+    Operator operator_;
+    std::unique_ptr<Injector> injector_;
+    std::unique_ptr<Rest> rest_;
+    std::unique_ptr<Guests> guests_;
+    std::vector<StampedGuestInput> received_;
+    std::vector<scenario::Fault> acts_;  ///< that came from outside
+    std::unique_ptr<Edits> edits_;
+    Boot boot_;
+    std::optional<CommittedAudit> committed_audit_;  ///< while the auditor asks
+    std::vector<bool> kinds_seen_;
+    trace::Phase phase_ = trace::Phase::boot;
+    core::Instant phase_since_;
+    bool until_seen_ = false;
+    bool reached_duration_ = false;
+    std::string boot_error_;
+    std::map<std::string, MetricValues> others_;  ///< by variant
+    bool is_given_up_ = false;                    ///< `finish` was told to stop
+};
+
+}  // namespace brokerscope::sim
