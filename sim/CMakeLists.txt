@@ -4,6 +4,8 @@ foreach(room scenario events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest
         judge/trace judge/view judge/check judge/guarantee judge/invariant judge/metrics judge/verdict
         tell/report tell/explain tell/scene tell/export
-        run session actions inspect serve search lesson bench cli)
+        run session actions inspect serve search
+        lesson/model lesson/challenge lesson/play lesson/publish lesson/lint
+        bench cli)
     add_subdirectory(${room})
 endforeach()

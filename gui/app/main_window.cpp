@@ -18,7 +18,7 @@
 #include "gui/panels/teacher_window.h"
 #include "gui/panels/top_bar.h"
 #include "gui/panels/verdict_panel.h"
-#include "sim/lesson/sight.h"
+#include "sim/lesson/lint/sight.h"
 
 #include <QAbstractButton>
 #include <QApplication>

@@ -9,7 +9,7 @@
 #include "gui/panels/start_page.h"
 #include "gui/panels/style.h"
 #include "gui/panels/top_bar.h"
-#include "sim/lesson/find_stop.h"
+#include "sim/lesson/model/find_stop.h"
 #include "sim/session/library.h"
 
 #include <QApplication>

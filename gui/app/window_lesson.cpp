@@ -9,7 +9,7 @@
 #include "gui/panels/start_page.h"
 #include "gui/panels/teacher_window.h"
 #include "gui/panels/top_bar.h"
-#include "sim/lesson/html_page.h"
+#include "sim/lesson/publish/html_page.h"
 #include "sim/session/library.h"
 
 #include <QApplication>

@@ -46,7 +46,7 @@ brokerscope_library(gui/panels QT COLD
         top_bar.cpp
         verdict_panel.cpp
         world_panel.cpp
-    DEPENDS sim/actions sim/inspect sim/judge/guarantee sim/tell/explain sim/lesson sim/tell/export
-            gui/models gui/canvas gui/engine sim/tell/scene sim/session sim/judge/view sim/scenario
-            core/trace core/base
+    DEPENDS sim/lesson/model sim/lesson/play sim/lesson/publish sim/actions sim/inspect
+            sim/judge/guarantee sim/tell/explain sim/tell/export gui/models gui/canvas gui/engine
+            sim/tell/scene sim/session sim/judge/view sim/scenario core/trace core/base
     LIBRARIES Qt6::Widgets fmt::fmt)

@@ -3,7 +3,7 @@
 #include "gui/engine/text.h"
 #include "gui/panels/lesson_row.h"
 #include "gui/panels/style.h"
-#include "sim/lesson/finder.h"
+#include "sim/lesson/play/finder.h"
 
 #include <QLabel>
 #include <QLineEdit>

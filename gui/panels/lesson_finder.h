@@ -3,8 +3,8 @@
 // answer it. Enter opens the first.
 
 #include "gui/engine/workspace.h"
-#include "sim/lesson/load.h"
-#include "sim/lesson/progress.h"
+#include "sim/lesson/model/load.h"
+#include "sim/lesson/play/progress.h"
 
 #include <QWidget>
 

@@ -5,7 +5,7 @@
 #include "gui/panels/setting_boxes.h"
 #include "gui/panels/style.h"
 #include "sim/actions/acts.h"
-#include "sim/lesson/challenge_words.h"
+#include "sim/lesson/model/challenge_words.h"
 
 #include <QLabel>
 #include <QProgressBar>

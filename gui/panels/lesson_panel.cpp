@@ -1,7 +1,7 @@
 #include "gui/panels/lesson_panel.h"
 
 #include "gui/panels/glossary_page.h"
-#include "sim/lesson/practice.h"
+#include "sim/lesson/play/practice.h"
 #include "sim/session/library.h"
 
 #include <QDir>

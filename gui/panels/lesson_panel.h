@@ -8,9 +8,9 @@
 #include "gui/engine/workspace.h"
 #include "gui/panels/lesson_keys.h"
 #include "gui/panels/lesson_view.h"
-#include "sim/lesson/load.h"
-#include "sim/lesson/player.h"
-#include "sim/lesson/progress.h"
+#include "sim/lesson/model/load.h"
+#include "sim/lesson/play/player.h"
+#include "sim/lesson/play/progress.h"
 
 #include <QWidget>
 

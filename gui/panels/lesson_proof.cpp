@@ -1,7 +1,7 @@
 // "It cannot be done": the lesson's panel has it proved on the worker, and tells how far that is.
 
 #include "gui/panels/lesson_panel.h"
-#include "sim/lesson/challenge_words.h"
+#include "sim/lesson/model/challenge_words.h"
 
 #include <fmt/format.h>
 

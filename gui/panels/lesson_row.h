@@ -4,8 +4,8 @@
 
 #include "gui/engine/workspace.h"
 #include "gui/panels/card_button.h"
-#include "sim/lesson/load.h"
-#include "sim/lesson/progress.h"
+#include "sim/lesson/model/load.h"
+#include "sim/lesson/play/progress.h"
 
 #include <vector>
 

@@ -7,8 +7,8 @@
 
 #include "gui/engine/workspace.h"
 #include "gui/panels/library_page.h"
-#include "sim/lesson/load.h"
-#include "sim/lesson/progress.h"
+#include "sim/lesson/model/load.h"
+#include "sim/lesson/play/progress.h"
 
 #include <QWidget>
 

@@ -5,7 +5,7 @@
 #include "gui/panels/commands.h"
 #include "gui/panels/icons.h"
 #include "gui/panels/style.h"
-#include "sim/lesson/prepared_lesson.h"
+#include "sim/lesson/model/prepared_lesson.h"
 #include "sim/tell/scene/event_sentence.h"
 #include "sim/tell/scene/visible.h"
 

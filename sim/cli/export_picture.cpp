@@ -1,8 +1,8 @@
 #include "sim/cli/export_picture.h"
 
 #include "sim/cli/command.h"
-#include "sim/lesson/html_page.h"
-#include "sim/lesson/load.h"
+#include "sim/lesson/model/load.h"
+#include "sim/lesson/publish/html_page.h"
 #include "sim/scenario/forms.h"
 #include "sim/session/library.h"
 #include "sim/tell/export/svg.h"

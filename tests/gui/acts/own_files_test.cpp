@@ -2,7 +2,7 @@
 
 #include "gui/panels/lesson_panel.h"
 #include "gui/panels/start_page.h"
-#include "sim/lesson/new_lesson.h"
+#include "sim/lesson/model/new_lesson.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <gmock/gmock.h>

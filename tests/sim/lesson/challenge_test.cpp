@@ -1,10 +1,10 @@
 // Challenges: goals, acts that count, saved solutions, and what cannot be done.
 
-#include "sim/lesson/challenge.h"
-#include "sim/lesson/challenge_words.h"
-#include "sim/lesson/exploration.h"
-#include "sim/lesson/load.h"
-#include "sim/lesson/placements.h"
+#include "sim/lesson/challenge/challenge.h"
+#include "sim/lesson/challenge/exploration.h"
+#include "sim/lesson/challenge/placements.h"
+#include "sim/lesson/model/challenge_words.h"
+#include "sim/lesson/model/load.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/session/library.h"

@@ -1,7 +1,7 @@
 // Figures of several runs in a lesson: as bars, as what makes an answer right, and in its texts.
 
-#include "sim/lesson/figure_value.h"
-#include "sim/lesson/player.h"
+#include "sim/lesson/model/figure_value.h"
+#include "sim/lesson/play/player.h"
 #include "tests/sim/lesson/lessons.h"
 
 #include <gmock/gmock.h>

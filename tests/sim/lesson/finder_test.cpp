@@ -1,6 +1,6 @@
 // A question in somebody's own words finds the lesson that answers it.
 
-#include "sim/lesson/finder.h"
+#include "sim/lesson/play/finder.h"
 #include "sim/session/library.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // Lessons are read with all that is wrong with them, and prepared: stops, answers, figures.
 
-#include "sim/lesson/find_stop.h"
+#include "sim/lesson/model/find_stop.h"
 #include "tests/sim/lesson/lessons.h"
 
 #include <gmock/gmock.h>

@@ -1,9 +1,9 @@
 #pragma once
 // The lesson of lesson.yaml, loaded and prepared once, and words of the glossary for it.
 
-#include "sim/lesson/load.h"
-#include "sim/lesson/prepared_lesson.h"
-#include "sim/lesson/written_text.h"
+#include "sim/lesson/model/load.h"
+#include "sim/lesson/model/prepared_lesson.h"
+#include "sim/lesson/model/written_text.h"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // Lessons that people bring: files and folders beside the library, in one language at first.
 
-#include "sim/lesson/html_page.h"
-#include "sim/lesson/new_lesson.h"
-#include "sim/lesson/page.h"
-#include "sim/lesson/rules.h"
+#include "sim/lesson/lint/rules.h"
+#include "sim/lesson/model/new_lesson.h"
+#include "sim/lesson/publish/html_page.h"
+#include "sim/lesson/publish/page.h"
 #include "tests/sim/lesson/lessons.h"
 
 #include <gmock/gmock.h>

@@ -1,8 +1,8 @@
 // The player, step by step: what may be seen when, and what the person's answers do.
 
-#include "sim/lesson/player.h"
+#include "sim/lesson/play/player.h"
 #include "sim/judge/view/view_timeline.h"
-#include "sim/lesson/progress.h"
+#include "sim/lesson/play/progress.h"
 #include "tests/sim/lesson/lessons.h"
 
 #include <gmock/gmock.h>

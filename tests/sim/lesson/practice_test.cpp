@@ -1,10 +1,10 @@
 // A finished lesson once more with other numbers: what is asked can be answered, and the answers
 // are those of the new run.
 
-#include "sim/lesson/practice.h"
+#include "sim/lesson/play/practice.h"
 #include "sim/judge/view/view_timeline.h"
-#include "sim/lesson/drills.h"
-#include "sim/lesson/load.h"
+#include "sim/lesson/model/load.h"
+#include "sim/lesson/play/drills.h"
 #include "sim/session/library.h"
 
 #include <gtest/gtest.h>

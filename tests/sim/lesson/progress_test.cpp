@@ -1,7 +1,7 @@
 // The file of what a person has done, across versions.
 
-#include "sim/lesson/progress.h"
-#include "sim/lesson/marks.h"
+#include "sim/lesson/play/progress.h"
+#include "sim/lesson/play/marks.h"
 
 #include <gmock/gmock.h>
 

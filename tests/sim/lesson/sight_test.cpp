@@ -1,6 +1,6 @@
 // What a lesson asks about is in the picture; the rule notices when it is not.
 
-#include "sim/lesson/sight.h"
+#include "sim/lesson/lint/sight.h"
 #include "sim/scenario/load.h"
 #include "sim/tell/scene/camera.h"
 #include "sim/tell/scene/stage.h"

@@ -1,6 +1,6 @@
 // What a lesson says is held against what stands beside it on the screen.
 
-#include "sim/lesson/wording.h"
+#include "sim/lesson/lint/wording.h"
 #include "tests/sim/lesson/lessons.h"
 
 #include <gmock/gmock.h>

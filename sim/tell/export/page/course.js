@@ -17,7 +17,7 @@ function element(tag, className, ...children) {
   return made;
 }
 
-// What was asked, as sim/lesson/finder.cpp takes it apart: words, and pairs of ideographs.
+// What was asked, as sim/lesson/play/finder.cpp takes it apart: words, and pairs of ideographs.
 function termsOf(asked) {
   const word = "[a-z0-9](?:[a-z0-9._=-]*[a-z0-9])?";
   const ideographs = "[^\\x00-\\x7f\\u2000-\\u203f\\u3000-\\u303f\\uff00-\\uff7f]+";

@@ -1,0 +1,5 @@
+brokerscope_library(sim/lesson/lint COLD
+    SOURCES rules.cpp sight.cpp wording.cpp
+    DEPENDS sim/lesson/publish sim/lesson/play sim/lesson/challenge sim/lesson/model sim/tell/scene
+            sim/tell/report sim/scenario
+    LIBRARIES fmt::fmt)
