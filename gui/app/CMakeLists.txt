@@ -14,8 +14,8 @@ brokerscope_library(gui/app QT COLD
         window_compare.cpp
         window_files.cpp
         window_lesson.cpp
-    DEPENDS sim/lesson/model sim/lesson/publish sim/lesson/lint gui/panels gui/canvas gui/engine
-            sim/session sim/judge/trace
+    DEPENDS gui/widgets gui/lesson gui/home gui/export sim/lesson/model sim/lesson/publish
+            sim/lesson/lint gui/panels gui/canvas gui/engine sim/session sim/judge/trace
     LIBRARIES Qt6::Widgets)
 
 add_executable(brokerscope-gui main.cpp)

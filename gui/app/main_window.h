@@ -12,11 +12,11 @@
 // with a key.
 
 #include "gui/engine/workspace.h"
+#include "gui/lesson/lesson_keys.h"
 #include "gui/panels/commands.h"
-#include "gui/panels/lesson_keys.h"
 #include "gui/panels/timeline_panel.h"
-#include "gui/panels/toast.h"
 #include "gui/panels/world_panel.h"
+#include "gui/widgets/toast.h"
 
 #include <QMainWindow>
 #include <QTimer>

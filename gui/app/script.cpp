@@ -4,9 +4,9 @@
 #include "gui/app/options.h"
 #include "gui/app/ui_dump.h"
 #include "gui/engine/text.h"
+#include "gui/lesson/lesson_panel.h"
 #include "gui/panels/acting.h"
 #include "gui/panels/dialogs.h"
-#include "gui/panels/lesson_panel.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

@@ -2,11 +2,11 @@
 
 #include "gui/app/main_window.h"
 #include "gui/app/script.h"
+#include "gui/export/export_dialog.h"
+#include "gui/export/film_dialog.h"
+#include "gui/lesson/lesson_panel.h"
 #include "gui/panels/dialogs.h"
 #include "gui/panels/events_panel.h"
-#include "gui/panels/export_dialog.h"
-#include "gui/panels/film_dialog.h"
-#include "gui/panels/lesson_panel.h"
 #include "gui/panels/promises_page.h"
 #include "gui/panels/serve_bar.h"
 

@@ -2,10 +2,10 @@
 
 #include "gui/app/main_window.h"
 #include "gui/engine/text.h"
+#include "gui/lesson/lesson_panel.h"
 #include "gui/panels/comparison.h"
 #include "gui/panels/differences_panel.h"
-#include "gui/panels/lesson_panel.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/style.h"
 
 #include <QMenu>
 #include <QTabWidget>

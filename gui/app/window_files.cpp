@@ -5,10 +5,10 @@
 #include "gui/app/main_window.h"
 #include "gui/app/opener.h"
 #include "gui/engine/text.h"
-#include "gui/panels/lesson_panel.h"
-#include "gui/panels/start_page.h"
-#include "gui/panels/style.h"
+#include "gui/home/start_page.h"
+#include "gui/lesson/lesson_panel.h"
 #include "gui/panels/top_bar.h"
+#include "gui/widgets/style.h"
 #include "sim/lesson/model/find_stop.h"
 #include "sim/session/library.h"
 

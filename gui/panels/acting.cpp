@@ -1,8 +1,8 @@
 #include "gui/panels/acting.h"
 
 #include "gui/panels/drag_bin.h"
-#include "gui/panels/plain_label.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/plain_label.h"
+#include "gui/widgets/style.h"
 #include "sim/actions/other_settings.h"
 
 #include <QFileDialog>

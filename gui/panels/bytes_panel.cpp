@@ -1,7 +1,7 @@
 #include "gui/panels/bytes_panel.h"
 
 #include "gui/engine/entity_ref.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/style.h"
 
 #include <QTextBrowser>
 #include <QVBoxLayout>

@@ -1,8 +1,8 @@
 #include "gui/panels/dialogs.h"
 
 #include "gui/engine/text.h"
-#include "gui/panels/plain_label.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/plain_label.h"
+#include "gui/widgets/style.h"
 #include "sim/tell/scene/logs.h"
 
 #include <QAbstractItemView>

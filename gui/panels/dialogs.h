@@ -3,7 +3,7 @@
 
 #include "gui/engine/workspace.h"
 #include "gui/panels/commands.h"
-#include "gui/panels/format.h"
+#include "gui/widgets/format.h"
 
 #include <QDialog>
 

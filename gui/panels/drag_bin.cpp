@@ -1,6 +1,6 @@
 #include "gui/panels/drag_bin.h"
 
-#include "gui/panels/style.h"
+#include "gui/widgets/style.h"
 
 #include <QPainter>
 #include <QPainterPath>

@@ -1,9 +1,9 @@
 #include "gui/panels/events_panel.h"
 
 #include "gui/models/events_model.h"
-#include "gui/panels/format.h"
-#include "gui/panels/style.h"
-#include "gui/panels/tables.h"
+#include "gui/widgets/format.h"
+#include "gui/widgets/style.h"
+#include "gui/widgets/tables.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>

@@ -2,9 +2,9 @@
 
 #include "gui/engine/text.h"
 #include "gui/models/follow_model.h"
-#include "gui/panels/icons.h"
-#include "gui/panels/style.h"
-#include "gui/panels/tables.h"
+#include "gui/widgets/icons.h"
+#include "gui/widgets/style.h"
+#include "gui/widgets/tables.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>

@@ -2,9 +2,9 @@
 
 #include "gui/engine/text.h"
 #include "gui/models/inspector_model.h"
-#include "gui/panels/link_delegate.h"
-#include "gui/panels/plain_label.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/link_delegate.h"
+#include "gui/widgets/plain_label.h"
+#include "gui/widgets/style.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>

@@ -1,7 +1,7 @@
 #include "gui/panels/promises_page.h"
 
-#include "gui/panels/format.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/format.h"
+#include "gui/widgets/style.h"
 #include "sim/judge/guarantee/promises.h"
 
 #include <QTextBrowser>

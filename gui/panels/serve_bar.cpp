@@ -1,8 +1,8 @@
 #include "gui/panels/serve_bar.h"
 
 #include "gui/engine/text.h"
-#include "gui/panels/plain_label.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/plain_label.h"
+#include "gui/widgets/style.h"
 #include "sim/session/served_run.h"
 
 #include <QApplication>

@@ -1,8 +1,8 @@
 #include "gui/panels/story_html.h"
 
 #include "gui/engine/text.h"
-#include "gui/panels/format.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/format.h"
+#include "gui/widgets/style.h"
 
 namespace brokerscope::gui {
 

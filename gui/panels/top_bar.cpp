@@ -1,11 +1,11 @@
 #include "gui/panels/top_bar.h"
 
 #include "gui/engine/text.h"
-#include "gui/panels/choice_box.h"
 #include "gui/panels/commands.h"
-#include "gui/panels/icons.h"
-#include "gui/panels/plain_label.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/choice_box.h"
+#include "gui/widgets/icons.h"
+#include "gui/widgets/plain_label.h"
+#include "gui/widgets/style.h"
 
 #include <QAbstractItemView>
 #include <QComboBox>

@@ -3,8 +3,8 @@
 #include "gui/engine/text.h"
 #include "gui/models/verdict_model.h"
 #include "gui/panels/story_html.h"
-#include "gui/panels/style.h"
-#include "gui/panels/tables.h"
+#include "gui/widgets/style.h"
+#include "gui/widgets/tables.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

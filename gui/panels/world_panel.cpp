@@ -1,9 +1,9 @@
 #include "gui/panels/world_panel.h"
 
 #include "gui/engine/text.h"
-#include "gui/panels/plain_label.h"
 #include "gui/panels/second_world.h"
-#include "gui/panels/style.h"
+#include "gui/widgets/plain_label.h"
+#include "gui/widgets/style.h"
 #include "sim/tell/scene/stage.h"
 #include "sim/tell/scene/timeline.h"
 

@@ -5,7 +5,7 @@ target_link_libraries(test_gui_main PUBLIC Qt6::Widgets GTest::gtest PRIVATE bro
 add_subdirectory(canvas)
 add_subdirectory(engine)
 add_subdirectory(models)
-add_subdirectory(panels)
+add_subdirectory(lesson)
 add_subdirectory(app)
 add_subdirectory(acts)
 add_subdirectory(fuzz)

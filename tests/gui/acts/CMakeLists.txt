@@ -1,5 +1,6 @@
 brokerscope_test(gui/acts
     SOURCES acting_test.cpp own_files_test.cpp start_page_test.cpp $<TARGET_OBJECTS:test_gui_main>
-    DEPENDS sim/lesson/model gui/app gui/panels gui/canvas gui/engine sim/session sim/tell/scene
+    DEPENDS gui/lesson gui/home sim/lesson/model gui/app gui/panels gui/canvas gui/engine
+            sim/session sim/tell/scene
     LIBRARIES Qt6::Widgets Qt6::Test
     LABEL gui)

@@ -1,7 +1,7 @@
 // Files that people bring and go on writing while the window is open.
 
-#include "gui/panels/lesson_panel.h"
-#include "gui/panels/start_page.h"
+#include "gui/home/start_page.h"
+#include "gui/lesson/lesson_panel.h"
 #include "sim/lesson/model/new_lesson.h"
 #include "tests/gui/support/scripted_window.h"
 

@@ -1,8 +1,8 @@
 // The first screen: what it starts, what it keeps to itself, and that keys are enough for it.
 
-#include "gui/panels/start_page.h"
-#include "gui/panels/lesson_panel.h"
-#include "gui/panels/library_page.h"
+#include "gui/home/start_page.h"
+#include "gui/home/library_page.h"
+#include "gui/lesson/lesson_panel.h"
 #include "sim/session/library.h"
 #include "tests/gui/support/scripted_window.h"
 

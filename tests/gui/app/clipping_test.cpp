@@ -1,7 +1,7 @@
 // No text of a control is cut off, in either language, in any theme, at any scale: CTest runs this
 // file at three of them.
 
-#include "gui/panels/lesson_panel.h"
+#include "gui/lesson/lesson_panel.h"
 #include "sim/lesson/lint/sight.h"
 #include "tests/gui/support/scripted_window.h"
 

@@ -2,7 +2,7 @@
 // on which every question of a lesson rests.
 
 #include "gui/app/ui_dump.h"
-#include "gui/panels/lesson_panel.h"
+#include "gui/lesson/lesson_panel.h"
 #include "tests/gui/support/recordings.h"
 #include "tests/gui/support/scripted_window.h"
 #include "tests/support/long_runs.h"

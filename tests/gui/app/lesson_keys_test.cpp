@@ -1,7 +1,7 @@
 // A lesson by keys alone: whatever had the focus, no key leaves it, begins it anew or answers
 // unasked.
 
-#include "gui/panels/lesson_panel.h"
+#include "gui/lesson/lesson_panel.h"
 #include "gui/panels/world_panel.h"
 #include "tests/gui/support/scripted_window.h"
 
@@ -175,7 +175,7 @@ TEST_F(LessonKeys, a_setting_is_opened_by_return_and_changed_by_a_choice) {
     EXPECT_FALSE(player().on_its_way());
 }
 
-/// What keys do, state by state: the other half of the table in gui/panels/lesson_keys.cpp.
+/// What keys do, state by state: the other half of the table in gui/lesson/lesson_keys.cpp.
 ///   .  nothing    >  on    <  back    |  stops the world or lets it go    v  walks to an answer
 ///   #  gives or ticks an answer    0  stands in the box of the number    N  begins the next lesson
 ///   S  shows how the challenge is met

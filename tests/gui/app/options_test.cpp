@@ -1,6 +1,6 @@
 #include "gui/app/options.h"
 
-#include "gui/panels/format.h"
+#include "gui/widgets/format.h"
 
 #include <gtest/gtest.h>
 

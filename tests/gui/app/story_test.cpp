@@ -1,9 +1,9 @@
 // A person's ways through the window.
 
 #include "gui/app/ui_dump.h"
+#include "gui/lesson/lesson_panel.h"
 #include "gui/models/follow_model.h"
 #include "gui/models/verdict_model.h"
-#include "gui/panels/lesson_panel.h"
 #include "gui/panels/pictures.h"
 #include "tests/gui/support/scripted_window.h"
 

@@ -1,0 +1,179 @@
+#include "gui/export/export_dialog.h"
+
+#include "gui/canvas/painter.h"
+#include "gui/engine/text.h"
+#include "gui/widgets/choice_box.h"
+#include "gui/widgets/file_row.h"
+#include "gui/widgets/format.h"
+#include "gui/widgets/plain_label.h"
+#include "gui/widgets/style.h"
+#include "sim/tell/export/svg.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPointer>
+#include <QPushButton>
+#include <QStandardPaths>
+
+namespace brokerscope::gui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+enum What : int { whole_window, stage, logs, space_time, disk };
+enum Form : int { png, fine_png, svg, page };
+
+}  // namespace
+
+ExportDialog::ExportDialog(Workspace& workspace, WorldPanel& world, Sources sources, bool web_page,
+                           QWidget* parent)
+    : QDialog(parent),
+      workspace_(workspace),
+      world_(world),
+      sources_(std::move(sources)),
+      what_(new ChoiceBox(this)),
+      form_(new ChoiceBox(this)),
+      file_(new QLineEdit(this)),
+      complaint_(plainLabel(this)) {
+    setObjectName(u"exportDialog"_s);
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(web_page ? workspace.say({"Save as a web page", "保存为网页"})
+                            : workspace.say({"Export a picture", "导出图片"}));
+    what_->setObjectName(u"exportWhat"_s);
+    what_->addItems({workspace.say({"The window", "整个窗口"}),
+                     workspace.say({"The stage", "舞台"}), workspace.say({"The logs", "日志"}),
+                     workspace.say({"Space and time", "时空图"})});
+    what_->setCurrentIndex(stage);
+    // Only of a disk that is looked at is anything known.
+    if (world.disk().isVisible()) {
+        what_->addItem(workspace.say({"The disk", "磁盘"}));
+        what_->setCurrentIndex(disk);
+    }
+    form_->setObjectName(u"exportForm"_s);
+    form_->addItems({u"PNG"_s, workspace.say({"PNG, twice as fine", "PNG，两倍精细"}), u"SVG"_s,
+                     workspace.say({"HTML page that plays the run", "可播放的 HTML 网页"})});
+    file_->setObjectName(u"exportFile"_s);
+    complaint_->setObjectName(u"fail"_s);
+    complaint_->setWordWrap(true);
+    complaint_->hide();
+    auto* button = new QPushButton(workspace.say({"Save", "保存"}), this);
+    button->setObjectName(u"exportSave"_s);
+    button->setDefault(true);
+
+    auto* rows = new QFormLayout(this);
+    rows->setContentsMargins(2 * grid, 2 * grid, 2 * grid, 2 * grid);
+    rows->setSpacing(grid);
+    what_->setVisible(!web_page);
+    form_->setVisible(!web_page);
+    if (web_page) {
+        form_->setCurrentIndex(page);
+        auto* use = new QLabel(workspace.say({"It plays in any browser, without a network: put it "
+                                              "where your class can open it, or send it.",
+                                              "任何浏览器都能播放，无需联网：放到学生能打开的地方，"
+                                              "或直接发送。"}),
+                               this);
+        use->setWordWrap(true);
+        rows->addRow(use);
+    } else {
+        rows->addRow(workspace.say({"What", "内容"}), what_);
+        rows->addRow(workspace.say({"As", "格式"}), form_);
+    }
+    rows->addRow(workspace.say({"File", "文件"}), fileRow(*file_, workspace, *this));
+    rows->addRow(complaint_);
+    rows->addRow(button);
+    resize(64 * grid, sizeHint().height());
+    connect(what_, &QComboBox::currentIndexChanged, this, &ExportDialog::propose);
+    connect(form_, &QComboBox::currentIndexChanged, this, &ExportDialog::propose);
+    connect(button, &QPushButton::clicked, this, &ExportDialog::save);
+    propose();
+}
+
+void ExportDialog::propose() {
+    // The window's frame is no picture of ours: it has no SVG.
+    if (what_->currentIndex() == whole_window && form_->currentIndex() == svg)
+        form_->setCurrentIndex(png);
+    // A page has the pictures of all moments.
+    what_->setEnabled(form_->currentIndex() != page);
+    const QString folder = QStandardPaths::writableLocation(QStandardPaths::PicturesLocation);
+    const QString names[] = {u"window"_s, u"stage"_s, u"logs"_s, u"space-time"_s, u"disk"_s};
+    const QString opened = toQt(workspace_.branches().front().name);
+    const QString time =
+        QString::number(static_cast<double>(workspace_.playback()->time().ns) / 1e9, 'f', 3);
+    QString name = u"%1-%2-%3s.%4"_s.arg(opened, names[what_->currentIndex()], time,
+                                         form_->currentIndex() == svg ? u"svg"_s : u"png"_s);
+    if (form_->currentIndex() == page) name = opened + u".html"_s;
+    file_->setText(QDir(folder.isEmpty() ? QDir::homePath() : folder).filePath(name));
+}
+
+void ExportDialog::save() {
+    const QString file = file_->text().trimmed();
+    // The folder that is offered need not be there yet.
+    QDir().mkpath(QFileInfo(file).absolutePath());
+    if (form_->currentIndex() == page) return writePage(file);
+    if (!write(file))
+        return tell(workspace_.say({"%1 could not be written.", "无法写入 %1。"}).arg(file));
+    Q_EMIT written(file);
+    close();
+}
+
+void ExportDialog::tell(const QString& complaint) {
+    complaint_->setText(complaint);
+    complaint_->show();
+}
+
+void ExportDialog::writePage(const QString& file) {
+    tell(workspace_.say({"Making the page …", "正在生成网页……"}));
+    const QPointer<ExportDialog> alive(this);
+    workspace_.engine().post(
+        [make = sources_.page, file](const JobControl&) {
+            const std::string text = make();
+            QFile out(file);
+            const auto size = static_cast<qint64>(text.size());
+            return out.open(QIODevice::WriteOnly) && out.write(text.data(), size) == size;
+        },
+        [alive, file](bool good) {
+            if (alive.isNull()) return;
+            if (!good)
+                return alive->tell(
+                    alive->workspace_.say({"%1 could not be written.", "无法写入 %1。"}).arg(file));
+            Q_EMIT alive->written(file);
+            alive->close();
+        });
+}
+
+bool ExportDialog::write(const QString& file) {
+    const double scale = form_->currentIndex() == fine_png ? 2 : 1;
+    if (what_->currentIndex() == whole_window) return sources_.whole(scale).save(file);
+    const sim::scene::Size size{static_cast<double>(world_.width()),
+                                static_cast<double>(world_.height())};
+    // What is hidden has no size of its own.
+    const auto shown = [&](Canvas& canvas, const auto& hidden) {
+        return canvas.isVisible() ? canvas.list() : hidden();
+    };
+    const sim::scene::DrawList list =
+        what_->currentIndex() == logs
+            ? shown(world_.logs(), [&] { return logsPicture(workspace_, size, world_.logsView()); })
+        : what_->currentIndex() == space_time
+            ? shown(world_.spaceTime(), [&] { return spaceTimePicture(workspace_, size); })
+        : what_->currentIndex() == disk
+            ? world_.disk().list()
+            : shown(world_.stage(), [&] { return stagePicture(workspace_, size); });
+    return writePicture(list, file, scale, fromQt(sources_.title), workspace_.language());
+}
+
+bool writePicture(const sim::scene::DrawList& list, const QString& file, double scale,
+                  const std::string& title, const std::string& language) {
+    if (!file.endsWith(u".svg"_s)) return picture(list, scale).save(file);
+    const std::string text = sim::to_svg(list, {.title = title, .language = language});
+    QFile out(file);
+    return out.open(QIODevice::WriteOnly) &&
+           out.write(text.data(), static_cast<qint64>(text.size())) ==
+               static_cast<qint64>(text.size());
+}
+
+}  // namespace brokerscope::gui

@@ -1,0 +1,163 @@
+#include "gui/export/film_dialog.h"
+
+#include "gui/canvas/painter.h"
+#include "gui/engine/text.h"
+#include "gui/widgets/file_row.h"
+#include "gui/widgets/plain_label.h"
+#include "gui/widgets/style.h"
+#include "sim/scenario/forms.h"
+#include "sim/tell/scene/timeline.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPainter>
+#include <QPushButton>
+#include <QStandardPaths>
+
+#include <algorithm>
+
+namespace brokerscope::gui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int steps_proposed = 12;  ///< events that a person steps to: some ten seconds of film
+
+QString seconds(core::Instant time) {
+    return QString::number(static_cast<double>(time.ns) / 1e9, 'f', 3) + u's';
+}
+
+std::optional<core::Instant> instantIn(const QLineEdit& field) {
+    const auto time = scenario::parse_duration(fromQt(field.text().trimmed()));
+    return time ? std::optional(core::Instant{time->ns}) : std::nullopt;
+}
+
+}  // namespace
+
+FilmDialog::FilmDialog(Workspace& workspace, QWidget& picture, const QString& title,
+                       QWidget* parent)
+    : QDialog(parent),
+      workspace_(workspace),
+      picture_(picture),
+      from_(new QLineEdit(this)),
+      to_(new QLineEdit(this)),
+      file_(new QLineEdit(this)),
+      state_(plainLabel(this)),
+      make_(new QPushButton(this)),
+      film_(workspace, [this] { return frame(); }, this) {
+    setObjectName(u"filmDialog"_s);
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(workspace.say({"Film a stretch", "录制一段影片"}));
+    from_->setObjectName(u"filmFrom"_s);
+    to_->setObjectName(u"filmTo"_s);
+    file_->setObjectName(u"filmFile"_s);
+    make_->setObjectName(u"filmMake"_s);
+    make_->setDefault(true);
+    state_->setWordWrap(true);
+    state_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+
+    const Playback& playback = *workspace.playback();
+    // What led up to here; from the beginning what comes first.
+    Playback scout(playback.shared());
+    scout.seek(playback.position());
+    for (int i = 0; i < steps_proposed; ++i)
+        if (!(playback.atStart() ? scout.stepForward() : scout.stepBack())) break;
+    from_->setText(seconds(std::min(scout.time(), playback.time())));
+    to_->setText(seconds(std::max(scout.time(), playback.time())));
+    const QString folder = QStandardPaths::writableLocation(QStandardPaths::MoviesLocation);
+    QString name = title;
+    name.replace(u'/', u'-');
+    file_->setText(QDir(folder.isEmpty() ? QDir::homePath() : folder).filePath(name + u".gif"_s));
+
+    auto* hint = new QLabel(workspace.say({"The picture as it stands in the window, at its pace. "
+                                           "The name says what it becomes: .gif, .mp4, .webm.",
+                                           "按窗口里的画面和播放速度录制。文件名决定格式："
+                                           ".gif、.mp4、.webm。"}),
+                            this);
+    hint->setWordWrap(true);
+    auto* rows = new QFormLayout(this);
+    rows->setContentsMargins(2 * grid, 2 * grid, 2 * grid, 2 * grid);
+    rows->setSpacing(grid);
+    rows->addRow(hint);
+    rows->addRow(workspace.say({"From", "从"}), from_);
+    rows->addRow(workspace.say({"To", "到"}), to_);
+    rows->addRow(workspace.say({"File", "文件"}), fileRow(*file_, workspace, *this));
+    rows->addRow(state_);
+    rows->addRow(make_);
+    resize(64 * grid, sizeHint().height());
+
+    followFilm();
+    setDrawing(false);
+}
+
+void FilmDialog::followFilm() {
+    connect(make_, &QPushButton::clicked, this, &FilmDialog::begin);
+    connect(&film_, &Film::drawn, this, [this](int frames) {
+        const auto time =
+            QString::fromStdString(sim::scene::clock_text(workspace_.playback()->time()));
+        tell(workspace_.say({"Picture %1, at %2 …", "第 %1 帧，%2……"}).arg(frames).arg(time));
+    });
+    connect(&film_, &Film::written, this, [this](const QString& file) {
+        Q_EMIT written(file);
+        close();
+    });
+    connect(&film_, &Film::failed, this, [this](const QString& why) {
+        setDrawing(false);
+        tell(why);
+    });
+    connect(&film_, &Film::framesLeft, this, [this](const QString& folder, const QString& command) {
+        setDrawing(false);
+        tell(workspace_
+                 .say({"ffmpeg is not installed. The pictures are in %1; this makes the film:\n%2",
+                       "没有安装 ffmpeg。图片在 %1，用这条命令生成影片：\n%2"})
+                 .arg(folder, command));
+    });
+}
+
+void FilmDialog::setDrawing(bool drawing) {
+    for (QWidget* field : {from_, to_, file_}) field->setEnabled(!drawing);
+    make_->setText(drawing ? workspace_.say({"Stop", "停止"})
+                           : workspace_.say({"Make the film", "开始录制"}));
+    drawing_ = drawing;
+}
+
+void FilmDialog::tell(const QString& text) { state_->setText(text); }
+
+void FilmDialog::begin() {
+    if (drawing_) {
+        close();  // what was drawn goes with it
+        return;
+    }
+    const auto from = instantIn(*from_);
+    const auto to = instantIn(*to_);
+    if (!from || !to || *from >= *to)
+        return tell(workspace_.say({"From and to are times such as 0.5s and 3s, the first earlier.",
+                                    "“从”和“到”是时刻，例如 0.5s 和 3s，前者要更早。"}));
+    const QString file = file_->text().trimmed();
+    if (QFileInfo(file).suffix().isEmpty())
+        return tell(workspace_.say({"The file needs an ending: .gif, .mp4 or .webm.",
+                                    "文件名需要扩展名：.gif、.mp4 或 .webm。"}));
+    QDir().mkpath(QFileInfo(file).absolutePath());
+    setDrawing(true);
+    film_.make(file, {*from, *to});
+}
+
+QImage FilmDialog::frame() const {
+    QImage image(picture_.size(), QImage::Format_RGB32);
+    const sim::scene::Theme& theme = workspace_.theme();
+    image.fill(colourOf(theme.ground));
+    picture_.render(&image);
+    QPainter painter(&image);
+    painter.setFont(fontOf({.size = theme.text, .face = sim::scene::Face::mono}));
+    painter.setPen(colourOf(theme.ink));
+    painter.drawText(image.rect().adjusted(grid, 0, -grid, -grid / 2),
+                     Qt::AlignBottom | Qt::AlignRight,
+                     QString::fromStdString(sim::scene::clock_text(workspace_.playback()->time())));
+    return image;
+}
+
+}  // namespace brokerscope::gui

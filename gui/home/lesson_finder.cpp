@@ -1,0 +1,86 @@
+#include "gui/home/lesson_finder.h"
+
+#include "gui/engine/text.h"
+#include "gui/home/lesson_row.h"
+#include "gui/widgets/style.h"
+#include "sim/lesson/play/finder.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QVBoxLayout>
+
+namespace brokerscope::gui {
+
+namespace {
+
+/// As many as have room in a small window; whoever wants more asks more closely.
+constexpr std::size_t rows_max = 6;
+
+}  // namespace
+
+LessonFinder::LessonFinder(const Workspace& workspace, const sim::lesson::Library& library,
+                           const sim::lesson::Progress& progress, QWidget* parent)
+    : QWidget(parent),
+      workspace_(workspace),
+      library_(library),
+      progress_(progress),
+      asked_(new QLineEdit(this)),
+      column_(new QVBoxLayout(this)) {
+    column_->setContentsMargins(0, 0, 0, 0);
+    column_->setSpacing(grid);
+    auto* question =
+        wrapped(workspace_.say({"What do you want to understand?", "你想弄懂什么？"}), {}, this);
+    question->setProperty("kind", QStringLiteral("lead"));
+    question->setAlignment(Qt::AlignHCenter);
+    column_->addWidget(question);
+    asked_->setObjectName(QStringLiteral("lesson-search"));
+    asked_->setProperty("kind", QStringLiteral("ask"));
+    asked_->setClearButtonEnabled(true);
+    asked_->setAccessibleName(question->text());
+    asked_->setPlaceholderText(workspace_.say(
+        {"Ask in your own words: why did it come twice?", "用自己的话问：消息为什么重复？"}));
+    column_->addWidget(asked_);
+    connect(asked_, &QLineEdit::textChanged, this, &LessonFinder::find);
+    connect(asked_, &QLineEdit::returnPressed, this, [this] {
+        if (asked_->text().trimmed().isEmpty()) return Q_EMIT nothingAsked();
+        const auto lessons = sim::lesson::lessons_about(library_, fromQt(asked_->text()));
+        if (!lessons.empty()) Q_EMIT lessonWanted(toQt(lessons.front()->id));
+    });
+}
+
+void LessonFinder::focusSearch() { asked_->setFocus(Qt::TabFocusReason); }
+
+bool LessonFinder::forget() {
+    if (asked_->text().isEmpty()) return false;
+    asked_->clear();
+    return true;
+}
+
+void LessonFinder::find() {
+    delete found_;
+    found_ = nullptr;
+    const QString asked = asked_->text().trimmed();
+    Q_EMIT searching(!asked.isEmpty());
+    if (asked.isEmpty()) return;
+    found_ = new QWidget(this);
+    auto* rows = new QVBoxLayout(found_);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(grid / 2);
+    auto lessons = sim::lesson::lessons_about(library_, fromQt(asked));
+    if (lessons.size() > rows_max) lessons.resize(rows_max);
+    for (const sim::lesson::Lesson* lesson : lessons) {
+        auto* row = lessonRow(*lesson, stateOf(*lesson, progress_), false, workspace_);
+        row->setObjectName(QStringLiteral("found-") + toQt(lesson->id));  // the path has it, too
+        connect(row, &QPushButton::clicked, this,
+                [this, id = toQt(lesson->id)] { Q_EMIT lessonWanted(id); });
+        rows->addWidget(row);
+    }
+    if (lessons.empty())
+        rows->addWidget(
+            wrapped(workspace_.say({"No lesson has these words.", "没有包含这些词的课。"}),
+                    QStringLiteral("quiet"), found_));
+    column_->addWidget(found_);
+    found_->show();
+}
+
+}  // namespace brokerscope::gui

@@ -1,0 +1,108 @@
+// How a lesson's panel serves a challenge: what may be done, the run that comes of it, its film.
+
+#include "gui/lesson/lesson_panel.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope::gui {
+
+using lesson::Phase;
+
+/// First what the act does, as it happens; then quickly to what comes of it.
+void LessonPanel::playAct(const Position& end) {
+    Playback& playback = *workspace_.playback();
+    const auto& edits = playback.recording().edits();
+    core::Instant seen = playback.start();
+    if (!edits.empty()) seen = std::get<scenario::AtInstant>(edits.back().trigger).at;
+    seen = seen + 3 * playback.hop();
+    if (playback.time() >= seen || seen >= end.time) return playback.playTo(end, express_pace);
+    sim::TraceReader reader(playback.recording().store());
+    const std::size_t behind = reader.lower_bound(seen + core::nanoseconds(1));
+    playback.playTo({behind == 0 ? trace::no_event : reader.at(behind - 1).id, seen}, 1);
+}
+
+/// A class has said what it would do: now it sees one way that works.
+bool LessonPanel::showSolution() {
+    const lesson::Try* challenge = player_ ? player_->challenge() : nullptr;
+    const std::size_t step = player_ ? player_->step() : 0;
+    if (challenge == nullptr || player_->records()[step].attempts > 0 || solved_step_ == step ||
+        !challenge->impossible.empty())
+        return false;
+    solved_step_ = step;
+    workspace_.engine().post(
+        [prepared = player_->shared(), step](const JobControl&) -> Answer<RecordingPtr> {
+            const auto& attempt = std::get<lesson::Try>(prepared->lesson.steps[step].what);
+            auto story = prepared->runs[prepared->steps[step].run]->scenario();
+            if (!attempt.solution_sets.empty()) {
+                auto set = lesson::with_settings(prepared->lesson, attempt, attempt.solution_sets);
+                if (!set) return std::unexpected(toQt(set.error()));
+                story = std::move(*set);
+            }
+            return lesson::solve(attempt, story);
+        },
+        [this, step](Answer<RecordingPtr> made) {
+            if (!player_ || player_->step() != step || player_->phase() != Phase::trying) return;
+            if (!made) return Q_EMIT failed(made.error());
+            solution_ = *made;
+            const auto& sets = player_->challenge()->solution_sets;
+            if (!sets.empty()) player_->choose_settings(sets);
+            workspace_.addBranch(std::move(*made),
+                                 fromQt(workspace_.say({"a solution", "一种解法"})), "solution");
+        });
+    return true;
+}
+
+void LessonPanel::changeSettings() {
+    const lesson::Try* challenge = player_ ? player_->challenge() : nullptr;
+    if (challenge == nullptr) return;
+    const std::vector<std::string> sets = view_->chosenSettings();
+    if (sets.empty()) {
+        player_->return_to_lesson();
+        return changed();
+    }
+    const auto prepared = player_->shared();
+    const std::size_t step = player_->step();
+    workspace_.engine().post(
+        [prepared, step, sets](const JobControl& control) -> Answer<RecordingPtr> {
+            const auto& attempt = std::get<lesson::Try>(prepared->lesson.steps[step].what);
+            auto story = lesson::with_settings(prepared->lesson, attempt, sets);
+            if (!story) return std::unexpected(toQt(story.error()));
+            return sim::Recording::make(std::move(*story), {}, control.asker());
+        },
+        [this, step, sets](Answer<RecordingPtr> made) {
+            if (!player_ || player_->step() != step || workspace_.playback() == nullptr) return;
+            if (!made) return Q_EMIT failed(made.error());
+            if (*made == nullptr) return;
+            player_->choose_settings(sets);
+            // Another past, too: it is seen from its beginning.
+            workspace_.playback()->toStart();
+            workspace_.addBranch(std::move(*made), branchName(), "set");
+        });
+}
+
+sim::scenario::Text LessonPanel::refusal(std::string_view act, std::string_view entity) const {
+    const lesson::Try* challenge = player_ ? player_->challenge() : nullptr;
+    if (challenge == nullptr || player_->phase() != Phase::trying) return {};
+    if (std::ranges::find(challenge->allowed, act) == challenge->allowed.end())
+        return {{{"en", "Not in this challenge."}, {"zh", "本次挑战不允许。"}}};
+    const Playback* playback = workspace_.playback();
+    if (playback != nullptr && !lesson::may_strike(*challenge, entity, playback->view())) {
+        const std::string there = fmt::format("{}", fmt::join(challenge->on, ", "));
+        return {{{"en", fmt::format("In this challenge only at {}.", there)},
+                 {"zh", fmt::format("本次挑战只允许作用于 {}。", there)}}};
+    }
+    if (playback == nullptr || player_->acts_done(playback->time()) < challenge->acts_max)
+        return {};
+    if (challenge->acts_max == 1)
+        return {{{"en", "Your one act is done. Ctrl+Z takes it back."},
+                 {"zh", "唯一的一次操作已经用掉。按 Ctrl+Z 撤销。"}}};
+    return {
+        {{"en", fmt::format("All {} acts are done. Ctrl+Z takes the last one back.",
+                            challenge->acts_max)},
+         {"zh", fmt::format("{} 次操作已经用完。按 Ctrl+Z 撤销最后一次。", challenge->acts_max)}}};
+}
+
+}  // namespace brokerscope::gui

@@ -1,0 +1,563 @@
+#include "gui/lesson/lesson_panel.h"
+
+#include "gui/lesson/glossary_page.h"
+#include "sim/lesson/play/practice.h"
+#include "sim/session/library.h"
+
+#include <QDir>
+#include <QEvent>
+#include <QFile>
+#include <QSaveFile>
+#include <QScopedValueRollback>
+#include <QVBoxLayout>
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope::gui {
+
+using lesson::Phase;
+
+namespace {
+
+constexpr double slow_pace = 1.0 / 3;
+
+QString progressFile() { return settingsFolder() + QStringLiteral("/progress.json"); }
+
+Position positionOf(const lesson::Stop& stop) { return {stop.event, stop.time}; }
+
+double factorOf(lesson::Pace pace) {
+    switch (pace) {
+        case lesson::Pace::slow: return slow_pace;
+        case lesson::Pace::normal: return 1;
+        case lesson::Pace::express: return LessonPanel::express_pace;
+    }
+    return 1;
+}
+
+}  // namespace
+
+LessonPanel::LessonPanel(Workspace& workspace, QWidget* parent)
+    : QWidget(parent), workspace_(workspace) {
+    setObjectName(QStringLiteral("lesson"));
+    QFile file(progressFile());
+    if (file.open(QIODevice::ReadOnly))
+        if (auto kept = lesson::Progress::from_json(file.readAll().toStdString()))
+            progress_ = std::move(*kept);
+
+    view_ = new LessonView(workspace_, library().glossary, this);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(view_);
+    connect(view_, &LessonView::goOnPressed, this, [this] { goOn(); });
+    connect(view_, &LessonView::backPressed, this, [this] { back(); });
+    connect(view_, &LessonView::hintPressed, this, [this] { hint(); });
+    connect(view_, &LessonView::answered, this, [this](int answer) { chooseAnswer(answer + 1); });
+    connect(view_, &LessonView::submitPressed, this, [this] {
+        if (player_ && giveAnswer()) changed();
+    });
+    connect(view_, &LessonView::settingsChanged, this, &LessonPanel::changeSettings);
+    connect(view_, &LessonView::impossiblePressed, this, [this] { sayImpossible(); });
+    connect(view_, &LessonView::stopExploringPressed, this, [this] {
+        stopExploring();
+        refresh();
+    });
+    connect(&workspace_, &Workspace::progressed, this,
+            [this](quint64 job, double part, const QString& text) {
+                if (job != exploring_ || exploring_ == 0) return;
+                note_.explored = part;
+                note_.exploring = text;
+                refresh();
+            });
+    const auto return_home = [this] {
+        if (!player_) return;
+        player_->return_to_lesson();
+        changed();
+    };
+    connect(view_, &LessonView::againPressed, this, return_home);
+    connect(view_, &LessonView::leavePressed, this, [this] {
+        if (player_ && player_->leave_challenge()) changed();
+    });
+    connect(view_, &LessonView::returnPressed, this, return_home);
+    connect(view_, &LessonView::coursePressed, this, &LessonPanel::courseWanted);
+    connect(view_, &LessonView::nextPressed, this, &LessonPanel::beginNext);
+    connect(view_, &LessonView::practisePressed, this, &LessonPanel::practise);
+    connect(view_, &LessonView::termPressed, this,
+            [this](const QString& term) { showGlossary(term); });
+
+    connect(&workspace_, &Workspace::opened, this, [this] { watchPlayback(); });
+    connect(&workspace_, &Workspace::branchChanged, this, [this] {
+        watchPlayback();
+        onBranch();
+    });
+    connect(&workspace_, &Workspace::acted, this, [this] { onBranch(); });
+    connect(&workspace_, &Workspace::moved, this, &LessonPanel::onMoved);
+    for (const auto signal :
+         {&Workspace::languageChanged, &Workspace::themeChanged, &Workspace::presenterChanged})
+        connect(&workspace_, signal, this, [this] {
+            fitHeight();
+            refresh();
+        });
+}
+
+LessonPanel::~LessonPanel() = default;
+
+void LessonPanel::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    window()->installEventFilter(this);
+    fitHeight();
+}
+
+bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == window() && event->type() == QEvent::Resize) fitHeight();
+    return QWidget::eventFilter(watched, event);
+}
+
+void LessonPanel::fitHeight() {
+    if (window() == this) return;
+    const bool large = workspace_.presenter();
+    const int share = window()->height() * (large ? 30 : 21) / 100;
+    setFixedHeight(std::clamp(share, large ? 260 : 184, large ? 400 : 230));
+}
+
+const lesson::Library& LessonPanel::library() {
+    if (!library_)
+        library_ = std::make_unique<lesson::Library>(lesson::load_library(sim::library_folder()));
+    return *library_;
+}
+
+void LessonPanel::useOwn(const QString& path) {
+    own_ = path;
+    lesson::Library read = lesson::load_library(sim::library_folder());
+    if (!path.isEmpty()) lesson::add_own(read, fromQt(path));
+    (void)library();  // others refer to this very library
+    *library_ = std::move(read);
+}
+
+void LessonPanel::saveProgress() const {
+    QDir().mkpath(settingsFolder());
+    QSaveFile file(progressFile());
+    if (!file.open(QIODevice::WriteOnly)) return;
+    file.write(QByteArray::fromStdString(progress_.to_json()));
+    file.commit();
+}
+
+void LessonPanel::eraseProgress() {
+    progress_ = {};
+    QFile::remove(progressFile());
+    Q_EMIT progressChanged();
+}
+
+void LessonPanel::readAgain() {
+    const std::size_t step = player_ ? player_->step() : 0;
+    useOwn(own_);
+    open(std::string(name_));
+    resume_ = step;
+}
+
+void LessonPanel::open(const std::string& name) {
+    (void)library();
+    const auto found = lesson::find_lesson(*library_, name);
+    if (!found) {
+        Q_EMIT failed(toQt(found.error().front()));
+        return;
+    }
+    const lesson::Lesson* wanted = *found;
+    close();
+    name_ = name;
+    practising_ = false;
+    prepare([one = *wanted](const JobControl& control) {
+        return lesson::prepare(one, {}, control.asker());
+    });
+}
+
+void LessonPanel::practise() {
+    if (!player_) return;
+    if (!practising_) finished_ = player_->shared();
+    const std::uint64_t round = ++round_;
+    close();
+    practising_ = true;
+    prepare([before = finished_, round](const JobControl& control) {
+        return lesson::practise(*before, round, control.asker());
+    });
+}
+
+void LessonPanel::prepare(std::function<Prepared(const JobControl&)> how) {
+    note_ = {.preparing = true};
+    resume_ = 0;
+    view_->show(note_);
+    preparing_ = workspace_.engine().post(std::move(how), [this](Prepared prepared) {
+        preparing_ = 0;
+        note_.preparing = false;
+        if (prepared) return onPrepared(*prepared);
+        note_.error = toQt(prepared.error());
+        view_->show(note_);
+        Q_EMIT failed(note_.error);
+    });
+}
+
+void LessonPanel::onPrepared(const std::shared_ptr<const lesson::PreparedLesson>& prepared) {
+    player_ = std::make_unique<lesson::LessonPlayer>(prepared);
+    everything_ = false;
+    last_.clear();
+    player_->stand_at(std::exchange(resume_, 0));
+    workspace_.setRevealsAll(false);
+    const lesson::Lesson* next = library().next(prepared->lesson.id);
+    note_.next_title = next == nullptr ? QString() : toQt(next->title.in(workspace_.language()));
+    Q_EMIT opened(toQt(prepared->lesson.id));
+    changed();
+}
+
+void LessonPanel::close() {
+    const bool was_open = active();
+    if (preparing_ != 0) workspace_.engine().cancel(preparing_);
+    stopExploring();
+    preparing_ = 0;
+    player_.reset();
+    note_ = {};
+    hands_.clear();
+    solution_.reset();
+    solved_step_ = SIZE_MAX;
+    showChart({});
+    if (!was_open) return;
+    workspace_.setFocus({});
+    workspace_.setRevealsAll(true);
+    if (Playback* playback = workspace_.playback()) playback->clearHorizon();
+    Q_EMIT comparisonChanged();
+    Q_EMIT closed();
+}
+
+void LessonPanel::showEverything() {
+    if (!player_) return;
+    everything_ = true;
+    workspace_.setRevealsAll(true);
+    if (Playback* playback = workspace_.playback()) playback->clearHorizon();
+}
+
+void LessonPanel::watchPlayback() {
+    Playback* playback = workspace_.playback();
+    if (playback == nullptr) return;
+    connect(playback, &Playback::reachedStop, this, &LessonPanel::onReachedStop,
+            Qt::UniqueConnection);
+}
+
+void LessonPanel::changed() {
+    if (!player_) return;
+    if (player_->step() != explored_step_) stopExploring();
+    if (player_->step() != solved_step_) solved_step_ = SIZE_MAX;
+    follow();
+    if (!practising_) progress_.note(*player_);
+    saveProgress();
+    refresh();
+    if (player_->finished() && !everything_) {
+        showEverything();
+        Q_EMIT finished(toQt(player_->lesson().id));
+    }
+    const std::string now = fmt::format("{} {} {}", player_->step(),
+                                        static_cast<int>(player_->phase()), player_->on_its_way());
+    Q_EMIT comparisonChanged();
+    Q_EMIT progressChanged();
+    if (now != last_) Q_EMIT stepChanged();
+    last_ = now;
+}
+
+void LessonPanel::follow() {
+    if (player_->finished()) {
+        // What was seen last stays on the screen.
+        if (Playback* playback = workspace_.playback()) playback->pause();
+        return;
+    }
+    const lesson::Target target = player_->target();
+    const QScopedValueRollback moving(moving_, true);
+    // What was tried in the step before is no part of this one.
+    const bool anew = followed_step_ != player_->step() && workspace_.branches().size() > 1 &&
+                      branchIsLessons(target);
+    followed_step_ = player_->step();
+    const bool elsewhere = anew || workspace_.sharedRecording() != target.recording;
+    if (anew) {
+        workspace_.open(target.recording, player_->lesson().id);
+    } else if (elsewhere) {
+        int branch = -1;
+        for (std::size_t i = 0; i < workspace_.branches().size(); ++i)
+            if (workspace_.branches()[i].recording == target.recording)
+                branch = static_cast<int>(i);
+        if (branch >= 0)
+            workspace_.goToBranch(branch);
+        else
+            workspace_.open(target.recording, player_->lesson().id);
+    }
+    Playback* playback = workspace_.playback();
+    if (playback == nullptr) return;
+    watchPlayback();
+    const Position stop = positionOf(target.stop);
+    if (everything_ || target.open)
+        playback->clearHorizon();
+    else
+        playback->setHorizon(stop);
+    if (elsewhere && branchIsLessons(target)) playback->seek(positionOf(target.begin));
+
+    const bool goes = player_->phase() == Phase::going || player_->on_its_way();
+    if (player_->waits()) {
+        playback->playTo(stop, 1);
+    } else if (!goes || target.jump) {
+        if (!(playback->position() == stop)) playback->seek(stop);
+        playback->pause();
+        if (goes) onReachedStop();
+    } else if (playback->position() == stop) {
+        onReachedStop();
+    } else if (player_->on_its_way()) {
+        playAct(stop);
+    } else {
+        playback->playTo(stop, factorOf(target.pace));
+    }
+}
+
+std::string LessonPanel::branchName() const {
+    const std::string name = fromQt(workspace_.say({"yours", "我的尝试"}));
+    const std::size_t before = workspace_.branches().size();
+    return before <= 1 ? name : fmt::format("{} {}", name, before);
+}
+
+bool LessonPanel::branchIsLessons(const lesson::Target& target) const {
+    for (const RecordingPtr& run : player_->prepared().runs)
+        if (run == target.recording) return true;
+    return false;
+}
+
+bool LessonPanel::onItsWay() const {
+    return player_ && !player_->waits() &&
+           (player_->phase() == Phase::going || player_->on_its_way());
+}
+
+void LessonPanel::onReachedStop() {
+    if (!onItsWay()) return;
+    const Position stop = positionOf(player_->target().stop);
+    if (player_->on_its_way() && workspace_.playback()->time() < stop.time) return playAct(stop);
+    player_->arrived();
+    changed();
+}
+
+/// A person comes to a stop by single steps or by End, too.
+void LessonPanel::onMoved() {
+    const Playback* playback = workspace_.playback();
+    if (!moving_ && playback != nullptr && !playback->playing() && playback->atEnd())
+        onReachedStop();
+}
+
+/// The person acted, undid, or went to another branch.
+void LessonPanel::onBranch() {
+    if (!player_ || moving_) return;
+    const RecordingPtr here = workspace_.sharedRecording();
+    if (here == nullptr || here == player_->target().recording) return;
+    for (const RecordingPtr& run : player_->prepared().runs)
+        if (run == here) {
+            player_->return_to_lesson();
+            return changed();
+        }
+    player_->student_acted(here, here == solution_);
+    changed();
+}
+
+std::optional<LessonState> LessonPanel::state() const {
+    if (!player_) return preparing_ != 0 ? std::optional(LessonState::preparing) : std::nullopt;
+    if (player_->finished()) return LessonState::finished;
+    if (player_->waits()) return LessonState::away;
+    switch (player_->phase()) {
+        case Phase::finished:
+        case Phase::told: return LessonState::told;
+        case Phase::trying:
+            return player_->on_its_way() ? LessonState::judging : LessonState::trying;
+        case Phase::going: {
+            const Playback* playback = workspace_.playback();
+            const bool goes = playback != nullptr && playback->playing();
+            return goes ? LessonState::going : LessonState::halted;
+        }
+        case Phase::asking: break;
+    }
+    switch (player_->lesson().steps[player_->step()].question()->kind) {
+        case lesson::QuestionKind::choice: return LessonState::choice;
+        case lesson::QuestionKind::several: return LessonState::several;
+        case lesson::QuestionKind::number: return LessonState::number;
+        case lesson::QuestionKind::point: return LessonState::point;
+    }
+    return std::nullopt;
+}
+
+bool LessonPanel::press(LessonKey key, int digit) {
+    const auto now = state();
+    if (!now) return false;
+    bool done = false;
+    switch (meaning(*now, key)) {
+        case LessonAct::none: return false;
+        case LessonAct::on: done = player_->go_on(); break;
+        case LessonAct::give: done = giveAnswer(); break;
+        case LessonAct::reveal: done = giveAnswer() || player_->pass(); break;
+        case LessonAct::solve:
+            if (showSolution()) return true;
+            done = player_->pass() || player_->go_on();
+            break;
+        case LessonAct::back: return back();
+        case LessonAct::halt_or_go: haltOrGo(); return true;
+        case LessonAct::answer_up: return view_->walkAnswers(false);
+        case LessonAct::answer_down: return view_->walkAnswers(true);
+        case LessonAct::answer: return chooseAnswer(digit);
+        case LessonAct::type: numberBox()->setFocus(Qt::TabFocusReason); return true;
+        case LessonAct::next_lesson: beginNext(); return true;
+    }
+    if (done) changed();
+    return done;
+}
+
+bool LessonPanel::goOn() {
+    if (!player_) return false;
+    const bool on = player_->go_on() || giveAnswer();
+    if (on) changed();
+    return on;
+}
+
+bool LessonPanel::giveAnswer() {
+    if (const auto number = view_->number()) return player_->number(*number);
+    const std::vector<std::size_t> ticked = view_->ticked();
+    if (!ticked.empty()) return player_->answer(ticked);
+    const auto walked_to = view_->focusedAnswer();
+    return walked_to && !view_->ticks() && player_->answer({*walked_to});
+}
+
+void LessonPanel::beginNext() {
+    if (!player_) return;
+    if (const lesson::Lesson* next = library().next(player_->lesson().id))
+        Q_EMIT nextWanted(toQt(next->id));
+}
+
+void LessonPanel::haltOrGo() {
+    Playback* playback = workspace_.playback();
+    if (playback == nullptr) return;
+    if (playback->playing())
+        playback->pause();
+    else if (onItsWay())
+        follow();
+    else
+        playback->play();
+}
+
+QWidget* LessonPanel::numberBox() const { return player_ ? view_->numberBox() : nullptr; }
+
+bool LessonPanel::back() {
+    if (!player_ || !player_->back()) return false;
+    changed();
+    return true;
+}
+
+bool LessonPanel::chooseAnswer(int number) {
+    if (!player_ || player_->phase() != Phase::asking || number < 1) return false;
+    const auto answer = static_cast<std::size_t>(number - 1);
+    const lesson::Question* question = player_->lesson().steps[player_->step()].question();
+    if (question == nullptr || answer >= question->answers.size()) return false;
+    if (question->kind == lesson::QuestionKind::several) {
+        view_->toggle(answer);
+        return true;
+    }
+    if (!player_->answer({answer})) return false;
+    changed();
+    return true;
+}
+
+bool LessonPanel::asksToPoint() const {
+    if (!player_ || player_->phase() != Phase::asking) return false;
+    const lesson::Question* question = player_->lesson().steps[player_->step()].question();
+    return question != nullptr && question->kind == lesson::QuestionKind::point;
+}
+
+bool LessonPanel::offerPoint(const QString& entity) {
+    static constexpr const char* kinds[] = {"node:", "replica:", "record:", "partition:"};
+    bool is_thing = false;
+    for (const char* kind : kinds)
+        is_thing = is_thing || entity.startsWith(QLatin1StringView(kind));
+    if (!is_thing || !asksToPoint() || !player_->point(fromQt(entity))) return false;
+    changed();
+    return true;
+}
+
+void LessonPanel::hint() {
+    if (!player_ || !player_->hint()) return;
+    if (!practising_) progress_.note(*player_);
+    refresh();
+}
+
+void LessonPanel::showGlossary(const QString& term) {
+    if (glossary_page_ == nullptr)
+        glossary_page_ = new GlossaryPage(workspace_, library().glossary, window());
+    glossary_page_->showTerm(term);
+}
+
+std::vector<int> LessonPanel::hands(std::size_t step) const {
+    const auto counted = hands_.find(step);
+    return counted == hands_.end() ? std::vector<int>() : counted->second;
+}
+
+void LessonPanel::countHands(std::size_t step, std::size_t answer, int hands) {
+    std::vector<int>& counted = hands_[step];
+    if (counted.size() <= answer) counted.resize(answer + 1);
+    counted[answer] = hands;
+    if (player_ && player_->step() == step && player_->phase() == Phase::told) refresh();
+}
+
+void LessonPanel::refresh() {
+    if (!player_) {
+        if (note_.preparing || !note_.error.isEmpty()) view_->show(note_);
+        return;
+    }
+    // Values are those of the place where the lesson stands, wherever the person looks meanwhile.
+    const lesson::Target own = player_->own_target();
+    const lesson::Stop& stop = player_->phase() == Phase::going ? own.begin : own.stop;
+    lesson::StandingRun standing(*own.recording, stop.event);
+    std::optional<lesson::StandingRun> beside;
+    if (own.beside && player_->phase() == Phase::told) {
+        beside.emplace(*own.beside, own.stop_beside.event);
+        standing.cursor.beside = &beside->cursor;
+    }
+    const lesson::Screen screen =
+        player_->screen(standing.cursor, library().glossary, workspace_.language());
+    if (const lesson::Lesson* next = library().next(player_->lesson().id))
+        note_.next_title = toQt(next->title.in(workspace_.language()));
+    note_.hands = hands(player_->step());
+    note_.practising = practising_;
+    view_->show(screen, note_);
+    showChart(screen.chart);
+    workspace_.setFocus({screen.focus.begin(), screen.focus.end()},
+                        {screen.kept.begin(), screen.kept.end()});
+}
+
+void LessonPanel::showChart(sim::scene::FigureChart chart) {
+    if (chart == chart_) return;
+    chart_ = std::move(chart);
+    Q_EMIT chartChanged();
+}
+
+RecordingPtr LessonPanel::beside() const { return player_ ? player_->target().beside : nullptr; }
+
+Position LessonPanel::besidePosition() const {
+    if (!player_) return {};
+    const lesson::Target target = player_->target();
+    const Playback* playback = workspace_.playback();
+    if (target.beside == nullptr || playback == nullptr) return {};
+    const bool there = playback->position() == positionOf(target.stop);
+    if (there || playback->time() >= target.stop_beside.time) return positionOf(target.stop_beside);
+    sim::TraceReader reader(target.beside->store());
+    const std::size_t behind = reader.lower_bound(playback->time() + core::nanoseconds(1));
+    return {behind == 0 ? trace::no_event : reader.at(behind - 1).id, playback->time()};
+}
+
+QString LessonPanel::titleOf(bool second) const {
+    if (!player_) return {};
+    const lesson::Target target = player_->target();
+    const std::string& variant = second ? target.variant_beside : target.variant;
+    // The story, where the lesson began with it. One that began with a variant has not shown it.
+    if (variant.empty() && player_->lesson().variant.empty())
+        return workspace_.say({"As before", "原来的情形"});
+    return toQt(lesson::title_of(player_->prepared(), variant, workspace_.language()));
+}
+
+}  // namespace brokerscope::gui

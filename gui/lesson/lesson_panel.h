@@ -1,0 +1,184 @@
+#pragma once
+// The lesson in the window: under the stage it tells, asks, waits, and shows the choice beside the
+// outcome; it drives the playback from stop to stop and keeps the horizon.
+//
+// The main window puts it under the stage, hands it the keys and the clicks that belong to it, and
+// shows the second stage of a comparison.
+
+#include "gui/engine/workspace.h"
+#include "gui/lesson/lesson_keys.h"
+#include "gui/lesson/lesson_view.h"
+#include "sim/lesson/model/load.h"
+#include "sim/lesson/play/player.h"
+#include "sim/lesson/play/progress.h"
+
+#include <QWidget>
+
+#include <cstdint>
+#include <expected>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace brokerscope::gui {
+
+namespace lesson = sim::lesson;
+
+class GlossaryPage;
+
+class LessonPanel : public QWidget {
+    Q_OBJECT
+
+public:
+    /// Times the ordinary speed: what is only to be passed.
+    static constexpr double express_pace = 8;
+
+    explicit LessonPanel(Workspace& workspace, QWidget* parent = nullptr);
+    ~LessonPanel() override;
+
+    /// All lessons, the course and the glossary; read once, when it is first asked for.
+    const lesson::Library& library();
+    /// Somebody's own lessons before the library's: a folder, a course file, a lesson; empty: none.
+    void useOwn(const QString& path);
+    const QString& own() const { return own_; }
+    const lesson::Progress& progress() const { return progress_; }
+    void eraseProgress();
+
+    /// Prepares the lesson on the engine's thread; `opened` or `failed` follows. `name`: its id, or
+    /// a file with one in it.
+    void open(const std::string& name);
+    /// The finished lesson once more with another seed, and another one each time: practice, of
+    /// which nothing is written down.
+    void practise();
+    bool practising() const { return practising_; }
+    /// Its file was changed: prepares it anew and stands at the same step.
+    void readAgain();
+    /// Leaves the lesson. The run stays open, everything may be seen.
+    void close();
+    /// A lesson is open, or being prepared.
+    bool active() const { return player_ != nullptr || preparing_ != 0; }
+    /// Null before `opened`.
+    const lesson::LessonPlayer* player() const { return player_.get(); }
+
+    /// What the lesson waits for; nothing: there is none.
+    std::optional<LessonState> state() const;
+    /// Does what the table of lesson_keys.h says. `digit`: of LessonKey::digit. False: nothing.
+    bool press(LessonKey key, int digit = 0);
+    /// The blue button: gives the answer that was typed, ticked or walked to, else goes on.
+    bool goOn();
+    bool back();
+    /// Where a number is to be typed now; null: none is asked for.
+    QWidget* numberBox() const;
+    /// Chooses the answer with this number, from 1, or ticks one of several.
+    bool chooseAnswer(int number);
+    /// A click on an entity of a canvas while the lesson asks to point at one.
+    bool offerPoint(const QString& entity);
+    bool asksToPoint() const;
+    void hint();
+    /// Every way to act is tried, as a proof.
+    void sayImpossible();
+    bool maySayImpossible() const;
+    /// The glossary's page, with this term on top; empty: from the beginning.
+    void showGlossary(const QString& term = {});
+    /// Hands that the class raised for each answer of a step's question; empty: nobody counted.
+    std::vector<int> hands(std::size_t step) const;
+    void countHands(std::size_t step, std::size_t answer, int hands);
+    /// Ends the secrecy: verdicts and ends may be seen, the horizon is lifted.
+    void showEverything();
+
+    /// Figures that the step shows in place of the world; without bars: none.
+    const sim::scene::FigureChart& chart() const { return chart_; }
+
+    // A comparison: the second run, on the clock of the first.
+    /// Null: none is to be shown.
+    RecordingPtr beside() const;
+    /// Where the second run stands now.
+    Position besidePosition() const;
+    /// Titles of the two, in the present language.
+    QString titleOf(bool second) const;
+
+    /// Why the challenge refuses an act with this word on this entity now; empty: it does not.
+    sim::scenario::Text refusal(std::string_view act, std::string_view entity) const;
+    /// What the next branch of a person who acts during a lesson is called: "yours", "yours 2".
+    std::string branchName() const;
+
+Q_SIGNALS:
+    void opened(const QString& id);
+    void closed();
+    void finished(const QString& id);
+    /// Another step, or another phase of one.
+    void stepChanged();
+    void comparisonChanged();
+    void chartChanged();
+    void progressChanged();
+    /// The lesson that follows is asked for.
+    void nextWanted(const QString& id);
+    /// Back to the course.
+    void courseWanted();
+    void failed(const QString& message);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    /// A share of the window's height, the same at every step, so that the stage does not jump.
+    void fitHeight();
+    using Prepared = std::expected<std::shared_ptr<const lesson::PreparedLesson>, std::string>;
+    /// On the engine's thread; `opened` or `failed` follows.
+    void prepare(std::function<Prepared(const JobControl&)> how);
+    void onPrepared(const std::shared_ptr<const lesson::PreparedLesson>& prepared);
+    /// After everything that moved the player: world, texts, file.
+    void changed();
+    void follow();  // the world goes where the player wants it
+    void playAct(const Position& end);
+    /// False: there is none, or somebody has acted, or it was asked for already.
+    bool showSolution();
+    void refresh();  // the texts, in the present language
+    void showChart(sim::scene::FigureChart chart);
+    void watchPlayback();
+    void onReachedStop();
+    void onMoved();
+    bool giveAnswer();
+    void haltOrGo();
+    void beginNext();
+    /// The world is to come to a stop of the lesson, and has not yet.
+    bool onItsWay() const;
+    void onBranch();
+    void stopExploring();
+    /// The challenge's run again, with the settings that are chosen.
+    void changeSettings();
+    void saveProgress() const;
+    /// Is it one of the lesson's own runs, and not a branch of the person's?
+    bool branchIsLessons(const lesson::Target& target) const;
+
+    Workspace& workspace_;
+    std::unique_ptr<lesson::Library> library_;
+    lesson::Progress progress_;
+    std::unique_ptr<lesson::LessonPlayer> player_;
+    LessonView* view_ = nullptr;
+    GlossaryPage* glossary_page_ = nullptr;
+    LessonNote note_;
+    sim::scene::FigureChart chart_;
+    std::map<std::size_t, std::vector<int>> hands_;  ///< by step
+    QString own_;
+    std::string name_;  ///< as it was opened
+    bool practising_ = false;
+    std::shared_ptr<const lesson::PreparedLesson> finished_;  ///< that is practised
+    std::uint64_t round_ = 0;                                 ///< of practice
+    std::size_t resume_ = 0;  ///< the step to stand at once it is prepared
+    JobId preparing_ = 0;
+    JobId exploring_ = 0;
+    RecordingPtr solution_;               ///< of the challenge, run for who did not act
+    std::size_t solved_step_ = SIZE_MAX;  ///< whose solution was asked for
+    std::size_t explored_step_ = 0;
+    std::size_t followed_step_ = 0;
+    bool everything_ = false;  ///< nothing is kept back any more
+    bool moving_ = false;      ///< the panel itself moves the world
+    std::string last_;         ///< step and phase when `stepChanged` was last said
+};
+
+}  // namespace brokerscope::gui

@@ -1,0 +1,70 @@
+// "It cannot be done": the lesson's panel has it proved on the worker, and tells how far that is.
+
+#include "gui/lesson/lesson_panel.h"
+#include "sim/lesson/model/challenge_words.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope::gui {
+
+void LessonPanel::stopExploring() {
+    if (exploring_ != 0) workspace_.engine().cancel(std::exchange(exploring_, 0));
+    note_.explored = -1;
+    note_.exploring.clear();
+}
+
+namespace {
+
+/// "412 of 1320: crash a node at 6.12 s"
+QString words(const lesson::Exploration& so_far, const std::string& language) {
+    const sim::scene::Bilingual tried{"{} of {} ways tried: {}", "已尝试 {} / {} 种：{}"};
+    const sim::scene::Bilingual at{" at {}", "，{}"};
+    std::string text = fmt::format(fmt::runtime(tried.in(language)), so_far.runs, so_far.planned,
+                                   lesson::act_words(so_far.trying, language));
+    if (so_far.trying_at)
+        text += fmt::format(fmt::runtime(at.in(language)),
+                            lesson::time_words(*so_far.trying_at - core::Instant{0}));
+    return toQt(text);
+}
+
+}  // namespace
+
+bool LessonPanel::maySayImpossible() const {
+    return player_ && player_->challenge() != nullptr && exploring_ == 0 &&
+           player_->phase() == lesson::Phase::trying;
+}
+
+void LessonPanel::sayImpossible() {
+    if (!maySayImpossible()) return;
+    const auto prepared = player_->shared();
+    const std::size_t step = explored_step_ = player_->step();
+    note_.explored = 0;
+    refresh();
+    const std::string language = workspace_.language();
+    exploring_ = workspace_.engine().post(
+        [prepared, step, language](const JobControl& control) {
+            const auto& attempt = std::get<lesson::Try>(prepared->lesson.steps[step].what);
+            const sim::Recording& run = *prepared->runs[prepared->steps[step].run];
+            return lesson::explore(
+                prepared->lesson, attempt, run, [&](const lesson::Exploration& so_far) {
+                    const auto part =
+                        static_cast<double>(so_far.runs) /
+                        static_cast<double>(std::max<std::uint64_t>(so_far.planned, 1));
+                    if (so_far.runs % 8 == 1)
+                        control.report(std::min(part, 1.0), words(so_far, language));
+                    return control.goOn();
+                });
+        },
+        [this, step](const lesson::Exploration& found) {
+            exploring_ = 0;
+            stopExploring();
+            if (!player_ || player_->step() != step) return refresh();
+            player_->said_impossible(found);
+            changed();
+        });
+}
+
+}  // namespace brokerscope::gui

@@ -1,5 +1,0 @@
-brokerscope_test(gui/panels
-    SOURCES lesson_panel_test.cpp $<TARGET_OBJECTS:test_gui_main>
-    DEPENDS gui/panels gui/canvas gui/engine sim/session sim/tell/scene
-    LIBRARIES Qt6::Widgets Qt6::Test
-    LABEL gui)
