@@ -9,48 +9,12 @@
 #include "core/protocol/metadata.h"
 
 #include <algorithm>
-#include <array>
 #include <string_view>
 #include <utility>
 
 namespace brokerscope::core {
 
 namespace {
-
-/// What clients may ask a broker for.
-constexpr std::array served = {ApiKey::produce,
-                               ApiKey::fetch,
-                               ApiKey::list_offsets,
-                               ApiKey::metadata,
-                               ApiKey::offset_commit,
-                               ApiKey::offset_fetch,
-                               ApiKey::find_coordinator,
-                               ApiKey::join_group,
-                               ApiKey::heartbeat,
-                               ApiKey::leave_group,
-                               ApiKey::sync_group,
-                               ApiKey::describe_groups,
-                               ApiKey::list_groups,
-                               ApiKey::api_versions,
-                               ApiKey::create_topics,
-                               ApiKey::delete_topics,
-                               ApiKey::delete_records,
-                               ApiKey::init_producer_id,
-                               ApiKey::describe_configs,
-                               ApiKey::alter_configs,
-                               ApiKey::describe_log_dirs,
-                               ApiKey::create_partitions,
-                               ApiKey::delete_groups,
-                               ApiKey::offset_for_leader_epoch,
-                               ApiKey::elect_leaders,
-                               ApiKey::incremental_alter_configs,
-                               ApiKey::offset_delete,
-                               ApiKey::describe_client_quotas,
-                               ApiKey::alter_client_quotas,
-                               ApiKey::consumer_group_heartbeat,
-                               ApiKey::describe_cluster,
-                               ApiKey::consumer_group_describe,
-                               ApiKey::describe_topic_partitions};
 
 ApiVersionsResponse::ApiVersion version_range(ApiKey key) {
     const Api& api = api_of(key);
@@ -92,8 +56,8 @@ void AdminHandler::handle_api_versions(const Request& request) {
                             !is_software_name(body->client_software_version))) {
         response.error_code = ErrorCode::invalid_request;
     } else {
-        for (const ApiKey key : served) response.api_keys.push_back(version_range(key));
-        std::ranges::sort(response.api_keys, {}, &ApiVersionsResponse::ApiVersion::api_key);
+        for (const Api& api : api_table())
+            if (api.is_served_by_brokers()) response.api_keys.push_back(version_range(api.key));
     }
     responder_.answer(to, response);
 }

@@ -17,7 +17,6 @@
 
 #include <fmt/format.h>
 
-#include <array>
 #include <utility>
 
 namespace brokerscope::core {
@@ -26,22 +25,6 @@ namespace {
 
 /// Ids that a broker is given at once (ProducerIdsBlock.PRODUCER_ID_BLOCK_SIZE).
 constexpr std::int32_t producer_id_block = 1000;
-
-/// What the controller's listener speaks, in the order of their numbers.
-constexpr std::array served = {ApiKey::fetch,
-                               ApiKey::api_versions,
-                               ApiKey::create_topics,
-                               ApiKey::delete_topics,
-                               ApiKey::alter_configs,
-                               ApiKey::create_partitions,
-                               ApiKey::elect_leaders,
-                               ApiKey::incremental_alter_configs,
-                               ApiKey::alter_client_quotas,
-                               ApiKey::alter_partition,
-                               ApiKey::broker_registration,
-                               ApiKey::broker_heartbeat,
-                               ApiKey::allocate_producer_ids,
-                               ApiKey::assign_replicas_to_dirs};
 
 }  // namespace
 
@@ -99,7 +82,8 @@ void Controller::Impl::api_versions(const Request& request) {
         return;
     }
     handle<ApiVersionsRequest>(request, [&](const ApiVersionsRequest&) {
-        for (const ApiKey key : served) list(key);
+        for (const Api& api : api_table())
+            if (api.is_served_by_controllers()) list(api.key);
         for (const auto& [name, level] : image_.features()) {
             if (level == 0) continue;
             response.supported_features.push_back({name, 1, level});

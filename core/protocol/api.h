@@ -10,12 +10,22 @@
 
 namespace brokerscope::core {
 
+/// Which kind of node serves an API (`listeners` in Kafka's message schemas).
+enum class ApiListeners : std::uint8_t { broker, controller, both };
+
 struct Api {
+    static constexpr std::int16_t never = INT16_MAX;  ///< as a first version
+
     ApiKey key;
     std::int16_t version_min;
     std::int16_t version_max;
     std::int16_t first_flexible;  ///< compact lengths and tagged fields from here on (KIP-482)
+    /// From this version on, the client waits for `throttle_time_ms` itself (KIP-219).
+    std::int16_t first_client_throttled = never;
+    ApiListeners listeners = ApiListeners::broker;
 
+    constexpr bool is_served_by_brokers() const { return listeners != ApiListeners::controller; }
+    constexpr bool is_served_by_controllers() const { return listeners != ApiListeners::broker; }
     constexpr bool has(std::int16_t version) const {
         return version_min <= version && version <= version_max;
     }
@@ -30,11 +40,25 @@ struct Api {
     }
 };
 
+namespace detail {
+#define BROKERSCOPE_ROW(key, enumerator, name, min, max, flexible, throttled, listeners) \
+    {ApiKey::enumerator, min, max, flexible, throttled, ApiListeners::listeners},
+#define BROKERSCOPE_NO_ROW(...)
+inline constexpr std::int16_t never = Api::never;
+inline constexpr Api api_rows[] = {BROKERSCOPE_KAFKA_APIS(BROKERSCOPE_ROW, BROKERSCOPE_NO_ROW)};
+#undef BROKERSCOPE_ROW
+#undef BROKERSCOPE_NO_ROW
+}  // namespace detail
+
 /// All of them, in order of their numbers.
-std::span<const Api> api_table();
+constexpr std::span<const Api> api_table() { return detail::api_rows; }
 
 /// nullptr if this build does not speak `key`.
-const Api* find_api(ApiKey key);
+constexpr const Api* find_api(ApiKey key) {
+    for (const Api& api : api_table())
+        if (api.key == key) return &api;
+    return nullptr;
+}
 
 /// Pre: this build speaks `key`.
 const Api& api_of(ApiKey key);

@@ -52,44 +52,11 @@ void for_each_message(Visit&& visit) {
         static_assert(Request::api == Request::Response::api);
         visit(std::type_identity<Request>{}, std::type_identity<typename Request::Response>{});
     };
-    show.template operator()<ProduceRequest>();
-    show.template operator()<FetchRequest>();
-    show.template operator()<ListOffsetsRequest>();
-    show.template operator()<MetadataRequest>();
-    show.template operator()<OffsetCommitRequest>();
-    show.template operator()<OffsetFetchRequest>();
-    show.template operator()<FindCoordinatorRequest>();
-    show.template operator()<JoinGroupRequest>();
-    show.template operator()<HeartbeatRequest>();
-    show.template operator()<LeaveGroupRequest>();
-    show.template operator()<SyncGroupRequest>();
-    show.template operator()<DescribeGroupsRequest>();
-    show.template operator()<ListGroupsRequest>();
-    show.template operator()<ApiVersionsRequest>();
-    show.template operator()<CreateTopicsRequest>();
-    show.template operator()<DeleteTopicsRequest>();
-    show.template operator()<DeleteRecordsRequest>();
-    show.template operator()<InitProducerIdRequest>();
-    show.template operator()<OffsetForLeaderEpochRequest>();
-    show.template operator()<DescribeConfigsRequest>();
-    show.template operator()<AlterConfigsRequest>();
-    show.template operator()<DescribeLogDirsRequest>();
-    show.template operator()<CreatePartitionsRequest>();
-    show.template operator()<DeleteGroupsRequest>();
-    show.template operator()<ElectLeadersRequest>();
-    show.template operator()<IncrementalAlterConfigsRequest>();
-    show.template operator()<OffsetDeleteRequest>();
-    show.template operator()<DescribeClientQuotasRequest>();
-    show.template operator()<AlterClientQuotasRequest>();
-    show.template operator()<AlterPartitionRequest>();
-    show.template operator()<DescribeClusterRequest>();
-    show.template operator()<BrokerRegistrationRequest>();
-    show.template operator()<BrokerHeartbeatRequest>();
-    show.template operator()<AllocateProducerIdsRequest>();
-    show.template operator()<ConsumerGroupHeartbeatRequest>();
-    show.template operator()<ConsumerGroupDescribeRequest>();
-    show.template operator()<AssignReplicasToDirsRequest>();
-    show.template operator()<DescribeTopicPartitionsRequest>();
+#define BROKERSCOPE_SHOW(key, enumerator, name, ...) show.template operator()<name##Request>();
+#define BROKERSCOPE_SKIP(...)
+    BROKERSCOPE_KAFKA_APIS(BROKERSCOPE_SHOW, BROKERSCOPE_SKIP)
+#undef BROKERSCOPE_SHOW
+#undef BROKERSCOPE_SKIP
 }
 
 }  // namespace brokerscope::core

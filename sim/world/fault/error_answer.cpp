@@ -204,19 +204,12 @@ DescribeTopicPartitionsResponse refuse(const DescribeTopicPartitionsRequest& req
 }
 
 DescribeLogDirsResponse refuse(const DescribeLogDirsRequest&) { return {.results = {{}}}; }
-DescribeClusterResponse refuse(const DescribeClusterRequest&) { return {}; }
-DescribeClientQuotasResponse refuse(const DescribeClientQuotasRequest&) { return {}; }
-SyncGroupResponse refuse(const SyncGroupRequest&) { return {}; }
-HeartbeatResponse refuse(const HeartbeatRequest&) { return {}; }
-LeaveGroupResponse refuse(const LeaveGroupRequest&) { return {}; }
-ListGroupsResponse refuse(const ListGroupsRequest&) { return {}; }
-ConsumerGroupHeartbeatResponse refuse(const ConsumerGroupHeartbeatRequest&) { return {}; }
-InitProducerIdResponse refuse(const InitProducerIdRequest&) { return {}; }
-ApiVersionsResponse refuse(const ApiVersionsRequest&) { return {}; }
-AllocateProducerIdsResponse refuse(const AllocateProducerIdsRequest&) { return {}; }
-AssignReplicasToDirsResponse refuse(const AssignReplicasToDirsRequest&) { return {}; }
-BrokerRegistrationResponse refuse(const BrokerRegistrationRequest&) { return {}; }
-BrokerHeartbeatResponse refuse(const BrokerHeartbeatRequest&) { return {}; }
+
+/// The other responses repeat nothing from their request.
+template <class Request>
+ResponseOf<Request> refuse(const Request&) {
+    return {};
+}
 
 void put_in_each(auto& entries, ErrorCode error) {
     for (auto& entry : entries) entry.error_code = error;

@@ -1,0 +1,66 @@
+#pragma once
+// The table of Kafka's APIs. ApiKey, its names, the supported versions, the ApiVersions responses,
+// for_each_message and docs/apis.md are all derived from it.
+//
+//   API(key, enumerator, Name, min version, max version, first flexible version,
+//       first version throttled by the client, listeners)
+//   UNSUPPORTED(key, enumerator, Name): has a name for traces and faults, but no implementation
+//
+// The request type of a row is `<Name>Request` in core/protocol. Rows are ordered by key. Sources,
+// all in Kafka 4.1: ApiKeys.java, the message schemas (without unstable versions), and each
+// response's shouldClientThrottle (KIP-219).
+
+// clang-format off
+#define BROKERSCOPE_KAFKA_APIS(API, UNSUPPORTED) \
+    API(0, produce, Produce, 3, 13, 9, 6, broker) \
+    API(1, fetch, Fetch, 4, 18, 12, 8, both) \
+    API(2, list_offsets, ListOffsets, 1, 10, 6, 3, broker) \
+    API(3, metadata, Metadata, 0, 13, 9, 6, broker) \
+    API(8, offset_commit, OffsetCommit, 2, 9, 8, 4, broker) \
+    API(9, offset_fetch, OffsetFetch, 1, 9, 6, 4, broker) \
+    API(10, find_coordinator, FindCoordinator, 0, 6, 3, 2, broker) \
+    API(11, join_group, JoinGroup, 0, 9, 6, 3, broker) \
+    API(12, heartbeat, Heartbeat, 0, 4, 4, 2, broker) \
+    API(13, leave_group, LeaveGroup, 0, 5, 4, 2, broker) \
+    API(14, sync_group, SyncGroup, 0, 5, 4, 2, broker) \
+    API(15, describe_groups, DescribeGroups, 0, 6, 5, 2, broker) \
+    API(16, list_groups, ListGroups, 0, 5, 3, 2, broker) \
+    API(18, api_versions, ApiVersions, 0, 4, 3, 2, both) \
+    API(19, create_topics, CreateTopics, 2, 7, 5, 3, both) \
+    API(20, delete_topics, DeleteTopics, 1, 6, 4, 2, both) \
+    API(21, delete_records, DeleteRecords, 0, 2, 2, 1, broker) \
+    API(22, init_producer_id, InitProducerId, 0, 5, 2, 1, broker) \
+    API(23, offset_for_leader_epoch, OffsetForLeaderEpoch, 2, 4, 4, never, broker) \
+    UNSUPPORTED(24, add_partitions_to_txn, AddPartitionsToTxn) \
+    UNSUPPORTED(25, add_offsets_to_txn, AddOffsetsToTxn) \
+    UNSUPPORTED(26, end_txn, EndTxn) \
+    UNSUPPORTED(27, write_txn_markers, WriteTxnMarkers) \
+    UNSUPPORTED(28, txn_offset_commit, TxnOffsetCommit) \
+    UNSUPPORTED(29, describe_acls, DescribeAcls) \
+    API(32, describe_configs, DescribeConfigs, 1, 4, 4, 2, broker) \
+    API(33, alter_configs, AlterConfigs, 0, 2, 2, 1, both) \
+    API(35, describe_log_dirs, DescribeLogDirs, 1, 4, 2, 1, broker) \
+    API(37, create_partitions, CreatePartitions, 0, 3, 2, 1, both) \
+    API(42, delete_groups, DeleteGroups, 0, 2, 2, 1, broker) \
+    API(43, elect_leaders, ElectLeaders, 0, 2, 2, 0, both) \
+    API(44, incremental_alter_configs, IncrementalAlterConfigs, 0, 1, 1, 0, both) \
+    API(47, offset_delete, OffsetDelete, 0, 0, never, 0, broker) \
+    API(48, describe_client_quotas, DescribeClientQuotas, 0, 1, 1, never, broker) \
+    API(49, alter_client_quotas, AlterClientQuotas, 0, 1, 1, never, both) \
+    UNSUPPORTED(52, vote, Vote) \
+    UNSUPPORTED(53, begin_quorum_epoch, BeginQuorumEpoch) \
+    UNSUPPORTED(54, end_quorum_epoch, EndQuorumEpoch) \
+    UNSUPPORTED(55, describe_quorum, DescribeQuorum) \
+    API(56, alter_partition, AlterPartition, 2, 3, 0, never, controller) \
+    UNSUPPORTED(58, envelope, Envelope) \
+    UNSUPPORTED(59, fetch_snapshot, FetchSnapshot) \
+    API(60, describe_cluster, DescribeCluster, 0, 2, 0, never, broker) \
+    API(62, broker_registration, BrokerRegistration, 0, 4, 0, never, controller) \
+    API(63, broker_heartbeat, BrokerHeartbeat, 0, 1, 0, never, controller) \
+    API(67, allocate_producer_ids, AllocateProducerIds, 0, 0, 0, never, controller) \
+    API(68, consumer_group_heartbeat, ConsumerGroupHeartbeat, 0, 1, 0, never, broker) \
+    API(69, consumer_group_describe, ConsumerGroupDescribe, 0, 1, 0, never, broker) \
+    UNSUPPORTED(70, controller_registration, ControllerRegistration) \
+    API(73, assign_replicas_to_dirs, AssignReplicasToDirs, 0, 0, 0, never, controller) \
+    API(75, describe_topic_partitions, DescribeTopicPartitions, 0, 0, 0, 0, broker)
+// clang-format on
