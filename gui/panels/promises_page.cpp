@@ -3,6 +3,7 @@
 #include "gui/widgets/format.h"
 #include "gui/widgets/style.h"
 #include "sim/judge/guarantee/promises.h"
+#include "sim/scenario/check_table.h"
 
 #include <QTextBrowser>
 #include <QUrl>
@@ -14,36 +15,37 @@
 
 namespace brokerscope::gui {
 
+using sim::Check;
 using sim::scene::Bilingual;
 using namespace Qt::StringLiterals;
 
 namespace {
 
 struct Row {
-    std::string_view check;
+    Check check;
     Bilingual promise;
     std::string_view broken_in;  ///< id of a scenario
 };
 constexpr std::array<Row, 9> rows{{
-    {"lost-acked",
+    {Check::lost_acked,
      {"What was acknowledged is never lost", "已确认的消息不会丢失"},
      "loss-acks1-crash"},
-    {"lost-unheard",
+    {Check::lost_unheard,
      {"Nothing gets lost without somebody hearing of it", "消息丢失时总有人知道"},
      "loss-unhandled-failure"},
-    {"lost-delivery",
+    {Check::lost_delivery,
      {"A reader gets everything that is committed", "消费者能读到所有已提交的消息"},
      "repl-unclean-election"},
-    {"dup-log", {"No record is written twice", "没有消息会写入两次"}, "dup-lost-response"},
-    {"dup-effect", {"No effect happens twice", "没有业务效果会生效两次"}, "dup-lost-response"},
-    {"lost-effect", {"Every effect happens", "每个业务效果都会生效"}, "loss-acks0"},
-    {"order-log",
+    {Check::dup_log, {"No record is written twice", "没有消息会写入两次"}, "dup-lost-response"},
+    {Check::dup_effect, {"No effect happens twice", "没有业务效果会生效两次"}, "dup-lost-response"},
+    {Check::lost_effect, {"Every effect happens", "每个业务效果都会生效"}, "loss-acks0"},
+    {Check::order_log,
      {"Records lie in the order in which they were sent", "消息按发送顺序写入"},
      "order-retry-inflight"},
-    {"order-key",
+    {Check::order_key,
      {"Records of one key are processed in order", "同一个键的消息按顺序处理"},
      "order-consumer-workers"},
-    {"order-global",
+    {Check::order_global,
      {"All records are processed in one order", "所有消息按同一个顺序处理"},
      "order-global-triple"},
 }};
@@ -114,7 +116,7 @@ QString PromisesPage::promises() const {
     const auto& theme = workspace_.theme();
     QString text = u"<table cellspacing='0' cellpadding='5'>"_s;
     for (const Row& row : rows) {
-        const auto promise = all.find(row.check);
+        const auto promise = all.find(sim::check_name(row.check));
         if (promise == all.end()) continue;
         const bool given = promise->second.given;
         text +=

@@ -1,5 +1,6 @@
 // Faults and expectations, as parts of the format.
 
+#include "sim/scenario/check_table.h"
 #include "sim/scenario/fault_spec.h"
 #include "sim/scenario/shape.h"
 
@@ -318,32 +319,11 @@ const Shape compared_shape{.what = "a comparison with a variant", .keys = compar
 const Shape compare_shape{
     .what = "a list of comparisons with variants", .item = &compared_shape, .items_most = 100};
 
-constexpr Key expect_keys[] = {
-    {"lost-acked", &check_shape, {}, "acknowledged records that can no longer be read"},
-    {"lost-delivery", &check_shape, {}, "records that a consumer passed without polling them"},
-    {"lost-effect", &check_shape, {}, "records passed whose effect never happened"},
-    {"lost-silent", &check_shape, {}, "losses of which no application was told"},
-    {"lost-unheard", &check_shape, {}, "records given up and nobody did anything about it"},
-    {"dup-log", &check_shape, {}, "extra copies in a log"},
-    {"dup-delivery", &check_shape, {}, "extra deliveries"},
-    {"dup-effect", &check_shape, {}, "extra effects"},
-    {"order-log", &check_shape, {}, "pairs in the log against the order of sending"},
-    {"order-key", &check_shape, {}, "pairs of effects against the order of their key"},
-    {"order-global", &check_shape, {}, "pairs of effects against the business order"},
-    {"inconsistent-offset", &check_shape, {}, "offsets at which two records were seen"},
-    {"phantom", &check_shape, {}, "records polled that nobody sent there"},
-    {"failed-but-visible", &check_shape, {}, "records reported as failed and yet in the log"},
-    {"unseen", &check_shape, {}, "committed records that nobody has reached at the end"},
-    {"divergent", &check_shape, {}, "offsets at which two replicas differ at the end"},
-    {"nonmonotonic-poll", &check_shape, {}, "polls that went back"},
-    {"poll-skip", &check_shape, {}, "polls that jumped over records"},
+constexpr Key other_expect_keys[] = {
     {"aborted-read", &pending_shape, {}, {}, false, true},
-    {"commit-ahead", &check_shape, {}, "commits beyond a record that was not processed"},
-    {"commit-regress", &check_shape, {}, "commits lower than one before"},
     {"compaction-state", &pending_shape, {}, {}, false, true},
     {"dirty-read", &pending_shape, {}, {}, false, true},
     {"eos-loop", &pending_shape, {}, {}, false, true},
-    {"ghost-effect", &check_shape, {}, "messages without their row, or rows without their message"},
     {"hung-txn", &pending_shape, {}, {}, false, true},
     {"precommitted-read", &pending_shape, {}, {}, false, true},
     {"torn-txn", &pending_shape, {}, {}, false, true},
@@ -364,6 +344,15 @@ constexpr Key expect_keys[] = {
     {"broken", &broken_shape, {}, "invariants that history may break here"},
     {"compare", &compare_shape, {}, "figures of this run beside those of its variants"},
 };
+
+constexpr auto expect_keys = [] {
+    std::array<Key, check_table.size() + std::size(other_expect_keys)> keys{};
+    auto next = keys.begin();
+    for (const CheckInfo& check : check_table)
+        *next++ = {check.name, &check_shape, {}, check.counts};
+    std::ranges::copy(other_expect_keys, next);
+    return keys;
+}();
 
 /// What may stand beside an event, or instead of one, to say what is right.
 constexpr auto right_keys = [] {

@@ -1,3 +1,4 @@
+#include "sim/scenario/check_table.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/readers.h"
 
@@ -9,12 +10,13 @@ namespace brokerscope::sim::scenario {
 namespace {
 
 /// The checks that a guarantee stands for (SCENARIO_FORMAT, expect).
-std::vector<std::string_view> checks_of(std::string_view guarantee) {
-    if (guarantee == "at-most-once") return {"dup-effect"};
-    if (guarantee == "at-least-once") return {"lost-acked", "lost-effect"};
-    if (guarantee == "effectively-once") return {"lost-acked", "lost-effect", "dup-effect"};
-    if (guarantee == "key-order") return {"order-log", "order-key"};
-    if (guarantee == "total-order") return {"order-global"};
+std::vector<Check> checks_of(std::string_view guarantee) {
+    if (guarantee == "at-most-once") return {Check::dup_effect};
+    if (guarantee == "at-least-once") return {Check::lost_acked, Check::lost_effect};
+    if (guarantee == "effectively-once")
+        return {Check::lost_acked, Check::lost_effect, Check::dup_effect};
+    if (guarantee == "key-order") return {Check::order_log, Check::order_key};
+    if (guarantee == "total-order") return {Check::order_global};
     return {};
 }
 
@@ -91,7 +93,8 @@ private:
     void promise(std::string_view guarantee) {
         if (guarantee.empty()) return;
         expect_.guarantees.emplace_back(guarantee);
-        for (const std::string_view check : checks_of(guarantee)) {
+        for (const Check one : checks_of(guarantee)) {
+            const std::string_view check = check_name(one);
             const bool is_named = std::ranges::find(expect_.checks, check, &Expectation::name) !=
                                   expect_.checks.end();
             if (!is_named) expect_.checks.push_back({std::string(check), "", Comparison{}});

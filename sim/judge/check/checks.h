@@ -6,6 +6,7 @@
 // can go and look.
 
 #include "sim/judge/check/client_history.h"
+#include "sim/scenario/check_table.h"
 
 #include <array>
 #include <cstdint>
@@ -15,13 +16,6 @@
 #include <vector>
 
 namespace brokerscope::sim {
-
-inline constexpr std::array<std::string_view, 21> check_names{
-    "lost-acked",   "lost-delivery",       "lost-effect", "lost-silent",        "lost-unheard",
-    "dup-log",      "dup-delivery",        "dup-effect",  "order-log",          "order-key",
-    "order-global", "inconsistent-offset", "phantom",     "failed-but-visible", "unseen",
-    "divergent",    "nonmonotonic-poll",   "poll-skip",   "commit-regress",     "commit-ahead",
-    "ghost-effect"};
 
 struct Witness {
     std::vector<RecordSlot> records;  ///< one, or the pair that stands the wrong way round

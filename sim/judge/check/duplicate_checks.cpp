@@ -16,11 +16,11 @@ void judge_copies(const Evidence& evidence, CheckResults& results) {
             if (!entry.record || evidence.copies(entry.record).count < 2) return;
             const core::Offset first = evidence.copies(entry.record).first;
             if (entry.offset == first) return;
-            results["dup-log"].add(evidence.partition_name(partition),
-                                   {.records = {entry.record},
-                                    .partition = partition,
-                                    .offsets = {first, entry.offset},
-                                    .event = entry.event});
+            results[check_name(Check::dup_log)].add(evidence.partition_name(partition),
+                                                    {.records = {entry.record},
+                                                     .partition = partition,
+                                                     .offsets = {first, entry.offset},
+                                                     .event = entry.event});
         });
 }
 
@@ -33,10 +33,10 @@ void judge_polls(const Evidence& evidence, const Scope& scope, CheckResults& res
                 const core::Offset offset = reading.offset + i;
                 if (scope.polled.times(partition, offset, reading.event) == 0) continue;
                 const RecordSlot record = evidence.history.record_at(partition, reading, offset);
-                results["dup-delivery"].add(scope.name, {.records = {record},
-                                                         .partition = partition,
-                                                         .offsets = {offset},
-                                                         .event = reading.event});
+                results[check_name(Check::dup_delivery)].add(scope.name, {.records = {record},
+                                                                          .partition = partition,
+                                                                          .offsets = {offset},
+                                                                          .event = reading.event});
             }
         }
     }
@@ -57,10 +57,11 @@ void judge_effects(const Evidence& evidence, const Scope& scope, CheckResults& r
             at->second = effect.offset;
             return;
         }
-        results["dup-effect"].add(scope.effect_name(), {.records = {record},
-                                                        .partition = effect.partition,
-                                                        .offsets = {at->second, effect.offset},
-                                                        .event = effect.event});
+        results[check_name(Check::dup_effect)].add(scope.effect_name(),
+                                                   {.records = {record},
+                                                    .partition = effect.partition,
+                                                    .offsets = {at->second, effect.offset},
+                                                    .event = effect.event});
     });
 }
 
@@ -69,7 +70,7 @@ void judge_calls(const Evidence& evidence, CheckResults& results) {
     std::set<std::pair<trace::Name, RecordSlot>> done;
     for (const CalledEffect& effect : evidence.history.called_effects()) {
         if (done.emplace(effect.effect, effect.record).second) continue;
-        results["dup-effect"].add(
+        results[check_name(Check::dup_effect)].add(
             std::string(evidence.names.text(effect.effect)),
             {.records = {effect.record}, .offsets = {}, .event = effect.event});
     }

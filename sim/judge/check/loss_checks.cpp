@@ -18,11 +18,11 @@ void judge_acked(const Evidence& evidence, CheckResults& results, Lost& lost) {
         if (state.called) return;  // it was never to lie in a log
         if (!evidence.readable(state.partition)) return;
         lost.insert(record);
-        results["lost-acked"].add(evidence.partition_name(state.partition),
-                                  {.records = {record},
-                                   .partition = state.partition,
-                                   .offsets = {},
-                                   .event = state.acked});
+        results[check_name(Check::lost_acked)].add(evidence.partition_name(state.partition),
+                                                   {.records = {record},
+                                                    .partition = state.partition,
+                                                    .offsets = {},
+                                                    .event = state.acked});
     });
 }
 
@@ -33,8 +33,9 @@ void judge_unheard(const Evidence& evidence, CheckResults& results) {
         if (evidence.is_kept(record)) return;
         const ClientState& client = evidence.history.clients()[record.client];
         if (state.sends > 1 || state.alarmed || record.n <= client.sent_before_stop) return;
-        results["lost-unheard"].add(std::string(evidence.names.text(client.name)),
-                                    {.records = {record}, .offsets = {}, .event = state.sent});
+        results[check_name(Check::lost_unheard)].add(
+            std::string(evidence.names.text(client.name)),
+            {.records = {record}, .offsets = {}, .event = state.sent});
     });
 }
 
@@ -69,24 +70,24 @@ void judge_partition(const Evidence& evidence, const Scope& scope, PartitionInde
     const bool is_owed =
         is_there && !stopped && (scope.rule.begins_at_start || position >= core::Offset{0});
     const auto judge_entry = [&](const LogEntry& entry) {
-        const auto add = [&](std::string_view check, const std::string& counted_for) {
-            results[check].add(counted_for, {.records = {entry.record},
-                                             .partition = partition,
-                                             .offsets = {entry.offset},
-                                             .event = entry.event});
+        const auto add = [&](Check check, const std::string& counted_for) {
+            results[check_name(check)].add(counted_for, {.records = {entry.record},
+                                                         .partition = partition,
+                                                         .offsets = {entry.offset},
+                                                         .event = entry.event});
         };
         if (entry.offset >= position) {
-            if (is_owed) add("unseen", scope.name);
+            if (is_owed) add(Check::unseen, scope.name);
             return;
         }
         if (scope.polled.times(partition, entry.offset) == 0) {
-            add("lost-delivery", scope.name);
+            add(Check::lost_delivery, scope.name);
             if (entry.record) lost.insert(entry.record);
         }
         if (entry.offset >= settled || !scope.rule.processes) return;
         const RecordSlot record = evidence.history.origin(entry.record);
         if (record && !effects.has(record)) {
-            add("lost-effect", scope.effect_name());
+            add(Check::lost_effect, scope.effect_name());
             lost.insert(record);
         }
     };
@@ -126,10 +127,10 @@ void judge_loss(const Evidence& evidence, const std::vector<Scope>& scopes, Chec
             return progress_of(scope, state.partition) != nullptr && scope.state->met_damage;
         };
         if (!evidence.is_kept(record) && std::ranges::any_of(scopes, has_stumbled)) continue;
-        results["lost-silent"].add("", {.records = {record},
-                                        .partition = state.partition,
-                                        .offsets = {},
-                                        .event = state.sent});
+        results[check_name(Check::lost_silent)].add("", {.records = {record},
+                                                         .partition = state.partition,
+                                                         .offsets = {},
+                                                         .event = state.sent});
     }
 }
 

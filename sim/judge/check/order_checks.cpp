@@ -124,7 +124,8 @@ void judge_log(const Evidence& evidence, CheckResults& results) {
         });
         for (auto& [session, places] : sessions)
             if (rank_by_sending(evidence, places))
-                add_inversions(places, evidence.partition_name(partition), results["order-log"]);
+                add_inversions(places, evidence.partition_name(partition),
+                               results[check_name(Check::order_log)]);
     }
 }
 
@@ -236,7 +237,8 @@ void judge_keys(const Evidence& evidence, const Scope& scope, const KeySequences
         if (key != 0 && !sequences.is_ordered(key)) by_key[key].push_back(place);
     });
     for (auto& [key, places] : by_key)
-        judge_one_key(evidence, std::move(places), scope.name, results["order-key"]);
+        judge_one_key(evidence, std::move(places), scope.name,
+                      results[check_name(Check::order_key)]);
 }
 
 /// order-global: against the business order; records without a number stand in order of sending.
@@ -248,7 +250,7 @@ void judge_global(const Evidence& evidence, const Scope& scope, const Sequence& 
         if (place.rank != 0 || !sequence.some_numbered()) effects.push_back(place);
     });
     if (!sequence.some_numbered()) rank_by_sending(evidence, effects);
-    add_inversions(effects, scope.name, results["order-global"]);
+    add_inversions(effects, scope.name, results[check_name(Check::order_global)]);
 }
 
 }  // namespace

@@ -43,7 +43,7 @@ void judge_offsets(const Evidence& evidence, PartitionIndex partition,
                  at < std::min(before.to, now.to); ++at) {
                 if (record(before, at) == record(now, at)) continue;
                 counted = at;
-                results["inconsistent-offset"].add(
+                results[check_name(Check::inconsistent_offset)].add(
                     evidence.partition_name(partition),
                     {.records = {record(before, at), record(now, at)},
                      .partition = partition,
@@ -84,12 +84,12 @@ void judge_phantoms(const Evidence& evidence, const Scope& scope, CheckResults& 
                 continue;
             std::vector<RecordSlot> strangers;
             if (batch) strangers = {evidence.history.record_at(partition, reading, reading.offset)};
-            results["phantom"].add(scope.name,
-                                   {.records = std::move(strangers),
-                                    .partition = partition,
-                                    .offsets = {reading.offset},
-                                    .event = reading.event},
-                                   reading.count);
+            results[check_name(Check::phantom)].add(scope.name,
+                                                    {.records = std::move(strangers),
+                                                     .partition = partition,
+                                                     .offsets = {reading.offset},
+                                                     .event = reading.event},
+                                                    reading.count);
         }
     }
 }
@@ -104,7 +104,7 @@ void judge_failed(const Evidence& evidence, CheckResults& results) {
             if (!batch || evidence.history.batches()[*batch].outcome != BatchOutcome::failed)
                 continue;
             for (std::int32_t i = 0; i < reading.count; ++i)
-                results["failed-but-visible"].add(
+                results[check_name(Check::failed_but_visible)].add(
                     evidence.partition_name(partition),
                     {.records = {evidence.history.record_in(*batch, i)},
                      .partition = partition,
@@ -133,12 +133,14 @@ void judge_session(const Evidence& evidence, const Scope& scope, PartitionIndex 
             .event = reading.event};
         if (expected >= core::Offset{0} && reading.offset < expected) {
             const core::Offset end = std::min(expected, reading.offset + reading.count);
-            results["nonmonotonic-poll"].add(scope.name, witness, end - reading.offset);
+            results[check_name(Check::nonmonotonic_poll)].add(scope.name, witness,
+                                                              end - reading.offset);
         }
         if (expected >= core::Offset{0} && reading.offset > expected) {
             const std::int64_t skipped =
                 evidence.count_entries(partition, expected, reading.offset);
-            if (skipped > 0) results["poll-skip"].add(scope.name, witness, skipped);
+            if (skipped > 0)
+                results[check_name(Check::poll_skip)].add(scope.name, witness, skipped);
         }
         expected = reading.offset + reading.count;
     }
@@ -149,15 +151,15 @@ void judge_commits(const Evidence& evidence, const Scope& scope, CheckResults& r
     for (const auto& [partition, progress] : scope.state->partitions) {
         core::Offset highest{-1};
         for (const GroupCommit& commit : progress.commits) {
-            const auto add = [&](std::string_view check, core::Offset than) {
-                results[check].add(scope.name, {.records = {},
-                                                .partition = partition,
-                                                .offsets = {than, commit.offset},
-                                                .event = commit.event});
+            const auto add = [&](Check check, core::Offset than) {
+                results[check_name(check)].add(scope.name, {.records = {},
+                                                            .partition = partition,
+                                                            .offsets = {than, commit.offset},
+                                                            .event = commit.event});
             };
             const bool on_purpose = evidence.names.text(commit.client) == "admin";
-            if (commit.offset < highest && !on_purpose) add("commit-regress", highest);
-            if (commit.ahead_of) add("commit-ahead", *commit.ahead_of);
+            if (commit.offset < highest && !on_purpose) add(Check::commit_regress, highest);
+            if (commit.ahead_of) add(Check::commit_ahead, *commit.ahead_of);
             highest = on_purpose ? commit.offset : std::max(highest, commit.offset);
         }
     }
@@ -179,7 +181,7 @@ void judge_reads(const Evidence& evidence, const std::vector<Scope>& scopes,
     for (const Divergence& divergence : divergences) {
         const std::string name = std::string(evidence.names.text(divergence.partition.topic)) +
                                  "/" + std::to_string(divergence.partition.index);
-        results["divergent"].add(
+        results[check_name(Check::divergent)].add(
             name,
             {.records = {}, .offsets = {divergence.from, divergence.to}, .event = divergence.event},
             divergence.to - divergence.from);

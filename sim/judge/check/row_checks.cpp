@@ -54,7 +54,7 @@ void judge_records_without_row(const Evidence& evidence, const TableRule& rule,
 void judge_rows(const Evidence& evidence, const std::vector<TableRule>& tables,
                 CheckResults& results) {
     for (const TableRule& rule : tables) {
-        CheckResult& result = results["ghost-effect"];
+        CheckResult& result = results[check_name(Check::ghost_effect)];
         judge_rows_without_record(evidence, rule, result);
         judge_records_without_row(evidence, rule, result);
     }

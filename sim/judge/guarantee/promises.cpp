@@ -1,6 +1,7 @@
 #include "sim/judge/guarantee/promises.h"
 
 #include "sim/judge/check/checks.h"
+#include "sim/scenario/check_table.h"
 
 #include <algorithm>
 #include <charconv>
@@ -457,8 +458,12 @@ void take_back(Promises& promises, std::initializer_list<std::string_view> check
         if (promises.at(check).given) promises.at(check) = {false, std::string(why)};
 }
 
+void take_back(Promises& promises, std::initializer_list<Check> checks, std::string_view why) {
+    for (const Check check : checks) take_back(promises, {check_name(check)}, why);
+}
+
 void take_back(Promises& promises, const Circumstances& circumstances) {
-    const auto take = [&](std::initializer_list<std::string_view> checks, std::string_view why) {
+    const auto take = [&](std::initializer_list<Check> checks, std::string_view why) {
         take_back(promises, checks, why);
     };
     if (circumstances.outside)
@@ -467,27 +472,32 @@ void take_back(Promises& promises, const Circumstances& circumstances) {
     if (circumstances.logs_replaced)
         // With the records their producers are forgotten, and a leader takes any batch of one that
         // it does not know; groups go back to where the new log ends.
-        take({"lost-acked", "lost-delivery", "lost-effect", "inconsistent-offset",
-              "nonmonotonic-poll", "poll-skip", "commit-regress", "commit-ahead", "dup-effect",
-              "order-log", "order-key", "order-global"},
+        take({Check::lost_acked, Check::lost_delivery, Check::lost_effect,
+              Check::inconsistent_offset, Check::nonmonotonic_poll, Check::poll_skip,
+              Check::commit_regress, Check::commit_ahead, Check::dup_effect, Check::order_log,
+              Check::order_key, Check::order_global},
              "committed records are gone");
     if (circumstances.first_batch_overtaken)
-        take({"order-log", "order-key", "order-global"},
+        take({Check::order_log, Check::order_key, Check::order_global},
              "a leader takes any batch of an unknown producer as its first");
     if (circumstances.retry_forgotten)
-        take({"dup-log", "dup-effect"}, "a broker that starts again knows a producer's last batch");
+        take({Check::dup_log, Check::dup_effect},
+             "a broker that starts again knows a producer's last batch");
     if (circumstances.retry_renumbered)
-        take({"dup-log", "dup-effect"}, "a new producer epoch numbers anew what has no answer");
+        take({Check::dup_log, Check::dup_effect},
+             "a new producer epoch numbers anew what has no answer");
     if (circumstances.reader_overtaken)
-        take({"lost-delivery", "lost-effect"}, "a log let records go before they were read");
+        take({Check::lost_delivery, Check::lost_effect},
+             "a log let records go before they were read");
     if (circumstances.old_life_came_late)
-        take({"order-key", "order-global"}, "a request from before a crash came late");
+        take({Check::order_key, Check::order_global}, "a request from before a crash came late");
     if (circumstances.poll_overdue)
-        take({"unseen"}, "a poll's records take longer than max.poll.interval.ms");
+        take({Check::unseen}, "a poll's records take longer than max.poll.interval.ms");
     if (circumstances.cut_off_at_work)
-        take({"unseen", "lost-unheard"}, "applications were still at work when the run ended");
+        take({Check::unseen, Check::lost_unheard},
+             "applications were still at work when the run ended");
     if (circumstances.commit_overtaken)
-        take({"commit-regress"}, "a commit came later than the one that was sent after it");
+        take({Check::commit_regress}, "a commit came later than the one that was sent after it");
 }
 
 bool asks_unclean_election(const scenario::Action& action) {
@@ -533,13 +543,15 @@ Promises promises_of(const Scenario& scenario) {
     Reason memory;
     memory.unless(scenario.cluster.fixes.has(core::Fix::kafka_19012),
                   "producers without KAFKA-19012");
-    promises["phantom"] = memory.promise(always.because);
-    promises["failed-but-visible"] = always;
-    promises["divergent"] = always;
-    promises["lost-acked"] = both(facts.all_acks, facts.durable, "acks=all, min.insync.replicas");
-    promises["inconsistent-offset"] = promises["lost-acked"];
-    promises["nonmonotonic-poll"] = both(facts.durable, same_topics, "one log, read in order");
-    promises["poll-skip"] = promises["nonmonotonic-poll"];
+    promises[check_name(Check::phantom)] = memory.promise(always.because);
+    promises[check_name(Check::failed_but_visible)] = always;
+    promises[check_name(Check::divergent)] = always;
+    promises[check_name(Check::lost_acked)] =
+        both(facts.all_acks, facts.durable, "acks=all, min.insync.replicas");
+    promises[check_name(Check::inconsistent_offset)] = promises[check_name(Check::lost_acked)];
+    promises[check_name(Check::nonmonotonic_poll)] =
+        both(facts.durable, same_topics, "one log, read in order");
+    promises[check_name(Check::poll_skip)] = promises[check_name(Check::nonmonotonic_poll)];
     const Reason by_group = nobody_seeks(scenario);
     Reason earliest;
     earliest.unless(by_group.holds() || std::ranges::all_of(scenario.clients, resets_to_earliest),
@@ -549,20 +561,22 @@ Promises promises_of(const Scenario& scenario) {
     earliest.unless(same_topics.holds(), same_topics.text());
     const Reason nothing_skipped = groups_skip_nothing(scenario);
     earliest.unless(nothing_skipped.holds(), nothing_skipped.text());
-    promises["lost-delivery"] = both(facts.durable, earliest, "auto.offset.reset=earliest");
+    promises[check_name(Check::lost_delivery)] =
+        both(facts.durable, earliest, "auto.offset.reset=earliest");
     Reason processed;
     for (const Reason* part : std::initializer_list<const Reason*>{
              &facts.durable, &earliest, &facts.done_first, &facts.insists})
         processed.unless(part->holds(), part->text());
-    promises["lost-effect"] = processed.promise("it commits what it has processed");
-    promises["commit-ahead"] =
+    promises[check_name(Check::lost_effect)] =
+        processed.promise("it commits what it has processed");
+    promises[check_name(Check::commit_ahead)] =
         both(facts.done_first, facts.none_kept, "it commits what it has processed");
-    promises["commit-regress"] = both(same_topics, alone, "every configuration");
-    if (!by_group.holds()) promises["commit-regress"] = by_group.promise("");
-    promises["dup-effect"] =
+    promises[check_name(Check::commit_regress)] = both(same_topics, alone, "every configuration");
+    if (!by_group.holds()) promises[check_name(Check::commit_regress)] = by_group.promise("");
+    promises[check_name(Check::dup_effect)] =
         both(facts.one_copy, facts.told_first, "it commits before it processes");
-    promises["dup-log"] = facts.one_copy.promise("enable.idempotence");
-    promises["order-log"] =
+    promises[check_name(Check::dup_log)] = facts.one_copy.promise("enable.idempotence");
+    promises[check_name(Check::order_log)] =
         facts.log_order.promise("idempotence, or max.in.flight.requests.per.connection=1");
     Promise keys = both(facts.log_order, facts.one_worker, "one partition and one worker a key");
     Promise whole = both(facts.log_order, one_of_everything(scenario),
@@ -570,17 +584,17 @@ Promises promises_of(const Scenario& scenario) {
     const Reason together = keys_stay_together(scenario);
     if (keys.given && !together.holds()) keys = together.promise("");
     const Reason first_copies = first_copies_first(scenario);
-    for (auto [check, order] : {std::pair{"order-key", keys}, {"order-global", whole}}) {
+    for (auto [check, order] : {std::pair{Check::order_key, keys}, {Check::order_global, whole}}) {
         if (order.given && !first_copies.holds()) order = first_copies.promise("");
-        promises[check] = order;
+        promises[check_name(check)] = order;
     }
     // Who has not heard of the change may go on where it was in the old topic.
     Reason settled = same_topics;
     settled.unless(scenario.settle == scenario::Settle::all && !scenario.until,
                    "the run ends before everything has settled");
     settled.unless(!has_endless_fault(scenario.faults), "a fault never ends");
-    promises["lost-unheard"] = both(facts.heard, settled, "on.failure");
-    promises["unseen"] = settled.promise("faults end and everything settles");
+    promises[check_name(Check::lost_unheard)] = both(facts.heard, settled, "on.failure");
+    promises[check_name(Check::unseen)] = settled.promise("faults end and everything settles");
     take_back_for_programs(promises, scenario);
     return promises;
 }

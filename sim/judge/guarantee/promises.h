@@ -7,6 +7,7 @@
 // has the table with its reasons.
 
 #include "sim/judge/guarantee/circumstances.h"
+#include "sim/scenario/check_table.h"
 #include "sim/scenario/scenario.h"
 
 #include <map>
@@ -28,6 +29,7 @@ Promises promises_of(const scenario::Scenario& scenario);
 /// Those of `checks` that are promised are so no more.
 void take_back(Promises& promises, std::initializer_list<std::string_view> checks,
                std::string_view why);
+void take_back(Promises& promises, std::initializer_list<Check> checks, std::string_view why);
 /// Takes back what cannot be promised of the scenario's real programs; `promises_of` has done it.
 void take_back_for_programs(Promises& promises, const scenario::Scenario& scenario);
 /// Takes back what the run's circumstances rule out.

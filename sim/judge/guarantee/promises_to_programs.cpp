@@ -3,22 +3,25 @@
 
 #include "sim/judge/guarantee/promises.h"
 
+#include "sim/scenario/check_table.h"
+
 namespace brokerscope::sim {
 
 void take_back_for_programs(Promises& promises, const scenario::Scenario& scenario) {
     for (const scenario::Client& client : scenario.clients) {
         if (!client.is_real()) continue;
-        take_back(promises, {"commit-regress"}, "a real program commits what it likes");
+        take_back(promises, {Check::commit_regress}, "a real program commits what it likes");
         if (client.consumer)
-            take_back(promises, {"nonmonotonic-poll", "poll-skip", "unseen"},
+            take_back(promises, {Check::nonmonotonic_poll, Check::poll_skip, Check::unseen},
                       "a real program reads where it likes");
         if (!client.producer) continue;
-        take_back(promises, {"lost-unheard"},
+        take_back(promises, {Check::lost_unheard},
                   "what a real program does about a failure is not seen");
-        take_back(promises, {"order-key", "order-global"}, "a real program chooses its partitions");
+        take_back(promises, {Check::order_key, Check::order_global},
+                  "a real program chooses its partitions");
     }
     if (scenario.came.producers_share_a_name)
-        take_back(promises, {"order-log", "dup-log", "dup-effect"},
+        take_back(promises, {Check::order_log, Check::dup_log, Check::dup_effect},
                   "several producers have one client.id");
 }
 

@@ -1,6 +1,7 @@
 #include "sim/judge/verdict/report.h"
 
 #include "sim/judge/metrics/compared_figures.h"
+#include "sim/scenario/check_table.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/variant_title.h"
 
@@ -72,7 +73,7 @@ void add_check(const scenario::Scenario& scenario, const RunFacts& facts, std::s
     if (named) return;
     CheckRow row{.name = std::string(name), .found = result.found, .promise = promise};
     row.holds = !promise.given || result.found == 0;
-    row.is_asked = name != "order-global" || !row.holds || numbers_records(scenario);
+    row.is_asked = name != Check::order_global || !row.holds || numbers_records(scenario);
     row.witnesses = witnesses_of(facts, result);
     report.checks.push_back(std::move(row));
 }

@@ -1,5 +1,6 @@
 #include "sim/lesson/model/challenge_words.h"
 
+#include "sim/scenario/check_table.h"
 #include "sim/tell/report/figure_words.h"
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/disk_plan.h"
@@ -43,20 +44,22 @@ constexpr std::pair<std::string_view, Bilingual> goal_names[] = {
     {"processed", {"Processed", "已处理"}},
     {"rebalances", {"Rebalances", "重平衡次数"}},
     {"elections", {"Elections of a leader", "Leader 选举次数"}},
-    {"lost-acked", {"Acknowledged, and lost", "确认后却丢失"}},
-    {"lost-delivery", {"Never read", "从未读到"}},
-    {"lost-effect", {"Done without any effect", "记为完成却没有生效"}},
+    {check_name(Check::lost_acked), {"Acknowledged, and lost", "确认后却丢失"}},
+    {check_name(Check::lost_delivery), {"Never read", "从未读到"}},
+    {check_name(Check::lost_effect), {"Done without any effect", "记为完成却没有生效"}},
     {"lost-effect charge", {"Customers who never pay", "从未扣款的顾客"}},
     {"lost-effect {}", {"Done without “{}”", "记为完成却没有“{}”"}},
-    {"lost-unheard", {"Given up, and nobody heard of it", "放弃且无人知晓"}},
-    {"dup-log", {"Extra copies in the log", "日志中多出的份数"}},
-    {"dup-effect", {"Extra effects", "多余的生效次数"}},
+    {check_name(Check::lost_unheard), {"Given up, and nobody heard of it", "放弃且无人知晓"}},
+    {check_name(Check::dup_log), {"Extra copies in the log", "日志中多出的份数"}},
+    {check_name(Check::dup_effect), {"Extra effects", "多余的生效次数"}},
     {"dup-effect charge", {"Extra charges", "多扣款的次数"}},
     {"dup-effect {}", {"Extra times “{}”", "多出的“{}”次数"}},
-    {"order-log", {"Pairs in the wrong order in the log", "日志中顺序颠倒的对数"}},
-    {"order-key", {"Pairs in the wrong order for one key", "同一个键顺序颠倒的对数"}},
-    {"order-global", {"Pairs in the wrong order among all", "全体中顺序颠倒的对数"}},
-    {"ghost-effect", {"Orders only half done", "只做了一半的订单"}},
+    {check_name(Check::order_log), {"Pairs in the wrong order in the log", "日志中顺序颠倒的对数"}},
+    {check_name(Check::order_key),
+     {"Pairs in the wrong order for one key", "同一个键顺序颠倒的对数"}},
+    {check_name(Check::order_global),
+     {"Pairs in the wrong order among all", "全体中顺序颠倒的对数"}},
+    {check_name(Check::ghost_effect), {"Orders only half done", "只做了一半的订单"}},
     {"requests.fetch", {"Fetch requests", "Fetch 请求数"}},
     {"produce.latency.max", {"Longest wait for an answer", "等待响应最久"}},
     {"unavailable {}", {"Time without writes to {}", "{} 无法写入的时长"}},

@@ -3,6 +3,7 @@
 #include "sim/tell/explain/explanation.h"
 
 #include "sim/judge/trace/event_text.h"
+#include "sim/scenario/check_table.h"
 #include "sim/tell/explain/explanation_parts.h"
 
 #include <fmt/format.h>
@@ -149,18 +150,25 @@ Explanation Explainer::life(const RecordId& record) {
 std::string Explainer::headline(const Finding& finding) const {
     const CheckRow::Seen& witness = finding.witness;
     struct Head {
-        std::string_view check;
+        Check check;
         Phrase phrase;
     };
     constexpr Head heads[] = {
-        {"dup-log", Phrase::head_dup_log},           {"lost-acked", Phrase::head_lost_acked},
-        {"lost-unheard", Phrase::head_lost_unheard}, {"lost-silent", Phrase::head_lost_silent},
-        {"lost-effect", Phrase::head_lost_effect},   {"lost-delivery", Phrase::head_lost_delivery},
-        {"dup-effect", Phrase::head_dup_effect},     {"dup-delivery", Phrase::head_dup_delivery},
-        {"order-log", Phrase::head_order_log},       {"order-key", Phrase::head_order_key},
-        {"order-global", Phrase::head_order_global}, {"phantom", Phrase::head_phantom},
+        {Check::dup_log, Phrase::head_dup_log},
+        {Check::lost_acked, Phrase::head_lost_acked},
+        {Check::lost_unheard, Phrase::head_lost_unheard},
+        {Check::lost_silent, Phrase::head_lost_silent},
+        {Check::lost_effect, Phrase::head_lost_effect},
+        {Check::lost_delivery, Phrase::head_lost_delivery},
+        {Check::dup_effect, Phrase::head_dup_effect},
+        {Check::dup_delivery, Phrase::head_dup_delivery},
+        {Check::order_log, Phrase::head_order_log},
+        {Check::order_key, Phrase::head_order_key},
+        {Check::order_global, Phrase::head_order_global},
+        {Check::phantom, Phrase::head_phantom},
     };
-    const auto* head = std::ranges::find(heads, finding.row.name, &Head::check);
+    const auto* head =
+        std::ranges::find_if(heads, [&](const Head& one) { return finding.row.name == one.check; });
     std::vector<core::Offset> offsets;
     for (const std::int64_t offset : witness.offsets) offsets.emplace_back(offset);
     const std::string partition = witness.partition.empty() && !finding.story.records.empty()
@@ -276,7 +284,7 @@ void Explainer::note_logs(const std::string& check, const RecordStory& story) {
         made_.logs_note.push_back({.text = words_.say(phrase, values)});
     };
     // Of a record that was done twice much is logged; of one that was written twice nothing.
-    if (check == "dup-log") note(Phrase::logs_second_copy_silent, {});
+    if (check == Check::dup_log) note(Phrase::logs_second_copy_silent, {});
     const RecordFacts* facts = story.records.empty() ? nullptr : &story.records.front();
     const bool is_loss = check.starts_with("lost-") && facts != nullptr;
     if (is_loss && facts->given_up && facts->error == core::ErrorCode::request_timed_out)
@@ -303,7 +311,7 @@ Explanation Explainer::finding(const CheckRow& row) {
     made_.story = story.sentences;
     mark_chain(finding);
     made_.why = reasons(finding, words_);
-    if (row.name == "lost-unheard") tell_refusal(story);
+    if (row.name == Check::lost_unheard) tell_refusal(story);
     if (made_.why.empty()) tell_generic();
     if (what_.report.faults.empty())
         made_.why.push_back({.text = words_.say(Phrase::why_no_fault, {})});

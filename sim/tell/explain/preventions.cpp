@@ -3,6 +3,8 @@
 
 #include "sim/tell/explain/explanation_parts.h"
 
+#include "sim/scenario/check_table.h"
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -164,13 +166,15 @@ bool is_to_the_point(const Finding& finding, const Promise& promise) {
 
 /// The check whose promise covers this one, where no setting promises it by itself.
 std::string_view root_of(std::string_view check, const Report& report) {
-    const auto found = [&](std::string_view name) {
+    const auto found = [&](Check other) {
         return std::ranges::any_of(
-            report.checks, [&](const CheckRow& row) { return row.name == name && row.found > 0; });
+            report.checks, [&](const CheckRow& row) { return row.name == other && row.found > 0; });
     };
-    if (check == "dup-effect" && found("dup-log")) return "dup-log";
-    if (check == "lost-silent" && found("lost-acked")) return "lost-acked";
-    if (check == "lost-silent" && found("lost-unheard")) return "lost-unheard";
+    if (check == Check::dup_effect && found(Check::dup_log)) return check_name(Check::dup_log);
+    if (check == Check::lost_silent && found(Check::lost_acked))
+        return check_name(Check::lost_acked);
+    if (check == Check::lost_silent && found(Check::lost_unheard))
+        return check_name(Check::lost_unheard);
     return check;
 }
 

@@ -3,6 +3,7 @@
 #include "sim/tell/explain/explanation_parts.h"
 
 #include "sim/judge/trace/event_text.h"
+#include "sim/scenario/check_table.h"
 
 #include <fmt/format.h>
 
@@ -512,16 +513,17 @@ void Reasoner::explain() {
     // A pair stands as it was found: the record that should have come second first.
     const RecordFacts& second = story_.records.front();
     const RecordFacts& first = story_.records.back();
-    if (check == "dup-log") return explain_copies(only());
-    if (check == "dup-effect" || check == "dup-delivery") return explain_effects(only());
-    if (check == "lost-acked") return explain_lost(only());
-    if (check == "phantom") return explain_stranger(only());
-    if (check == "lost-unheard") return explain_unheard(only());
-    if (check == "order-log") return explain_overtaking(first, second);
-    if (check == "order-key" || check == "order-global") return explain_order(first, second);
-    if (check == "lost-effect" || check == "lost-delivery" || check == "unseen")
+    if (check == Check::dup_log) return explain_copies(only());
+    if (check == Check::dup_effect || check == Check::dup_delivery) return explain_effects(only());
+    if (check == Check::lost_acked) return explain_lost(only());
+    if (check == Check::phantom) return explain_stranger(only());
+    if (check == Check::lost_unheard) return explain_unheard(only());
+    if (check == Check::order_log) return explain_overtaking(first, second);
+    if (check == Check::order_key || check == Check::order_global)
+        return explain_order(first, second);
+    if (check == Check::lost_effect || check == Check::lost_delivery || check == Check::unseen)
         return explain_missed(only());
-    if (check != "lost-silent") return;
+    if (check != Check::lost_silent) return;
     explain_lost(only());
     explain_missed(only());
     say(Phrase::why_nobody_told,

@@ -3,6 +3,8 @@
 
 #include "sim/tell/explain/explanation_parts.h"
 
+#include "sim/scenario/check_table.h"
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -29,23 +31,24 @@ public:
         if (consumers_.empty())
             for (const scenario::Client& client : words_.scenario.clients)
                 if (client.consumer) add_consumer(client.id);
-        if (check == "dup-log" || check == "order-log") repeats();
-        if (check == "dup-effect" || check == "dup-delivery") {
+        if (check == Check::dup_log || check == Check::order_log) repeats();
+        if (check == Check::dup_effect || check == Check::dup_delivery) {
             if (finding.story.records.front().readable.size() > 1) repeats();
             absences();
         }
-        if (check == "order-key" || check == "order-global") {
+        if (check == Check::order_key || check == Check::order_global) {
             repeats();
             workers();
         }
-        if (check == "lost-acked" || check == "lost-silent") durability(finding.story);
-        if (check == "lost-unheard" || check == "failed" || check == "unknown") {
+        if (check == Check::lost_acked || check == Check::lost_silent) durability(finding.story);
+        if (check == Check::lost_unheard || check == "failed" || check == "unknown") {
             closing();
             patience();
         }
-        if (check == "lost-unheard" || check == "lost-silent") listening();
-        if (check == "lost-effect" || check == "commit-ahead") commits();
-        if (check == "lost-delivery" || check == "unseen" || check == "lost-silent") resets();
+        if (check == Check::lost_unheard || check == Check::lost_silent) listening();
+        if (check == Check::lost_effect || check == Check::commit_ahead) commits();
+        if (check == Check::lost_delivery || check == Check::unseen || check == Check::lost_silent)
+            resets();
     }
 
     std::vector<Remedy> list() && { return std::move(remedies_); }
@@ -165,10 +168,10 @@ bool comes_out_well(const Report& before, const Report& after, std::string_view 
     for (std::size_t i = 0; i < before.faults.size() && i < after.faults.size(); ++i)
         if (before.faults[i].fired > 0 && after.faults[i].fired == 0) return false;
     // A reader can only miss what is there: a record that is no longer lost may be missed now.
-    const std::int64_t saved = check == "lost-acked" ? found_by(before, check) : 0;
+    const std::int64_t saved = check == Check::lost_acked ? found_by(before, check) : 0;
     return std::ranges::none_of(after.checks, [&](const CheckRow& row) {
         const bool is_harm = row.name.starts_with("lost-") || row.name.starts_with("dup-");
-        const bool is_missed = row.name == "lost-delivery" || row.name == "lost-effect";
+        const bool is_missed = row.name == Check::lost_delivery || row.name == Check::lost_effect;
         return is_harm && row.found > found_by(before, row.name) + (is_missed ? saved : 0);
     });
 }

@@ -1,5 +1,7 @@
 #include "sim/tell/report/figure_words.h"
 
+#include "sim/scenario/check_table.h"
+
 namespace brokerscope::sim {
 
 namespace {
@@ -21,20 +23,20 @@ constexpr FigureName figure_names[] = {
     {"retries", "retries", "重试"},
     {"rebalances", "rebalances", "重平衡"},
     {"elections", "elections", "选举"},
-    {"lost-acked", "acked and lost", "确认后丢失"},
-    {"lost-delivery", "never read", "没有取到"},
-    {"lost-effect", "without effect", "没有生效"},
-    {"lost-silent", "lost unnoticed", "丢失且无人知晓"},
-    {"lost-unheard", "given up unheard", "放弃且无人理会"},
-    {"dup-log", "twice in the log", "日志中重复"},
-    {"dup-delivery", "delivered twice", "重复投递"},
-    {"dup-effect", "effects twice", "重复生效"},
-    {"order-log", "pairs out of order in the log", "日志中乱序的消息对"},
-    {"order-key", "pairs out of order by key", "同键乱序的消息对"},
-    {"order-global", "pairs out of order as a whole", "整体乱序的消息对"},
-    {"ghost-effect", "half done", "只做了一半"},
-    {"phantom", "read, but never sent there", "读到了，却没人发到这里"},
-    {"unseen", "not reached by a reader", "消费者没有读到"},
+    {check_name(Check::lost_acked), "acked and lost", "确认后丢失"},
+    {check_name(Check::lost_delivery), "never read", "没有取到"},
+    {check_name(Check::lost_effect), "without effect", "没有生效"},
+    {check_name(Check::lost_silent), "lost unnoticed", "丢失且无人知晓"},
+    {check_name(Check::lost_unheard), "given up unheard", "放弃且无人理会"},
+    {check_name(Check::dup_log), "twice in the log", "日志中重复"},
+    {check_name(Check::dup_delivery), "delivered twice", "重复投递"},
+    {check_name(Check::dup_effect), "effects twice", "重复生效"},
+    {check_name(Check::order_log), "pairs out of order in the log", "日志中乱序的消息对"},
+    {check_name(Check::order_key), "pairs out of order by key", "同键乱序的消息对"},
+    {check_name(Check::order_global), "pairs out of order as a whole", "整体乱序的消息对"},
+    {check_name(Check::ghost_effect), "half done", "只做了一半"},
+    {check_name(Check::phantom), "read, but never sent there", "读到了，却没人发到这里"},
+    {check_name(Check::unseen), "not reached by a reader", "消费者没有读到"},
     {"requests.fetch", "Fetch requests", "Fetch 请求"},
     {"requests.produce", "Produce requests", "Produce 请求"},
     {"produce.throughput.bytes", "bytes written", "写入字节"},
