@@ -154,10 +154,9 @@ endfunction()
 # A library a folder. Its include path is a folder of links that holds this folder alone, and a user
 # sees the folders that it names under DEPENDS (and those that their headers need): an include that is
 # no arrow of docs/architecture.md does not compile. Without SOURCES it is headers only. With QT its
-# headers go through moc. COLD code waits for people, or runs once a world: -O1 takes a third less
-# time to compile.
+# headers go through moc.
 function(brokerscope_library folder)
-    cmake_parse_arguments(ARG "QT;COLD" "" "SOURCES;DEPENDS;LIBRARIES" ${ARGN})
+    cmake_parse_arguments(ARG "QT" "" "SOURCES;DEPENDS;LIBRARIES" ${ARGN})
     string(REPLACE "/" "_" target ${folder})
     get_filename_component(parent ${folder} DIRECTORY)
     set(view ${PROJECT_BINARY_DIR}/include/${target})
@@ -174,9 +173,6 @@ function(brokerscope_library folder)
         target_link_libraries(${target} PUBLIC ${needs} ${ARG_LIBRARIES} PRIVATE brokerscope_flags)
         set_target_properties(${target} PROPERTIES AUTOMOC ${ARG_QT})
         gather_sources(${target} ${ARG_SOURCES})
-        if(ARG_COLD)
-            target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
-        endif()
         if(ARG_QT)
             use_precompiled(${target} window)
         else()

@@ -1,4 +1,4 @@
-brokerscope_library(gui/app QT COLD
+brokerscope_library(gui/app QT
     SOURCES
         bench.cpp
         file_watch.cpp

@@ -1,4 +1,4 @@
-brokerscope_library(gui/engine QT COLD
+brokerscope_library(gui/engine QT
     SOURCES disk_watch.cpp engine.cpp entity_ref.cpp live_run.cpp playback.cpp playback_pace.cpp
         served_world.cpp settings.cpp workspace.cpp
     DEPENDS sim/run sim/inspect sim/tell/explain sim/tell/scene sim/session sim/serve sim/judge/view

@@ -1,4 +1,4 @@
-brokerscope_library(gui/lesson QT COLD
+brokerscope_library(gui/lesson QT
     SOURCES answer_button.cpp glossary_page.cpp lesson_challenge.cpp lesson_keys.cpp
             lesson_outcome.cpp lesson_panel.cpp lesson_proof.cpp lesson_view.cpp setting_boxes.cpp
             teacher_window.cpp

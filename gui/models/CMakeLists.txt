@@ -1,4 +1,4 @@
-brokerscope_library(gui/models QT COLD
+brokerscope_library(gui/models QT
     SOURCES cluster_facts.cpp event_filter.cpp events_model.cpp facts.cpp
         follow_model.cpp inspector_model.cpp verdict_model.cpp
     DEPENDS gui/engine sim/tell/scene sim/session sim/judge/trace core/base

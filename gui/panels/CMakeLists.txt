@@ -1,4 +1,4 @@
-brokerscope_library(gui/panels QT COLD
+brokerscope_library(gui/panels QT
     SOURCES acting.cpp bytes_panel.cpp commands.cpp comparison.cpp dialogs.cpp differences_panel.cpp
             drag_bin.cpp events_panel.cpp follow_panel.cpp inspector_panel.cpp pictures.cpp
             promises_page.cpp second_world.cpp serve_bar.cpp story_html.cpp timeline_panel.cpp

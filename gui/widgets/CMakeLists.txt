@@ -1,4 +1,4 @@
-brokerscope_library(gui/widgets QT COLD
+brokerscope_library(gui/widgets QT
     SOURCES card_button.cpp choice_box.cpp file_row.cpp format.cpp icons.cpp number_box.cpp
             style.cpp tables.cpp toast.cpp link_delegate.h
     DEPENDS gui/engine sim/tell/scene core/trace core/base

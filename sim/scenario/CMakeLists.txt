@@ -1,4 +1,4 @@
-brokerscope_library(sim/scenario COLD
+brokerscope_library(sim/scenario
     SOURCES bootstrap.cpp diagnostics.cpp differences.cpp disk_spec.cpp document.cpp encoding.cpp event_fields.cpp expression.cpp fault_shapes.cpp fault_spec.cpp
             form_check.cpp forms.cpp lesson_shapes.cpp limits.cpp load.cpp mend.cpp metric_names.cpp names.cpp read_clients.cpp profiles.cpp read_consumers.cpp
             read_cluster.cpp read_events.cpp read_expect.cpp read_faults.cpp respelling.cpp scenario.cpp

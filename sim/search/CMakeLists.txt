@@ -1,4 +1,4 @@
-brokerscope_library(sim/search COLD
+brokerscope_library(sim/search
     SOURCES crew.cpp ordinary_faults.cpp ordinary_scenario.cpp seeds.cpp shrink.cpp smaller.cpp
             sweep.cpp symptoms.cpp tally.cpp tally_json.cpp tally_text.cpp
     DEPENDS sim/run sim/tell/report core/base sim/scenario sim/session

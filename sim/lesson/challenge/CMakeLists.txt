@@ -1,4 +1,4 @@
-brokerscope_library(sim/lesson/challenge COLD
+brokerscope_library(sim/lesson/challenge
     SOURCES challenge.cpp exploration.cpp placements.cpp
     DEPENDS sim/search sim/lesson/model sim/actions sim/session sim/run sim/judge/view sim/scenario
             core/base

@@ -1,4 +1,4 @@
-brokerscope_library(sim/lesson/lint COLD
+brokerscope_library(sim/lesson/lint
     SOURCES rules.cpp sight.cpp wording.cpp
     DEPENDS sim/lesson/publish sim/lesson/play sim/lesson/challenge sim/lesson/model sim/tell/scene
             sim/tell/report sim/scenario

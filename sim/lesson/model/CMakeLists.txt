@@ -3,7 +3,7 @@ file(READ lesson_pattern.yaml.in LESSON_PATTERN)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS lesson_pattern.yaml.in)
 configure_file(lesson_pattern.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/lesson_pattern.cpp @ONLY)
 
-brokerscope_library(sim/lesson/model COLD
+brokerscope_library(sim/lesson/model
     SOURCES caption.cpp challenge_words.cpp figure_value.cpp find_stop.cpp glossary.cpp lesson.cpp
             load.cpp new_lesson.cpp own_lessons.cpp prepared_lesson.cpp read_lesson.cpp
             stop_here.cpp values_at.cpp written_text.cpp

@@ -1,4 +1,4 @@
-brokerscope_library(sim/lesson/play COLD
+brokerscope_library(sim/lesson/play
     SOURCES drills.cpp finder.cpp marks.cpp player.cpp practice.cpp progress.cpp screen.cpp
             subject.cpp
     DEPENDS sim/lesson/challenge sim/lesson/model sim/actions sim/tell/scene sim/tell/report

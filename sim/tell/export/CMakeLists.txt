@@ -7,7 +7,7 @@ foreach(file frame.html page.html page.css page.js course.html course.js)
 endforeach()
 configure_file(page_files.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp @ONLY)
 
-brokerscope_library(sim/tell/export COLD
+brokerscope_library(sim/tell/export
     SOURCES dot.cpp dump.cpp film.cpp html.cpp jsonl.cpp pcap.cpp sqlite.cpp svg.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp
     DEPENDS sim/tell/scene sim/events sim/judge/trace core/trace core/record core/base
