@@ -1,1 +1,3 @@
-brokerscope_test(core/base SOURCES random_test.cpp rounds_test.cpp types_test.cpp varint_test.cpp DEPENDS core/base)
+brokerscope_test(core/base
+    SOURCES printable_test.cpp random_test.cpp rounds_test.cpp types_test.cpp varint_test.cpp
+    DEPENDS core/base)
