@@ -3,6 +3,7 @@
 #include "gui/lesson/lesson_panel.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>

@@ -9,6 +9,7 @@
 #include "sim/session/library.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include <memory>

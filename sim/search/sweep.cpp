@@ -9,6 +9,7 @@
 #include "sim/session/version.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -1,6 +1,7 @@
 #include "sim/search/tally.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -8,6 +8,7 @@
 #include "sim/session/version.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>

@@ -6,6 +6,7 @@
 #include "sim/session/library.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>

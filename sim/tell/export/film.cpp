@@ -6,6 +6,7 @@
 #include "sim/tell/scene/visible.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdint>

@@ -5,6 +5,7 @@
 #include "sim/tell/report/figure_words.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <vector>

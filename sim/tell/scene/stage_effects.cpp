@@ -7,6 +7,7 @@
 #include "sim/tell/scene/text_metrics.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -9,6 +9,7 @@
 #include "sim/tell/scene/way.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -6,6 +6,7 @@
 #include "sim/tell/scene/text_metrics.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>

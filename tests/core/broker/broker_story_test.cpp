@@ -32,6 +32,7 @@
 #include "tests/support/story.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <sstream>
 

@@ -7,6 +7,7 @@
 #include <QTreeView>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
