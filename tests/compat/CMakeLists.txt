@@ -9,12 +9,10 @@ add_dependencies(test_compat brokerscope)
 # What other people's tools make of what we write.
 find_program(TSHARK tshark)
 if(TSHARK)
-    set(pcap bash ${CMAKE_CURRENT_SOURCE_DIR}/pcap.sh $<TARGET_FILE:brokerscope> ${TSHARK}
-        ${PROJECT_SOURCE_DIR}/scenarios)
-    add_test(NAME compat.pcap COMMAND ${pcap} 5)
-    add_test(NAME compat.pcap.all COMMAND ${pcap} 1)
+    add_test(NAME compat.pcap
+        COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/pcap.sh $<TARGET_FILE:brokerscope> ${TSHARK}
+                ${PROJECT_SOURCE_DIR}/scenarios)
     set_tests_properties(compat.pcap PROPERTIES LABELS compat TIMEOUT 600)
-    set_tests_properties(compat.pcap.all PROPERTIES LABELS sweep TIMEOUT 600)
 else()
     message(WARNING "tshark is missing: captures are not compared with Wireshark's reading")
 endif()

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# pcap.sh BROKERSCOPE TSHARK SCENARIOS NTH: Wireshark reads the capture of every NTH scenario without a
-# complaint.
+# pcap.sh BROKERSCOPE TSHARK SCENARIOS: Wireshark reads our captures without a complaint.
 #
 # With --decodable clients keep to the highest versions that tshark 4.0 knows. What goes on between
 # brokers and controllers is newer than it knows, and it says so: those packets are left out, and what
@@ -9,17 +8,14 @@ set -euo pipefail
 brokerscope=$1
 tshark=$2
 scenarios=$3
-nth=$4
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 status=0
-count=0
 
 # A line a packet of a version that tshark knows: what it is | malformed? | wrong length?
 # Millions of records would tell nothing that thousands do not.
 for file in "$scenarios"/*/*.yaml; do
     case $file in */performance/* | */perf-*) continue ;; esac
-    [ $((count++ % nth)) -eq 0 ] || continue
     scenario=$(basename "$file" .yaml)
     "$brokerscope" export "$file" --to pcap --decodable --out "$folder/capture.pcap"
     "$tshark" -r "$folder/capture.pcap" -d tcp.port==9092,kafka -d tcp.port==9093,kafka -Y kafka \

@@ -263,22 +263,16 @@ TEST_F(LogCrash, a_dead_process_leaves_all_that_was_acknowledged) {
 
 TEST_F(LogCrash, a_power_loss_leaves_all_that_was_synced) {
     int points = 0;
-    for (const sim::Keep keep : {sim::Keep::none, sim::Keep::by_seed}) {
-        // Where chance decides which pages survive, each operation dies one death, by turns.
-        const std::uint64_t step = keep == sim::Keep::none ? 1 : std::size(all_applied);
-        std::uint64_t turn = 0;
-        for (const sim::Applied applied : all_applied) {
-            std::uint64_t operation = 1 + (step == 1 ? 0 : turn++);
-            for (; dies_at(operation, applied); operation += step, ++points) {
+    for (const sim::Keep keep : {sim::Keep::none, sim::Keep::by_seed, sim::Keep::by_seed})
+        for (const sim::Applied applied : all_applied)
+            for (std::uint64_t operation = 1; dies_at(operation, applied); ++operation, ++points) {
                 SCOPED_TRACE(operation);
                 manager.reset();
                 machine.lose_power(keep);
                 judge(durable);
                 if (HasFailure()) return;
             }
-        }
-    }
-    EXPECT_GT(points, 800);
+    EXPECT_GT(points, 1800);
     RecordProperty("points", points);
 }
 

@@ -4,7 +4,7 @@ brokerscope_test(sim/lesson
             sim/tell/scene sim/session sim/judge/view sim/scenario)
 # Every lesson of the library, against every rule; with few runs for what is impossible. `ctest -L sweep`
 # takes as many seeds as `brokerscope lesson test` does.
-add_test(NAME lesson.rules COMMAND brokerscope lesson test --explore 60 --seeds 2)
+add_test(NAME lesson.rules COMMAND brokerscope lesson test --explore 60 --seeds 4)
 add_test(NAME lesson.rules.all COMMAND brokerscope lesson test)
 set_tests_properties(lesson.rules.all PROPERTIES LABELS sweep TIMEOUT 7200)
 set_tests_properties(lesson.rules PROPERTIES LABELS scenario TIMEOUT 600)
