@@ -1,20 +1,32 @@
-# Other people's clients against `brokerscope serve`: each runs all stories of stories.py. What is
-# not installed is skipped, and the test's output names the package.
+# Real Kafka clients against `brokerscope serve`: each runs all stories of stories.py. Their versions are
+# pinned, by Debian 12 or by the three manifests in this folder.
 find_program(DEBIAN_PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)
 if(NOT DEBIAN_PYTHON)
     message(WARNING "no /usr/bin/python3: real clients are not tried")
     return()
 endif()
 
-foreach(peer kcat librdkafka python-kafka java java-kip848 kafkajs platformatic aiokafka sarama)
+set(clients ${PROJECT_SOURCE_DIR}/build/tools/clients)  # shared by all presets
+set(kinds python java node)
+set(manifests requirements.txt pom.xml package.json)
+foreach(kind manifest IN ZIP_LISTS kinds manifests)
+    add_test(NAME compat.clients.install.${kind}
+        COMMAND ${PROJECT_SOURCE_DIR}/.ci/install ${kind} ${CMAKE_CURRENT_SOURCE_DIR}/${manifest}
+                ${clients}/${kind})
+    set_tests_properties(compat.clients.install.${kind} PROPERTIES
+                         LABELS compat TIMEOUT 600 FIXTURES_SETUP clients)
+endforeach()
+
+foreach(peer kcat librdkafka python-kafka confluent-kafka aiokafka java java-kip848 kafkajs platformatic
+        sarama)
     set(suite ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/suite.py $<TARGET_FILE:brokerscope>
-              ${peer} ${CMAKE_CURRENT_BINARY_DIR}/kept)
+              ${peer} ${clients})
     add_test(NAME compat.clients.${peer} COMMAND ${suite})
     add_test(NAME compat.clients.${peer}.again COMMAND ${suite} --rounds 10)
     set_tests_properties(compat.clients.${peer} PROPERTIES
-                         LABELS compat TIMEOUT 300 SKIP_RETURN_CODE 77)
+                         LABELS compat TIMEOUT 300 SKIP_RETURN_CODE 77 FIXTURES_REQUIRED clients)
     set_tests_properties(compat.clients.${peer}.again PROPERTIES
-                         LABELS sweep TIMEOUT 1800 SKIP_RETURN_CODE 77)
+                         LABELS sweep TIMEOUT 1800 SKIP_RETURN_CODE 77 FIXTURES_REQUIRED clients)
 endforeach()
 
 # The programs of docs/real-clients.md.

@@ -1,14 +1,12 @@
 #!/usr/bin/env python3
 """A real client against `brokerscope serve`. All stories go side by side, each with a server of its
-own. Exit code 77: the client is not installed.
+own. A client that is not installed is a failure. Exit code 77: Node is too old for the client.
 """
 
 from __future__ import annotations
 
 import argparse
-import fcntl
 import os
-import re
 import shutil
 import subprocess
 import sys
@@ -26,11 +24,14 @@ from server import Server
 HERE = Path(__file__).parent
 PEERS = HERE / "peers"
 EXIT_NOT_THERE = 77
-NODE_PACKAGES = ("kafkajs@2.2.4", "@platformatic/kafka@1.35.0")
 
 
 class NotThere(Exception):
     """What has to be installed."""
+
+
+class OldNode(Exception):
+    """Which version of Node is needed."""
 
 
 # --- How each peer is called.
@@ -64,63 +65,47 @@ def librdkafka(folder: Path) -> list[str]:
 
 
 def on_go(name: str, package: str, folder: Path) -> list[str]:
-    if not shutil.which("go"):
+    if not shutil.which("/usr/bin/go"):
         raise NotThere(f"Debian's packages golang-go and {package}")
     # Debian's packages are sources in one tree, without modules.
-    compiler = ["env", "GO111MODULE=off", "GOPATH=/usr/share/gocode", "go", "build"]
+    compiler = ["env", "GO111MODULE=off", "GOPATH=/usr/share/gocode", "GOROOT=", "GOFLAGS=",
+                "/usr/bin/go", "build"]
     sources = [str(PEERS / f"{name}.go"), str(PEERS / "contract.go")]
     return compiled(folder / name, compiler, sources,
                     {"cannot find package": f"Debian's package {package}"})
 
 
-def on_python(library: str, package: str, _: Path) -> list[str]:
-    """The Python that runs this, and with it the library's version; or else Debian's."""
-    for python in (sys.executable, "/usr/bin/python3"):
-        if subprocess.run([python, "-c", f"import {library}"], capture_output=True).returncode == 0:
-            return [python, str(PEERS / f"python_{library}.py")]
-    raise NotThere(package)
+def installed(path: Path) -> Path:
+    if not path.exists():
+        raise NotThere(f"{path}, which the test compat.clients.install.* creates")
+    return path
+
+
+def on_debian_python(library: str, package: str, _: Path) -> list[str]:
+    python = "/usr/bin/python3"
+    if subprocess.run([python, "-c", f"import {library}"], capture_output=True).returncode != 0:
+        raise NotThere(package)
+    return [python, "-B", str(PEERS / f"python_{library}.py")]
+
+
+def on_pinned_python(library: str, folder: Path) -> list[str]:
+    """With the packages of requirements.txt."""
+    return [str(installed(folder / "python/bin/python")), "-B", str(PEERS / f"python_{library}.py")]
 
 
 def on_node(program: str, oldest: tuple[int, ...], folder: Path) -> list[str]:
-    wanted = ".".join(map(str, oldest))
-    if not shutil.which("node") or not shutil.which("npm"):
-        raise NotThere(f"Node {wanted} or newer, with npm")
+    """With the packages of package.json."""
+    os.environ["NODE_PACKAGES"] = str(installed(folder / "node"))
     said = subprocess.run(["node", "--version"], capture_output=True, text=True).stdout.strip()
     if tuple(map(int, said[1:].split("."))) < oldest:
-        raise NotThere(f"Node {wanted} or newer, not {said}")
-    packages = folder / "node"
-    packages.mkdir(exist_ok=True)
-    with (packages / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # two peers want it
-        if not (packages / "node_modules/@platformatic/kafka").exists():
-            made = subprocess.run(["npm", "install", "--no-audit", "--no-fund", "--prefix",
-                                   packages, *NODE_PACKAGES], capture_output=True, text=True)
-            if made.returncode != 0:
-                raise NotThere(f"npm's packages {' and '.join(NODE_PACKAGES)}:\n{made.stderr}")
-    os.environ["NODE_PACKAGES"] = str(packages)
+        raise OldNode(f"Node {'.'.join(map(str, oldest))} or newer, not {said}")
     return ["node", str(PEERS / program)]
 
 
-def class_path() -> str:
-    """KAFKA_CLASSPATH, or what Maven has fetched: the newest jar of each library that it takes."""
-    if os.environ.get("KAFKA_CLASSPATH"):
-        return os.environ["KAFKA_CLASSPATH"]
-    jars = []
-    for library in ("org/apache/kafka/kafka-clients", "org/slf4j/slf4j-api", "org/lz4/lz4-java",
-                    "org/xerial/snappy/snappy-java", "com/github/luben/zstd-jni"):
-        folder = Path.home() / ".m2/repository" / library
-        found = folder.glob(f"*/{folder.name}-*[0-9].jar")
-        jars += sorted(found, key=lambda jar: list(map(int, re.findall(r"\d+", jar.name))))[-1:]
-    if len(jars) < 2 or "kafka-clients" not in jars[0].name:
-        raise NotThere("kafka-clients and slf4j-api in KAFKA_CLASSPATH or ~/.m2/repository")
-    return ":".join(map(str, jars))
-
-
 def java(group_protocol: str, folder: Path) -> list[str]:
-    if not shutil.which("java") or not shutil.which("javac"):
-        raise NotThere("a JDK, 17 or newer")
-    classes = folder / f"java.{os.getpid()}"
-    path = f"{classes}:{class_path()}"
+    """With the jars of pom.xml."""
+    classes = folder / f"classes-{group_protocol}"
+    path = ":".join(map(str, [classes, *sorted(installed(folder / "java").glob("*.jar"))]))
     made = subprocess.run(["javac", "-Xlint:all,-classfile,-path", "-Werror", "-proc:none", "-cp",
                            path, "-d", classes, PEERS / "KafkaClients.java"],
                           capture_output=True, text=True)
@@ -135,10 +120,9 @@ def java(group_protocol: str, folder: Path) -> list[str]:
 COMMANDS: dict[str, Callable[[Path], list[str]]] = {
     "kcat": kcat,
     "librdkafka": librdkafka,
-    "python-kafka": partial(on_python, "kafka", "Debian's package python3-kafka"),
-    "confluent-kafka": partial(on_python, "confluent_kafka",
-                               "Debian's package python3-confluent-kafka"),
-    "aiokafka": partial(on_python, "aiokafka", "PyPI's package aiokafka"),
+    "python-kafka": partial(on_debian_python, "kafka", "Debian's package python3-kafka"),
+    "confluent-kafka": partial(on_pinned_python, "confluent_kafka"),
+    "aiokafka": partial(on_pinned_python, "aiokafka"),
     "sarama": partial(on_go, "sarama", "golang-github-shopify-sarama-dev"),
     "kafkajs": partial(on_node, "kafkajs.mjs", (14, 0, 0)),
     "java": partial(java, "classic"),
@@ -182,7 +166,10 @@ def main() -> int:
     try:
         command = COMMANDS[asked.peer](asked.folder.resolve())
     except NotThere as missing:
-        print(f"{asked.peer} is not tried: it needs {missing}")
+        print(f"{asked.peer} needs {missing}. Run ./dev test to install it.")
+        return 1
+    except OldNode as needed:
+        print(f"{asked.peer} is skipped: it needs {needed}")
         return EXIT_NOT_THERE
     names = (asked.stories or list(stories.STORIES)) * asked.rounds
     with ThreadPoolExecutor(4) as pool:

@@ -1,5 +1,6 @@
 // Kafka's own clients as a peer; peer.py says what is asked of it and how it answers. With
 // -Dgroup.protocol=consumer its groups are those of KIP-848.
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Scanner;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
@@ -26,10 +28,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.utils.AppInfoParser;
 
 class KafkaClients {
     private static final String GROUP_PROTOCOL = System.getProperty("group.protocol", "classic");
@@ -43,6 +43,17 @@ class KafkaClients {
     private static final Map<String, String> CODECS = Map.of(
         "snappy", "org.xerial.snappy.Snappy", "lz4", "net.jpountz.lz4.LZ4Factory",
         "zstd", "com.github.luben.zstd.Zstd");
+
+    private record PlainHeader(String key, byte[] value) implements Header {}
+
+    /** The jar states its version in a resource; the class that reads it is internal. */
+    private static String version() throws IOException {
+        var properties = new Properties();
+        try (var in = Admin.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+            properties.load(in);
+        }
+        return properties.getProperty("version");
+    }
 
     private final Map<String, Object> common;
     private final Admin admin;
@@ -74,7 +85,7 @@ class KafkaClients {
         var headers = new ArrayList<Header>();
         for (String header : part[4].isEmpty() ? new String[0] : part[4].split(",")) {
             String[] pair = header.split("=", -1);
-            headers.add(new RecordHeader(pair[0], fromHex(pair[1])));
+            headers.add(new PlainHeader(pair[0], fromHex(pair[1])));
         }
         return new ProducerRecord<>(topic, Integer.valueOf(part[0]), Long.valueOf(part[1]),
                                     fromHex(part[2]), fromHex(part[3]), headers);
@@ -248,7 +259,7 @@ class KafkaClients {
         admin.close();
     }
 
-    public static void main(String[] words) throws InterruptedException {
+    public static void main(String[] words) throws InterruptedException, IOException {
         var lines = new LinkedBlockingQueue<String>();
         var reader = new Thread(() -> {
             try (var input = new Scanner(System.in)) {
@@ -259,7 +270,7 @@ class KafkaClients {
         reader.setDaemon(true);
         reader.start();
         var peer = new KafkaClients(words[0], words[1]);
-        tell("{\"library\": " + quoted("kafka-clients " + AppInfoParser.getVersion())
+        tell("{\"library\": " + quoted("kafka-clients " + version())
              + ", \"lacks\": " + quoted(LACKS) + ", \"codecs\": " + quoted(codecs()) + "}");
         peer.serve(lines);
     }
