@@ -28,6 +28,12 @@ if(within_another_project)
     set(CMAKE_COMPILE_WARNING_AS_ERROR OFF)
 endif()
 
+# ccache is used where it is installed. It needs this setting to cache code with precompiled headers.
+find_program(CCACHE ccache)
+if(CCACHE AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
+    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+endif()
+
 find_package(fmt REQUIRED)
 find_package(yaml-cpp REQUIRED)
 find_package(ZLIB REQUIRED)
@@ -59,6 +65,8 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
 endif()
 if(BROKERSCOPE_WERROR)
     target_compile_options(brokerscope_flags INTERFACE -Werror)
+    # A newer library may deprecate what Debian's version needs; that must not stop a user's build.
+    target_compile_options(brokerscope_flags INTERFACE -Wno-error=deprecated-declarations)
     if(BROKERSCOPE_GATHER AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
         # g++ 12 takes a moved std::string or std::expected for an overflow, depending on what it inlines.
         target_compile_options(brokerscope_flags INTERFACE -Wno-error=array-bounds

@@ -1,0 +1,105 @@
+"""Runs the usual linter on new Python, shell, Java and JavaScript files, and the usual type checker
+on those that are not tests. A pinned tool is installed when the first file needs it."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from pathlib import Path
+
+from changes import LintError
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+TOOLS = ROOT / "build/tools"
+
+Command = list[str | Path]
+
+
+def install(kind: str, manifest: Path, name: str) -> Path:
+    folder = TOOLS / name
+    if subprocess.run([ROOT / ".ci/install", kind, manifest, folder], check=False).returncode != 0:
+        raise LintError(f"could not install the tools in {manifest}")
+    return folder
+
+
+def without_tests(paths: list[str]) -> list[str]:
+    return [path for path in paths if not path.startswith("tests/")]
+
+
+def python(paths: list[str]) -> Iterator[Command]:
+    tools = install("python", HERE / "requirements.txt", "lint-python") / "bin"
+    yield [tools / "ruff", "check", "--quiet", "--no-cache", "--config", ROOT / ".ruff.toml", *paths]
+    if sources := without_tests(paths):
+        cache = f"--cache-dir={TOOLS / 'mypy-cache'}"
+        yield [tools / "mypy", "--strict", "--no-error-summary", cache, *sources]
+
+
+def shell(paths: list[str]) -> Iterator[Command]:
+    yield ["shellcheck", *paths]
+
+
+def java(paths: list[str]) -> Iterator[Command]:
+    jars = install("java", HERE / "pom.xml", "lint-java") / "*"
+    checkstyle = "com.puppycrawl.tools.checkstyle.Main"
+    yield ["java", "-cp", jars, checkstyle, "-c", HERE / "checkstyle.xml", *paths]
+    if sources := without_tests(paths):
+        clients = install("java", ROOT / "tests/clients/pom.xml", "clients/java") / "*"
+        with tempfile.TemporaryDirectory() as classes:
+            strict = ["-Xlint:all,-classfile,-path", "-Werror", "-proc:none"]
+            yield ["javac", *strict, "-cp", clients, "-d", classes, *sources]
+
+
+def javascript(paths: list[str]) -> Iterator[Command]:
+    folder = install("node", HERE / "package.json", "lint-node")
+    tools = folder / "node_modules/.bin"
+    # The configuration imports packages, so it has to be next to them.
+    config = shutil.copy(HERE / "eslint.config.mjs", folder)
+    yield [tools / "eslint", "--max-warnings=0", "--config", config, *paths]
+    if sources := without_tests(paths):
+        strict = ["--noEmit", "--strict", "--allowJs", "--checkJs", "--skipLibCheck"]
+        modules = ["--target", "es2022", "--module", "nodenext"]
+        types = ["--typeRoots", str(folder / "node_modules/@types"), "--types", "node"]
+        yield [tools / "tsc", *strict, *modules, *types, *sources]
+
+
+LANGUAGES = {
+    (".py",): python,
+    (".sh", ".bash"): shell,
+    (".java",): java,
+    (".js", ".mjs", ".cjs", ".ts"): javascript,
+}
+
+
+def suffix_of(path: str) -> str:
+    """A script without a suffix is known by its first line."""
+    if suffix := Path(path).suffix:
+        return suffix
+    with open(path, "rb") as file:
+        first = file.readline(100).strip()
+    if not first.startswith(b"#!"):
+        return ""
+    return ".py" if b"python" in first else ".sh" if first.endswith(b"sh") else ""
+
+
+def check_new_files(paths: list[str], deadline: float) -> list[str]:
+    """Returns the names of the tools that found something. They print their own findings."""
+    failed = []
+    # The linters' own configuration is checked by loading it.
+    paths = [path for path in paths if Path(path).name != "eslint.config.mjs"]
+    for suffixes, commands in LANGUAGES.items():
+        files = [path for path in paths if Path(path).is_file() and suffix_of(path) in suffixes]
+        for command in commands(files) if files else ():
+            tool = Path(command[0]).name
+            print(f"{tool}: new {commands.__name__} files", file=sys.stderr, flush=True)
+            try:
+                done = subprocess.run(command, timeout=deadline - time.monotonic(), check=False)
+            except subprocess.TimeoutExpired:
+                raise LintError(f"{tool} ran out of time") from None
+            if done.returncode != 0:
+                failed.append(tool)
+    return failed

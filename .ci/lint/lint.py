@@ -1,0 +1,56 @@
+"""Lints what changed since a commit: every new file, and the changed lines of older C++ files.
+Exits with 1 after any finding, and also if a file could not be checked in time."""
+
+from __future__ import annotations
+
+import argparse
+import os
+import sys
+import time
+from pathlib import Path
+
+from changes import LintError, changes_since
+from clang_tidy import ClangTidy
+from languages import check_new_files
+
+# Files that existed in this release are checked only where they change.
+RELEASE = "7c202b3"
+# Samples that earlier releases left, which must stay exactly as they are.
+FROZEN = (f"tests/compat/{RELEASE}/",)
+
+
+def main() -> int:
+    cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "brokerscope/lint"
+    parser = argparse.ArgumentParser(prog="./dev lint", description=__doc__)
+    parser.add_argument("base", nargs="?", default=RELEASE, help="default: %(default)s")
+    parser.add_argument("--analyze", action="store_true", help="run the static analyzer instead")
+    parser.add_argument("--build", type=Path, default=Path("build/dev"), help="for compiler flags")
+    parser.add_argument("--cache", type=Path, default=cache, help="default: %(default)s")
+    parser.add_argument(
+        "--seconds",
+        type=float,
+        default=float(os.environ.get("LINT_SECONDS") or 24 * 3600),
+        help="fail after this long (default: $LINT_SECONDS, or a day)",
+    )
+    options = parser.parse_args()
+    deadline = time.monotonic() + options.seconds
+
+    try:
+        changes = [one for one in changes_since(options.base) if not one.path.startswith(FROZEN)]
+        new = [change.path for change in changes if change.is_new]
+        failed = [] if options.analyze else check_new_files(new, deadline)
+        tidy = ClangTidy(options.build, options.cache, deadline, options.analyze)
+        findings = tidy.run([change for change in changes if change.path.endswith((".h", ".cpp"))])
+    except LintError as error:
+        print(f"lint: {error}", file=sys.stderr)
+        return 1
+    for finding in findings:
+        print(finding)
+    if findings:
+        failed.append("clang-tidy")
+    print(f"lint: fix the findings of {', '.join(failed)}" if failed else "lint: no findings")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
