@@ -1,10 +1,24 @@
 # Files and calls of earlier products.
 brokerscope_test(compat
-    SOURCES earlier_files_test.cpp scenario_schema_test.cpp
+    SOURCES earlier_files_test.cpp release_7c202b3_test.cpp scenario_schema_test.cpp
     DEPENDS sim/session sim/scenario sim/judge/check sim/judge/trace core/base
     LABEL compat
     LIBRARIES fmt::fmt)
 add_dependencies(test_compat brokerscope)
+
+# A program written against release 7c202b3 still builds and runs, and so does one that includes every
+# header of that release.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS released_headers.txt)
+file(STRINGS released_headers.txt headers REGEX "^[a-z]")
+list(TRANSFORM headers REPLACE "(.+)" "#include \"\\1\"\n")
+list(JOIN headers "" includes)
+file(CONFIGURE OUTPUT released_headers.cpp CONTENT "${includes}")
+add_executable(library_user 7c202b3/library_user.cpp moved_declarations.cpp
+               ${CMAKE_CURRENT_BINARY_DIR}/released_headers.cpp)
+target_link_libraries(library_user PRIVATE brokerscope::session)
+add_test(NAME compat.library
+         COMMAND library_user ${CMAKE_CURRENT_SOURCE_DIR}/7c202b3/dup-lost-response.yaml)
+set_tests_properties(compat.library PROPERTIES LABELS compat TIMEOUT 60)
 
 # What other people's tools make of what we write.
 find_program(TSHARK tshark)

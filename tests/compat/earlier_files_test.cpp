@@ -180,14 +180,17 @@ std::map<std::string, std::set<std::string>> options_in(const std::vector<std::s
     return options;
 }
 
-TEST(EarlierCommand, every_command_and_option_is_still_there) {
-    std::ifstream file(folder + "help.txt");
+void expect_commands_and_options_of(const std::string& help_file) {
+    std::ifstream file(help_file);
     std::map<std::string, std::vector<std::string>> sections;
-    std::string command;
+    std::string command = "--help";
+    const std::string heading = "=== ";
     const std::string prompt = "$ brokerscope ";
     for (std::string line; std::getline(file, line);)
         if (line.starts_with(prompt))
             command = line.substr(prompt.size());
+        else if (line.starts_with(heading))
+            command = line.substr(heading.size()) + " --help";
         else
             sections[command].push_back(line);
     EXPECT_GT(sections.size(), 12u);
@@ -203,6 +206,11 @@ TEST(EarlierCommand, every_command_and_option_is_still_there) {
                 EXPECT_TRUE(options.at(option).contains(word)) << call << option << " " << word;
         }
     }
+}
+
+TEST(EarlierCommand, every_command_and_option_is_still_there) {
+    expect_commands_and_options_of(folder + "help.txt");
+    expect_commands_and_options_of(folder + "../7c202b3/help.txt");
 }
 
 }  // namespace

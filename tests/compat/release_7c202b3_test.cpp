@@ -1,0 +1,96 @@
+// The files that release 7c202b3 wrote still open, and mean what they meant.
+
+#include "tests/support/shell.h"
+
+#include <gmock/gmock.h>
+#include <nlohmann/json.hpp>
+
+#include <fstream>
+#include <set>
+
+namespace brokerscope::test {
+namespace {
+
+using nlohmann::json;
+using testing::HasSubstr;
+
+const std::string samples = BROKERSCOPE_SOURCE_DIR "/tests/compat/7c202b3/";
+
+Output run_on_samples(const std::string& arguments) { return run_brokerscope(arguments, samples); }
+
+/// Every value in `released` is in `today`, at the same JSON pointer.
+void expect_all_values_kept(const json& released, const json& today) {
+    const json values = released.flatten();
+    for (const auto& [path, value] : values.items()) {
+        const json::json_pointer pointer(path);
+        ASSERT_TRUE(today.contains(pointer)) << path;
+        EXPECT_EQ(today[pointer], released[pointer]) << path;
+    }
+}
+
+class ReleasedRun : public testing::TestWithParam<std::string> {
+protected:
+    static json released_report() {
+        return json::parse(std::ifstream(samples + GetParam() + ".json"));
+    }
+};
+
+TEST_P(ReleasedRun, the_scenario_gives_the_same_report) {
+    const Output run = run_on_samples("run " + GetParam() + ".yaml --json");
+    ASSERT_EQ(run.exit, 0) << run.text;
+    expect_all_values_kept(released_report(), json::parse(run.text));
+}
+
+TEST_P(ReleasedRun, the_trace_replays_with_the_same_hash) {
+    const Output replay = run_on_samples("replay " + GetParam() + ".trace");
+    EXPECT_EQ(replay.exit, 0) << replay.text;
+    EXPECT_THAT(replay.text, HasSubstr(released_report()["trace_hash"].get<std::string>()));
+}
+
+INSTANTIATE_TEST_SUITE_P(Samples, ReleasedRun,
+                         testing::Values("compaction-tombstone", "dup-lost-response",
+                                         "group-zombie-gc"));
+
+TEST(ReleasedFiles, every_trace_and_recording_is_explained_and_exported) {
+    const TemporaryFolder out;
+    for (const std::string name :
+         {"compaction-tombstone", "dup-lost-response", "group-zombie-gc", "kcat"}) {
+        const std::string trace = name + ".trace";
+        EXPECT_EQ(run_on_samples("explain " + trace).exit, 0) << name;
+        EXPECT_GT(run_on_samples("trace " + trace).lines.size(), 500u) << name;
+        for (const char* format : {"jsonl", "html", "svg", "pcap", "sqlite"}) {
+            const std::filesystem::path file = std::filesystem::path(out.path()) / name += format;
+            const Output exported =
+                run_on_samples("export " + trace + " --to " + format + " --out " + file.string());
+            ASSERT_EQ(exported.exit, 0) << name << " " << format << ": " << exported.text;
+            EXPECT_GT(std::filesystem::file_size(file), 1000u) << name << " " << format;
+        }
+    }
+}
+
+TEST(ReleasedFiles, the_recording_of_kcat_replays) {
+    const Output replay = run_on_samples("replay kcat.trace");
+    EXPECT_EQ(replay.exit, 0) << replay.text;
+    EXPECT_THAT(replay.text, HasSubstr("df92e3e22fd6c853"));
+}
+
+TEST(ReleasedFiles, a_sweep_file_merges_with_its_counts) {
+    const Output merged = run_on_samples("merge sweep.json --json");
+    ASSERT_EQ(merged.exit, 0) << merged.text;
+    json released = json::parse(std::ifstream(samples + "sweep.json"));
+    released.erase("product");
+    expect_all_values_kept(released, json::parse(merged.text));
+}
+
+TEST(ReleasedFiles, every_lesson_id_is_still_in_the_course) {
+    std::set<std::string> today;
+    for (const json& lesson : json::parse(run_on_samples("lesson list --json").text))
+        today.insert(lesson["id"].get<std::string>());
+    std::ifstream released(samples + "lesson-ids.txt");
+    std::size_t count = 0;
+    for (std::string id; released >> id; ++count) EXPECT_TRUE(today.contains(id)) << id;
+    EXPECT_GT(count, 50u);
+}
+
+}  // namespace
+}  // namespace brokerscope::test
