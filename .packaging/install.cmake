@@ -55,17 +55,17 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_COMMAND_PACKAGE_NAME brokerscope)
 set(CPACK_DEBIAN_COMMAND_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_COMMAND_PACKAGE_SUGGESTS brokerscope-gui)
-set(CPACK_COMPONENT_COMMAND_DESCRIPTION "message queue in a world where everything goes wrong on purpose
-Runs a Kafka-compatible cluster and its clients in a simulated world, lets the
-faults of a scenario strike it, judges what came of it and explains why. The
-same seed gives the same run. With a library of scenarios and a course.")
+set(CPACK_COMPONENT_COMMAND_DESCRIPTION "Kafka-compatible message queue in a deterministic simulator
+Runs a cluster and its clients on a simulated network, injects the faults of a
+scenario, checks the results and explains them. The same seed gives the same
+run. Includes a library of scenarios and a course.")
 if(TARGET brokerscope-gui)
     list(APPEND CPACK_COMPONENTS_ALL window)
     set(CPACK_DEBIAN_WINDOW_PACKAGE_NAME brokerscope-gui)
     set(CPACK_DEBIAN_WINDOW_PACKAGE_SECTION education)
     set(CPACK_DEBIAN_WINDOW_PACKAGE_DEPENDS "brokerscope (= ${PROJECT_VERSION})")
-    set(CPACK_COMPONENT_WINDOW_DESCRIPTION "window of Brokerscope: see what a message queue does
-Shows a simulated cluster event by event, on a stage, in its logs and over
-time, lets you break it yourself, and has a course that asks before it shows.")
+    set(CPACK_COMPONENT_WINDOW_DESCRIPTION "GUI for Brokerscope, the Kafka simulator
+Animates a simulated cluster and its logs event by event, and lets you inject
+faults. Includes a course that asks for your prediction before each result.")
 endif()
 include(CPack)
