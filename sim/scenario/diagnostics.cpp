@@ -1,5 +1,7 @@
 #include "sim/scenario/diagnostics.h"
 
+#include "core/base/printable.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -29,6 +31,7 @@ std::size_t distance(std::string_view a, std::string_view b) {
 }  // namespace
 
 void Diagnostics::add(Place place, std::string message) {
+    message = core::printable(message);
     Diagnostic diagnostic{place, std::move(message)};
     const auto by_place = [](const Diagnostic& a, const Diagnostic& b) {
         if (a.place.source != b.place.source) return a.place.source < b.place.source;
@@ -51,14 +54,16 @@ void Diagnostics::blame(Place place, std::string message) {
 }
 
 void Diagnostics::remark(Place place, std::string message) {
+    message = core::printable(message);
     if (remarks_.size() < limit) remarks_.insert({place, std::move(message)});
 }
 
 std::string Diagnostics::line(const Diagnostic& diagnostic) const {
     const auto source = static_cast<std::size_t>(diagnostic.place.source);
-    return fmt::format("{}:{}:{}: {}",
-                       source < sources_.size() ? sources_[source] : sources_.front(),
-                       diagnostic.place.line, diagnostic.place.column, diagnostic.message);
+    return fmt::format(
+        "{}:{}:{}: {}",
+        core::printable(source < sources_.size() ? sources_[source] : sources_.front()),
+        diagnostic.place.line, diagnostic.place.column, diagnostic.message);
 }
 
 std::vector<std::string> Diagnostics::remarks() const {
@@ -70,7 +75,9 @@ std::vector<std::string> Diagnostics::remarks() const {
 std::vector<std::string> Diagnostics::lines() const {
     std::vector<std::string> lines;
     for (const Diagnostic& diagnostic : list_) lines.push_back(line(diagnostic));
-    if (left_out_) lines.push_back(fmt::format("{}: and more", sources_.front()));
+    if (left_out_)
+        lines.push_back(
+            fmt::format("{}: more errors are not shown", core::printable(sources_.front())));
     return lines;
 }
 

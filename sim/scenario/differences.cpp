@@ -16,12 +16,9 @@ constexpr std::string_view no_settings[] = {"scenario", "title",  "summary", "gr
                                             "teaches",  "source", "seed",    "expect"};
 
 Node document_of(const Scenario& scenario) {
-    Diagnostics diagnostics({"a scenario"});
-    auto document =
-        parse_document(to_yaml(scenario, {.configuration_defaults = true}), 0, diagnostics);
-    ASSERT(document.has_value(), "what we write can be read");
-    for (const std::string_view key : no_settings) document->remove(key);
-    return std::move(*document);
+    Node document = parse_written_document(to_yaml(scenario, {.configuration_defaults = true}));
+    for (const std::string_view key : no_settings) document.remove(key);
+    return document;
 }
 
 std::string text_of(const Node& node) {

@@ -1,6 +1,8 @@
 #include "sim/scenario/document.h"
 
+#include "core/base/assert.h"
 #include "sim/scenario/encoding.h"
+#include "sim/scenario/scalar_source.h"
 #include "sim/scenario/utf8.h"
 #include "sim/scenario/yaml_mistake.h"
 
@@ -27,6 +29,8 @@ struct RawNode {
     bool is_open = false;
     Place place;
     std::string scalar;
+    std::vector<std::size_t> folds;
+    std::size_t entry_column = 0;       // where the entries of the nearest block map or list start
     std::vector<std::size_t> children;  // of a map: key, value, key, value …
     std::optional<std::size_t> alias_of;
     std::size_t expanded_bytes = 0;
@@ -36,11 +40,16 @@ struct RawNode {
 /// What one node costs beside its text: keeps a document of tiny nodes bounded, too.
 constexpr std::size_t node_bytes = 8;
 
+/// The first bytes of a trace file (sim/judge/trace/trace_file.h).
+constexpr std::string_view trace_magic = "brktrace";
+
+enum class Limits : std::uint8_t { of_a_file, none };
+
 /// Collects yaml-cpp's events; never looks at what they mean.
 class TreeBuilder final : public YAML::EventHandler {
 public:
-    TreeBuilder(std::string_view text, std::int32_t source, Diagnostics& diagnostics)
-        : source_(source), diagnostics_(diagnostics) {
+    TreeBuilder(std::string_view text, std::int32_t source, Diagnostics& diagnostics, Limits limits)
+        : source_(source), limits_(limits), diagnostics_(diagnostics) {
         line_starts_.push_back(0);
         for (std::size_t i = 0; i < text.size(); ++i)
             if (text[i] == '\n') line_starts_.push_back(i + 1);
@@ -107,18 +116,19 @@ public:
         const std::size_t index = open(mark, anchor, Node::Kind::scalar);
         check_tag(index, tag);
         nodes_[index].plain = tag != "!";
-        nodes_[index].scalar = value;
+        nodes_[index].scalar = with_utf8_escapes(value);
+        check_source(index, mark);
         nodes_[index].expanded_bytes += value.size();
         close(index);
     }
     void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
-                         YAML::EmitterStyle::value) override {
-        begin(mark, tag, anchor, Node::Kind::sequence);
+                         YAML::EmitterStyle::value style) override {
+        begin(mark, tag, anchor, Node::Kind::sequence, style);
     }
     void OnSequenceEnd() override { end(); }
     void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
-                    YAML::EmitterStyle::value) override {
-        begin(mark, tag, anchor, Node::Kind::map);
+                    YAML::EmitterStyle::value style) override {
+        begin(mark, tag, anchor, Node::Kind::map, style);
     }
     void OnMapEnd() override { end(); }
 
@@ -133,7 +143,7 @@ public:
     /// The finished tree; nothing if something was wrong with it.
     std::optional<Node> finish() {
         if (failed_ || nodes_.empty()) return std::nullopt;
-        if (nodes_.front().expanded_bytes > expanded_bytes_max) {
+        if (limits_ == Limits::of_a_file && nodes_.front().expanded_bytes > expanded_bytes_max) {
             fail(nodes_.front().place,
                  fmt::format("with its anchors expanded the document is larger than {} MiB",
                              expanded_bytes_max >> 20));
@@ -151,6 +161,7 @@ private:
         node.kind = kind;
         node.place = place(mark);
         node.is_open = true;
+        if (!stack_.empty()) node.entry_column = nodes_[stack_.back()].entry_column;
         node.expanded_bytes = node_bytes;
         if (anchor != 0) anchors_[anchor] = index;
         return index;
@@ -168,15 +179,30 @@ private:
     }
 
     void begin(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
-               Node::Kind kind) {
+               Node::Kind kind, YAML::EmitterStyle::value style) {
         const std::size_t index = open(mark, anchor, kind);
+        // The mark of a map or list with an anchor is at the anchor, not at its first entry.
+        if (style == YAML::EmitterStyle::Block && anchor == 0)
+            nodes_[index].entry_column = static_cast<std::size_t>(std::max(mark.column, 0));
         check_tag(index, tag);
         check_depth(index);
         stack_.push_back(index);
     }
 
+    /// Finds what only the source text of a scalar shows. yaml-cpp accepts an unclosed quote if
+    /// the file ends in a line break, and takes the rest of the file for the value.
+    void check_source(std::size_t index, const YAML::Mark& mark) {
+        RawNode& node = nodes_[index];
+        const std::size_t start = scalar_start(text_, static_cast<std::size_t>(mark.pos));
+        if (is_unclosed_quote(text_, start, node.entry_column))
+            fail(place_at(start), std::string(unclosed_quote_message));
+        else if (node.scalar.contains(' '))
+            node.folds = find_folds(text_, start, node.scalar);
+    }
+
     /// Bounds the depth of the expanded tree, and with it every recursion over it. Told once.
     void check_depth(std::size_t index) {
+        if (limits_ == Limits::none) return;
         if (too_deep_ || stack_.size() + nodes_[index].expanded_depth <= nesting_max) return;
         too_deep_ = true;
         fail(nodes_[index].place, fmt::format("nested deeper than {} levels", nesting_max));
@@ -207,6 +233,7 @@ private:
         node.plain = raw.plain;
         node.place = raw.place;
         node.scalar = raw.scalar;
+        node.folds = raw.folds;
         if (raw.kind == Node::Kind::sequence) {
             node.items.reserve(raw.children.size());
             for (const std::size_t child : raw.children) node.items.push_back(expand(child));
@@ -238,6 +265,7 @@ private:
     }
 
     std::int32_t source_;
+    Limits limits_;
     Diagnostics& diagnostics_;
     std::string_view text_;
     std::vector<std::size_t> line_starts_;
@@ -316,6 +344,12 @@ void Node::remove(std::string_view key) {
 
 std::optional<Node> parse_document(std::string_view bytes, std::int32_t source,
                                    Diagnostics& diagnostics, bool may_be_empty) {
+    if (bytes.starts_with(trace_magic)) {
+        diagnostics.add({1, 1, source},
+                        "this is a recording or trace, not a scenario; the commands that accept "
+                        "one are trace, explain, replay, export and gui");
+        return std::nullopt;
+    }
     if (bytes.size() > document_bytes_max) {
         diagnostics.add({1, 1, source},
                         fmt::format("larger than {} MiB", document_bytes_max >> 20));
@@ -324,7 +358,7 @@ std::optional<Node> parse_document(std::string_view bytes, std::int32_t source,
     const DecodedText decoded = decode_text(bytes);
     if (!is_text(decoded, source, diagnostics)) return std::nullopt;
     const std::string_view text = decoded.text;
-    TreeBuilder builder(text, source, diagnostics);
+    TreeBuilder builder(text, source, diagnostics, Limits::of_a_file);
     if (!run_parser(text, builder)) return std::nullopt;
     if (builder.documents() == 0) {
         if (may_be_empty) return Node{Node::Kind::null, true, {1, 1, source}, {}, {}, {}};
@@ -332,6 +366,14 @@ std::optional<Node> parse_document(std::string_view bytes, std::int32_t source,
         return std::nullopt;
     }
     return builder.finish();
+}
+
+Node parse_written_document(std::string_view yaml) {
+    Diagnostics diagnostics({"a scenario"});
+    TreeBuilder builder(yaml, 0, diagnostics, Limits::none);
+    auto document = run_parser(yaml, builder) ? builder.finish() : std::nullopt;
+    ASSERT(document.has_value(), "the writer escapes every value, so its output is valid YAML");
+    return std::move(*document);
 }
 
 }  // namespace brokerscope::sim::scenario

@@ -25,7 +25,8 @@ struct Node {
     Place place;
     std::string scalar;
     std::vector<Node> items;
-    std::vector<Entry> entries;  ///< in file order, keys unlike each other
+    std::vector<Entry> entries;           ///< in file order, keys unlike each other
+    std::vector<std::size_t> folds = {};  ///< the spaces in `scalar` that replace line breaks
 
     const Node* find(std::string_view key) const;
     Node* find(std::string_view key);
@@ -49,5 +50,10 @@ inline constexpr std::size_t nesting_max = 64;
 /// null.
 std::optional<Node> parse_document(std::string_view bytes, std::int32_t source,
                                    Diagnostics& diagnostics, bool may_be_empty = false);
+
+/// The document in text that `to_yaml` wrote. The size and depth limits of a file do not apply:
+/// with defaults filled in and anchors expanded, the text can exceed them although the file did
+/// not.
+Node parse_written_document(std::string_view yaml);
 
 }  // namespace brokerscope::sim::scenario

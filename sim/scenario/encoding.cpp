@@ -69,8 +69,12 @@ DecodedText decode_text(std::string_view bytes) {
         decoded.text = from_utf16(bytes.substr(2), big_endian);
         decoded.was_utf16 = true;
     } else {
-        decoded.text = bytes.substr(bytes.starts_with(utf8_mark) ? utf8_mark.size() : 0);
+        decoded.text = bytes;
     }
+    // The parser would skip a mark that is left, and its positions would no longer match the text.
+    std::size_t marks = 0;
+    while (decoded.text.compare(marks, utf8_mark.size(), utf8_mark) == 0) marks += utf8_mark.size();
+    decoded.text.erase(0, marks);
     end_lines(decoded.text);
     return decoded;
 }

@@ -6,6 +6,7 @@
 #include "sim/scenario/expression.h"
 #include "sim/scenario/forms.h"
 #include "sim/scenario/typing.h"
+#include "sim/scenario/utf8.h"
 
 #include <fmt/format.h>
 
@@ -137,8 +138,9 @@ bool fits(std::string_view text, Form form) {
 std::optional<std::string> find_fault(std::string_view text, Form form) {
     std::string why;
     if (is_of(text, form, why)) return std::nullopt;
-    const std::string shown =
-        text.size() <= 60 ? std::string(text) : std::string(text.substr(0, 57)) + "...";
+    const std::string shown = count_characters(text) <= 60
+                                  ? std::string(text)
+                                  : std::string(first_characters(text, 57)) + "...";
     const bool is_of_the_future =
         (form == Form::event_kind && is_event_of_the_future(text)) ||
         (form == Form::fix && std::ranges::find(future_fixes, text) != future_fixes.end());

@@ -4,6 +4,7 @@
 #include "sim/scenario/settings.h"
 #include "sim/scenario/shape.h"
 #include "sim/scenario/typing.h"
+#include "sim/scenario/utf8.h"
 #include "sim/scenario/validate.h"
 
 #include <fmt/format.h>
@@ -102,8 +103,9 @@ private:
             node = std::move(map);
         } else if (shape.item != nullptr && !shape.takes_scalar() && !shape.takes_map() &&
                    shape.items_least <= 1 && accepts(*shape.item, node)) {
-            add(node.place, fmt::format("expected {}, found \"{}\": write [{}]", shape.what,
-                                        node.scalar.substr(0, 60), node.scalar.substr(0, 60)));
+            add(node.place,
+                fmt::format("expected {}, found \"{}\": write [{}]", shape.what,
+                            first_characters(node.scalar, 60), first_characters(node.scalar, 60)));
             Node list;
             list.kind = Node::Kind::sequence;
             list.place = node.place;
@@ -122,7 +124,8 @@ private:
         text.erase(0, text.find_first_not_of(' '));
         add(entry.place,
             fmt::format("\"{}\" is one word: write \"{}: {}\", with a colon and a space",
-                        entry.key.substr(0, 60), meant.substr(0, colon), text.substr(0, 60)));
+                        first_characters(entry.key, 60), meant.substr(0, colon),
+                        first_characters(text, 60)));
         entry.value = {text.empty() ? Node::Kind::null : Node::Kind::scalar,
                        true,
                        entry.place,
@@ -159,7 +162,7 @@ private:
         if (map.entries.empty()) return;
         const std::string& first = map.entries.front().key;
         add(node.place, fmt::format("expected {}, found a list: write \"{}:\" without a dash",
-                                    shape.what, first.substr(0, 60)));
+                                    shape.what, first_characters(first, 60)));
         node = std::move(map);
     }
 
@@ -211,7 +214,7 @@ private:
     void join(Node& cut, const std::string& rest) {
         const bool is_call = rest.starts_with(", ");
         cut.scalar += rest;
-        const std::string_view shown = std::string_view(cut.scalar).substr(0, 60);
+        const std::string_view shown = first_characters(cut.scalar, 60);
         add(cut.place,
             is_call ? fmt::format("inside {{}} and [] a value with a comma stands in quotes: "
                                   "write \"{}\"",

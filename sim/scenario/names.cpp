@@ -1,6 +1,7 @@
 #include "sim/scenario/names.h"
 
 #include "core/config/broker_config.h"
+#include "sim/scenario/utf8.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -29,7 +30,8 @@ bool DeclaredNames::dangling(std::string_view kind, std::string_view name,
                              const std::vector<std::string_view>& known, Place place) const {
     std::string help = did_you_mean(name, known);
     if (help.empty()) help = all_of(known);
-    diagnostics_.add(place, fmt::format("there is no {} \"{}\"{}", kind, name.substr(0, 60), help));
+    diagnostics_.add(
+        place, fmt::format("there is no {} \"{}\"{}", kind, first_characters(name, 60), help));
     return false;
 }
 

@@ -1,5 +1,6 @@
 #include "core/config/broker_config.h"
 #include "sim/scenario/readers.h"
+#include "sim/scenario/scalar_source.h"
 #include "sim/scenario/settings.h"
 
 #include <fmt/format.h>
@@ -11,28 +12,18 @@ namespace brokerscope::sim::scenario {
 
 namespace {
 
-/// Does a character from U+3000 on begin here: Chinese, or its punctuation?
-bool is_wide(char lead) { return static_cast<unsigned char>(lead) >= 0xe3; }
-
-/// Where YAML folds lines it puts a space between them; Chinese has none between its words.
-std::string without_folds(std::string_view words) {
-    std::string joined;
-    for (std::size_t i = 0; i < words.size(); ++i) {
-        const bool between = words[i] == ' ' && i >= 3 && i + 1 < words.size() &&
-                             is_wide(words[i - 3]) && is_wide(words[i + 1]);
-        if (!between) joined += words[i];
-    }
-    return joined;
+std::string read_words(const ShapedValue& view) {
+    return view.in_file() ? without_cjk_folds(view.text(), view.node()->folds) : view.string();
 }
 
 }  // namespace
 
 Text read_text(const ShapedValue& view) {
     Text text;
-    if (view.is_scalar()) text.by_language.emplace("", without_folds(view.text()));
+    if (view.is_scalar()) text.by_language.emplace("", read_words(view));
     if (view.is_map())
         for (const NamedValue& entry : view.own_entries())
-            text.by_language.emplace(*entry.name, without_folds(entry.value.text()));
+            text.by_language.emplace(*entry.name, read_words(entry.value));
     return text;
 }
 

@@ -10,6 +10,8 @@ bool ShapedValue::is_scalar() const {
 
 ShapedValue ShapedValue::operator[](std::string_view name) const {
     const Key* key = shape_->key(name);
+    // Readers run after validation has failed, too: a file may have a map where none is allowed.
+    if (key == nullptr && !shape_->takes_map()) return {nullptr, any_shape, place()};
     ASSERT(key != nullptr, "the format has no such key");
     const Node* value = is_map() ? node_->find(name) : nullptr;
     return {value, *key->shape, place(), key->fallback};

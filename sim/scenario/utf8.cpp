@@ -14,7 +14,8 @@ TextProblem find_text_problem(std::string_view text) {
             return at;
         }
         const bool allowed = at.byte == '\t' || at.byte == '\n' || at.byte == '\r';
-        if ((at.byte < 0x20 && !allowed) || at.byte == 0x7f) {
+        // DEL passes, because JSON writers do not escape it.
+        if (at.byte < 0x20 && !allowed) {
             at.kind = TextProblem::Kind::control;
             return at;
         }

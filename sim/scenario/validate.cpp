@@ -2,6 +2,7 @@
 
 #include "core/base/api_key.h"
 #include "sim/scenario/metric_names.h"
+#include "sim/scenario/utf8.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -13,7 +14,8 @@ namespace brokerscope::sim::scenario {
 namespace {
 
 std::string shorten(std::string_view text) {
-    return text.size() <= 60 ? std::string(text) : std::string(text.substr(0, 57)) + "...";
+    return count_characters(text) <= 60 ? std::string(text)
+                                        : std::string(first_characters(text, 57)) + "...";
 }
 
 /// `"abc"`, `a list`: what somebody wrote, for "found …".

@@ -1,6 +1,7 @@
 #include "sim/scenario/yaml_mistake.h"
 
 #include "sim/scenario/typing.h"
+#include "sim/scenario/utf8.h"
 
 #include <fmt/format.h>
 
@@ -222,7 +223,7 @@ private:
         const std::size_t colon = line.find(':');
         if (colon == npos || colon + 1 >= line.size())
             return fail(first, fmt::format("\"{}\" has no colon: a line here is \"key: value\"",
-                                           line.substr(0, 40)));
+                                           first_characters(line, 40)));
         const TwinSign behind = twin_sign(line.substr(colon + 1));
         fail(first + colon + 1,
              fmt::format("{} behind the colon: write \"{}: {}\"",
@@ -326,7 +327,7 @@ private:
                 return i + 1;
             }
         }
-        fail(start, "this quote is never closed");
+        fail(start, std::string(unclosed_quote_message));
         return text_.size();
     }
 

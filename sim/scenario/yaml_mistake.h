@@ -10,6 +10,9 @@
 
 namespace brokerscope::sim::scenario {
 
+inline constexpr std::string_view unclosed_quote_message =
+    "this quote is never closed; add the closing quote, and indent any continuation lines";
+
 struct YamlMistake {
     std::size_t position = 0;  ///< in bytes
     std::string message;       ///< the cause and what to write

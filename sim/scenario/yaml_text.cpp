@@ -1,5 +1,8 @@
 #include "sim/scenario/yaml_text.h"
 
+#include "core/base/printable.h"
+#include "sim/scenario/forms.h"
+
 #include <algorithm>
 #include <array>
 
@@ -12,6 +15,9 @@ bool is_plain(std::string_view text) {
     if (text.empty() || text.front() == '-' || text.front() == '.') return false;
     constexpr std::array<std::string_view, 5> nulls = {"~", "null", "Null", "NULL", "<<"};
     if (std::ranges::find(nulls, text) != nulls.end()) return false;
+    // Without quotes, 007 and TRUE would become 7 and true in JSON.
+    if (const auto number = parse_integer(text)) return std::to_string(*number) == text;
+    if (parse_boolean(text)) return text == "true" || text == "false";
     return std::ranges::all_of(text, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                std::string_view("._/()+-").contains(c);
@@ -24,16 +30,11 @@ std::string yaml_scalar(std::string_view text) {
     if (is_plain(text)) return std::string(text);
     std::string quoted = "\"";
     for (const char c : text) {
-        switch (c) {
-            case '"': quoted += "\\\""; break;
-            case '\\': quoted += "\\\\"; break;
-            case '\n': quoted += "\\n"; break;
-            case '\r': quoted += "\\r"; break;
-            case '\t': quoted += "\\t"; break;
-            default: quoted += c;
-        }
+        if (c == '"' || c == '\\') quoted += '\\';
+        quoted += c;
     }
-    return quoted + "\"";
+    // Every escape that `printable` writes is also a YAML escape.
+    return core::printable(quoted) + "\"";
 }
 
 std::string flow_list(const std::vector<std::string>& yaml) {
