@@ -1,5 +1,7 @@
 #include "sim/scenario/expression.h"
 
+#include "sim/scenario/utf8.h"
+
 #include <array>
 #include <charconv>
 
@@ -40,7 +42,7 @@ private:
         if (at_ == text_.size())
             why_ = "it ends too early";
         else
-            why_ = "\"" + std::string(text_.substr(at_, 1)) + "\" does not belong there";
+            why_ = "unexpected \"" + std::string(first_characters(text_.substr(at_), 1)) + "\"";
         return false;
     }
     bool push(Op op, std::int64_t number = 0) {
@@ -107,6 +109,14 @@ std::optional<Expression> Expression::parse(std::string_view text, std::string& 
 
 namespace {
 
+/// Why the text between two braces is rejected. Quotes or colons there suggest a JSON payload.
+std::string describe_mistake(std::string_view inside, const std::string& reason) {
+    if (inside.find_first_of("\":{") != std::string_view::npos)
+        return "{ starts an expression; write {{ for a brace and }} to close it, as in '{{\"id\": "
+               "{n}}}'";
+    return "in {" + std::string(inside) + "}, " + reason + "; write {{ for a brace";
+}
+
 std::int64_t floor_divide(std::int64_t a, std::int64_t b) {
     const std::int64_t quotient = a / b;
     return (a % b != 0 && (a < 0) != (b < 0)) ? quotient - 1 : quotient;
@@ -158,19 +168,19 @@ std::optional<Template> Template::parse(std::string_view text, std::string& why)
             piece.literal += c;
             ++i;
         } else if (c == '}') {
-            why = "a } without its {";
+            why = "a } has no matching {; write }} for a brace";
             return std::nullopt;
         } else if (c == '{') {
             const std::size_t end = text.find('}', i);
             if (end == std::string_view::npos) {
-                why = "a { without its }";
+                why = "a { has no matching }; write {{ for a brace";
                 return std::nullopt;
             }
             const std::string_view inside = text.substr(i + 1, end - i - 1);
             std::string reason;
             piece.expression = Expression::parse(inside, reason);
             if (!piece.expression) {
-                why = "in {" + std::string(inside) + "} " + reason;
+                why = describe_mistake(inside, reason);
                 return std::nullopt;
             }
             result.pieces_.push_back(std::move(piece));

@@ -107,6 +107,19 @@ std::vector<std::string> amounts(std::string_view text, std::string_view end) {
     return found;
 }
 
+/// For a bandwidth in bits (`10Mb/s`, `1Gbps`, `100 Mbit/s`), the same bandwidth in bytes.
+std::string bits_as_bytes(std::string_view text) {
+    for (const std::string_view unit : {"bits/s", "bit/s", "bps", "b/s"}) {
+        if (!text.ends_with(unit)) continue;
+        std::string amount(text.substr(0, text.size() - unit.size()));
+        for (char& c : amount)
+            if (std::string_view("kmgt").contains(c)) c = static_cast<char>(c - 32);
+        const auto bits = parse_size(amount + "B");
+        return bits && *bits >= 8 ? size_to_string(*bits / 8) + "/s" : std::string();
+    }
+    return {};
+}
+
 std::vector<std::string> candidates(const std::string& text, Form form) {
     switch (form) {
         case Form::boolean: {
@@ -154,6 +167,9 @@ std::vector<std::string> candidates(const std::string& text, Form form) {
 std::string respelled(std::string_view text, Form form) {
     if (text.empty() || text.size() > 60) return {};
     const std::string plain = as_meant(text);
+    if (form == Form::bandwidth)
+        if (const std::string bytes = bits_as_bytes(plain); !bytes.empty())
+            return bytes + " (a lowercase b means bits, and B means bytes)";
     std::vector<std::string> found = candidates(plain, form);
     found.insert(found.begin(), plain);
     std::string right;

@@ -1,5 +1,6 @@
 #include "sim/scenario/set_path.h"
 
+#include "sim/scenario/setting_hints.h"
 #include "sim/scenario/validate.h"
 
 #include <fmt/format.h>
@@ -62,9 +63,11 @@ public:
         }
         if (const auto role = settings_of(shape.names)) {
             if (core::find_config(*role, part) != nullptr) return &any_shape;
-            return fail(fmt::format("unknown {} setting \"{}\"{}{}", core::to_string(*role), part,
-                                    did_you_mean(part, setting_names(*role)),
-                                    quote_hint(part, rest, setting_names(*role))));
+            const std::string hint = quote_hint(part, rest, setting_names(*role));
+            if (core::find_config(*role, rest) == nullptr)
+                return fail(unknown_setting(*role, rest));
+            return fail(
+                fmt::format("unknown {} setting \"{}\"{}", core::to_string(*role), part, hint));
         }
         if (shape.own_names != Form::none || shape.names == Names::languages ||
             shape.names == Names::apis || shape.names == Names::metrics)

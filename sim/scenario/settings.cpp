@@ -3,8 +3,8 @@
 #include "core/config/broker_config.h"
 #include "core/config/consumer_config.h"
 #include "core/config/producer_config.h"
-#include "sim/scenario/diagnostics.h"
 #include "sim/scenario/forms.h"
+#include "sim/scenario/setting_hints.h"
 
 #include <fmt/format.h>
 
@@ -40,6 +40,10 @@ std::expected<std::string, std::string> in_kafkas_words(const core::ConfigKey& k
                                            write(Form::boolean)));
     }
     if (parse_integer(text)) return std::string(text);
+    if (key.type != ConfigType::choice && key.type != ConfigType::text)
+        if (const std::string hint = write(Form::integer); !hint.empty())
+            return std::unexpected(
+                fmt::format("{}: \"{}\" is not {}{}", name, text, describe(Form::integer), hint));
     if (const std::int64_t unit = unit_of(key.type)) {
         const auto span = parse_duration(text);
         if (!span)
@@ -67,20 +71,6 @@ core::ConfigResult apply(ConfigRole role, std::string_view name, std::string_vie
         case ConfigRole::consumer: return core::ConsumerConfig{}.apply(name, text);
     }
     UNREACHABLE("a role that is none");
-}
-
-/// What is meant by a name that the role does not have: another's, or a misspelt one.
-std::string whose_setting(ConfigRole role, std::string_view name) {
-    for (const ConfigRole other :
-         {ConfigRole::producer, ConfigRole::consumer, ConfigRole::topic, ConfigRole::broker})
-        if (core::find_config(other, name) != nullptr) {
-            const std::string_view own = core::config_synonym(role, name);
-            return fmt::format(
-                ": it is a {} setting{}", core::to_string(other),
-                own.empty() ? ""
-                            : fmt::format("; a {} calls it \"{}\"", core::to_string(role), own));
-        }
-    return did_you_mean(name, setting_names(role));
 }
 
 core::ConfigResult settle(core::ProducerConfig& config) { return config.resolve(); }
@@ -143,10 +133,8 @@ std::vector<std::string_view> setting_names(ConfigRole role) {
 std::expected<std::string, std::string> normalize_setting(ConfigRole role, std::string_view name,
                                                           std::string_view text) {
     const core::ConfigKey* key = core::find_config(role, name);
-    if (key == nullptr)
-        return std::unexpected(fmt::format("unknown {} setting \"{}\"{}", core::to_string(role),
-                                           name, whose_setting(role, name)));
-    if (!key->modelled) return std::unexpected(fmt::format("{}: not modelled yet", name));
+    if (key == nullptr) return std::unexpected(unknown_setting(role, name));
+    if (!key->modelled) return std::unexpected(unmodeled_setting(name));
     auto value = in_kafkas_words(*key, name, text);
     if (!value) return value;
     if (const auto applied = apply(role, name, *value); !applied)

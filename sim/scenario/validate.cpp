@@ -194,11 +194,9 @@ private:
                                                 show(entry.value)));
         const auto value = normalize_setting(role, entry.key, entry.value.scalar);
         if (value) return;
-        const auto names = setting_names(role);
-        const bool known = std::ranges::find(names, entry.key) != names.end();
-        diagnostics_.add(
-            known && !value.error().ends_with("not modelled yet") ? entry.value.place : entry.place,
-            value.error());
+        const core::ConfigKey* key = core::find_config(role, entry.key);
+        diagnostics_.add(key != nullptr && key->modelled ? entry.value.place : entry.place,
+                         value.error());
     }
 
     void event(const Node& node, const std::vector<const Entry*>& others, const Shape& shape) {
