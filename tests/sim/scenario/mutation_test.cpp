@@ -1,6 +1,7 @@
 // Whatever is done to a good file, loading it ends with a scenario or with errors.
 
 #include "core/base/random.h"
+#include "sim/scenario/shape.h"
 #include "sim/scenario/writer.h"
 #include "tests/sim/scenario/files.h"
 
@@ -61,6 +62,42 @@ TEST(Mutation, a_damaged_file_is_loaded_or_refused) {
         ASSERT_TRUE(again && *again == scenario) << text << "\n" << to_yaml(scenario);
     }
     EXPECT_GT(good, 30);
+}
+
+/// Adds flow YAML that puts a value of each kind at every place below `shape`, between `before` and
+/// `after`. A shape that contains itself is entered once.
+void add_wrong_values(const Shape& shape, const std::string& before, const std::string& after,
+                      std::vector<const Shape*> path, std::vector<std::string>& found) {
+    for (const char* value : {"~", "x", "0", "[]", "[[{a: 1}]]", "{}", "{a: {b: 1}}"})
+        found.push_back(std::string(before).append(value).append(after));
+    if (std::ranges::find(path, &shape) != path.end()) return;
+    path.push_back(&shape);
+    if (shape.item != nullptr)
+        add_wrong_values(*shape.item, before + "[", "]" + after, path, found);
+    if (shape.value != nullptr)
+        add_wrong_values(*shape.value, before + "{orders: ", "}" + after, path, found);
+    for (const Key& key : shape.keys)
+        add_wrong_values(*key.shape, std::string(before).append("{").append(key.name).append(": "),
+                         "}" + after, path, found);
+}
+
+TEST(Mutation, a_value_of_any_kind_at_any_key_is_loaded_or_refused) {
+    std::vector<std::string> sets;
+    const auto add_keys = [&](const Shape& shape, const std::string& prefix) {
+        for (const Key& key : shape.keys)
+            if (key.name != "lesson" && key.name != "variants" && key.name != "clients")
+                add_wrong_values(*key.shape,
+                                 std::string(prefix).append("\"").append(key.name).append("\"="),
+                                 "", {}, sets);
+    };
+    add_keys(scenario_shape, "");
+    add_keys(*client_list_shape.value, "clients.shop.");
+    add_keys(*client_list_shape.value, "clients.billing.");
+    for (const std::string& set : sets) {
+        const auto loaded = load(good_file, "f", {.sets = {set}});
+        ASSERT_TRUE(loaded || !loaded.error().lines().empty()) << set;
+    }
+    EXPECT_GT(sets.size(), 2'000u);
 }
 
 TEST(Mutation, a_damaged_setting_is_applied_or_refused) {
