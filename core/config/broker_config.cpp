@@ -347,19 +347,18 @@ ConfigResult BrokerConfig::apply(std::string_view name, std::string_view text) {
 ConfigResult BrokerConfig::check() const {
     if (auto checked = topic.check(); !checked) return checked;
     if (topic.retention_time == Duration{})
-        return std::unexpected(
-            std::string{"log.retention.ms: expected at least 1, or -1 for ever, found 0"});
+        return std::unexpected(std::string{
+            "log.retention.ms: expected at least 1, or -1 for unlimited retention, found 0"});
     const auto more_than = [&](std::string_view name, Duration bound, std::string_view prevents) {
         return std::unexpected(fmt::format(
-            "replica.fetch.wait.max.ms: {} ms are more than the {} ms of {}, which leads to {}",
+            "replica.fetch.wait.max.ms: {} ms must not exceed the {} ms of {}, to prevent {}",
             replica_fetch_wait_max.ns / 1'000'000, bound.ns / 1'000'000, name, prevents));
     };
     if (replica_fetch_wait_max > replica_socket_timeout)
         return more_than("replica.socket.timeout.ms", replica_socket_timeout,
-                         "connections that are given up in vain");
+                         "unnecessary socket timeouts");
     if (replica_fetch_wait_max > replica_lag_time_max)
-        return more_than("replica.lag.time.max.ms", replica_lag_time_max,
-                         "followers that leave the ISR and come back");
+        return more_than("replica.lag.time.max.ms", replica_lag_time_max, "frequent ISR changes");
     return group.check();
 }
 
@@ -385,10 +384,10 @@ ConfigResult GroupConfig::check() const {
     };
     for (const Order& order : orders)
         if (order.less > order.more)
-            return std::unexpected(
-                fmt::format("group.consumer.{}: {} ms are more than the {} ms of group.consumer.{}",
-                            order.less_name, order.less.ns / 1'000'000, order.more.ns / 1'000'000,
-                            order.more_name));
+            return std::unexpected(fmt::format(
+                "group.consumer.{}: {} ms must not exceed the {} ms of group.consumer.{}",
+                order.less_name, order.less.ns / 1'000'000, order.more.ns / 1'000'000,
+                order.more_name));
     if (consumer_heartbeat_interval >= consumer_session_timeout)
         return std::unexpected(
             std::string{"group.consumer.heartbeat.interval.ms: must be lower "

@@ -147,13 +147,14 @@ ConfigResult ConsumerConfig::check() const {
             std::string{"enable.auto.commit: cannot be true without a group.id"});
     if (group_protocol == GroupProtocol::consumer) {
         if (classic_name_set.empty()) return {};
-        return std::unexpected(fmt::format(
-            "{}: cannot be set when group.protocol=consumer: the coordinator decides it",
-            classic_name_set));
+        return std::unexpected(
+            fmt::format("{}: cannot be set when group.protocol=consumer, because the group "
+                        "coordinator controls it; remove it",
+                        classic_name_set));
     }
     if (!group_remote_assignor.empty())
-        return std::unexpected(std::string{
-            "group.remote.assignor: means something only with group.protocol=consumer"});
+        return std::unexpected(
+            std::string{"group.remote.assignor: requires group.protocol=consumer"});
     if (heartbeat_interval >= session_timeout)
         return std::unexpected(
             std::string{"heartbeat.interval.ms: must be lower than session.timeout.ms"});

@@ -31,7 +31,8 @@ ConfigResult read_partitioner(ProducerConfig& config, const ConfigKey& key, std:
     else if (text == round_robin || text == "RoundRobinPartitioner")
         config.partitioner = Partitioner::round_robin;
     else
-        return wrong_value(key, "RoundRobinPartitioner, or nothing for the built-in one", text);
+        return wrong_value(
+            key, "RoundRobinPartitioner, or an empty value for the default partitioner", text);
     return {};
 }
 
@@ -97,15 +98,15 @@ ConfigResult ProducerConfig::apply(std::string_view name, std::string_view text)
 ConfigResult ProducerConfig::resolve() {
     if (enable_idempotence) {
         std::string_view conflict;
-        if (retries == 0) conflict = "retries over 0";
+        if (retries == 0) conflict = "retries greater than 0";
         if (acks != -1) conflict = "acks=all";
         if (max_in_flight_requests_per_connection > idempotent_in_flight_max)
             return std::unexpected(fmt::format(
-                "max.in.flight.requests.per.connection: at most {} with an idempotent producer, "
-                "found {}; enable.idempotence=false allows more",
+                "max.in.flight.requests.per.connection: must be at most {} for an idempotent "
+                "producer, found {}; lower it or set enable.idempotence=false",
                 idempotent_in_flight_max, max_in_flight_requests_per_connection));
         if (!conflict.empty() && idempotence_was_set.value)
-            return std::unexpected(fmt::format("enable.idempotence: needs {}", conflict));
+            return std::unexpected(fmt::format("enable.idempotence: requires {}", conflict));
         enable_idempotence = conflict.empty();
     }
     const Duration needed{linger.ns > INT64_MAX - client.request_timeout.ns
@@ -114,7 +115,7 @@ ConfigResult ProducerConfig::resolve() {
     if (delivery_timeout < needed) {
         if (delivery_timeout_was_set.value)
             return std::unexpected(std::string{
-                "delivery.timeout.ms: must be at least linger.ms and request.timeout.ms together"});
+                "delivery.timeout.ms: must be at least linger.ms + request.timeout.ms"});
         delivery_timeout = needed;
     }
     return {};

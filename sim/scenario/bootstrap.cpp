@@ -23,8 +23,8 @@ std::expected<std::vector<std::string>, std::string> bootstrap_brokers(std::stri
             server.ends_with(":9092") ? server.substr(0, server.size() - 5) : server;
         if (std::ranges::find(all, host) == all.end())
             return std::unexpected(
-                fmt::format("bootstrap.servers: \"{}\" is no broker of this cluster; they are {}. "
-                            "Left out, the client knows them all",
+                fmt::format("bootstrap.servers: \"{}\" is not a broker of this cluster; list any "
+                            "of {}, or remove the setting to use all brokers",
                             server, fmt::join(all, ", ")));
         named.emplace_back(host);
     }

@@ -80,24 +80,23 @@ void check(const ShapedValue& view, const Disk& disk, Diagnostics& diagnostics) 
     const std::int64_t piece = written(Part::piece);
     if (piece % page_bytes != 0)
         diagnostics.add(view["pieces"].place(),
-                        fmt::format("pieces: a multiple of {}, or off",  //
+                        fmt::format("pieces: must be a multiple of {}, or off",  //
                                     size_to_string(page_bytes)));
     const std::int64_t cache = written(Part::page_cache);
     const std::int64_t ahead = written(Part::read_ahead);
     if (cache > 0 && cache < page_cache_least)
         diagnostics.add(view["page.cache"].place(),
-                        fmt::format("page.cache: at least {}, or off",  //
+                        fmt::format("page.cache: must be at least {}, or off",  //
                                     size_to_string(page_cache_least)));
     else if (disk.changed.contains(Part::page_cache) && ahead > cache)
         diagnostics.add(view["read.ahead"].place(),
-                        fmt::format("read.ahead: {} do not fit in a page cache of {}. Write a "
-                                    "smaller read.ahead, or a larger page.cache",
+                        fmt::format("read.ahead: {} does not fit in a page cache of {}; decrease "
+                                    "read.ahead or increase page.cache",
                                     size_to_string(ahead), size_to_string(cache)));
     const std::int64_t limit = written(Part::dirty_limit);
     if (limit > 0 && written(Part::dirty_background) >= limit)
         diagnostics.add(view["dirty.background"].place(),
-                        fmt::format("dirty.background: writing begins at {}%, and writers wait "
-                                    "from {}% on. Write less than dirty.limit",
+                        fmt::format("dirty.background: {}% must be less than dirty.limit ({}%)",
                                     written(Part::dirty_background), limit));
 }
 
@@ -116,8 +115,8 @@ Disk read_disk(const ShapedValue& view, Diagnostics& diagnostics) {
         disk.changed[part] = read_part(value);
         if (value.shape().scalar == Form::duration && value.duration() > longest)
             diagnostics.add(value.place(),
-                            fmt::format("{}: at most {}, found {}", name, to_string(longest),
-                                        to_string(value.duration())));
+                            fmt::format("{}: must be at most {}, found {}", name,
+                                        to_string(longest), to_string(value.duration())));
     }
     check(profile, disk, diagnostics);
     return disk;

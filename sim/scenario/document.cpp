@@ -92,7 +92,9 @@ public:
 
     void OnDocumentStart(const YAML::Mark& mark) override {
         ++documents_;
-        if (documents_ == 2) fail(place(mark), "a scenario file holds one document, not two");
+        if (documents_ == 2)
+            fail(place(mark),
+                 "a scenario file must contain only one YAML document; remove this \"---\"");
     }
     void OnDocumentEnd() override {}
     void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
@@ -102,7 +104,8 @@ public:
         const std::size_t index = open(mark, 0, Node::Kind::null);
         const auto target = anchors_.find(anchor);
         if (target == anchors_.end() || nodes_[target->second].is_open) {
-            fail(nodes_[index].place, "an anchor that contains itself");
+            fail(nodes_[index].place,
+                 "this alias refers to an anchor that contains it; write the value out");
         } else {
             nodes_[index].alias_of = target->second;
             nodes_[index].expanded_bytes = nodes_[target->second].expanded_bytes;
@@ -145,8 +148,9 @@ public:
         if (failed_ || nodes_.empty()) return std::nullopt;
         if (limits_ == Limits::of_a_file && nodes_.front().expanded_bytes > expanded_bytes_max) {
             fail(nodes_.front().place,
-                 fmt::format("with its anchors expanded the document is larger than {} MiB",
-                             expanded_bytes_max >> 20));
+                 fmt::format(
+                     "the document exceeds the limit of {} MiB when its anchors are expanded",
+                     expanded_bytes_max >> 20));
             return std::nullopt;
         }
         Node root = expand(0);
@@ -205,7 +209,8 @@ private:
         if (limits_ == Limits::none) return;
         if (too_deep_ || stack_.size() + nodes_[index].expanded_depth <= nesting_max) return;
         too_deep_ = true;
-        fail(nodes_[index].place, fmt::format("nested deeper than {} levels", nesting_max));
+        fail(nodes_[index].place,
+             fmt::format("the document is nested deeper than the limit of {} levels", nesting_max));
     }
 
     void end() {
@@ -217,7 +222,7 @@ private:
     void check_tag(std::size_t index, const std::string& tag) {
         if (!tag.empty() && tag != "?" && tag != "!")
             fail(nodes_[index].place,
-                 fmt::format("the tag {} means nothing here: a scenario file has no tags", tag));
+                 fmt::format("YAML tags are not supported; remove the tag {}", tag));
     }
 
     Node expand(std::size_t index) {
@@ -248,13 +253,14 @@ private:
         for (std::size_t i = 0; i + 1 < raw.children.size(); i += 2) {
             const Node key = expand(raw.children[i]);
             if (key.kind != Node::Kind::scalar) {
-                fail(key.place, "a key must be a word, not a list, a map or nothing");
+                fail(key.place, "a key must be a string, not a list, a map or null");
                 continue;
             }
             const auto [first, is_new] = seen.emplace(key.scalar, key.place);
             if (!is_new) {
-                fail(key.place, fmt::format("\"{}\" stands twice in this map, first in line {}",
-                                            key.scalar, first->second.line));
+                fail(key.place,
+                     fmt::format("duplicate key \"{}\", first used on line {}; remove one of them",
+                                 key.scalar, first->second.line));
                 continue;
             }
             Node value = expand(raw.children[i + 1]);
@@ -307,12 +313,14 @@ bool is_text(const DecodedText& decoded, std::int32_t source, Diagnostics& diagn
     const auto message = [&]() -> std::string {
         if (problem.kind == TextProblem::Kind::control) {
             if (looks_like_utf16(decoded.text))
-                return "UTF-16 without its mark: save the file as UTF-8";
-            return fmt::format("a control character (0x{:02x}): this is no text file",
-                               problem.byte);
+                return "the file is UTF-16 without a byte order mark; save it as UTF-8";
+            return fmt::format(
+                "found a control character (0x{0:02x}); a scenario must be a text file. In a "
+                "value, write it as \\x{0:02x} inside double quotes",
+                problem.byte);
         }
-        if (decoded.was_utf16) return "a broken character: save the file as UTF-8";
-        return fmt::format("not UTF-8: byte 0x{:02x} at position {}; save the file as UTF-8",
+        if (decoded.was_utf16) return "invalid UTF-16 character; save the file as UTF-8";
+        return fmt::format("invalid UTF-8 (byte 0x{:02x} at position {}); save the file as UTF-8",
                            problem.byte, problem.position);
     };
     diagnostics.add({problem.line, problem.column, source}, message());
@@ -351,8 +359,8 @@ std::optional<Node> parse_document(std::string_view bytes, std::int32_t source,
         return std::nullopt;
     }
     if (bytes.size() > document_bytes_max) {
-        diagnostics.add({1, 1, source},
-                        fmt::format("larger than {} MiB", document_bytes_max >> 20));
+        diagnostics.add({1, 1, source}, fmt::format("the file exceeds the limit of {} MiB",
+                                                    document_bytes_max >> 20));
         return std::nullopt;
     }
     const DecodedText decoded = decode_text(bytes);
@@ -362,7 +370,7 @@ std::optional<Node> parse_document(std::string_view bytes, std::int32_t source,
     if (!run_parser(text, builder)) return std::nullopt;
     if (builder.documents() == 0) {
         if (may_be_empty) return Node{Node::Kind::null, true, {1, 1, source}, {}, {}, {}};
-        diagnostics.add({1, 1, source}, "there is nothing in this file");
+        diagnostics.add({1, 1, source}, "the file is empty");
         return std::nullopt;
     }
     return builder.finish();

@@ -40,7 +40,7 @@ private:
         if (!why_.empty()) return false;
         skip_space();
         if (at_ == text_.size())
-            why_ = "it ends too early";
+            why_ = "the expression is incomplete";
         else
             why_ = "unexpected \"" + std::string(first_characters(text_.substr(at_), 1)) + "\"";
         return false;
@@ -48,7 +48,7 @@ private:
     bool push(Op op, std::int64_t number = 0) {
         result_.steps_.push_back({op, number});
         if (result_.steps_.size() <= steps_max) return true;
-        why_ = "it is too long";
+        why_ = "the expression is too long";
         return false;
     }
     /// The operator at the cursor if it is one of `wanted`, consumed.
@@ -76,7 +76,7 @@ private:
     }
     bool unary(int depth) {
         if (depth == depth_max) {
-            why_ = "it is nested too deeply";
+            why_ = "the expression is nested too deeply";
             return false;
         }
         if (take("-")) return unary(depth + 1) && push(Op::negate);

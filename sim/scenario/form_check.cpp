@@ -29,17 +29,16 @@ constexpr FormText text_of(Form form) {
     switch (form) {
         case Form::none: return {"nothing", "^$"};
         case Form::any: return {"any value", ""};
-        case Form::text: return {"a text", ""};
+        case Form::text: return {"a string", ""};
         case Form::id:
-            return {"a name of small letters, digits and dashes", "^[a-z0-9]+(-[a-z0-9]+)*$"};
-        case Form::name: return {"a topic's name", "^[a-zA-Z0-9._-]{1,249}$"};
+            return {"a name of lowercase letters, digits and dashes", "^[a-z0-9]+(-[a-z0-9]+)*$"};
+        case Form::name: return {"a valid topic name", "^[a-zA-Z0-9._-]{1,249}$"};
         case Form::boolean: return {"true or false", ""};
-        case Form::integer: return {"a whole number", ""};
+        case Form::integer: return {"an integer", ""};
         case Form::duration:
             return {"a duration such as 250us, 5ms, 1.5s, 2min or 7d", duration_pattern};
         case Form::instant:
-            return {"a moment such as 3s or -1.5s",
-                    "^-?(0|[0-9]+(\\.[0-9]+)?(ns|us|ms|s|min|h|d))$"};
+            return {"a time such as 3s or -1.5s", "^-?(0|[0-9]+(\\.[0-9]+)?(ns|us|ms|s|min|h|d))$"};
         case Form::size:
             return {"a size such as 512B, 16KiB, 1MiB or 10GB",
                     "^(0|[0-9]+(\\.[0-9]+)?([KMGT]i?)?B)$"};
@@ -48,16 +47,16 @@ constexpr FormText text_of(Form form) {
         case Form::rate: return {"a rate such as 100/s", "^[0-9]+/s$"};
         case Form::latency:
             return {
-                "a duration or uniform(1ms, 5ms), exponential(2ms), lognormal(p50=1ms, "
-                "p99=8ms)",
+                "a duration or a distribution such as uniform(1ms, 5ms), exponential(2ms) or "
+                "lognormal(p50=1ms, p99=8ms)",
                 "^(0|[0-9]+(\\.[0-9]+)?(ns|us|ms|s|min|h|d)|uniform\\(.*\\)|exponential\\(.*\\)|"
                 "lognormal\\(.*\\))$"};
-        case Form::share: return {"a share such as 50%", "^(100|[0-9]{1,2})%$"};
+        case Form::share: return {"a percentage such as 50%", "^(100|[0-9]{1,2})%$"};
         case Form::factor: return {"a factor such as 5x or 1.5x", "^[0-9]+(\\.[0-9]+)?x$"};
         case Form::comparison:
             return {"a number or a comparison such as \">= 1\", \"<= 2%\" or \"<= 20ms\"",
                     "^ *(<=|>=|<|>|=)? *[0-9].*$"};
-        case Form::text_with_n: return {"a text, in which {n % 5} is computed", ""};
+        case Form::text_with_n: return {"a template such as \"order {n}\"", ""};
         case Form::expression: return {"an expression such as 1 + 2*n", ""};
         case Form::partition:
             return {"a partition such as orders/0", "^[a-zA-Z0-9._-]{1,249}/[0-9]+$"};
@@ -66,10 +65,10 @@ constexpr FormText text_of(Form form) {
         case Form::node:
             return {"a node such as broker-1 or leader(orders/0)",
                     "^([a-z0-9]+(-[a-z0-9]+)*|[a-z]+\\(.*\\))$"};
-        case Form::event_kind: return {"a kind of event such as leader.elected", ""};
-        case Form::error_code: return {"an error of Kafka such as NOT_ENOUGH_REPLICAS", ""};
-        case Form::fix: return {"a fix of Kafka such as KIP-966", ""};
-        case Form::choice: return {"a whole number or a duration", ""};
+        case Form::event_kind: return {"an event type such as leader.elected", ""};
+        case Form::error_code: return {"a Kafka error code such as NOT_ENOUGH_REPLICAS", ""};
+        case Form::fix: return {"a Kafka fix such as KIP-966", ""};
+        case Form::choice: return {"an integer or a duration", ""};
     }
     UNREACHABLE("a form that is none");
 }
@@ -144,13 +143,13 @@ std::optional<std::string> find_fault(std::string_view text, Form form) {
     const bool is_of_the_future =
         (form == Form::event_kind && is_event_of_the_future(text)) ||
         (form == Form::fix && std::ranges::find(future_fixes, text) != future_fixes.end());
-    if (is_of_the_future) return fmt::format("{}: not modelled yet", text);
-    if (why.ends_with("not modelled yet")) return why;
+    if (is_of_the_future) return fmt::format("{} is not modeled yet; remove it", text);
+    if (why.contains("not modeled yet")) return why;
     if (const std::string right = respelled(text, form); !right.empty())
         return fmt::format("\"{}\" is not {}: write {}", shown, describe(form), right);
     for (std::size_t i = 0; i < text.size() && form != Form::text_with_n; ++i)
         if (const TwinSign sign = twin_sign(text.substr(i)); !sign.written.empty())
-            return fmt::format("\"{}\" is not {}: {} stands in it", shown, describe(form),
+            return fmt::format("\"{}\" is not {}: it contains {}", shown, describe(form),
                                name_of(sign));
     if (!why.empty()) return fmt::format("\"{}\" is not {}: {}", shown, describe(form), why);
     return fmt::format("\"{}\" is not {}{}", shown, describe(form),

@@ -291,8 +291,8 @@ std::optional<NodeRef> parse_role_in_group(const Call& call, std::string& why) {
             return node;
         }
         why = arguments[0].starts_with("transaction ")
-                  ? "coordinator(transaction ...): not modelled yet"
-                  : "a coordinator is written as coordinator(group billing)";
+                  ? "coordinator(transaction ...) is not modeled yet; remove it"
+                  : "write a coordinator as coordinator(group billing)";
     }
     if (call.name == "owner" && arguments.size() == 2) {
         const auto partition = parse_partition(arguments[0]);
@@ -302,7 +302,7 @@ std::optional<NodeRef> parse_role_in_group(const Call& call, std::string& why) {
             node.name = std::string(arguments[1]);
             return node;
         }
-        why = "an owner is written as owner(orders/0, billing): a partition and a group";
+        why = "write an owner with a partition and a group, as owner(orders/0, billing)";
     }
     return std::nullopt;
 }
@@ -329,7 +329,7 @@ std::optional<NodeRef> parse_role(const Call& call, std::string& why) {
             node.rank = static_cast<std::int32_t>(*rank);
             return node;
         }
-        why = "followers are counted from 1";
+        why = "followers are numbered from 1 to 7";
         return std::nullopt;
     }
     if (call.name == "controller" && arguments.empty()) {

@@ -34,8 +34,8 @@ void check_outboxes(const Scenario& scenario, const ProducerSpec& producer,
         const std::int64_t looks = fitting({}, scenario.duration, table.relay_every);
         if (looks > strikes_max)
             diagnostics.add(entry["database"].place(),
-                            fmt::format("an outbox that is looked at {} times: at most {}. Write a "
-                                        "longer \"relay.every\"",
+                            fmt::format("the relay would poll the outbox {} times, but the limit "
+                                        "is {}; increase \"relay.every\"",
                                         looks, strikes_max));
     }
 }
@@ -58,8 +58,8 @@ void check_records(const Scenario& scenario, const ShapedValue& clients, Diagnos
     for (const NamedValue& entry : clients.own_entries())
         if (*entry.name == largest->family)
             diagnostics.add(entry.value["send"].place(),
-                            fmt::format("{} records in one run: at most {} (they take memory as "
-                                        "long as it lasts)",
+                            fmt::format("the run would send {} records, but the limit is {} "
+                                        "because all records stay in memory; send fewer",
                                         all, records_max));
 }
 
@@ -75,12 +75,15 @@ void check_fault(const Scenario& scenario, const Fault& fault, Diagnostics& diag
         strikes = fitting(from, to, mean_of(again->every));
     }
     if (records > records_max / std::max<std::int64_t>(strikes, 1))
-        diagnostics.add(fault.place, fmt::format("more than {} records in one run", records_max));
+        diagnostics.add(
+            fault.place,
+            fmt::format("this fault would exceed the limit of {} records per run; send fewer",
+                        records_max));
     if (again == nullptr) return;
     if (strikes > strikes_max && mean_of(again->every).ns > 0)
         diagnostics.add(fault.place,
-                        fmt::format("a fault that strikes about {} times: at most {}. Write a "
-                                    "longer \"every\" or an earlier \"to\"",
+                        fmt::format("this fault would fire about {} times, but the limit is {}; "
+                                    "increase \"every\" or set an earlier \"to\"",
                                     strikes, strikes_max));
 }
 

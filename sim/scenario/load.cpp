@@ -50,8 +50,9 @@ void read_draws(const ShapedValue& view, Scenario& scenario, Diagnostics& diagno
             return other.stream == choice.stream && other.index == choice.index;
         });
         if (is_taken)
-            diagnostics.add(item.place(), fmt::format("draw {} of {} is chosen twice", choice.index,
-                                                      choice.stream));
+            diagnostics.add(item.place(),
+                            fmt::format("draw {} of stream {} is listed twice; remove one entry",
+                                        choice.index, choice.stream));
         scenario.choices.push_back(std::move(choice));
     }
 }
@@ -93,9 +94,10 @@ public:
         std::optional<Scenario> wanted;
         auto document = parse_document(text, 0, diagnostics_);
         if (document && document->find("course") != nullptr && document->find("modules") != nullptr)
-            diagnostics_.add(document->place,
-                             "this is a course, not a scenario: `brokerscope lesson list --course "
-                             "FILE` shows its lessons, and so does the window with --course FILE");
+            diagnostics_.add(
+                document->place,
+                "this is a course, not a scenario; list its lessons with `brokerscope lesson list "
+                "--course FILE`, or open it in the GUI with --course FILE");
         else if (document) {
             parse_sets();
             mend(*document, diagnostics_);
@@ -134,7 +136,9 @@ private:
         const Place place = written != nullptr ? written->place : document.place;
         document.remove("variants");
         if (count_nodes(document) * (variants.size() + 1) > judged_nodes_max) {
-            diagnostics_.add(place, "too many variants of too large a story");
+            diagnostics_.add(
+                place,
+                "the scenario is too large to have this many variants; move some to another file");
             return std::nullopt;
         }
         names_ = {std::string(story_name)};
@@ -202,7 +206,9 @@ private:
                     fmt::format("there is no variant \"{}\"{}", other->scalar,
                                 did_you_mean(other->scalar, {names_.begin(), names_.end()})));
             else if (is_own && other->scalar == own)
-                diagnostics_.add(other->place, fmt::format("{} is compared with itself", own));
+                diagnostics_.add(
+                    other->place,
+                    fmt::format("{} is compared with itself; name another variant", own));
         }
     }
 
@@ -213,8 +219,9 @@ private:
         const bool is_taken =
             std::ranges::find(before, info.name, &VariantInfo::name) != before.end();
         if (is_taken && !info.name.empty())
-            diagnostics_.add(view["name"].place(),
-                             fmt::format("two variants are \"{}\"", info.name));
+            diagnostics_.add(
+                view["name"].place(),
+                fmt::format("duplicate variant name \"{}\"; rename one of them", info.name));
         return info;
     }
 
@@ -262,7 +269,7 @@ std::optional<Node> parse_fault(std::string_view entry, Diagnostics& diagnostics
     auto list = parse_document(fmt::format("[{}]", entry), 0, diagnostics, true);
     if (!list) return std::nullopt;
     validate(*list, shape_of_faults(), diagnostics);
-    if (list->items.size() != 1) diagnostics.add(list->place, "this is not one fault");
+    if (list->items.size() != 1) diagnostics.add(list->place, "expected exactly one fault");
     return diagnostics.empty() ? list : std::nullopt;
 }
 
@@ -304,7 +311,7 @@ std::expected<Scenario, Diagnostics> load_file(const std::string& path,
     text.resize(static_cast<std::size_t>(in.gcount()));
     if (in.bad() || (!in.eof() && in.fail()) || !in.is_open()) {
         Diagnostics diagnostics({path});
-        diagnostics.add({1, 1, 0}, "cannot be read");
+        diagnostics.add({1, 1, 0}, "cannot read the file; check its path and permissions");
         return std::unexpected(std::move(diagnostics));
     }
     return load(text, path, options);

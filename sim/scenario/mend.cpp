@@ -83,7 +83,8 @@ private:
     void scalar(Node& node, const Shape& shape) {
         if (takes_event(shape) && !has_word(shape, node.scalar) && event_kind(node.scalar)) {
             add(node.place,
-                fmt::format("an event is a map of its fields: write {{{}: {{}}}}", node.scalar));
+                fmt::format("an event needs a map of fields, even an empty one: write {{{}: {{}}}}",
+                            node.scalar));
             Node event = map_at(node.place);
             event.put(node.scalar, node.place, map_at(node.place));
             node = std::move(event);
@@ -91,7 +92,7 @@ private:
             add(node.place,
                 shape.key(node.scalar) == nullptr
                     ? unknown_key(node.scalar, shape)
-                    : fmt::format("\"{0}\" needs to know more: write {{{0}: ...}}", node.scalar));
+                    : fmt::format("\"{0}\" needs an argument: write {{{0}: ...}}", node.scalar));
             Node action = map_at(node.place);
             action.entries.push_back(stand_in(node.place));
             node = std::move(action);
@@ -123,7 +124,7 @@ private:
         std::string text = meant.substr(colon + 1);
         text.erase(0, text.find_first_not_of(' '));
         add(entry.place,
-            fmt::format("\"{}\" is one word: write \"{}: {}\", with a colon and a space",
+            fmt::format("\"{}\" is read as one word: write \"{}: {}\", with a colon and a space",
                         first_characters(entry.key, 60), meant.substr(0, colon),
                         first_characters(text, 60)));
         entry.value = {text.empty() ? Node::Kind::null : Node::Kind::scalar,
@@ -172,7 +173,7 @@ private:
             node.entries, [&](const Entry& entry) { return has_name(*shape.item, entry.key); });
         if (!is_item) return;
         add(node.place,
-            fmt::format("expected {}, found a map: each entry begins with \"- \"", shape.what));
+            fmt::format("expected {}, found a map: start each entry with \"- \"", shape.what));
         Node list;
         list.kind = Node::Kind::sequence;
         list.place = node.place;
@@ -216,10 +217,11 @@ private:
         cut.scalar += rest;
         const std::string_view shown = first_characters(cut.scalar, 60);
         add(cut.place,
-            is_call ? fmt::format("inside {{}} and [] a value with a comma stands in quotes: "
-                                  "write \"{}\"",
-                                  shown)
-                    : fmt::format("inside {{}} a comma ends the value: write {}", shown));
+            is_call
+                ? fmt::format(
+                      "inside {{}} or [], a value that contains a comma needs quotes: write \"{}\"",
+                      shown)
+                : fmt::format("inside {{}}, a comma ends the value: write {}", shown));
     }
 
     /// What nobody can guess: another action stands in for it, one that fits wherever one may
@@ -228,8 +230,9 @@ private:
         const Entry& entry = node.entries.front();
         const Key* key = shape.key(entry.key);
         if (key != nullptr && !key->pending) return;
-        add(entry.place, key == nullptr ? unknown_key(entry.key, shape)
-                                        : fmt::format("{}: not modelled yet", key->name));
+        add(entry.place, key == nullptr
+                             ? unknown_key(entry.key, shape)
+                             : fmt::format("{} is not modeled yet; remove it", key->name));
         node.entries.front() = stand_in(node.place);
     }
 
@@ -243,8 +246,8 @@ private:
         if (found == node.entries.end() || !parse_integer(found->value.scalar) ||
             shape.key("replication.factor") == nullptr || node.find("replication.factor"))
             return;
-        add(found->place, fmt::format("\"replicas\" says on which brokers they are; how many is "
-                                      "\"replication.factor: {}\"",
+        add(found->place, fmt::format("\"replicas\" lists broker IDs; for the number of replicas, "
+                                      "write \"replication.factor: {}\"",
                                       found->value.scalar));
         found->key = "replication.factor";
     }
@@ -286,8 +289,8 @@ private:
         const auto found = std::ranges::find(node.entries, "<<", &Entry::key);
         if (found == node.entries.end()) return;
         add(found->place,
-            "merge keys (<<) are not part of the format: write the entries out, or repeat the "
-            "whole value by its anchor");
+            "merge keys (<<) are not supported; write the entries out, or use an alias for the "
+            "whole value");
         Node merged = std::move(found->value);
         node.entries.erase(found);
         if (merged.kind == Node::Kind::map) merged.items.push_back(merged);
@@ -313,7 +316,7 @@ private:
                 ++i;
                 continue;
             }
-            add(entry.place, fmt::format("\"{0}\" belongs to {1}: write {{{1}: {{{0}: ...}}}}",
+            add(entry.place, fmt::format("\"{0}\" is a field of {1}: write {{{1}: {{{0}: ...}}}}",
                                          entry.key, kind));
             Entry field = std::move(node.entries[i]);
             node.entries.erase(node.entries.begin() + static_cast<std::ptrdiff_t>(i));
@@ -333,7 +336,7 @@ private:
         if (!std::ranges::all_of(node.entries, is_key) || std::ranges::any_of(node.entries, is_one))
             return;
         add(node.entries.front().place,
-            fmt::format("\"{0}\" belongs to {1}, whose name is missing: write NAME: {{{0}: ...}}",
+            fmt::format("\"{0}\" is a key of {1}, which needs a name: write NAME: {{{0}: ...}}",
                         node.entries.front().key, one.what));
         Node inner = std::move(node);
         node = map_at(inner.place);
@@ -378,7 +381,7 @@ private:
         if (found == nullptr || (choices > 1 && node.find(found->name) == nullptr)) return false;
         const Place place = node.entries[at].place;
         if (found->shape->own_names != Form::none) {
-            add(place, fmt::format("\"{}\" belongs to {}: it stands in \"{}\", below a name", name,
+            add(place, fmt::format("\"{}\" is a key of {}; move it under a name in \"{}\"", name,
                                    found->shape->value->what, found->name));
             node.entries.erase(node.entries.begin() + static_cast<std::ptrdiff_t>(at));
             return true;
@@ -386,10 +389,10 @@ private:
         Node* home = home_of(node, *found, name);
         if (home == nullptr) return false;
         const bool is_setting = has_setting(*found->shape, name);
-        add(place, is_setting
-                       ? fmt::format("\"{}\" is one of the {}: it belongs in \"{}\", not beside it",
-                                     name, found->shape->what, found->name)
-                       : fmt::format("\"{}\" belongs in \"{}\", not beside it", name, found->name));
+        add(place, is_setting ? fmt::format("\"{}\" is one of the {}; move it into \"{}\"", name,
+                                            found->shape->what, found->name)
+                              : fmt::format("\"{}\" is at the wrong level; move it into \"{}\"",
+                                            name, found->name));
         Entry entry = std::move(node.entries[at]);
         home->entries.push_back(std::move(entry));
         // `home` may lie behind it: it is taken out last.
@@ -428,8 +431,8 @@ private:
                                       return stray.depth == depth && stray.entry.key == entry.key;
                                   });
             if (is_taken) continue;
-            add(entry.place,
-                fmt::format("\"{}\" belongs to {}: it stands further out", entry.key, shape->what));
+            add(entry.place, fmt::format("\"{}\" is a key of {}; move it out to that level",
+                                         entry.key, shape->what));
             strays_.push_back({depth, std::move(entry)});
             node.entries.erase(node.entries.begin() + static_cast<std::ptrdiff_t>(at));
             return true;

@@ -75,11 +75,11 @@ std::vector<std::string_view> metric_names() {
 
 std::optional<std::string> find_metric_fault(std::string_view name) {
     if (std::ranges::find(modelled, name, &Metric::name) != std::end(modelled)) return std::nullopt;
-    if (name.starts_with(stopped)) return fmt::format("{}: not modelled yet", name);
+    if (name.starts_with(stopped)) return fmt::format("{} is not modeled yet; remove it", name);
     if (name.starts_with(unavailable)) {
         const std::string_view partition = name.substr(unavailable.size());
         if (parse_partition(partition)) return std::nullopt;
-        return fmt::format("unavailable. is followed by {}", describe(Form::partition));
+        return fmt::format("\"unavailable.\" must be followed by {}", describe(Form::partition));
     }
     std::vector<std::string_view> known = metric_names();
     known.push_back("unavailable.orders/0");
@@ -98,13 +98,15 @@ std::optional<std::string> find_metric_fault(std::string_view name, const Compar
     switch (metric_unit(name)) {
         case MetricUnit::count:
             if (!has_time && !has_size) return std::nullopt;
-            return fmt::format("{} is a number, not a {}", name, has_time ? "time" : "size");
+            return fmt::format("{} is a count, not a {}; remove the unit", name,
+                               has_time ? "time" : "size");
         case MetricUnit::time:
             if (has_time || (must.value == 0 && !has_size)) return std::nullopt;
-            return fmt::format("{} is a time: compare it with one, such as \"<= 20ms\"", name);
+            return fmt::format("{} is a time; compare it with a duration, such as \"<= 20ms\"",
+                               name);
         case MetricUnit::bytes:
             if (!has_time) return std::nullopt;
-            return fmt::format("{} is a size: compare it with one, such as \"<= 16KiB\"", name);
+            return fmt::format("{} is a size; compare it with a size, such as \"<= 16KiB\"", name);
     }
     UNREACHABLE("a unit that is none");
 }

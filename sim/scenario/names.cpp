@@ -62,8 +62,9 @@ bool DeclaredNames::check_partition(const core::TopicPartition& partition, Place
     const Topic& topic = *scenario_.topic(partition.topic);
     if (partition.partition < topic.partitions_max()) return true;
     diagnostics_.add(
-        place, fmt::format("there is no partition {}/{}: {} has {}, counted from 0", topic.name,
-                           partition.partition, topic.name, topic.partitions_max()));
+        place, fmt::format("there is no partition {}/{}: the partition count of {} is {}, and "
+                           "numbering starts at 0",
+                           topic.name, partition.partition, topic.name, topic.partitions_max()));
     return false;
 }
 
@@ -172,7 +173,7 @@ bool DeclaredNames::check_broker(const NodeRef& node, Place place) const {
                        (node.kind == Kind::any && node.name != "broker") ||
                        (node.kind == Kind::id && (is_client || is_controller || is_service));
     if (!wrong) return true;
-    diagnostics_.add(place, fmt::format("{} is no broker", to_string(node)));
+    diagnostics_.add(place, fmt::format("{} is not a broker", to_string(node)));
     return false;
 }
 
@@ -185,8 +186,8 @@ std::string DeclaredNames::check_log_dir(std::string_view directory, Place place
         std::ranges::copy(broker.log_dirs(), std::back_inserter(known));
     if (known.empty())
         diagnostics_.add(place,
-                         "no broker has several log directories: their \"config\" says so, "
-                         "as {log.dirs: \"/data/1,/data/2\"}");
+                         "\"log.dir\" needs a broker with multiple log directories; add {log.dirs: "
+                         "\"/data/1,/data/2\"} to its \"config\"");
     else if (std::ranges::find(known, wanted) == known.end())
         dangling("log directory", directory, {known.begin(), known.end()}, place);
     return wanted;

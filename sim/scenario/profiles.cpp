@@ -54,9 +54,9 @@ std::vector<std::string> take_as_before(Settings& settings, core::ConfigRole rol
         in_flight.value_or(0) > core::idempotent_in_flight_max) {
         settings.emplace("enable.idempotence", "false");
         said.push_back(
-            fmt::format("max.in.flight.requests.per.connection: with {} a producer of Kafka 4 does "
-                        "not start unless enable.idempotence is false; it runs here as up to 3.9, "
-                        "without idempotence",
+            fmt::format("max.in.flight.requests.per.connection: with a value of {}, a Kafka 4 "
+                        "producer fails to start unless enable.idempotence is false; this producer "
+                        "runs without idempotence, as in Kafka 3.9",
                         *in_flight));
     }
     const auto commits = settings.find("enable.auto.commit");
@@ -64,8 +64,8 @@ std::vector<std::string> take_as_before(Settings& settings, core::ConfigRole rol
         commits != settings.end() && commits->second == "true") {
         settings.erase(commits);
         said.emplace_back(
-            "enable.auto.commit: a consumer that is to commit does not start without a group.id; "
-            "this one runs, and commits nothing");
+            "enable.auto.commit: a Kafka consumer with auto-commit fails to start without a "
+            "group.id; this consumer runs, but commits nothing");
     }
     return said;
 }

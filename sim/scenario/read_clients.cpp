@@ -48,26 +48,27 @@ private:
         const bool calls = view_["calls"].in_file();
         if (calls == view_["topic"].in_file())
             add(calls ? view_["calls"].place() : view_.place(),
-                "an entry of send has either a \"topic\" or \"calls\"");
+                "a send entry needs exactly one of \"topic\" and \"calls\"");
         if (view_["parallel"].in_file() && !calls)
-            add(view_["parallel"].place(), "\"parallel\" goes with \"calls\"");
+            add(view_["parallel"].place(), "\"parallel\" requires \"calls\"");
         if (!view_["partition"].in_file()) return;
-        if (calls) add(view_["partition"].place(), "\"partition\" goes with \"topic\"");
+        if (calls) add(view_["partition"].place(), "\"partition\" requires \"topic\"");
         send_.partition = view_["partition"].small_integer();
     }
 
     void pace() {
         const ShapedValue start = view_["start"], from = view_["from"];
         if (start.in_file() && from.in_file())
-            add(from.place(), "\"start\" and \"from\" say the same: write one of them");
+            add(from.place(), "\"start\" and \"from\" mean the same; remove one of them");
         send_.start = (start.in_file() ? start : from).instant() - core::Instant{};
         if (view_["to"].in_file()) {
             send_.to = view_["to"].instant() - core::Instant{};
             if (*send_.to <= send_.start)
-                add(view_["to"].place(), "\"to\" is not after the first record");
+                add(view_["to"].place(), "\"to\" must be later than the time of the first record");
         }
         if (view_["every"].in_file() && view_["rate"].in_file())
-            add(view_["rate"].place(), "\"every\" and \"rate\" say the same: write one of them");
+            add(view_["rate"].place(),
+                "\"every\" and \"rate\" both set the send rate; remove one of them");
         const std::int64_t rate = parse_rate(view_["rate"].text()).value_or(0);
         send_.every = rate > 0 ? core::seconds(1) / rate : view_["every"].duration();
         count(rate);
@@ -83,7 +84,8 @@ private:
         if (!is_paced && !send_.to) return;  // one record
         if (!send_.to || send_.every.ns <= 0) {
             add(view_.place(),
-                "how many? \"count\" is missing, or \"to\" with \"every\" or \"rate\"");
+                "the number of records is missing: add \"count\", or use \"to\" with \"every\" or "
+                "\"rate\"");
             return;
         }
         const core::Duration span = *send_.to - send_.start;
@@ -91,7 +93,8 @@ private:
             rate > 0 ? core::Int128{span.ns} * rate / 1'000'000'000
                      : (core::Int128{span.ns} + send_.every.ns - 1) / send_.every.ns;
         if (fitting > record_count_max)
-            add(view_.place(), fmt::format("more than {} records", record_count_max));
+            add(view_.place(), fmt::format("this entry exceeds the limit of {} records; send fewer",
+                                           record_count_max));
         send_.count =
             static_cast<std::int64_t>(std::clamp<core::Int128>(fitting, 1, record_count_max));
     }
@@ -99,12 +102,12 @@ private:
     void value() {
         const ShapedValue value = view_["value"], size = view_["size"];
         if (value.in_file() && size.in_file())
-            add(size.place(), "a record has a \"value\" or a \"size\", not both");
+            add(size.place(), "\"value\" and \"size\" cannot be combined; remove one of them");
         if (size.in_file()) {
             send_.size = parse_size(size.text()).value_or(0);
             if (*send_.size > value_bytes_max)
                 add(size.place(),
-                    fmt::format("a value has at most {}", size_to_string(value_bytes_max)));
+                    fmt::format("\"size\" must be at most {}", size_to_string(value_bytes_max)));
         } else if (value.is_null()) {
             send_.is_tombstone = true;
         } else {
@@ -112,7 +115,7 @@ private:
             send_.value = value.in_file() ? read_template(value) : Template::parse("{n}", why);
         }
         if (!view_["ratio"].in_file()) return;
-        if (!size.in_file()) add(view_["ratio"].place(), "\"ratio\" goes with \"size\"");
+        if (!size.in_file()) add(view_["ratio"].place(), "\"ratio\" requires \"size\"");
         send_.ratio = std::max(view_["ratio"].small_integer(), 1);
     }
 
@@ -124,12 +127,12 @@ private:
                 if (!*text) continue;
                 if (const auto made = (*text)->expand(n); !made)
                     add(view_[name].place(),
-                        fmt::format("for n = {} it {}", n, to_string(made.error())));
+                        fmt::format("for n = {}, the expression {}", n, to_string(made.error())));
             }
             if (!send_.number) continue;
             if (const auto made = send_.number->evaluate(n); !made)
                 add(view_["number"].place(),
-                    fmt::format("for n = {} it {}", n, to_string(made.error())));
+                    fmt::format("for n = {}, the expression {}", n, to_string(made.error())));
         }
     }
 
@@ -184,9 +187,9 @@ bool is_name_of_cluster(std::string_view id, const Cluster& cluster) {
 /// A name for a new node: not another's, and no word of the format.
 void check_free(std::string_view id, bool is_taken, Place place, Diagnostics& diagnostics) {
     if (is_taken || is_reserved_name(id))
-        diagnostics.add(place, fmt::format("\"{}\" is {}", id,
-                                           is_taken ? "the name of another node"
-                                                    : "a name that the format keeps"));
+        diagnostics.add(place,
+                        fmt::format("\"{}\" is {}; choose another name", id,
+                                    is_taken ? "the name of another node" : "a reserved name"));
 }
 
 /// What belongs to one half of a client needs that half.
@@ -197,11 +200,12 @@ void check_halves(const ShapedValue& view, bool produces,
         produces || (consumes && consumer->process.on_error == OnError::dead_letter);
     const auto needs = [&](std::string_view key, bool half, std::string_view what) {
         if (view[key].in_file() && !half)
-            diagnostics.add(view[key].place(), fmt::format("\"{}\" without \"{}\"", key, what));
+            diagnostics.add(view[key].place(), fmt::format("\"{}\" requires \"{}\"", key, what));
     };
     if (produces && consumes && consumer->process.on_error == OnError::dead_letter)
         diagnostics.add(view["process"]["on.error"].place(),
-                        "dead letters of a client that also sends: not modelled yet");
+                        "a dead-letter topic for a client that also has \"send\" is not modeled "
+                        "yet; use two clients");
     needs("producer", writes, "send");
     needs("on.failure", produces, "send");
     needs("database", produces, "send");
@@ -213,8 +217,8 @@ void check_halves(const ShapedValue& view, bool produces,
     const bool is_outside = view["profile"].string() == Client::outside;
     if (is_outside && (produces || consumes))
         diagnostics.add(view["profile"].place(),
-                        "a program from outside does what it does: it has no \"send\", "
-                        "\"subscribe\" or \"assign\" here");
+                        "\"profile: outside\" stands for a real application; remove \"send\", "
+                        "\"subscribe\" and \"assign\"");
     if (!is_outside && !produces && !consumes && view.is_map())
         diagnostics.add(view.place(), "a client needs \"send\", \"subscribe\" or \"assign\"");
 }

@@ -118,20 +118,21 @@ private:
             broker.id = item["id"].string();
             const auto number = trailing_number(broker.id);
             if (!number && is_id(broker.id))
-                diagnostics_.add(item["id"].place(),
-                                 fmt::format("\"{}\" does not end in the broker's number, as "
-                                             "broker-1 does",
-                                             broker.id));
+                diagnostics_.add(
+                    item["id"].place(),
+                    fmt::format("\"{}\" must end in a broker ID from 0 to 2999, as in broker-1",
+                                broker.id));
             if (number && !numbers.insert(*number).second)
-                diagnostics_.add(item["id"].place(),
-                                 fmt::format("two brokers have the number {}", *number));
+                diagnostics_.add(
+                    item["id"].place(),
+                    fmt::format("duplicate broker ID {}; give each broker its own", *number));
             broker.node_id = core::BrokerId{number.value_or(0)};
             broker.rack = item["rack"].string();
             broker.config = read_settings(item["config"], core::ConfigRole::broker);
             if (has_its_own_min_isr(broker.config))
                 diagnostics_.remark(item["config"].place(),
-                                    "min.insync.replicas: what one broker says means nothing since "
-                                    "Kafka 4.1; the cluster's or a topic's own value counts");
+                                    "min.insync.replicas: a per-broker value is ignored since "
+                                    "Kafka 4.1; set it for the cluster or for a topic");
             broker.config.insert(cluster_.config.begin(), cluster_.config.end());
             if (item["config"].present()) check(item["config"], broker.config);
             broker.disk =
@@ -150,14 +151,14 @@ public:
         if (is_there && is_deleted) {
             if (view.node()->entries.size() > 1)
                 diagnostics_.add(view.place(),
-                                 fmt::format("{} is made again as it was: only \"topic\" is "
-                                             "written here",
+                                 fmt::format("the deleted topic {} is re-created with its original "
+                                             "settings; remove every key except \"topic\"",
                                              name));
             return std::move(cluster_);
         }
         if (is_there)
             diagnostics_.add(view["topic"].place(),
-                             fmt::format("there is a topic \"{}\" already", name));
+                             fmt::format("topic \"{}\" already exists; choose another name", name));
         topic({&name, view.place(), view});
         cluster_.topics.back().later = true;
         return std::move(cluster_);
@@ -179,18 +180,21 @@ private:
         topic.config = read_settings(view["config"], core::ConfigRole::topic);
         check_topic(view["config"], topic.config);
         if (topic.name.starts_with("__"))
-            diagnostics_.add(
-                entry.place,
-                fmt::format("\"{}\" is a name that Kafka keeps for itself", topic.name));
+            diagnostics_.add(entry.place,
+                             fmt::format("\"{}\" starts with \"__\", which is reserved for "
+                                         "internal topics; choose another name",
+                                         topic.name));
         if (view["partitions"].in_file())
             topic.partitions = std::clamp(view["partitions"].small_integer(), 1, 1'000);
         if (view["replication.factor"].in_file())
             topic.replication_factor = view["replication.factor"].small_integer();
         if (view["replicas"].in_file()) placement(view, topic);
         if (topic.replication_factor > static_cast<std::int32_t>(cluster_.brokers.size()))
-            diagnostics_.add(view["replication.factor"].place(),
-                             fmt::format("{} replicas of {}, brokers: {}", topic.replication_factor,
-                                         topic.name, cluster_.brokers.size()));
+            diagnostics_.add(
+                view["replication.factor"].place(),
+                fmt::format("the replication factor {} of {} exceeds the number of brokers ({}); "
+                            "lower it or add brokers",
+                            topic.replication_factor, topic.name, cluster_.brokers.size()));
         cluster_.topics.push_back(std::move(topic));
     }
 
@@ -202,7 +206,8 @@ private:
             for (const ShapedValue& number : list.items())
                 replicas.push_back(replica(number, replicas));
             if (list.items().size() != lists[0].items().size())
-                diagnostics_.add(list.place(), "every partition has the same number of replicas");
+                diagnostics_.add(list.place(),
+                                 "all partitions of a topic must have the same number of replicas");
             topic.replicas.push_back(std::move(replicas));
         }
         const auto partitions = static_cast<std::int32_t>(lists.size());
@@ -219,18 +224,20 @@ private:
             cluster_.brokers, [&](const Broker& broker) { return broker.node_id == id; });
         if (!exists)
             diagnostics_.add(number.place(),
-                             fmt::format("there is no broker with number {}", id.value));
+                             fmt::format("there is no broker with ID {}", id.value));
         if (std::ranges::find(before, id) != before.end())
             diagnostics_.add(number.place(),
-                             fmt::format("broker {} has this partition twice", id.value));
+                             fmt::format("broker {} is listed twice for this partition", id.value));
         return id;
     }
 
     void contradiction(const ShapedValue& written, std::int32_t value, std::int32_t placed,
                        std::string_view what) {
         if (!written.in_file() || value == placed) return;
-        diagnostics_.add(written.place(),
-                         fmt::format("{} {}, but \"replicas\" places {}", value, what, placed));
+        diagnostics_.add(
+            written.place(),
+            fmt::format("this sets {} {}, but the \"replicas\" list has {}; make them agree", value,
+                        what, placed));
     }
 
     Diagnostics& diagnostics_;

@@ -113,26 +113,34 @@ void check_group(const ShapedValue& view, const ConsumerSpec& consumer, Diagnost
         if (where.in_file()) diagnostics.add(where.place(), std::move(what));
     };
     if (view["assign"].in_file())
-        add(subscribe, "a consumer has \"subscribe\" or \"assign\", not both");
+        add(subscribe, "\"subscribe\" and \"assign\" cannot be combined; remove one of them");
     const Commit& rule = consumer.process.commit;
     if (consumer.group().empty()) {
-        add(subscribe, "\"subscribe\" needs a \"group.id\" among the consumer's settings");
-        if (rule.when != When::never) add(commit, "a commit needs a \"group.id\"");
+        add(subscribe, "\"subscribe\" requires a \"group.id\" in the consumer settings");
+        if (rule.when != When::never)
+            add(commit, "\"commit\" requires a \"group.id\" in the consumer settings");
     }
     const auto automatic = consumer.config.find("enable.auto.commit");
     const bool is_set = automatic != consumer.config.end();
     if (is_set && automatic->second == "true" && rule.when != When::automatic)
-        add(commit, "enable.auto.commit is true: the consumer commits by itself");
+        add(commit,
+            "this commit mode conflicts with enable.auto.commit=true; remove that setting, or "
+            "write \"commit: auto\"");
     if (is_set && automatic->second == "false" && rule.when == When::automatic)
-        add(commit, "enable.auto.commit is false: nothing is committed automatically");
+        add(commit,
+            "\"commit: auto\" conflicts with enable.auto.commit=false; remove that setting, or "
+            "choose another commit mode");
     if ((rule.when == When::stored || rule.when == When::with_output) && !consumer.process.sink)
-        add(commit, "this commit needs a \"sink\"");
+        add(commit, "this commit mode requires a \"sink\"");
     if (consumer.process.hands_over && (rule.when == When::before || rule.when == When::stored))
-        add(commit, "a commit before the work, with \"hands.over\": not modelled yet");
+        add(commit,
+            "committing before processing is not modeled yet with \"hands.over\"; remove one of "
+            "them");
     if (rule.when == When::with_output)
-        add(view["seek"], "with \"commit: with-output\" the sink says where it begins");
+        add(view["seek"],
+            "with \"commit: with-output\", the start offset comes from the sink; remove \"seek\"");
     if (rule.rescan && rule.when != When::stored)
-        add(commit, "\"rescan\" goes with \"when: stored\"");
+        add(commit, "\"rescan\" requires \"when: stored\"");
 }
 
 }  // namespace
@@ -150,7 +158,7 @@ ConsumerSpec read_consumer(const ShapedValue& view, Diagnostics& diagnostics) {
         core::TopicPartition assigned = partition.partition();
         if (std::ranges::find(consumer.assign, assigned) != consumer.assign.end())
             diagnostics.add(partition.place(),
-                            fmt::format("{} stands twice", core::to_string(assigned)));
+                            fmt::format("{} is listed twice", core::to_string(assigned)));
         consumer.assign.push_back(std::move(assigned));
     }
     for (const ShapedValue& topic : view["subscribe"].items_or_self())

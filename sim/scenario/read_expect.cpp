@@ -65,8 +65,9 @@ private:
         if (!must) return;
         if (!scope.empty()) check_scope(name, scope, value.place());
         if (must->unit == Comparison::Unit::nanoseconds || must->unit == Comparison::Unit::bytes)
-            diagnostics_.add(value.place(),
-                             fmt::format("{} is a number, not a time or a size", name));
+            diagnostics_.add(
+                value.place(),
+                fmt::format("{} is a count, not a time or a size; remove the unit", name));
         list.push_back({std::string(name), std::string(scope), *must});
     }
 
@@ -85,9 +86,10 @@ private:
             if (!service.effect.empty()) known.push_back(service.effect);
         }
         if (std::ranges::find(known, scope) == known.end())
-            diagnostics_.add(place, fmt::format("there is no effect, client or topic \"{}\" to "
-                                                "scope {}{}",
-                                                scope, name, did_you_mean(scope, known)));
+            diagnostics_.add(
+                place,
+                fmt::format("there is no effect, client or topic \"{}\" to use as a scope of {}{}",
+                            scope, name, did_you_mean(scope, known)));
     }
 
     void promise(std::string_view guarantee) {
@@ -120,7 +122,9 @@ private:
         if (view["at.least"].in_file()) compared.at_least = parse_factor(view["at.least"].text());
         if (view["at.most"].in_file()) compared.at_most = parse_factor(view["at.most"].text());
         if (!view["at.least"].in_file() && !view["at.most"].in_file())
-            diagnostics_.add(view.place(), "at.least or at.most is missing, such as at.least: 5x");
+            diagnostics_.add(
+                view.place(),
+                "a comparison needs \"at.least\" or \"at.most\", such as at.least: 5x");
         expect_.compare.push_back(std::move(compared));
     }
 

@@ -31,7 +31,7 @@ private:
 
     void need_message(Place place, std::string_view action) {
         if (!on_message_)
-            add(place, fmt::format("{} without a filter is for the message of a \"when\" on "
+            add(place, fmt::format("{} needs a message filter, or a \"when\" trigger on "
                                    "message.sent or message.delivered",
                                    action));
     }
@@ -102,7 +102,7 @@ private:
         if (view["by"].in_file()) delay.by = view["by"].latency();
         if (view["until"].in_file()) delay.until = read_event(view["until"], names_);
         if (delay.by.has_value() == delay.until.has_value())
-            add(view.place(), "a delay has either \"by\" or \"until\"");
+            add(view.place(), "a delay needs exactly one of \"by\" and \"until\"");
         return delay;
     }
 
@@ -162,8 +162,8 @@ private:
                 names_.check_partition(power.torn->partition, torn["partition"].place());
             if (power.keep == Keep::all)
                 add(view["keep"].place(),
-                    "with \"keep: all\" nothing is lost, and \"torn\" loses a part: take \"keep: "
-                    "none\", or leave \"keep\" out");
+                    "\"torn\" loses data, so it conflicts with \"keep: all\"; write \"keep: none\" "
+                    "or remove \"keep\"");
         }
         return power;
     }
@@ -187,8 +187,7 @@ private:
         error.percent = parse_share(view["partial"].text()).value_or(0);
         if (error.operation != DiskOperation::write)
             add(view["partial"].place(),
-                "\"partial\" says how much of a write is done all the same; a read or a sync is "
-                "done or not");
+                "\"partial\" applies only to writes; remove it, or write \"operation: write\"");
         return error;
     }
 
@@ -263,7 +262,9 @@ private:
         const std::int32_t before = names_.topic(growth.topic)->partitions;
         if (growth.to <= before)
             add(view["to"].place(),
-                fmt::format("{} begins with {}, and a topic never shrinks", growth.topic, before));
+                fmt::format(
+                    "\"to\" must be greater than the initial partition count of {}, which is {}",
+                    growth.topic, before));
         return growth;
     }
 
@@ -298,7 +299,7 @@ private:
         SetQuota set{.client = view["client"].string(), .quota = read_quota(view)};
         if (view.is_map() && set.quota == Quota{})
             add(view.place(),
-                "a quota is a \"producer.byte.rate\", a \"consumer.byte.rate\" or a "
+                "a quota needs \"producer.byte.rate\", \"consumer.byte.rate\" or "
                 "\"request.percentage\"");
         if (view["client"].in_file())
             set.clients = names_.check_clients(set.client, view["client"].place());
@@ -310,7 +311,9 @@ private:
         check_send_names(view, names_);
         if (!names_.check_producer(send.client, view["client"].place())) return send;
         if (send.entry.calls.empty() && !names_.sends_to_topics(send.client))
-            add(view["client"].place(), fmt::format("{} only calls services", send.client));
+            add(view["client"].place(), fmt::format("{} only calls services, so it has no "
+                                                    "producer; name a client that sends to a topic",
+                                                    send.client));
         return send;
     }
 
@@ -358,7 +361,8 @@ public:
         fault.end = end(view);
         if (fault.end.index() != 0 && view["do"].in_file() && !lasts(fault.action))
             add(view[view["for"].in_file() ? "for" : "until"].place(),
-                fmt::format("{} is over at once: it has no end to set", name_of(fault.action)));
+                fmt::format("{} is instantaneous; remove \"for\" or \"until\"",
+                            name_of(fault.action)));
         return fault;
     }
 
@@ -370,14 +374,14 @@ private:
         const auto written =
             std::ranges::count_if(ways, [&](std::string_view way) { return view[way].in_file(); });
         if (view.is_map() && written != 1)
-            add(view.place(), fmt::format("a fault has exactly one of \"at\", \"when\", \"after\" "
-                                          "and \"every\", found {}",
+            add(view.place(), fmt::format("a fault needs exactly one of \"at\", \"when\", "
+                                          "\"after\" and \"every\", found {}",
                                           written));
         for (const std::string_view key : {"from", "to"})
             if (view[key].in_file() && !view["every"].in_file())
-                add(view[key].place(), fmt::format("\"{}\" goes with \"every\"", key));
+                add(view[key].place(), fmt::format("\"{}\" requires \"every\"", key));
         if (view["step"].in_file() && !view["at"].in_file())
-            add(view["step"].place(), "\"step\" goes with \"at\"");
+            add(view["step"].place(), "\"step\" requires \"at\"");
         if (view["when"].in_file())
             return OnEvent{
                 read_event(view["when"], names_), read_nth(view["when"]["nth"]), {}, false};
@@ -395,17 +399,18 @@ private:
         const Latency& every = repeatedly.every;
         if (parse_latency(view["every"].text()) && every.shape == Latency::Shape::constant &&
             every.first.ns == 0)
-            add(view["every"].place(), "every 0s never comes to an end");
+            add(view["every"].place(), "\"every\" must be longer than 0s");
         if (!view["to"].in_file()) return repeatedly;  // as long as the run lasts
         repeatedly.to = view["to"].instant();
         if (repeatedly.to <= repeatedly.from)
-            add(view["to"].place(), "\"to\" is not after \"from\"");
+            add(view["to"].place(), "\"to\" must be later than \"from\"");
         return repeatedly;
     }
 
     End end(const ShapedValue& view) {
         if (view["for"].in_file() && view["until"].in_file())
-            add(view["until"].place(), "a fault has one end: \"for\" or \"until\"");
+            add(view["until"].place(),
+                "\"for\" and \"until\" cannot be combined; remove one of them");
         if (view["until"].in_file())
             return UntilEvent{read_event(view["until"], names_), read_nth(view["until"]["nth"])};
         if (!view["for"].in_file()) return {};
@@ -454,7 +459,8 @@ std::vector<Fault> read_faults(const ShapedValue& view, const DeclaredNames& nam
         const bool is_taken =
             !fault.id.empty() && std::ranges::find(faults, fault.id, &Fault::id) != faults.end();
         if (is_taken)
-            diagnostics.add(item["id"].place(), fmt::format("two faults are \"{}\"", fault.id));
+            diagnostics.add(item["id"].place(),
+                            fmt::format("duplicate fault ID \"{}\"; rename one of them", fault.id));
         faults.push_back(std::move(fault));
     }
     earlier.insert(earlier.end(), faults.begin(), faults.end());

@@ -50,16 +50,21 @@ public:
         const bool is_list = node != nullptr && node->kind == Node::Kind::sequence;
         if (is_list && shape.item != nullptr) return item(*shape.item, *node, part);
         if (node != nullptr && node->kind != Node::Kind::map)
-            return fail(fmt::format("nothing stands below {} at \"{}\": it is no map there",
-                                    shape.what, part));
+            return fail(
+                fmt::format("cannot set a key inside {}: the value before \"{}\" is not a map; set "
+                            "the whole value instead",
+                            shape.what, part));
         if (!shape.takes_map()) {
             if (shape.item != nullptr && parse_integer(part))
-                return fail(fmt::format("there is no item {}: the list is not in the file", part));
-            return fail(fmt::format("{} has nothing named \"{}\"", shape.what, part));
+                return fail(
+                    fmt::format("there is no item {}: the file does not have this list; set the "
+                                "whole list instead",
+                                part));
+            return fail(fmt::format("{} has no key \"{}\"", shape.what, part));
         }
         if (const Key* key = shape.key(part)) {
             if (!key->pending) return key->shape;
-            return fail(fmt::format("{}: not modelled yet", part));
+            return fail(fmt::format("{} is not modeled yet; remove it", part));
         }
         if (const auto role = settings_of(shape.names)) {
             if (core::find_config(*role, part) != nullptr) return &any_shape;
@@ -98,10 +103,11 @@ private:
         const auto index = parse_integer(part);
         if (!index)
             return fail(
-                fmt::format("\"{}\" is looked for in a list: its items have numbers from 0", part));
+                fmt::format("\"{}\" is not a list index; list items are numbered from 0", part));
         if (*index < 0 || *index >= static_cast<std::int64_t>(list.items.size()))
-            return fail(
-                fmt::format("there is no item {}: the list has {}", part, list.items.size()));
+            return fail(fmt::format(
+                "there is no item {}: the list's length is {}, and numbering starts at 0", part,
+                list.items.size()));
         return &shape;
     }
 
@@ -113,7 +119,7 @@ private:
             if (name == rest || (meant.empty() && name.starts_with(part + "."))) meant = name;
         return meant.empty()
                    ? std::string()
-                   : fmt::format(" (a name with dots stands in double quotes: \"{}\")", meant);
+                   : fmt::format(" (a name that contains dots needs double quotes: \"{}\")", meant);
     }
 
     Place place_;
@@ -246,7 +252,7 @@ std::optional<Setting> parse_setting(std::string_view text, std::int32_t source,
         ++equals;
     }
     if (equals == text.size()) {
-        diagnostics.add(start, fmt::format("\"{}\" is not PATH=VALUE", text));
+        diagnostics.add(start, fmt::format("\"{}\" is not of the form PATH=VALUE", text));
         return std::nullopt;
     }
     // Spaces for the path: columns in messages then count from the start of the whole.

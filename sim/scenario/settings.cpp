@@ -47,18 +47,19 @@ std::expected<std::string, std::string> in_kafkas_words(const core::ConfigKey& k
     if (const std::int64_t unit = unit_of(key.type)) {
         const auto span = parse_duration(text);
         if (!span)
-            return std::unexpected(fmt::format("{}: \"{}\" is neither a whole number nor {}{}",
-                                               name, text, describe(Form::duration),
+            return std::unexpected(fmt::format("{}: \"{}\" is neither an integer nor {}{}", name,
+                                               text, describe(Form::duration),
                                                write(Form::duration)));
         if (span->ns % unit != 0)
-            return std::unexpected(fmt::format("{}: {} is no whole number of {}", name, text,
-                                               to_string(core::Duration{unit})));
+            return std::unexpected(
+                fmt::format("{}: {} is not a multiple of {}, the unit of this setting", name, text,
+                            to_string(core::Duration{unit})));
         return fmt::format("{}", span->ns / unit);
     }
     if (key.type == ConfigType::bytes) {
         if (const auto bytes = parse_size(text)) return fmt::format("{}", *bytes);
-        return std::unexpected(fmt::format("{}: \"{}\" is neither a whole number nor {}{}", name,
-                                           text, describe(Form::size), write(Form::size)));
+        return std::unexpected(fmt::format("{}: \"{}\" is neither an integer nor {}{}", name, text,
+                                           describe(Form::size), write(Form::size)));
     }
     return std::string(text);
 }

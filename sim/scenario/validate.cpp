@@ -63,12 +63,14 @@ public:
         if (node.kind == Node::Kind::sequence && shape.item != nullptr) return list(node, shape);
         if (node.kind == Node::Kind::map && shape.takes_map()) return map(node, shape);
         if (node.kind == Node::Kind::map && shape.pending_map)
-            return add(node, fmt::format("{} as a map: not modelled yet", shape.what));
+            return add(node, fmt::format("{} as a map is not modeled yet; write a single value",
+                                         shape.what));
         // `value: {n}`: to YAML a map.
         if (node.kind == Node::Kind::map && node.entries.size() == 1 &&
             node.entries.front().value.kind == Node::Kind::null && shape.takes_scalar())
-            return add(node, fmt::format("a text with brackets stands in quotes: \"{{{}}}\"",
-                                         shorten(node.entries.front().key)));
+            return add(node,
+                       fmt::format("a value that contains brackets needs quotes: write \"{{{}}}\"",
+                                   shorten(node.entries.front().key)));
         add(node, fmt::format("expected {}, found {}", expected(shape), show(node)));
     }
 
@@ -80,8 +82,9 @@ private:
     void scalar(const Node& node, const Shape& shape) {
         if (std::ranges::find(shape.words, node.scalar) != shape.words.end()) return;
         if (std::ranges::find(shape.pending_words, node.scalar) != shape.pending_words.end())
-            return add(node,
-                       fmt::format("{} {}: not modelled yet", first_of(shape.what), node.scalar));
+            return add(
+                node, fmt::format("{}: {} is not modeled yet; supported values: {}",
+                                  first_of(shape.what), node.scalar, fmt::join(shape.words, ", ")));
         if (shape.scalar == Form::none) {
             const std::vector<std::string_view> words(shape.words.begin(), shape.words.end());
             // A long list says less than the nearest name.
@@ -97,7 +100,7 @@ private:
         }
         if (const auto fault = find_fault(node.scalar, shape.scalar))
             return add(node, *fault + (std::ranges::find(shape.words, "off") != shape.words.end()
-                                           ? "; \"off\" switches it off"
+                                           ? "; write \"off\" to disable it"
                                            : ""));
         if (shape.scalar == Form::integer) bounds(node, shape);
     }
@@ -107,7 +110,7 @@ private:
         if (number >= shape.least && number <= shape.most) return;
         const std::string range = shape.most == INT64_MAX
                                       ? fmt::format("at least {}", shape.least)
-                                      : fmt::format("from {} to {}", shape.least, shape.most);
+                                      : fmt::format("{} to {}", shape.least, shape.most);
         add(node, fmt::format("{}: expected {}, found {}", first_of(shape.what), range, number));
     }
 
@@ -118,7 +121,7 @@ private:
                                       : node.items.size() < shape.items_least
                                           ? fmt::format("at least {}", shape.items_least)
                                           : fmt::format("at most {}", shape.items_most);
-            add(node, fmt::format("{}: expected {} in the list, found {}", shape.what, range,
+            add(node, fmt::format("{}: expected a list of length {}, found {}", shape.what, range,
                                   node.items.size()));
         }
         for (const Node& item : node.items) check(item, *shape.item);
@@ -132,7 +135,8 @@ private:
             if (key == nullptr) {
                 others.push_back(&entry);
             } else if (key->pending) {
-                diagnostics_.add(entry.place, fmt::format("{}: not modelled yet", key->name));
+                diagnostics_.add(entry.place,
+                                 fmt::format("{} is not modeled yet; remove it", key->name));
                 ++found;
             } else {
                 check(entry.value, *key->shape);
@@ -170,7 +174,7 @@ private:
             case Names::apis:
                 if (!is_api(entry.key))
                     diagnostics_.add(entry.place,
-                                     fmt::format("unknown request \"{}\"{}", entry.key,
+                                     fmt::format("unknown API \"{}\"{}", entry.key,
                                                  did_you_mean(entry.key, api_names())));
                 return check(entry.value, *shape.value);
             case Names::languages:
@@ -190,8 +194,8 @@ private:
 
     void setting(const Entry& entry, core::ConfigRole role) {
         if (entry.value.kind != Node::Kind::scalar)
-            return add(entry.value, fmt::format("expected a value of {}, found {}", entry.key,
-                                                show(entry.value)));
+            return add(entry.value, fmt::format("expected a single value for {}, found {}",
+                                                entry.key, show(entry.value)));
         const auto value = normalize_setting(role, entry.key, entry.value.scalar);
         if (value) return;
         const core::ConfigKey* key = core::find_config(role, entry.key);
@@ -210,7 +214,7 @@ private:
                 for (const Key& key : shape.keys) known.push_back(key.name);
                 diagnostics_.add(entry->place,
                                  is_event_of_the_future(entry->key)
-                                     ? fmt::format("{}: not modelled yet", entry->key)
+                                     ? fmt::format("{} is not modeled yet; remove it", entry->key)
                                      : fmt::format("unknown event \"{}\"{}", shorten(entry->key),
                                                    did_you_mean(entry->key, known)));
             } else if (entry->value.kind != Node::Kind::map) {
@@ -251,14 +255,15 @@ private:
                 return check(entry.value, Shape{.what = field->name, .words = field->words});
             case FieldType::api: {
                 const std::vector<std::string_view> names = api_names();
-                return check(entry.value, Shape{.what = "a request", .words = names});
+                return check(entry.value, Shape{.what = "a Kafka API", .words = names});
             }
             case FieldType::error:
                 return check(entry.value, Shape{.what = "an error", .scalar = Form::error_code});
             case FieldType::unmatched:
-                diagnostics_.add(entry.place,
-                                 fmt::format("{} of {} cannot be compared with a value",
-                                             field->name, kind.name));
+                diagnostics_.add(
+                    entry.place,
+                    fmt::format("the field {} of {} cannot be used in a condition; remove it",
+                                field->name, kind.name));
         }
     }
 

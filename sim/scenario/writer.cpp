@@ -291,7 +291,7 @@ private:
     }
     void comparisons() {
         if (scenario_.expect.compare.empty()) return;
-        out_ += "  # compare, with the variants of its file:\n";
+        out_ += "  # compare (needs the variants of the original file):\n";
         for (const Compared& one : scenario_.expect.compare) {
             FlowMap map;
             map.add("metric", yaml_scalar(one.metric)).add("variant", yaml_scalar(one.variant));

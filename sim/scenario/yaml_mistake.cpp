@@ -116,8 +116,8 @@ private:
         if (text_.at(first) == '\t') return tab(first);
         if (const TwinSign sign = twin_sign(text_.from(first));
             !sign.written.empty() && (sign.meant == " " || sign.meant.empty()))
-            return fail(first,
-                        fmt::format("{} in the indent: write ordinary spaces", name_of(sign)));
+            return fail(first, fmt::format("the indentation contains {}; use ordinary spaces",
+                                           name_of(sign)));
         if (stands_right(first, column)) entry(first);
     }
 
@@ -127,8 +127,9 @@ private:
             const std::size_t word = text_.skip_spaces(i);
             lines += !text_.ends_at(i) && text_.between(i, word).contains('\t') ? 1 : 0;
         }
-        const std::string where = lines > 1 ? fmt::format(" (in {} lines)", lines) : "";
-        fail(first, fmt::format("a tab in the indent{}: YAML takes only spaces there", where));
+        const std::string where = lines > 1 ? fmt::format(" (on {} lines)", lines) : "";
+        fail(first,
+             fmt::format("the indentation contains a tab{}; YAML allows only spaces", where));
     }
 
     /// A column in which entries begin, and whether they do so with a dash.
@@ -155,23 +156,23 @@ private:
         if (levels_.empty() || levels_.back().column != column) {
             const std::string other =
                 levels_.empty() ? "" : fmt::format(" or by {}", levels_.back().column);
-            fail(first, fmt::format("indented by {}, and the lines above by {}{}: what belongs "
-                                    "together begins in one column",
+            fail(first, fmt::format("this line is indented by {}, but the lines above by {}{}; "
+                                    "align entries of the same level",
                                     column, above, other));
             return false;
         }
         if (!levels_.back().is_list || text_.is_item(first)) return true;
         fail(first,
-             "the entries above in this column begin with a dash: either this one needs "
-             "one, too, or it belongs to the entry above and stands further right");
+             "the entries above are list items; start this line with \"- \", or indent it under "
+             "the previous item");
         return false;
     }
 
     void too_deep(std::size_t first, std::size_t column, std::size_t above) {
         // `brokers 3` below `cluster:` was taken for a text, until another key came.
         if (loose_ != npos && text_.column(loose_) == column) return no_colon(loose_);
-        fail(first, fmt::format("indented by {}, and the line above by {}, which has its value "
-                                "already: what belongs together begins in one column",
+        fail(first, fmt::format("this line is indented by {}, but the line above, indented by {}, "
+                                "already has a value; align entries of the same level",
                                 column, above));
     }
 
@@ -185,7 +186,7 @@ private:
         }
         const std::size_t colon = text_.colon_behind_key(first);
         if (text_.at(first) == '-' && colon != npos)
-            return fail(first, fmt::format("a space is missing behind the dash: \"- {}\"",
+            return fail(first, fmt::format("a space is missing after the dash: write \"- {}\"",
                                            text_.between(first + 1, colon + 1)));
         const bool is_flow = text_.at(first) == '{' || text_.at(first) == '[';
         if (colon != npos && !is_flow) {
@@ -210,9 +211,9 @@ private:
     void no_colon(std::size_t first) {
         const std::string_view line = text_.line_from(first);
         if (line.starts_with("//") || line.starts_with("/*"))
-            return fail(first, "a comment begins with #");
+            return fail(first, "YAML comments start with #");
         if (line.starts_with("```"))
-            return fail(first, "a line of Markdown: leave it out, and the one that ends the block");
+            return fail(first, "this is a Markdown code fence; remove it and the closing one");
         for (std::size_t i = 0; i < line.size(); ++i) {
             const TwinSign sign = twin_sign(line.substr(i));
             if (sign.meant == ":")
@@ -222,11 +223,11 @@ private:
         }
         const std::size_t colon = line.find(':');
         if (colon == npos || colon + 1 >= line.size())
-            return fail(first, fmt::format("\"{}\" has no colon: a line here is \"key: value\"",
+            return fail(first, fmt::format("\"{}\" has no colon; expected \"key: value\"",
                                            first_characters(line, 40)));
         const TwinSign behind = twin_sign(line.substr(colon + 1));
         fail(first + colon + 1,
-             fmt::format("{} behind the colon: write \"{}: {}\"",
+             fmt::format("{} after the colon: write \"{}: {}\"",
                          behind.meant == " " ? name_of(behind) : "a space is missing",
                          line.substr(0, colon), as_meant(line.substr(colon + 1))));
     }
@@ -266,17 +267,17 @@ private:
         const std::string_view line = text_.line_from(start);
         const char first = line.front();
         if (text_.is_item(start))
-            return fail(start, "a list begins on a line of its own, below its key");
+            return fail(start, "a list must start on a new line below its key");
         const bool is_alias = first == '*' && line.substr(1).find_first_of(" *") == npos;
         if (std::string_view("@`%*&!").contains(first) && !is_alias) return begins_with_sign(start);
         if (line.contains(": ") || line.ends_with(':'))
-            return fail(start,
-                        fmt::format("a text with a colon stands in quotes: {}", quoted(line)));
+            return fail(start, fmt::format("a value that contains a colon needs quotes: write {}",
+                                           quoted(line)));
         at_ = text_.next_line(start);
     }
 
     void begins_with_sign(std::size_t start) {
-        fail(start, fmt::format("a text that begins with \"{}\" stands in quotes: {}",
+        fail(start, fmt::format("a value that starts with \"{}\" needs quotes: write {}",
                                 text_.at(start), quoted(text_.line_from(start))));
     }
 
@@ -284,7 +285,7 @@ private:
         if (found_) return;
         const std::size_t next = text_.skip_spaces(end);
         if (text_.at(next) == '}' || text_.at(next) == ']')
-            return fail(next, fmt::format("one \"{}\" too many", text_.at(next)));
+            return fail(next, fmt::format("unmatched \"{}\"; remove it", text_.at(next)));
         if (!text_.ends_at(end)) return begins_with_sign(start);
         at_ = text_.next_line(end);
     }
@@ -297,8 +298,8 @@ private:
 
     void more_behind_quote(std::size_t start, std::size_t end) {
         const bool is_double = text_.at(start) == '"';
-        fail(end - 1, fmt::format("the text ends at this quote, and more follows: a quote inside a "
-                                  "text is written {}",
+        fail(end - 1, fmt::format("this quote ends the string, but more text follows; inside a "
+                                  "string, write a quote as {}",
                                   is_double ? "\\\"" : "''"));
     }
 
@@ -317,8 +318,8 @@ private:
             if (c == '\n' && is_outside(text_.skip_spaces(i + 1))) break;
             if (c == '\\' && quote == '"') {
                 if (!std::string_view("0abt\tnvfre \"/\\N_LPxuU\n\r").contains(text_.at(i + 1)))
-                    fail(i, fmt::format("\"\\{0}\" means nothing in double quotes: write \\\\{0}, "
-                                        "or put the text into single quotes",
+                    fail(i, fmt::format("\"\\{0}\" is not a valid escape in double quotes: write "
+                                        "\\\\{0}, or use single quotes",
                                         text_.at(i + 1)));
                 ++i;
             } else if (c == quote && quote == '\'' && text_.at(i + 1) == quote) {
@@ -392,9 +393,9 @@ private:
         if (const TwinSign sign = twin_sign(text_.from(from)); sign.meant == "\"")
             return fail(from, fmt::format("{}: write an ordinary \"", name_of(sign)));
         const char sign = text_.at(at);
-        fail(from, fmt::format("a text with {} stands in quotes: {}",
+        fail(from, fmt::format("a value that contains {} needs quotes: write {}",
                                sign == ':'   ? "a colon"
-                               : sign == '?' ? "a question mark, inside brackets,"
+                               : sign == '?' ? "a question mark and is inside brackets"
                                              : "brackets",
                                quoted(text_.between(from, end))));
     }
@@ -403,8 +404,8 @@ private:
         const char opened = text_.at(part.bracket);
         const char wanted = opened == '{' ? '}' : ']';
         if (text_.at(at) != wanted)
-            fail(at, fmt::format("\"{}\" closes the \"{}\" of line {}: write \"{}\"", text_.at(at),
-                                 opened, text_.line_number(part.bracket), wanted));
+            fail(at, fmt::format("\"{}\" does not match the \"{}\" on line {}: write \"{}\"",
+                                 text_.at(at), opened, text_.line_number(part.bracket), wanted));
     }
 
     /// A comma, a colon, a text in quotes or a piece of one without.
@@ -449,9 +450,9 @@ private:
         const std::size_t blank = text.find_last_of(" \n\t");
         if (blank == npos) return needs_quotes(part, colon);
         fail(from + blank + 1,
-             fmt::format("a comma is missing before \"{}\", or the text with the colon stands in "
-                         "quotes",
-                         text.substr(blank + 1)));
+             fmt::format(
+                 "a comma is missing before \"{}\", or the value with the colon needs quotes",
+                 text.substr(blank + 1)));
     }
 
     Source text_;

@@ -43,9 +43,10 @@ TEST_F(SavedFiles, run_under_any_name_and_from_standard_input) {
 }
 
 TEST_F(SavedFiles, name_the_cause_of_a_mistake) {
-    says("run tab.yaml", 2, "tab.yaml:5:1: a tab in the indent: YAML takes only spaces there");
+    says("run tab.yaml", 2,
+         "tab.yaml:5:1: the indentation contains a tab; YAML allows only spaces");
     says("run no-quotes.yaml", 2,
-         "no-quotes.yaml:5:111: a text with brackets stands in quotes: \"order {n}\"");
+         "no-quotes.yaml:5:111: a value that contains brackets needs quotes: write \"order {n}\"");
     says("run kill.yaml", 2,
          "kill.yaml:7:19: there is no action \"kill\", did you mean \"crash\"? The actions are");
     says("run good.yml --set clients.shp.send.count=3", 2,
@@ -59,7 +60,7 @@ TEST_F(SavedFiles, too_large_a_story_is_refused_at_once) {
     says(
         "run good.yml --set clients.shop.send.count=1000000000 "
         "--set clients.shop.send.every=0s",
-        2, "good.yml:5:65: 1000000000 records in one run: at most 100000000");
+        2, "good.yml:5:65: the run would send 1000000000 records, but the limit is 100000000");
 }
 
 TEST_F(SavedFiles, what_is_not_in_a_run_is_said_and_not_left_empty) {

@@ -171,13 +171,13 @@ TEST(Config, a_broker_does_not_start_with_what_contradicts_itself) {
     };
     EXPECT_EQ(refused({}), "");
     EXPECT_EQ(refused({{"log.retention.minutes", "0"}}),
-              "log.retention.ms: expected at least 1, or -1 for ever, found 0");
+              "log.retention.ms: expected at least 1, or -1 for unlimited retention, found 0");
     EXPECT_EQ(refused({{"replica.lag.time.max.ms", "400"}}),
-              "replica.fetch.wait.max.ms: 500 ms are more than the 400 ms of "
-              "replica.lag.time.max.ms, which leads to followers that leave the ISR and come back");
+              "replica.fetch.wait.max.ms: 500 ms must not exceed the 400 ms of "
+              "replica.lag.time.max.ms, to prevent frequent ISR changes");
     EXPECT_EQ(refused({{"replica.socket.timeout.ms", "400"}}),
-              "replica.fetch.wait.max.ms: 500 ms are more than the 400 ms of "
-              "replica.socket.timeout.ms, which leads to connections that are given up in vain");
+              "replica.fetch.wait.max.ms: 500 ms must not exceed the 400 ms of "
+              "replica.socket.timeout.ms, to prevent unnecessary socket timeouts");
     EXPECT_EQ(refused({{"log.cleaner.min.compaction.lag.ms", "9"},
                        {"log.cleaner.max.compaction.lag.ms", "8"}}),
               "min.compaction.lag.ms: 9 ms are more than the 8 ms of max.compaction.lag.ms");
@@ -221,8 +221,7 @@ TEST(Config, a_coordinator_has_assignors_of_its_own) {
               "\"sticky\"");
     ConsumerConfig consumer;
     ASSERT_TRUE(consumer.apply("group.remote.assignor", "range"));
-    EXPECT_EQ(consumer.check().error(),
-              "group.remote.assignor: means something only with group.protocol=consumer");
+    EXPECT_EQ(consumer.check().error(), "group.remote.assignor: requires group.protocol=consumer");
     ASSERT_TRUE(consumer.apply("group.protocol", "consumer"));
     EXPECT_TRUE(consumer.check());
 }
@@ -232,7 +231,7 @@ TEST(Config, a_coordinator_keeps_its_time_outs_in_bounds) {
     EXPECT_TRUE(broker.check());
     ASSERT_TRUE(broker.apply("group.consumer.session.timeout.ms", "10000"));
     EXPECT_EQ(broker.check().error(),
-              "group.consumer.min.session.timeout.ms: 45000 ms are more than the 10000 ms of "
+              "group.consumer.min.session.timeout.ms: 45000 ms must not exceed the 10000 ms of "
               "group.consumer.session.timeout.ms");
     ASSERT_TRUE(broker.apply("group.consumer.min.session.timeout.ms", "1000"));
     EXPECT_TRUE(broker.check());
@@ -246,8 +245,8 @@ TEST(Config, a_member_of_a_group_says_that_it_lives_before_its_session_ends) {
               "heartbeat.interval.ms: must be lower than session.timeout.ms");
     ASSERT_TRUE(consumer.apply("group.protocol", "consumer"));
     EXPECT_EQ(consumer.check().error(),
-              "session.timeout.ms: cannot be set when group.protocol=consumer: the coordinator "
-              "decides it");
+              "session.timeout.ms: cannot be set when group.protocol=consumer, because the group "
+              "coordinator controls it; remove it");
 }
 
 TEST(Config, nobody_commits_for_a_group_that_there_is_not) {
@@ -305,7 +304,7 @@ TEST(ProducerConfig, idempotence_somebody_asked_for_does_not) {
     ProducerConfig producer;
     ASSERT_TRUE(producer.apply("acks", "1"));
     ASSERT_TRUE(producer.apply("enable.idempotence", "true"));
-    EXPECT_EQ(producer.resolve().error(), "enable.idempotence: needs acks=all");
+    EXPECT_EQ(producer.resolve().error(), "enable.idempotence: requires acks=all");
 }
 
 TEST(ProducerConfig, more_than_five_in_flight_need_idempotence_switched_off_by_hand) {
@@ -314,8 +313,8 @@ TEST(ProducerConfig, more_than_five_in_flight_need_idempotence_switched_off_by_h
         ASSERT_TRUE(producer.apply("acks", acks));
         ASSERT_TRUE(producer.apply("max.in.flight.requests.per.connection", "6"));
         EXPECT_EQ(producer.resolve().error(),
-                  "max.in.flight.requests.per.connection: at most 5 with an idempotent producer, "
-                  "found 6; enable.idempotence=false allows more");
+                  "max.in.flight.requests.per.connection: must be at most 5 for an idempotent "
+                  "producer, found 6; lower it or set enable.idempotence=false");
         ASSERT_TRUE(producer.apply("enable.idempotence", "false"));
         EXPECT_TRUE(producer.resolve());
     }

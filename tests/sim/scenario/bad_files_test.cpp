@@ -24,11 +24,11 @@ TEST_P(BadFile, says_what_is_wrong_and_where) {
 const std::vector<Mistake> words_and_keys = {
     {"{auto.offset.reset: earliest}",
      "{group.protocol: consumer, session.timeout.ms: 9s}",
-     {"f:12:15: session.timeout.ms: cannot be set when group.protocol=consumer: the coordinator "
-      "decides it"}},
+     {"f:12:15: session.timeout.ms: cannot be set when group.protocol=consumer, because the group "
+      "coordinator controls it; remove it"}},
     {"scenario: small",
      "scenario: Not_Kebab",
-     {"f:1:11: \"Not_Kebab\" is not a name of small letters, digits and dashes: write "
+     {"f:1:11: \"Not_Kebab\" is not a name of lowercase letters, digits and dashes: write "
       "not-kebab"}},
     {"title: {en: Small, zh: 小}\n", "", {"f:1:1: a scenario needs \"title\""}},
     {"cluster:",
@@ -36,15 +36,17 @@ const std::vector<Mistake> words_and_keys = {
      {"f:3:1: unknown key \"cluster_\" in a scenario, did you mean \"cluster\"?"}},
     {"  brokers: 3",
      "  brokers: 0",
-     {"f:4:12: a number of brokers: expected from 1 to 100, found 0",
-      "f:6:49: 3 replicas of orders, brokers: 1"}},
+     {"f:4:12: a number of brokers: expected 1 to 100, found 0",
+      "f:6:49: the replication factor 3 of orders exceeds the number of brokers (1); lower it or "
+      "add brokers"}},
     {"  brokers: 3",
      "  brokers: [1, 2]",
      {"f:4:13: expected a broker, found \"1\"", "f:4:16: expected a broker, found \"2\"",
-      "f:6:49: 3 replicas of orders, brokers: 2"}},
+      "f:6:49: the replication factor 3 of orders exceeds the number of brokers (2); lower it or "
+      "add brokers"}},
     {"  brokers: 3",
      "  brokers: 3\n  controllers: 3",
-     {"f:5:16: a number of controllers 3: not modelled yet"}},
+     {"f:5:16: a number of controllers: 3 is not modeled yet; supported values: 1"}},
     {"  brokers: 3",
      "  brokers: 3\n  config: {min.insync.replica: 2}",
      {"f:5:12: unknown broker setting \"min.insync.replica\", did you mean "
@@ -56,40 +58,45 @@ const std::vector<Mistake> words_and_keys = {
       "max.compaction.lag.ms"}},
     {"  brokers: 3",
      "  brokers: 3\n  config: {ssl.protocol: x}",
-     {"f:5:12: ssl.protocol: not modelled yet"}},
+     {"f:5:12: ssl.protocol is not modeled yet; remove it (all connections are PLAINTEXT)"}},
     {"  brokers: 3",
      "  brokers: 3\n  without: [KIP-101, KIP-967]",
-     {"f:5:13: KIP-101: not modelled yet",
-      "f:5:22: \"KIP-967\" is not a fix of Kafka such as KIP-966, did you mean \"KIP-966\"?"}},
+     {"f:5:13: KIP-101 is not modeled yet; remove it",
+      "f:5:22: \"KIP-967\" is not a Kafka fix such as KIP-966, did you mean \"KIP-966\"?"}},
     {"  brokers: 3",
      "  brokers: 3\n  network: {latency: 5 mm}",
-     {"f:5:22: \"5 mm\" is not a duration or uniform(1ms, 5ms), exponential(2ms), "
-      "lognormal(p50=1ms, p99=8ms)"}},
+     {"f:5:22: \"5 mm\" is not a duration or a distribution such as uniform(1ms, 5ms), "
+      "exponential(2ms) or lognormal(p50=1ms, p99=8ms)"}},
     {"  brokers: 3",
      "  brokers: 3\n  cpu: {copies: two}",
-     {"f:5:17: a number of copies: expected one of zero, four, found \"two\""}},
-    {"linger.ms: 5", "linger.ms: 5us", {"f:9:38: linger.ms: 5us is no whole number of 1ms"}},
+     {"f:5:17: the number of memory copies: expected one of zero, four, found \"two\""}},
+    {"linger.ms: 5",
+     "linger.ms: 5us",
+     {"f:9:38: linger.ms: 5us is not a multiple of 1ms, the unit of this setting"}},
     {"acks: all",
      "acks: 1, enable.idempotence: true",
-     {"f:9:15: enable.idempotence: needs acks=all"}},
+     {"f:9:15: enable.idempotence: requires acks=all"}},
     {"count: 10, every: 10ms",
      "every: 10ms",
-     {"f:10:11: how many? \"count\" is missing, or \"to\" with \"every\" or \"rate\""}},
+     {"f:10:11: the number of records is missing: add \"count\", or use \"to\" with \"every\" or "
+      "\"rate\""}},
     {"every: 10ms",
      "every: 10ms, rate: 5/s",
-     {"f:10:57: \"every\" and \"rate\" say the same: write one of them"}},
+     {"f:10:57: \"every\" and \"rate\" both set the send rate; remove one of them"}},
     {"\"customer-{n % 5}\"",
      "\"customer-{n % m}\"",
-     {"f:10:56: \"customer-{n % m}\" is not a text, in which {n % 5} is computed: in {n % m} "
-      "\"m\" does not belong there"}},
-    {"\"customer-{n % 5}\"", "\"{n / (n - 10)}\"", {"f:10:56: for n = 10 it divides by zero"}},
+     {"f:10:56: \"customer-{n % m}\" is not a template such as \"order {n}\": in {n % m}, "
+      "unexpected \"m\"; write {{ for a brace"}},
+    {"\"customer-{n % 5}\"",
+     "\"{n / (n - 10)}\"",
+     {"f:10:56: for n = 10, the expression divides by zero"}},
     {"send: {topic: orders",
      "send: {calls: [stock], topic: orders",
-     {"f:10:19: an entry of send has either a \"topic\" or \"calls\"",
+     {"f:10:19: a send entry needs exactly one of \"topic\" and \"calls\"",
       "f:10:20: there is no service \"stock\""}},
     {"send: {topic: orders",
      "send: {parallel: true, topic: orders",
-     {"f:10:22: \"parallel\" goes with \"calls\""}},
+     {"f:10:22: \"parallel\" requires \"calls\""}},
     {"faults:",
      "services:\n  stock: {rate: fast, queu: 3}\n  shop: {}\nfaults:",
      {"f:16:17: \"fast\" is not a rate such as 100/s",
@@ -97,33 +104,32 @@ const std::vector<Mistake> words_and_keys = {
       "f:17:3: \"shop\" is the name of another node"}},
     {", effect: charge}\nfaults",
      ", on.error: park, effect: charge}\nfaults",
-     {"f:14:73: what follows a failure: expected retry, skip, park-key, stop or a map, found "
-      "\"park\""}},
+     {"f:14:73: the error policy: expected retry, skip, park-key, stop or a map, found \"park\""}},
     {", effect: charge}\nfaults",
      ", on.error: {dead-leter: orders}, effect: charge}\nfaults",
-     {"f:14:74: unknown key \"dead-leter\" in what follows a failure, did you mean "
-      "\"dead-letter\"?"}},
+     {"f:14:74: unknown key \"dead-leter\" in the error policy, did you mean \"dead-letter\"?"}},
     {", effect: charge}\nfaults",
      ", on.error: {dead-letter: order}, effect: charge}\nfaults",
      {"f:14:87: there is no topic \"order\", did you mean \"orders\"?"}},
     {"    assign: [orders/0, orders/1]",
      "    assign: [orders/0, orders/2, payment/0]",
-     {"f:13:24: there is no partition orders/2: orders has 2, counted from 0",
+     {"f:13:24: there is no partition orders/2: the partition count of orders is 2, and numbering "
+      "starts at 0",
       "f:13:34: there is no topic \"payment\"; known: orders"}},
     {"    assign: [orders/0, orders/1]",
      "    subscribe: [orders]",
-     {"f:13:16: \"subscribe\" needs a \"group.id\" among the consumer's settings"}},
+     {"f:13:16: \"subscribe\" requires a \"group.id\" in the consumer settings"}},
     {"{auto.offset.reset: earliest}",
      "{group.id: billing, enable.auto.commit: true}\n    subscribe: orders",
-     {"f:13:16: a consumer has \"subscribe\" or \"assign\", not both"}},
+     {"f:13:16: \"subscribe\" and \"assign\" cannot be combined; remove one of them"}},
     {", effect: charge}\nfaults",
      ", commit: after, effect: charge}\nfaults",
-     {"f:14:71: a commit needs a \"group.id\""}},
+     {"f:14:71: \"commit\" requires a \"group.id\" in the consumer settings"}},
     {", effect: charge}\nfaults",
      ", commit: {when: afterwards, evry: poll}, effect: charge}\nfaults",
-     {"f:14:71: a commit needs a \"group.id\"",
-      "f:14:78: when an offset is committed: expected one of after, before, stored, with-output, "
-      "auto, never, found \"afterwards\"",
+     {"f:14:71: \"commit\" requires a \"group.id\" in the consumer settings",
+      "f:14:78: the commit mode: expected one of after, before, stored, with-output, auto, never, "
+      "found \"afterwards\"",
       "f:14:90: unknown key \"evry\" in a commit, did you mean \"every\"?"}},
     {"  billing:",
      "    database: {ordres: {rollback: [shopp/1]}}\n  billing:",
@@ -140,7 +146,9 @@ const std::vector<Mistake> words_and_keys = {
     {"expect:\n  lost-acked: 0",
      "expect:\n  lost-aked: 0",
      {"f:21:3: unknown key \"lost-aked\" in a map of expectations, did you mean \"lost-acked\"?"}},
-    {"expect:\n  lost-acked: 0", "expect:\n  torn-txn: 0", {"f:21:3: torn-txn: not modelled yet"}},
+    {"expect:\n  lost-acked: 0",
+     "expect:\n  torn-txn: 0",
+     {"f:21:3: torn-txn is not modeled yet; remove it"}},
     {"expect:\n  lost-acked: 0",
      "expect:\n  compare: [{metric: produce.troughput, variant: slwo, at.least: 5}]",
      {"f:21:22: unknown metric \"produce.troughput\", did you mean \"produce.throughput\"?",
@@ -148,27 +156,27 @@ const std::vector<Mistake> words_and_keys = {
       "f:21:66: \"5\" is not a factor such as 5x or 1.5x: write 5x"}},
     {"expect:\n  lost-acked: 0",
      "expect:\n  compare: [{metric: disk.seeks, variant: story}]",
-     {"f:21:13: at.least or at.most is missing, such as at.least: 5x",
-      "f:21:43: story is compared with itself"}},
+     {"f:21:13: a comparison needs \"at.least\" or \"at.most\", such as at.least: 5x",
+      "f:21:43: story is compared with itself; name another variant"}},
     {"expect:\n  lost-acked: 0",
      "expect:\n  metrics: {disk.seeks: 5ms, disk.sync.time: 3, batch.size.p50: \"<= 16KiB\"}",
-     {"f:21:25: disk.seeks is a number, not a time",
-      "f:21:46: disk.sync.time is a time: compare it with one, such as \"<= 20ms\""}},
+     {"f:21:25: disk.seeks is a count, not a time; remove the unit",
+      "f:21:46: disk.sync.time is a time; compare it with a duration, such as \"<= 20ms\""}},
     {"expect:\n  lost-acked: 0",
      "expect:\n  lost-acked: some",
      {"f:21:15: \"some\" is not a number or a comparison such as \">= 1\", \"<= 2%\" or \"<= "
       "20ms\""}},
     {"expect:\n  lost-acked: 0",
      "expect:\n  dup-effect: {chrage: 0}",
-     {"f:21:24: there is no effect, client or topic \"chrage\" to scope dup-effect, did you mean "
-      "\"charge\"?"}},
+     {"f:21:24: there is no effect, client or topic \"chrage\" to use as a scope of dup-effect, "
+      "did you mean \"charge\"?"}},
     {"{name: slow, set: {clients.billing.process.takes: 1s}}",
      "{name: slow, set: {clients.billing.proces.takes: 1s}}",
      {"f:23:24: unknown key \"proces\" in a client, did you mean \"process\"?"}},
     {"{name: slow, set: {clients.billing.process.takes: 1s}}",
      "{name: slow, set: {clients.billing.process.takes: soon}}",
-     {"f:23:55: \"soon\" is not a duration or uniform(1ms, 5ms), exponential(2ms), "
-      "lognormal(p50=1ms, p99=8ms)"}},
+     {"f:23:55: \"soon\" is not a duration or a distribution such as uniform(1ms, 5ms), "
+      "exponential(2ms) or lognormal(p50=1ms, p99=8ms)"}},
     {"{name: slow, set: {clients.billing.process.takes: 1s}}",
      "{name: slow, set: {clients.shop.producer.linger.ms: 1}}",
      {"f:23:24: unknown producer setting \"linger\" (a name with dots stands in double quotes: "
@@ -184,13 +192,13 @@ constexpr const char* fault = "    at: 1s\n    do: {crash: leader(orders/0)}\n  
 const std::vector<Mistake> faults = {
     {fault,
      "    do: {crash: broker-1}\n",
-     {"f:16:5: a fault has exactly one of \"at\", \"when\", \"after\" and \"every\", found 0"}},
+     {"f:16:5: a fault needs exactly one of \"at\", \"when\", \"after\" and \"every\", found 0"}},
     {fault,
      "    at: 1s\n    do: {crash: broker-4}\n",
      {"f:18:17: there is no node \"broker-4\", did you mean \"broker-1\"?"}},
     {fault,
      "    at: 1s\n    do: {crash: follower(orders/0, 3)}\n",
-     {"f:18:17: inside {} and [] a value with a comma stands in quotes: write "
+     {"f:18:17: inside {} or [], a value that contains a comma needs quotes: write "
       "\"follower(orders/0, 3)\"",
       "f:18:17: orders/0 has no follower 3: its replication factor is 3"}},
     {fault,
@@ -201,14 +209,14 @@ const std::vector<Mistake> faults = {
      {"f:18:17: there is no group \"billing\""}},
     {fault,
      "    at: 1s\n    do: {crash: coordinator(billing)}\n",
-     {"f:18:17: \"coordinator(billing)\" is not a node such as broker-1 or leader(orders/0): a "
-      "coordinator is written as coordinator(group billing)"}},
+     {"f:18:17: \"coordinator(billing)\" is not a node such as broker-1 or leader(orders/0): write "
+      "a coordinator as coordinator(group billing)"}},
     {fault,
      "    at: 1s\n    do: {scale: {client: biling, instances: 2}}\n",
      {"f:18:26: there is no client \"biling\", did you mean \"billing\"?"}},
     {fault,
      "    at: 1s\n    do: {create-topic: {topic: orders, partition: 3}}\n",
-     {"f:18:32: there is a topic \"orders\" already",
+     {"f:18:32: topic \"orders\" already exists; choose another name",
       "f:18:40: unknown key \"partition\" in a new topic, did you mean \"partitions\"?"}},
     {fault,
      "    at: 1s\n    do: {delete-topic: order}\n",
@@ -216,15 +224,17 @@ const std::vector<Mistake> faults = {
     {fault,
      "    at: 1s\n    do: {delete-topic: orders}\n"
      "  - at: 2s\n    do: {create-topic: {topic: orders, partitions: 3}}\n",
-     {"f:20:24: orders is made again as it was: only \"topic\" is written here"}},
+     {"f:20:24: the deleted topic orders is re-created with its original settings; remove every "
+      "key except \"topic\""}},
     {fault,
      "    at: 1s\n    do: {power-loss: {node: broker-1, torn: {partition: orders/2, at: half}}}\n",
-     {"f:18:57: there is no partition orders/2: orders has 2, counted from 0",
-      "f:18:71: \"half\" is not a share such as 50%"}},
+     {"f:18:57: there is no partition orders/2: the partition count of orders is 2, and numbering "
+      "starts at 0",
+      "f:18:71: \"half\" is not a percentage such as 50%"}},
     {fault,
      "    at: 1s\n    do: {power-loss: {node: broker-1, keep: all, torn: {partition: orders/1}}}\n",
-     {"f:18:45: with \"keep: all\" nothing is lost, and \"torn\" loses a part: take "
-      "\"keep: none\", or leave \"keep\" out"}},
+     {"f:18:45: \"torn\" loses data, so it conflicts with \"keep: all\"; write \"keep: none\" or "
+      "remove \"keep\""}},
     {fault,
      "    at: 1s\n    do: {crash: kafka-server-07}\n",
      {"f:18:17: there is no node \"kafka-server-07\"; known: controller-1, broker-1, "
@@ -232,15 +242,15 @@ const std::vector<Mistake> faults = {
     {fault,
      "    at: 1s\n    do: {disk.corrupt: {node: broker-1, partition: orders/0, offset: 1}}\n"
      "    for: 2s\n",
-     {"f:19:10: disk.corrupt is over at once: it has no end to set"}},
+     {"f:19:10: disk.corrupt is instantaneous; remove \"for\" or \"until\""}},
     {fault,
      "    at: 1s\n    do: {add-partitions: {topic: orders, to: 1}}\n",
-     {"f:18:46: orders begins with 2, and a topic never shrinks"}},
+     {"f:18:46: \"to\" must be greater than the initial partition count of orders, which is 2"}},
     {fault,
      "    at: 1s\n    do: {reset-offsets: {group: billing, topic: order, to: soon}}\n",
      {"f:18:33: there is no group \"billing\"",
       "f:18:49: there is no topic \"order\", did you mean \"orders\"?",
-      "f:18:60: \"soon\" is not a whole number or a duration"}},
+      "f:18:60: \"soon\" is not an integer or a duration"}},
     {fault,
      "    at: 1s\n    do: {send: {client: billing, topic: orders}}\n",
      {"f:18:25: there is no producer \"billing\"; known: shop"}},
@@ -254,7 +264,7 @@ const std::vector<Mistake> faults = {
       "add-partitions, delete-records, reset-offsets, set-quota, send, one.of"}},
     {fault,
      "    at: 1s\n    do: {set-quota: {client: shop}}\n",
-     {"f:18:21: a quota is a \"producer.byte.rate\", a \"consumer.byte.rate\" or a "
+     {"f:18:21: a quota needs \"producer.byte.rate\", \"consumer.byte.rate\" or "
       "\"request.percentage\""}},
     {fault,
      "    at: 1s\n    do: {set-quota: {client: shoop, producer.byte.rate: 5MB/s}}\n",
@@ -264,41 +274,41 @@ const std::vector<Mistake> faults = {
      {"f:18:9: an action: expected exactly one, found 2"}},
     {fault,
      "    at: 1s\n    do: lose\n",
-     {"f:18:9: lose without a filter is for the message of a \"when\" on message.sent or "
+     {"f:18:9: lose needs a message filter, or a \"when\" trigger on message.sent or "
       "message.delivered"}},
     {fault,
      "    when: {leader.elect: {}}\n    do: {crash: broker-1}\n",
      {"f:17:12: unknown event \"leader.elect\", did you mean \"leader.elected\"?"}},
     {fault,
      "    when: {lso.advanced: {}}\n    do: {crash: broker-1}\n",
-     {"f:17:12: lso.advanced: not modelled yet"}},
+     {"f:17:12: lso.advanced is not modeled yet; remove it"}},
     {fault,
      "    when: {message.sent: {api: Prodcue, form: shop}}\n    do: lose\n",
-     {"f:17:32: \"Prodcue\" is not a request, did you mean \"Produce\"?",
+     {"f:17:32: \"Prodcue\" is not a Kafka API, did you mean \"Produce\"?",
       "f:17:41: message.sent has no field \"form\", did you mean \"from\"?"}},
     {fault,
      "    when: {leader.elected: {leader: shop}}\n    do: {crash: broker-1}\n",
-     {"f:17:37: shop is no broker"}},
+     {"f:17:37: shop is not a broker"}},
     {fault,
      "    when: {record.appended: {record: billing/1}}\n    do: {crash: broker-1}\n",
      {"f:17:38: there is no producer \"billing\"; known: shop"}},
     {fault,
      "    when: {leader.elected: {}, nth: 0}\n    do: {crash: broker-1}\n",
-     {"f:17:37: the number of a match: expected at least 1, found 0"}},
+     {"f:17:37: a match number: expected at least 1, found 0"}},
     {fault,
      "    at: 1s\n    do: {elect: {partition: orders/0}}\n    for: 1s\n",
-     {"f:19:10: elect is over at once: it has no end to set"}},
+     {"f:19:10: elect is instantaneous; remove \"for\" or \"until\""}},
     {fault,
      "    at: 1s\n    do: {heal: frist}\n",
      {"f:16:5: there is no fault \"frist\", did you mean \"first\"?"}},
     {fault,
      "    at: 1s\n    do: {cut: [broker-1]}\n",
-     {"f:18:15: two nodes: expected 2 in the list, found 1"}},
+     {"f:18:15: two nodes: expected a list of length 2, found 1"}},
     {fault,
      "    at: 1s\n    from: 2s\n    do: {cut: [broker-1, broker-2]}\n    for: 1s\n    "
      "until: {isr.shrunk: {partition: orders/0}}\n",
-     {"f:18:11: \"from\" goes with \"every\"",
-      "f:21:12: a fault has one end: \"for\" or \"until\""}},
+     {"f:18:11: \"from\" requires \"every\"",
+      "f:21:12: \"for\" and \"until\" cannot be combined; remove one of them"}},
 };
 INSTANTIATE_TEST_SUITE_P(Faults, BadFile, testing::ValuesIn(faults));
 
@@ -308,7 +318,7 @@ TEST(BadFile, all_errors_come_in_one_go_in_the_order_of_the_file) {
     text.replace(text.find("lost-acked: 0"), 13, "lost-acked: x");
     const auto errors = errors_in(text);
     ASSERT_EQ(errors.size(), 3u);
-    EXPECT_EQ(errors[0], "f:4:12: \"three\" is not a whole number");
+    EXPECT_EQ(errors[0], "f:4:12: \"three\" is not an integer");
     EXPECT_TRUE(errors[1].starts_with("f:9:22: acks: ")) << errors[1];
     EXPECT_TRUE(errors[2].starts_with("f:21:15: ")) << errors[2];
 }
@@ -319,7 +329,7 @@ TEST(BadFile, more_errors_than_anybody_reads_are_cut) {
     for (int i = 0; i < 1'000; ++i) text += "  - wrong\n";
     const auto errors = errors_in(text);
     EXPECT_EQ(errors.size(), Diagnostics::limit + 1);
-    EXPECT_EQ(errors.back(), "f: and more");
+    EXPECT_EQ(errors.back(), "f: more errors are not shown");
 }
 
 }  // namespace

@@ -83,15 +83,16 @@ TEST(DiskSpec, a_broker_may_have_its_own) {
 
 TEST(DiskSpec, what_cannot_work_is_refused_with_its_place_and_a_way_out) {
     EXPECT_EQ(refusal("{profile: {throughput: 0}}"),
-              "f:4:32: \"0\" is not a bandwidth such as 10MB/s; \"off\" switches it off");
-    EXPECT_EQ(refusal("{profile: {pieces: 5000B}}"), "f:4:28: pieces: a multiple of 4KiB, or off");
+              "f:4:32: \"0\" is not a bandwidth such as 10MB/s; write \"off\" to disable it");
+    EXPECT_EQ(refusal("{profile: {pieces: 5000B}}"),
+              "f:4:28: pieces: must be a multiple of 4KiB, or off");
     EXPECT_EQ(refusal("{profile: {page.cache: 64KiB, read.ahead: 128KiB}}"),
-              "f:4:51: read.ahead: 128KiB do not fit in a page cache of 64KiB. Write a smaller "
-              "read.ahead, or a larger page.cache");
+              "f:4:51: read.ahead: 128KiB does not fit in a page cache of 64KiB; decrease "
+              "read.ahead or increase page.cache");
     EXPECT_THAT(refusal("{profile: {page.cache: 4KiB}}"), HasSubstr("at least 64KiB, or off"));
-    EXPECT_THAT(refusal("{profile: {seek: 2d}}"), HasSubstr("seek: at most 1d, found 2d"));
+    EXPECT_THAT(refusal("{profile: {seek: 2d}}"), HasSubstr("seek: must be at most 1d, found 2d"));
     EXPECT_THAT(refusal("{profile: {dirty.background: 30%, dirty.limit: 20%}}"),
-                HasSubstr("Write less than dirty.limit"));
+                HasSubstr("must be less than dirty.limit"));
     EXPECT_THAT(refusal("{profile: {sek: 4ms}}"), HasSubstr("did you mean \"seek\""));
     EXPECT_THAT(refusal("{profile: {like: floppy}}"), HasSubstr("hdd, ssd, nvme, memory, none"));
 }

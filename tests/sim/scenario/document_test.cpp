@@ -16,7 +16,7 @@ using testing::SizeIs;
 
 TEST(Document, empty_files_have_nothing_in_them) {
     for (const char* text : {"", "\n\n", "# only a comment\n", "\xef\xbb\xbf"})
-        EXPECT_THAT(errors_in(text), ElementsAre("f:1:1: there is nothing in this file")) << text;
+        EXPECT_THAT(errors_in(text), ElementsAre("f:1:1: the file is empty")) << text;
 }
 
 TEST(Document, a_byte_order_mark_is_allowed) {
@@ -25,9 +25,11 @@ TEST(Document, a_byte_order_mark_is_allowed) {
 
 TEST(Document, binary_and_other_encodings_are_refused_with_their_place) {
     EXPECT_THAT(errors_in(std::string("a: 1\nb: \0", 9)),
-                ElementsAre("f:2:4: a control character (0x00): this is no text file"));
-    EXPECT_THAT(errors_in("a: caf\xe9\n"),
-                ElementsAre("f:1:7: not UTF-8: byte 0xe9 at position 6; save the file as UTF-8"));
+                ElementsAre("f:2:4: found a control character (0x00); a scenario must be a text "
+                            "file. In a value, write it as \\x00 inside double quotes"));
+    EXPECT_THAT(
+        errors_in("a: caf\xe9\n"),
+        ElementsAre("f:1:7: invalid UTF-8 (byte 0xe9 at position 6); save the file as UTF-8"));
     EXPECT_THAT(errors_in("a: \xed\xa0\x80\n"), SizeIs(1));  // a surrogate
     EXPECT_THAT(errors_in("a: \xc0\xaf\n"), SizeIs(1));      // an overlong form
     EXPECT_THAT(errors_in("\xff\xfe"
@@ -43,31 +45,37 @@ TEST(Document, columns_count_characters) {
 
 TEST(Document, more_than_a_mebibyte_is_refused) {
     EXPECT_THAT(errors_in(std::string((1 << 20) + 1, '#')),
-                ElementsAre("f:1:1: larger than 1 MiB"));
+                ElementsAre("f:1:1: the file exceeds the limit of 1 MiB"));
 }
 
 TEST(Document, two_documents_are_one_too_many) {
-    EXPECT_THAT(errors_in(std::string(good_file) + "---\na: 1\n"),
-                ElementsAre("f:24:1: a scenario file holds one document, not two"));
+    EXPECT_THAT(
+        errors_in(std::string(good_file) + "---\na: 1\n"),
+        ElementsAre(
+            "f:24:1: a scenario file must contain only one YAML document; remove this \"---\""));
 }
 
 TEST(Document, duplicate_keys_name_the_first) {
-    EXPECT_THAT(errors_in(with("  brokers: 3\n", "  brokers: 3\n  brokers: 4\n")),
-                ElementsAre("f:5:3: \"brokers\" stands twice in this map, first in line 4"));
+    EXPECT_THAT(
+        errors_in(with("  brokers: 3\n", "  brokers: 3\n  brokers: 4\n")),
+        ElementsAre("f:5:3: duplicate key \"brokers\", first used on line 4; remove one of them"));
 }
 
 TEST(Document, keys_are_words) {
     EXPECT_THAT(errors_in("? [a]\n: 1\n"),
-                ElementsAre("f:1:3: a key must be a word, not a list, a map or nothing"));
+                ElementsAre("f:1:3: a key must be a string, not a list, a map or null"));
 }
 
 TEST(Document, tags_mean_nothing) {
-    EXPECT_THAT(errors_in("scenario: !!binary aGVsbG8=\n"), Contains(HasSubstr("has no tags")));
+    EXPECT_THAT(errors_in("scenario: !!binary aGVsbG8=\n"),
+                Contains(HasSubstr("tags are not supported")));
 }
 
 TEST(Document, cycles_are_refused) {
-    EXPECT_THAT(errors_in("a: &a [*a]\n"), ElementsAre("f:1:8: an anchor that contains itself"));
-    EXPECT_THAT(errors_in("a: &a {b: &b {c: *a}}\n"), Contains(HasSubstr("contains itself")));
+    EXPECT_THAT(
+        errors_in("a: &a [*a]\n"),
+        ElementsAre("f:1:8: this alias refers to an anchor that contains it; write the value out"));
+    EXPECT_THAT(errors_in("a: &a {b: &b {c: *a}}\n"), Contains(HasSubstr("contains it;")));
 }
 
 TEST(Document, anchors_that_explode_are_counted_and_not_expanded) {
@@ -78,8 +86,10 @@ TEST(Document, anchors_that_explode_are_counted_and_not_expanded) {
         for (int j = 0; j < 9; ++j) text += ", " + before;
         text += "]\n";
     }
-    EXPECT_THAT(errors_in(text),
-                ElementsAre("f:1:1: with its anchors expanded the document is larger than 10 MiB"));
+    EXPECT_THAT(
+        errors_in(text),
+        ElementsAre(
+            "f:1:1: the document exceeds the limit of 10 MiB when its anchors are expanded"));
 }
 
 TEST(Document, anchors_may_not_nest_too_deeply_either) {
@@ -87,14 +97,18 @@ TEST(Document, anchors_may_not_nest_too_deeply_either) {
     for (int i = 1; i < 10; ++i)
         text += "a" + std::to_string(i) + ": &a" + std::to_string(i) + " [[[[[[[[[[*a" +
                 std::to_string(i - 1) + "]]]]]]]]]]\n";
-    EXPECT_THAT(errors_in(text), ElementsAre(HasSubstr("nested deeper than 64 levels")));
+    EXPECT_THAT(
+        errors_in(text),
+        ElementsAre(HasSubstr("the document is nested deeper than the limit of 64 levels")));
 }
 
 TEST(Document, nesting_is_bounded) {
     for (const char* bracket : {"[", "{a: ", "- ", "? "}) {
         std::string text;
         for (int i = 0; i < 100'000; ++i) text += bracket;
-        EXPECT_THAT(errors_in(text), ElementsAre(HasSubstr("nested deeper than 64 levels")))
+        EXPECT_THAT(
+            errors_in(text),
+            ElementsAre(HasSubstr("the document is nested deeper than the limit of 64 levels")))
             << bracket;
     }
 }

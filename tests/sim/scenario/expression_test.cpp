@@ -33,14 +33,14 @@ TEST(Expression, division_rounds_down_and_remainders_are_not_negative) {
 }
 
 TEST(Expression, says_what_is_wrong) {
-    EXPECT_EQ(fault("1 +"), "it ends too early");
-    EXPECT_EQ(fault("n n"), "\"n\" does not belong there");
-    EXPECT_EQ(fault("m + 1"), "\"m\" does not belong there");
+    EXPECT_EQ(fault("1 +"), "the expression is incomplete");
+    EXPECT_EQ(fault("n n"), "unexpected \"n\"");
+    EXPECT_EQ(fault("m + 1"), "unexpected \"m\"");
     EXPECT_EQ(fault("99999999999999999999"), "a number is too large");
-    EXPECT_EQ(fault(std::string(5'000, '(')), "it is nested too deeply");
+    EXPECT_EQ(fault(std::string(5'000, '(')), "the expression is nested too deeply");
     std::string sum = "1";
     for (int i = 0; i < 1'000; ++i) sum += "+1";
-    EXPECT_EQ(fault(sum), "it is too long");
+    EXPECT_EQ(fault(sum), "the expression is too long");
 }
 
 TEST(Expression, overflow_and_division_by_zero_are_errors) {
@@ -60,9 +60,9 @@ TEST(Template, computes_between_braces) {
     EXPECT_EQ(Template::parse("{{n}} is {n}", why)->expand(3), "{n} is 3");
     EXPECT_EQ(Template::parse("", why)->expand(3), "");
     EXPECT_FALSE(Template::parse("{n", why));
-    EXPECT_EQ(why, "a { without its }");
+    EXPECT_EQ(why, "a { has no matching }; write {{ for a brace");
     EXPECT_FALSE(Template::parse("n}", why));
-    EXPECT_EQ(why, "a } without its {");
+    EXPECT_EQ(why, "a } has no matching {; write }} for a brace");
     EXPECT_FALSE(Template::parse("{}", why));
 }
 

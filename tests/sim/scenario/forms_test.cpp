@@ -70,7 +70,7 @@ TEST(NodeRef, is_an_id_or_a_role) {
               "coordinator(group billing)");
     EXPECT_EQ(to_string(*parse_node("owner(orders/0,billing)", why)), "owner(orders/0, billing)");
     EXPECT_FALSE(parse_node("coordinator(transaction t1)", why));
-    EXPECT_EQ(why, "coordinator(transaction ...): not modelled yet");
+    EXPECT_EQ(why, "coordinator(transaction ...) is not modeled yet; remove it");
 }
 
 TEST(Comparison, judges_counts_and_shares) {

@@ -104,8 +104,9 @@ TEST(Load, a_client_begins_with_brokers_of_its_own_cluster) {
                 ElementsAre());
     EXPECT_THAT(
         errors_in(with("linger.ms: 5", "bootstrap.servers: \"localhost:9092\"")),
-        ElementsAre("f:9:15: bootstrap.servers: \"localhost:9092\" is no broker of this cluster; "
-                    "they are broker-1, broker-2, broker-3. Left out, the client knows them all"));
+        ElementsAre(
+            "f:9:15: bootstrap.servers: \"localhost:9092\" is not a broker of this cluster; list "
+            "any of broker-1, broker-2, broker-3, or remove the setting to use all brokers"));
 }
 
 TEST(Load, a_producer_that_kafka_4_refuses_goes_on_as_before_and_says_so) {
@@ -113,7 +114,7 @@ TEST(Load, a_producer_that_kafka_4_refuses_goes_on_as_before_and_says_so) {
         good(with("linger.ms: 5", "linger.ms: 5, max.in.flight.requests.per.connection: 6"));
     EXPECT_EQ(scenario.clients[0].producer->config.at("enable.idempotence"), "false");
     ASSERT_EQ(scenario.remarks.lines.size(), 1u);
-    EXPECT_NE(scenario.remarks.lines[0].find("a producer of Kafka 4 does not start"),
+    EXPECT_NE(scenario.remarks.lines[0].find("a Kafka 4 producer fails to start"),
               std::string::npos);
     const auto written = load(to_yaml(scenario), "written");
     ASSERT_TRUE(written);
@@ -128,7 +129,7 @@ TEST(Load, a_broker_with_a_min_insync_replicas_of_its_own_is_told_that_it_means_
                              more));
     };
     ASSERT_EQ(with_broker("").remarks.lines.size(), 1u);
-    EXPECT_NE(with_broker("").remarks.lines[0].find("means nothing since Kafka 4.1"),
+    EXPECT_NE(with_broker("").remarks.lines[0].find("is ignored since Kafka 4.1"),
               std::string::npos);
     EXPECT_TRUE(with_broker("\n  without: [KIP-966]").remarks.lines.empty());
 }
@@ -141,7 +142,7 @@ TEST(Load, a_client_may_close_within_a_time_and_begin_where_it_likes) {
     EXPECT_EQ(load(to_yaml(scenario), "written")->clients, scenario.clients);
     EXPECT_THAT(
         errors_in(with("    process: {takes", "    close.timeout: 0s\n    process: {takes")),
-        ElementsAre(testing::HasSubstr("\"close.timeout\" without \"send\"")));
+        ElementsAre(testing::HasSubstr("\"close.timeout\" requires \"send\"")));
 }
 
 TEST(Load, settings_that_are_written_out_mean_the_same) {
@@ -195,9 +196,10 @@ TEST(Load, a_setting_that_leads_nowhere_is_named) {
                                                "nonsense", "cluster.brokers=x"}}),
                 ElementsAre("--set clients.shop.sent.count:1:1: unknown key \"sent\" in a client, "
                             "did you mean \"send\"?",
-                            "--set faults.1.for:1:1: there is no item 1: the list has 1",
-                            "--set nonsense:1:1: \"nonsense\" is not PATH=VALUE",
-                            "--set cluster.brokers:1:17: \"x\" is not a whole number"));
+                            "--set faults.1.for:1:1: there is no item 1: the list's length is 1, "
+                            "and numbering starts at 0",
+                            "--set nonsense:1:1: \"nonsense\" is not of the form PATH=VALUE",
+                            "--set cluster.brokers:1:17: \"x\" is not an integer"));
 }
 
 TEST(Load, conditions_are_compiled_to_fields) {

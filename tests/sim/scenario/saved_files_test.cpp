@@ -72,14 +72,17 @@ TEST(SavedFile, has_its_mistakes_at_the_same_place_in_every_form) {
 
 TEST(SavedFile, in_an_encoding_without_a_mark_is_to_be_saved_as_utf_8) {
     // 订单 in GB18030, é in Latin-1.
-    EXPECT_THAT(errors_in(with("小", "\xb6\xa9\xb5\xa5")),
-                ElementsAre("f:2:24: not UTF-8: byte 0xb6 at position 39; save the file as UTF-8"));
-    EXPECT_THAT(errors_in(with("Small", "Caf\xe9")),
-                ElementsAre("f:2:16: not UTF-8: byte 0xe9 at position 31; save the file as UTF-8"));
-    EXPECT_THAT(errors_in(as_utf16(good_file, false).substr(2)),
-                ElementsAre("f:1:2: UTF-16 without its mark: save the file as UTF-8"));
+    EXPECT_THAT(
+        errors_in(with("小", "\xb6\xa9\xb5\xa5")),
+        ElementsAre("f:2:24: invalid UTF-8 (byte 0xb6 at position 39); save the file as UTF-8"));
+    EXPECT_THAT(
+        errors_in(with("Small", "Caf\xe9")),
+        ElementsAre("f:2:16: invalid UTF-8 (byte 0xe9 at position 31); save the file as UTF-8"));
+    EXPECT_THAT(
+        errors_in(as_utf16(good_file, false).substr(2)),
+        ElementsAre("f:1:2: the file is UTF-16 without a byte order mark; save it as UTF-8"));
     EXPECT_THAT(errors_in(as_utf16(good_file, false) + "x"),
-                ElementsAre(HasSubstr("a broken character: save the file as UTF-8")));
+                ElementsAre(HasSubstr("invalid UTF-16 character; save the file as UTF-8")));
 }
 
 TEST(SavedFile, has_values_as_people_type_them) {
