@@ -101,7 +101,7 @@ const std::vector<Mistake> words_and_keys = {
      "services:\n  stock: {rate: fast, queu: 3}\n  shop: {}\nfaults:",
      {"f:16:17: \"fast\" is not a rate such as 100/s",
       "f:16:23: unknown key \"queu\" in a service, did you mean \"queue\"?",
-      "f:17:3: \"shop\" is the name of another node"}},
+      "f:17:3: \"shop\" is the name of another node; choose another name"}},
     {", effect: charge}\nfaults",
      ", on.error: park, effect: charge}\nfaults",
      {"f:14:73: the error policy: expected retry, skip, park-key, stop or a map, found \"park\""}},
@@ -141,7 +141,7 @@ const std::vector<Mistake> words_and_keys = {
       "\"shop\"?"}},
     {"  billing:",
      "  broker-2:",
-     {"f:11:3: \"broker-2\" is the name of another node",
+     {"f:11:3: \"broker-2\" is the name of another node; choose another name",
       "f:23:24: there is no client \"billing\""}},
     {"expect:\n  lost-acked: 0",
      "expect:\n  lost-aked: 0",
@@ -179,11 +179,11 @@ const std::vector<Mistake> words_and_keys = {
       "exponential(2ms) or lognormal(p50=1ms, p99=8ms)"}},
     {"{name: slow, set: {clients.billing.process.takes: 1s}}",
      "{name: slow, set: {clients.shop.producer.linger.ms: 1}}",
-     {"f:23:24: unknown producer setting \"linger\" (a name with dots stands in double quotes: "
-      "\"linger.ms\")"}},
+     {"f:23:24: unknown producer setting \"linger\" (a name that contains dots needs double "
+      "quotes: \"linger.ms\")"}},
     {"{name: slow, set: {clients.billing.process.takes: 1s}}",
      "{name: slow, set: {clients.billing.consumer.max.poll.records: 1}}",
-     {"f:23:24: unknown consumer setting \"max\" (a name with dots stands in double quotes: "
+     {"f:23:24: unknown consumer setting \"max\" (a name that contains dots needs double quotes: "
       "\"max.poll.records\")"}},
 };
 INSTANTIATE_TEST_SUITE_P(WordsAndKeys, BadFile, testing::ValuesIn(words_and_keys));
