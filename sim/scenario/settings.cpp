@@ -136,6 +136,10 @@ std::expected<std::string, std::string> normalize_setting(ConfigRole role, std::
     const core::ConfigKey* key = core::find_config(role, name);
     if (key == nullptr) return std::unexpected(unknown_setting(role, name));
     if (!key->modelled) return std::unexpected(unmodeled_setting(name));
+    // Records in the offsets topic store the group ID with a 16-bit length.
+    if (name == "group.id" && text.size() > std::size_t{INT16_MAX})
+        return std::unexpected(fmt::format("group.id: must be at most {} bytes long, found {}",
+                                           INT16_MAX, text.size()));
     auto value = in_kafkas_words(*key, name, text);
     if (!value) return value;
     if (const auto applied = apply(role, name, *value); !applied)

@@ -38,6 +38,12 @@ TEST(Remedies, name_what_to_write) {
         EXPECT_THAT(errors_with(set), ElementsAre(EndsWith(remedy))) << set;
 }
 
+TEST(Remedies, give_the_longest_group_id) {
+    const std::string set = "clients.billing.consumer.\"group.id\"=" + std::string(32'767, 'g');
+    EXPECT_THAT(errors_with(set), ElementsAre());
+    EXPECT_THAT(errors_with(set + "g"), ElementsAre(HasSubstr("at most 32767 bytes")));
+}
+
 TEST(Remedies, convert_bits_to_bytes) {
     for (const std::string bits : {"10Mb/s", "10Mbps", "10 Mbit/s", "10000kb/s"})
         EXPECT_THAT(errors_with("cluster.network.bandwidth=" + bits),
