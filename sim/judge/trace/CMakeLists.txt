@@ -5,6 +5,7 @@ brokerscope_library(sim/judge/trace
         codec.cpp
         event_text.cpp
         idle_folder.cpp
+        output_target.cpp
         recorder.cpp
         schema_bridge.cpp
         schema_of_format_1.cpp

@@ -10,6 +10,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <filesystem>
 
 namespace brokerscope::sim {
 
@@ -153,14 +154,15 @@ bool read_header(core::BytesView bytes, TraceHeader& into, std::uint64_t& versio
     Reader content(bytes);
     version = content.number();
     if (!content.good() || version < 1 || version > trace_format) {
-        reason = fmt::format("its format has version {}; this product reads 1 to {}", version,
-                             trace_format);
+        reason =
+            fmt::format("it has format version {}, but this Brokerscope reads versions 1 to {}",
+                        version, trace_format);
         return false;
     }
     const bool is_known = version > 1 || content.word() == schema_hash_of_format_1;
     into.product = content.text();
     if (!is_known) {
-        reason = fmt::format("it was written by {}, whose events nobody else knows", into.product);
+        reason = fmt::format("it was written by {} with an unknown event schema", into.product);
         return false;
     }
     into.codecs = content.text();
@@ -262,25 +264,25 @@ private:
 std::optional<BlockType> FileReader::next_block(core::BytesView& content) {
     const core::BytesView rest = file_.subspan(at_);
     if (rest.size() < block_head) {
-        reason_ = rest.empty() ? "the end of the trace is missing" : "a block is cut off";
+        reason_ = rest.empty() ? "the end of the trace is missing" : "a block is truncated";
         return std::nullopt;
     }
     const auto type = std::to_integer<std::uint8_t>(rest[0]);
     const auto size = core::load_big_endian<std::uint32_t>(rest.data() + 1);
     if (type != header && type != schema_text && type != names && type != events &&
         type != footer && !may_be_passed_over(type)) {
-        reason_ = "here should begin a block";
+        reason_ = "expected the start of a block";
         return std::nullopt;
     }
     if (size > rest.size() - block_head) {
-        reason_ = "a block is cut off";
+        reason_ = "a block is truncated";
         return std::nullopt;
     }
     content = rest.subspan(block_head, size);
     core::Bytes covered(rest.begin(), rest.begin() + 5);
     covered.insert(covered.end(), content.begin(), content.end());
     if (core::crc32c(covered) != core::load_big_endian<std::uint32_t>(rest.data() + 5)) {
-        reason_ = "a block's checksum is wrong";
+        reason_ = "a block has a bad checksum";
         return std::nullopt;
     }
     return static_cast<BlockType>(type);
@@ -361,7 +363,7 @@ bool FileReader::take(BlockType type, core::BytesView content) {
 
 std::expected<LoadedTrace, std::string> FileReader::read() {
     if (file_.size() < magic.size() || core::as_text(file_.first(magic.size())) != magic)
-        return std::unexpected("not a trace: it does not begin as one");
+        return std::unexpected("not a trace file. Create one with run --trace or serve --record.");
     at_ = magic.size();
     core::BytesView content;
     const auto first = next_block(content);
@@ -376,14 +378,15 @@ std::expected<LoadedTrace, std::string> FileReader::read() {
     reason_.clear();
     while (!complete_) {
         const auto type = next_block(content);
-        if (type && !take(*type, content)) reason_ = "a block's content makes no sense";
+        if (type && !take(*type, content)) reason_ = "a block has invalid contents";
         if (!type || !reason_.empty()) {
             loaded_.damage = TraceDamage{at_, reason_};
             return std::move(loaded_);
         }
         at_ += block_head + content.size();
     }
-    if (at_ != file_.size()) loaded_.damage = TraceDamage{at_, "bytes follow the trace's end"};
+    if (at_ != file_.size())
+        loaded_.damage = TraceDamage{at_, "unexpected data follows the end of the trace"};
     return std::move(loaded_);
 }
 
@@ -426,7 +429,9 @@ std::expected<LoadedTrace, std::string> read_trace(core::BytesView file) {
 
 std::expected<void, std::string> save_trace(const std::string& path, const TraceHeader& described,
                                             const TraceStore& store, core::BytesView inputs) {
-    WholeFile file(path);
+    // The inputs of real clients include their payloads.
+    WholeFile file(path,
+                   inputs.empty() ? WholeFile::Access::by_umask : WholeFile::Access::owner_only);
     // If it fails, the file knows why.
     (void)write_trace(
         described, store, [&](core::BytesView bytes) { return file.write(bytes); }, inputs);
@@ -448,6 +453,9 @@ std::expected<LoadedTrace, std::string> load_trace(const std::string& path) {
 }
 
 bool is_trace_file(const std::string& path) {
+    // Reading from a pipe would consume the start of a scenario.
+    std::error_code ignored;
+    if (!std::filesystem::is_regular_file(path, ignored)) return false;
     const HostFile file(std::fopen(path.c_str(), "rb"));
     char begin[magic.size()] = {};
     return file && std::fread(begin, 1, magic.size(), file.get()) == magic.size() &&

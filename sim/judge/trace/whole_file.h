@@ -1,14 +1,15 @@
 #pragma once
-// A file of the host that is there whole or not at all.
+// An output file that is written completely or not at all.
 //
 //   FILE.1234.part  ── write … write ──▶ finish ──▶ FILE
 //
-// It grows beside its place and takes it when it is finished, so that a full disk, or a process
-// that dies, leaves what was there before. What is no ordinary file (/dev/stdout, a pipe) is
-// written as it comes.
+// Data goes to a temporary file that `finish` renames, so a full disk or a crash leaves the old
+// file intact. Symbolic links are followed, and a replaced file keeps its permissions. Open
+// descriptors (/dev/stdout), FIFOs and devices are written in place; see output_target.h.
 
 #include "core/base/bytes.h"
 
+#include <cstdint>
 #include <cstdio>
 #include <expected>
 #include <memory>
@@ -18,8 +19,12 @@ namespace brokerscope::sim {
 
 class WholeFile {
 public:
+    /// Who may read a file that did not exist before.
+    enum class Access : std::uint8_t { by_umask, owner_only };
+
     /// Where it cannot be written, `finish` says so, and `is_good` at once.
     explicit WholeFile(const std::string& path);
+    WholeFile(const std::string& path, Access access);
     /// Not finished: nothing of it stays.
     ~WholeFile();
     WholeFile(const WholeFile&) = delete;
@@ -36,12 +41,18 @@ private:
         void operator()(std::FILE* file) const { (void)std::fclose(file); }
     };
     void note_error();
+    void adopt(int descriptor);
+    void open_temporary(Access access);
+    void forget_temporary();
 
     std::string path_;    ///< as it was named
     std::string place_;   ///< where it belongs: a link leads there
     std::string beside_;  ///< empty: it is written in its place
     std::unique_ptr<std::FILE, Close> file_;
-    int error_ = 0;  ///< errno of the first failure
+    bool replaces_ = false;         ///< a regular file exists at `place_`
+    bool copies_in_place_ = false;  ///< its directory is read-only: `finish` copies `file_` into it
+    bool is_input_ = false;         ///< rejected by `OutputHooks::is_input`
+    int error_ = 0;                 ///< errno of the first failure
 };
 
 }  // namespace brokerscope::sim

@@ -97,7 +97,7 @@ TEST(OtherSchema, what_makes_no_sense_is_damage) {
     }
     const auto trace = read_trace(MadeFile("a.b\n f y integer\n").bytes());
     ASSERT_TRUE(trace.has_value());
-    EXPECT_THAT(trace->damage->reason, HasSubstr("makes no sense"));
+    EXPECT_THAT(trace->damage->reason, HasSubstr("invalid contents"));
 }
 
 /// `orders/0` gets a leader twice; then happens what we have no word for.
