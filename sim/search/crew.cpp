@@ -19,8 +19,10 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
+#include <exception>
 #include <new>
 #include <string_view>
+#include <system_error>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -28,6 +30,9 @@ namespace brokerscope::sim {
 namespace {
 
 constexpr std::uint64_t no_piece = UINT64_MAX;
+/// The exit code of a worker that ran out of memory. Workers inherit the command's allocator hook,
+/// which uses the same code.
+constexpr int out_of_memory_code = 2;
 
 /// What goes before a text in a pipe.
 struct Head {
@@ -85,11 +90,10 @@ public:
         const std::size_t bytes = sizeof(Counter) * (workers_.size() + 1);
         void* memory =
             ::mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-        ASSERT(memory != MAP_FAILED, "there is no memory for a few numbers");
+        if (memory == MAP_FAILED) throw std::bad_alloc();
         counters_ = static_cast<Counter*>(memory);
         for (std::size_t i = 0; i <= workers_.size(); ++i) new (&counters_[i]) Counter(no_piece);
         next() = 0;
-        for (std::size_t i = 0; i < workers_.size(); ++i) hire(i);
     }
     ~Crew() {
         for (const Worker& worker : workers_) {
@@ -105,6 +109,8 @@ public:
     Crew& operator=(const Crew&) = delete;
 
     void run(const std::function<bool(const PieceDone*)>& on_done) {
+        for (std::size_t i = 0; i < workers_.size(); ++i)
+            if (!hire(i)) break;
         while (true) {
             std::vector<pollfd> waiting;
             std::vector<std::size_t> who;
@@ -113,7 +119,11 @@ public:
                 waiting.push_back({.fd = workers_[i].fd, .events = POLLIN, .revents = 0});
                 who.push_back(i);
             }
-            if (waiting.empty()) return;
+            if (waiting.empty()) {
+                if (hire_error_ == 0 || next() >= pieces_) return;
+                throw std::system_error(hire_error_, std::generic_category(),
+                                        "cannot start a worker process");
+            }
             constexpr int tick_ms = 200;
             const int ready = ::poll(waiting.data(), waiting.size(), tick_ms);
             if (ready <= 0 && !on_done(nullptr)) return;
@@ -134,21 +144,42 @@ private:
     /// The piece that worker `i` is at.
     Counter& piece_of(std::size_t i) { return counters_[i + 1]; }
 
-    void hire(std::size_t i) {
+    /// Returns false if the system has no process or file descriptor left.
+    bool hire(std::size_t i) {
         int ends[2];
-        const bool has_pipe = ::pipe2(ends, O_CLOEXEC) == 0;
-        ASSERT(has_pipe, "no more files can be opened");
+        if (::pipe2(ends, O_CLOEXEC) != 0) {
+            hire_error_ = errno;
+            return false;
+        }
         piece_of(i) = no_piece;
         std::fflush(nullptr);
         const pid_t process = ::fork();
-        ASSERT(process >= 0, "no more processes can be started");
         if (process == 0) {
             ::close(ends[0]);
-            toil(i, ends[1]);
-            ::_exit(0);
+            for (const Worker& other : workers_)
+                if (other.process != 0) ::close(other.fd);
+            become_worker(i, ends[1]);
+        }
+        if (process < 0) {
+            hire_error_ = errno;
+            ::close(ends[0]);
+        } else {
+            workers_[i] = {.process = process, .fd = ends[0]};
         }
         ::close(ends[1]);
-        workers_[i] = {.process = process, .fd = ends[0]};
+        return process > 0;
+    }
+
+    /// Runs a worker and exits. An exception must not unwind into the parent's code.
+    [[noreturn]] void become_worker(std::size_t i, int fd) {
+        try {
+            toil(i, fd);
+        } catch (const std::bad_alloc&) {
+            ::_exit(out_of_memory_code);
+        } catch (...) {
+            std::terminate();
+        }
+        ::_exit(0);
     }
 
     /// The life of a worker, in its own process.
@@ -164,6 +195,7 @@ private:
             ::dup2(nowhere, STDERR_FILENO);
         }
         self().fd = fd;
+        std::set_new_handler([] { ::_exit(out_of_memory_code); });
         core::set_assert_reporter(tell_assertion);
         while (true) {
             const std::uint64_t piece = next().fetch_add(1);
@@ -205,12 +237,14 @@ private:
         ::close(worker.fd);
         worker.process = 0;
         if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return true;
+        // Not a property of the piece: it must not be reported as a failed run.
+        if (WIFEXITED(status) && WEXITSTATUS(status) == out_of_memory_code) throw std::bad_alloc();
         const std::uint64_t piece = piece_of(i);
         const bool is_told = piece == no_piece || piece == worker.last;
         const std::string why = WIFSIGNALED(status)
-                                    ? fmt::format("ended by signal {} ({})", WTERMSIG(status),
+                                    ? fmt::format("killed by signal {} ({})", WTERMSIG(status),
                                                   ::strsignal(WTERMSIG(status)))
-                                    : fmt::format("ended with exit code {}", WEXITSTATUS(status));
+                                    : fmt::format("exited with code {}", WEXITSTATUS(status));
         const PieceDone done{piece, true, why};
         if (!is_told && !on_done(&done)) return false;
         if (next() < pieces_) hire(i);
@@ -221,6 +255,7 @@ private:
     const std::function<std::string(std::uint64_t)>& work_;
     std::vector<Worker> workers_;
     Counter* counters_ = nullptr;
+    int hire_error_ = 0;  ///< errno of the last worker that could not be started
 };
 
 }  // namespace

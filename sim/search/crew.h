@@ -25,6 +25,9 @@ struct PieceDone {
 /// Does `work` for each piece below `pieces` in `workers` processes. `on_done` is told of each, in
 /// the order in which they are ready, and with a null pointer now and then when nothing is; if it
 /// returns false, the rest is given up at once.
+///
+/// Uses fewer workers if the system has too few processes or file descriptors. Throws
+/// std::system_error if it cannot start any, and std::bad_alloc if a worker runs out of memory.
 void do_apart(std::uint64_t pieces, int workers,
               const std::function<std::string(std::uint64_t)>& work,
               const std::function<bool(const PieceDone*)>& on_done);

@@ -43,6 +43,8 @@ std::optional<Shard> parse_shard(std::string_view text) {
     return Shard{*number, *of};
 }
 
+bool is_interactive_slurm_shell() { return std::getenv("SLURM_PTY_PORT") != nullptr; }
+
 std::optional<Shard> shard_from_environment() {
     // The script of a Slurm job has a rank too, though it is one process: only srun tells a step.
     const bool is_batch_script =
@@ -57,7 +59,8 @@ std::optional<Shard> shard_from_environment() {
         const auto rank = variable(names.rank);
         const auto size = variable(names.size);
         const bool is_slurm = std::string_view(names.rank).starts_with("SLURM");
-        if (rank && size && *rank < *size && !(is_slurm && is_batch_script))
+        if (rank && size && *rank < *size &&
+            !(is_slurm && (is_batch_script || is_interactive_slurm_shell())))
             return Shard{*rank + 1, *size};
     }
     return std::nullopt;
@@ -70,6 +73,15 @@ SeedRange part_of(SeedRange seeds, Shard shard) {
     const std::uint64_t first = seeds.first + before * share + std::min(before, larger);
     const std::uint64_t count = share + (before < larger ? 1 : 0);
     return count == 0 ? SeedRange{} : SeedRange{first, first + count - 1};
+}
+
+std::uint64_t shard_of(std::uint64_t seed, SeedRange seeds, std::uint64_t shards) {
+    const std::uint64_t share = seeds.count() / shards;
+    const std::uint64_t larger = seeds.count() % shards;
+    const std::uint64_t in_larger = larger * (share + 1);
+    const std::uint64_t index = seed - seeds.first;
+    if (index < in_larger || share == 0) return index / (share + 1) + 1;
+    return larger + (index - in_larger) / share + 1;
 }
 
 void SeedSet::add(SeedRange range) {

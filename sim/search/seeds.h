@@ -30,8 +30,15 @@ struct Shard {
 std::optional<Shard> parse_shard(std::string_view text);
 /// What the launcher of several processes tells each: OpenMPI's mpirun, MPICH's, Slurm's srun.
 std::optional<Shard> shard_from_environment();
+/// Whether this process runs under `srun --pty`. Only task 0 of such a step has a shell, so the
+/// other tasks' shards would never run.
+bool is_interactive_slurm_shell();
 /// That part of `seeds`; parts differ by at most one seed, and together they are all.
 SeedRange part_of(SeedRange seeds, Shard shard);
+
+/// The number of the shard that runs `seed` when `seeds` is split into `shards` parts.
+/// Pre: `seed` is in `seeds`.
+std::uint64_t shard_of(std::uint64_t seed, SeedRange seeds, std::uint64_t shards);
 
 /// Seeds as ranges, in order, none touching another.
 class SeedSet {

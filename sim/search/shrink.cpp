@@ -138,17 +138,17 @@ std::expected<Shrunk, std::string> shrink(scenario::Scenario scenario,
     Shrinker shrinker(options);
     scenario.variants.clear();
     const auto whole = shrinker.first_of({to_yaml(scenario)}, [](const Examined&) { return true; });
-    if (!whole) return std::unexpected("it was stopped before the first run ended");
+    if (!whole) return std::unexpected("interrupted before the first run finished");
     if (!whole->second.is_valid) return std::unexpected("the cluster was not up by time 0");
     const auto goal = choose(whole->second, options.check, scenario.expect);
     if (!goal)
         return std::unexpected(
             options.check.empty()
-                ? fmt::format("with seed {} no check finds anything", scenario.seed)
-                : fmt::format("with seed {} {} finds nothing", scenario.seed, options.check));
+                ? fmt::format("no check finds anything with seed {}", scenario.seed)
+                : fmt::format("{} finds nothing with seed {}", options.check, scenario.seed));
     shrinker.limit(whole->second.inputs);
     expect_only(scenario.expect, *goal);
-    scenario.title.by_language = {{"", "The least that it takes for " + goal->name}};
+    scenario.title.by_language = {{"", "Minimal scenario for " + goal->name}};
     scenario.summary = {};
     scenario.teaches.clear();
     scenario.source.clear();

@@ -39,7 +39,7 @@ void explain_checks(const Report& report, RunOutcome& outcome) {
         if (row.holds) continue;
         const std::string scope = row.scope ? fmt::format(" ({})", *row.scope) : "";
         const std::string must = row.expected ? "expected " + scenario::to_string(*row.expected)
-                                              : "promised 0: " + row.promise.because;
+                                              : "guaranteed to be 0: " + row.promise.because;
         add(row.name, fmt::format("{}{} found {}, {}", row.name, scope, row.found, must));
     }
     for (const FigureRow& row : report.figures)
@@ -127,7 +127,7 @@ RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed) {
         return outcome;
     };
     auto own = scenario.with_seed(seed);
-    if (!own) return fail("no valid scenario", own.error());
+    if (!own) return fail("invalid scenario", own.error());
     Run run(std::move(*own), {.record = false});
     run.finish([&] { return scenario.inputs_max == 0 || run.inputs() < scenario.inputs_max; });
     if (!run.boot_error().empty())
@@ -147,10 +147,19 @@ RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed) {
             explain_invariants(report, outcome);
             break;
         case RunVerdict::incomplete:
-            return fail("it does not end", fmt::format("{} inputs by {} s of virtual time",
-                                                       run.inputs(), run.now().ns / 1'000'000'000));
+            return fail("the run does not finish",
+                        fmt::format("stopped after {} inputs, at {} s of virtual time",
+                                    run.inputs(), run.now().ns / 1'000'000'000));
     }
     return outcome;
+}
+
+ScenarioTally& tally_of(const SweptScenario& scenario, Tally& tally) {
+    if (ScenarioTally* found = tally.find(scenario.name)) return *found;
+    ScenarioTally fresh{
+        .name = scenario.name, .replay = scenario.replay, .content = scenario.content};
+    for (const std::string& fault : scenario.faults) fresh.faults.push_back({fault, 0});
+    return tally.scenarios.emplace_back(std::move(fresh));
 }
 
 void sweep(const std::vector<SweptScenario>& scenarios, SeedRange seeds, int workers, Tally& tally,
@@ -159,12 +168,7 @@ void sweep(const std::vector<SweptScenario>& scenarios, SeedRange seeds, int wor
     std::uint64_t total = 0;
     for (std::size_t i = 0; i < scenarios.size(); ++i) {
         const SweptScenario& own = scenarios[i];
-        if (tally.find(own.name) == nullptr) {
-            ScenarioTally fresh{.name = own.name, .replay = own.replay, .content = own.content};
-            for (const std::string& fault : own.faults) fresh.faults.push_back({fault, 0});
-            tally.scenarios.push_back(std::move(fresh));
-        }
-        const ScenarioTally& before = *tally.find(own.name);
+        const ScenarioTally& before = tally_of(own, tally);
         ASSERT(before.content == own.content, "the tally of another scenario is continued");
         if (seeds.count() == 0) continue;
         for (const SeedRange& range : before.seeds.missing(seeds)) {

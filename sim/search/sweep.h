@@ -33,6 +33,9 @@ SweptScenario swept_ordinary(std::string replay);
 /// Runs it and says how it went, in one process and without a trace.
 RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed);
 
+/// The entry for `scenario` in `tally`; an empty one is added if there is none.
+ScenarioTally& tally_of(const SweptScenario& scenario, Tally& tally);
+
 struct SweepProgress {
     std::uint64_t done = 0;   ///< runs of this sweep
     std::uint64_t total = 0;  ///< that it has to do

@@ -35,6 +35,10 @@ std::string_view to_string(SweepVerdict verdict) {
     UNREACHABLE("a verdict without a word");
 }
 
+std::string_view verdict_name(SweepVerdict verdict, bool lacks_shards) {
+    return lacks_shards && verdict <= SweepVerdict::vacuous ? "incomplete" : to_string(verdict);
+}
+
 void ScenarioTally::add(const RunOutcome& outcome) {
     seeds.add(outcome.seed);
     ++fates[static_cast<std::size_t>(outcome.fate)];
@@ -53,6 +57,18 @@ void ScenarioTally::add(const ScenarioTally& other) {
     for (std::size_t i = 0; i < faults.size(); ++i)
         faults[i].struck_in += other.faults[i].struck_in;
     for (const auto& [what, finding] : other.findings) add_finding(findings, what, finding);
+    for (const SeedSplit& split : other.splits) add_split(split);
+}
+
+void ScenarioTally::add_split(const SeedSplit& split) {
+    if (std::ranges::find(splits, split) == splits.end()) splits.push_back(split);
+}
+
+std::vector<SeedSplit> ScenarioTally::unfinished_splits() const {
+    std::vector<SeedSplit> unfinished;
+    for (const SeedSplit& split : splits)
+        if (!seeds.missing(split.seeds).empty()) unfinished.push_back(split);
+    return unfinished;
 }
 
 std::uint64_t ScenarioTally::failures() const {
@@ -93,9 +109,12 @@ std::expected<void, std::string> Tally::add(const Tally& other) {
         }
         if (own->content != theirs.content || own->faults.size() != theirs.faults.size())
             return std::unexpected(
-                fmt::format("{} was another scenario then, or another product", theirs.name));
+                fmt::format("cannot merge {}: the results come from different scenario contents or "
+                            "Brokerscope versions",
+                            theirs.name));
         if (const auto both = own->seeds.overlap(theirs.seeds))
-            return std::unexpected(fmt::format("{}: seed {} is in both", theirs.name, *both));
+            return std::unexpected(fmt::format(
+                "cannot merge {}: seed {} is also in an earlier file", theirs.name, *both));
         own->add(theirs);
     }
     return {};
@@ -111,6 +130,14 @@ std::uint64_t Tally::failures() const {
     std::uint64_t failures = 0;
     for (const ScenarioTally& scenario : scenarios) failures += scenario.failures();
     return failures;
+}
+
+bool Tally::lacks_shards(const ScenarioTally& scenario) const {
+    return needs_all_shards && !scenario.unfinished_splits().empty();
+}
+
+bool Tally::lacks_shards() const {
+    return std::ranges::any_of(scenarios, [this](const auto& one) { return lacks_shards(one); });
 }
 
 SweepVerdict Tally::verdict() const {

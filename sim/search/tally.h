@@ -56,6 +56,13 @@ struct SweptFault {
     friend bool operator==(const SweptFault&, const SweptFault&) = default;
 };
 
+/// A range of seeds that was divided among several shards.
+struct SeedSplit {
+    SeedRange seeds;
+    std::uint64_t shards = 1;
+    friend bool operator==(const SeedSplit&, const SeedSplit&) = default;
+};
+
 /// The runs of one scenario.
 struct ScenarioTally {
     static constexpr std::size_t seeds_kept = 5;
@@ -67,10 +74,14 @@ struct ScenarioTally {
     std::array<std::uint64_t, fate_names.size()> fates{};
     std::vector<SweptFault> faults;
     std::map<std::string, Finding> findings;  ///< by `what`
+    std::vector<SeedSplit> splits;  ///< of sharded sweeps, so that `merge` can tell what is missing
 
     void add(const RunOutcome& outcome);
     /// Pre: the same scenario, and no seed that both have.
     void add(const ScenarioTally& other);
+    void add_split(const SeedSplit& split);
+    /// The splits that have seeds without a result.
+    std::vector<SeedSplit> unfinished_splits() const;
     std::uint64_t failures() const;
     SweepVerdict verdict() const;
     std::string replay_of(std::uint64_t seed) const;
@@ -79,6 +90,8 @@ struct ScenarioTally {
 
 struct Tally {
     std::vector<ScenarioTally> scenarios;
+    /// Set for a merged result. A single shard is not expected to have the seeds of the others.
+    bool needs_all_shards = false;
 
     ScenarioTally* find(std::string_view name);
     /// Adds what another machine did, or says why the two do not go together.
@@ -86,8 +99,16 @@ struct Tally {
     std::uint64_t runs() const;
     std::uint64_t failures() const;
     SweepVerdict verdict() const;
+    /// Whether all shards are needed and some are missing or unfinished.
+    bool lacks_shards() const;
+    bool lacks_shards(const ScenarioTally& scenario) const;
     friend bool operator==(const Tally&, const Tally&) = default;
 };
+
+/// The verdict as printed. Without all shards, a sweep that found no failure is `incomplete`.
+std::string_view verdict_name(SweepVerdict verdict, bool lacks_shards);
+/// One sentence per unfinished split, naming its missing shards and seeds.
+std::vector<std::string> describe_missing_shards(const ScenarioTally& tally);
 
 /// What a sweep keeps in its file, and prints for machines; keys in a fixed order.
 std::string to_json(const Tally& tally);

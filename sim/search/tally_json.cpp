@@ -14,14 +14,18 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-Json json_of(const ScenarioTally& tally) {
+Json json_of(const ScenarioTally& tally, bool lacks_shards) {
     Json json;
     json["name"] = tally.name;
     json["replay"] = tally.replay;
     json["content"] = tally.content;
-    json["verdict"] = to_string(tally.verdict());
+    json["verdict"] = verdict_name(tally.verdict(), lacks_shards);
     json["runs"] = tally.seeds.count();
     json["seeds"] = tally.seeds.text();
+    for (const SeedSplit& split : tally.unfinished_splits())
+        json["part_of"].push_back(
+            {{"seeds", fmt::format("{}..{}", split.seeds.first, split.seeds.last)},
+             {"shards", split.shards}});
     for (std::size_t i = 0; i < fate_names.size(); ++i)
         json["counts"][std::string(fate_names[i])] = tally.fates[i];
     json["faults"] = Json::array();
@@ -51,6 +55,11 @@ ScenarioTally scenario_of(const Json& json) {
     tally.content = json.at("content").get<std::string>();
     if (const auto seeds = SeedSet::parse(json.at("seeds").get<std::string>()))
         tally.seeds = *seeds;
+    for (const Json& split : json.value("part_of", Json::array())) {
+        const auto seeds = parse_seeds(split.at("seeds").get<std::string>());
+        const auto shards = split.at("shards").get<std::uint64_t>();
+        if (seeds && shards > 0) tally.add_split({*seeds, shards});
+    }
     for (std::size_t i = 0; i < fate_names.size(); ++i)
         tally.fates[i] = json.at("counts").at(std::string(fate_names[i])).get<std::uint64_t>();
     for (const Json& fault : json.at("faults"))
@@ -72,26 +81,27 @@ ScenarioTally scenario_of(const Json& json) {
 std::string to_json(const Tally& tally) {
     Json json;
     json["product"] = product_version();
-    json["verdict"] = to_string(tally.verdict());
+    json["verdict"] = verdict_name(tally.verdict(), tally.lacks_shards());
     json["runs"] = tally.runs();
     json["failures"] = tally.failures();
     json["scenarios"] = Json::array();
     for (const ScenarioTally& scenario : tally.scenarios)
-        json["scenarios"].push_back(json_of(scenario));
+        json["scenarios"].push_back(json_of(scenario, tally.lacks_shards(scenario)));
     // What a process said before it died may be no text.
     return json.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 std::expected<Tally, std::string> read_tally(std::string_view text) {
     const Json json = Json::parse(text, nullptr, false);
-    if (json.is_discarded()) return std::unexpected("no result of a sweep");
+    if (json.is_discarded())
+        return std::unexpected("not a sweep result: the file is truncated or is not JSON");
     try {
         Tally tally;
         for (const Json& scenario : json.at("scenarios"))
             tally.scenarios.push_back(scenario_of(scenario));
         return tally;
     } catch (const Json::exception& error) {  // a key is missing, or a value is of another type
-        return std::unexpected(fmt::format("no result of a sweep: {}", error.what()));
+        return std::unexpected(fmt::format("not a sweep result: {}", error.what()));
     }
 }
 

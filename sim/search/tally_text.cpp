@@ -1,5 +1,7 @@
 #include "sim/search/tally.h"
 
+#include "core/base/printable.h"
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -30,15 +32,19 @@ std::vector<const std::pair<const std::string, Finding>*> by_weight(const Scenar
 }
 
 std::string escaped(std::string_view text) {
+    std::string valid = core::printable_lines(text);
+    // U+FFFE and U+FFFF are valid UTF-8, but XML forbids them.
+    for (const std::string_view forbidden : {"\xef\xbf\xbe", "\xef\xbf\xbf"})
+        for (std::size_t at = 0; (at = valid.find(forbidden, at)) != std::string::npos;)
+            valid.replace(at, forbidden.size(), "\xef\xbf\xbd");
     std::string escaped;
-    for (const char c : text) {
+    for (const char c : valid) {
         switch (c) {
             case '&': escaped += "&amp;"; break;
             case '<': escaped += "&lt;"; break;
             case '>': escaped += "&gt;"; break;
             case '"': escaped += "&quot;"; break;
-            // Other control characters are no XML, however they are written.
-            default: escaped += static_cast<unsigned char>(c) < 0x20 && c != '\n' ? ' ' : c;
+            default: escaped += c;
         }
     }
     return escaped;
@@ -48,42 +54,61 @@ std::string explain(const ScenarioTally& tally) {
     std::string text;
     for (const auto* entry : by_weight(tally)) {
         const auto& [what, finding] = *entry;
-        text += fmt::format("    {}  {}, {}\n", what, count_of(finding.runs, "run"),
-                            words_of(finding.seeds, finding.runs));
+        text += fmt::format("    {}  {}, {}\n", core::printable(what),
+                            count_of(finding.runs, "run"), words_of(finding.seeds, finding.runs));
         if (!finding.example.empty() && finding.example != what)
-            text += fmt::format("      {}\n", finding.example);
-        text += fmt::format("      {}\n", tally.replay_of(finding.seeds.front()));
+            text += fmt::format("      {}\n", core::printable(finding.example));
+        text += fmt::format("      {}\n", core::printable(tally.replay_of(finding.seeds.front())));
     }
     if (tally.verdict() == SweepVerdict::vacuous)
         for (const SweptFault& fault : tally.faults)
             if (fault.struck_in == 0)
-                text += fmt::format("    fault {} did nothing with any seed\n", fault.name);
+                text += fmt::format("    fault {} had no effect with any seed\n",
+                                    core::printable(fault.name));
     return text;
 }
 
 }  // namespace
 
+std::vector<std::string> describe_missing_shards(const ScenarioTally& tally) {
+    std::vector<std::string> sentences;
+    for (const SeedSplit& split : tally.unfinished_splits()) {
+        SeedSet seeds, shards;
+        for (const SeedRange& range : tally.seeds.missing(split.seeds)) {
+            seeds.add(range);
+            shards.add({shard_of(range.first, split.seeds, split.shards),
+                        shard_of(range.last, split.seeds, split.shards)});
+        }
+        const bool is_one = shards.count() == 1;
+        sentences.push_back(fmt::format(
+            "{} {} of {} {} missing or unfinished: no results for {} {}",
+            is_one ? "shard" : "shards", shards.text(), split.shards, is_one ? "is" : "are",
+            seeds.count() == 1 ? "seed" : "seeds", seeds.text()));
+    }
+    return sentences;
+}
+
 std::string to_text(const Tally& tally, bool colour, bool verbose) {
+    const auto passes = [&](const ScenarioTally& scenario) {
+        return scenario.verdict() == SweepVerdict::as_expected && !tally.lacks_shards(scenario);
+    };
     const auto painted = [&](SweepVerdict verdict) {
-        const bool is_well = verdict == SweepVerdict::as_expected;
-        return colour ? fmt::format("\x1b[{}m{}\x1b[0m", is_well ? 32 : 31, to_string(verdict))
-                      : std::string(to_string(verdict));
+        const bool is_well = verdict == SweepVerdict::as_expected && !tally.lacks_shards();
+        const std::string_view name = verdict_name(verdict, tally.lacks_shards());
+        return colour ? fmt::format("\x1b[{}m{}\x1b[0m", is_well ? 32 : 31, name)
+                      : std::string(name);
     };
     std::string text;
     for (const ScenarioTally& scenario : tally.scenarios) {
-        const SweepVerdict verdict = scenario.verdict();
-        const bool is_well = verdict == SweepVerdict::as_expected;
-        if (is_well && tally.scenarios.size() > 1 && !verbose) continue;
-        text += fmt::format("{}  {}, seeds {}\n", scenario.name,
+        if (passes(scenario) && tally.scenarios.size() > 1 && !verbose) continue;
+        text += fmt::format("{}  {}, seeds {}\n", core::printable(scenario.name),
                             count_of(scenario.seeds.count(), "run"), scenario.seeds.text());
         for (std::size_t i = 0; i < fate_names.size(); ++i)
             if (scenario.fates[i] > 0)
                 text += fmt::format("  {:<17} {:>8}\n", fate_names[i], scenario.fates[i]);
         text += explain(scenario);
     }
-    const auto well = std::ranges::count_if(tally.scenarios, [](const ScenarioTally& scenario) {
-        return scenario.verdict() == SweepVerdict::as_expected;
-    });
+    const auto well = std::ranges::count_if(tally.scenarios, passes);
     if (tally.scenarios.size() > 1)
         text += fmt::format("{} of {} scenarios as expected, {}\n", well, tally.scenarios.size(),
                             count_of(tally.runs(), "run"));
@@ -97,16 +122,21 @@ std::string to_junit(const Tally& tally) {
         const SweepVerdict verdict = scenario.verdict();
         const std::string head = fmt::format(
             "  <testcase classname=\"brokerscope.sweep\" name=\"{}\"", escaped(scenario.name));
-        if (verdict == SweepVerdict::as_expected) {
+        const bool lacks_shards = tally.lacks_shards(scenario);
+        if (verdict == SweepVerdict::as_expected && !lacks_shards) {
             cases += head + "/>\n";
             continue;
         }
         ++failures;
+        std::string details = explain(scenario);
+        if (lacks_shards)
+            for (const std::string& missing : describe_missing_shards(scenario))
+                details += fmt::format("    {}\n", missing);
         cases += fmt::format(
             "{}>\n    <failure type=\"{}\" message=\"{} of {}\">{}</failure>\n  "
             "</testcase>\n",
-            head, to_string(verdict), scenario.failures(), count_of(scenario.seeds.count(), "run"),
-            escaped(explain(scenario)));
+            head, verdict_name(verdict, lacks_shards), scenario.failures(),
+            count_of(scenario.seeds.count(), "run"), escaped(details));
     }
     return fmt::format(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"

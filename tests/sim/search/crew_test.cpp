@@ -4,9 +4,13 @@
 
 #include <gtest/gtest.h>
 
+#include <sys/resource.h>
+
 #include <csignal>
 #include <map>
+#include <new>
 #include <set>
+#include <system_error>
 
 namespace brokerscope::sim {
 namespace {
@@ -47,7 +51,21 @@ TEST(Crew, whoever_dies_costs_one_piece) {
         EXPECT_EQ(done.died, piece == 10 || piece == 20 || piece == 49) << piece;
     EXPECT_TRUE(results.at(10).text.contains("assertion failed: piece != 10 (the tenth)"))
         << results.at(10).text;
-    EXPECT_TRUE(results.at(20).text.starts_with("ended by signal 9")) << results.at(20).text;
+    EXPECT_TRUE(results.at(20).text.starts_with("killed by signal 9")) << results.at(20).text;
+}
+
+TEST(Crew, a_worker_without_memory_stops_all_work) {
+    EXPECT_THROW(do_all(3, 1, [](std::uint64_t) -> std::string { throw std::bad_alloc(); }),
+                 std::bad_alloc);
+}
+
+TEST(Crew, reports_that_no_worker_can_be_started) {
+    rlimit before{};
+    ASSERT_EQ(::getrlimit(RLIMIT_NOFILE, &before), 0);
+    const rlimit none{0, before.rlim_max};
+    ASSERT_EQ(::setrlimit(RLIMIT_NOFILE, &none), 0);
+    EXPECT_THROW(do_all(3, 2, [](std::uint64_t) { return std::string(); }), std::system_error);
+    ::setrlimit(RLIMIT_NOFILE, &before);
 }
 
 TEST(Crew, a_long_text_arrives_whole) {

@@ -27,6 +27,8 @@ TEST(Seeds, parts_are_all_together_and_share_nothing) {
                 const SeedRange part = part_of(all, {i, of});
                 EXPECT_LE(part.count(), count / of + 1);
                 if (part.count() == 0) continue;
+                EXPECT_EQ(shard_of(part.first, all, of), i);
+                EXPECT_EQ(shard_of(part.last, all, of), i);
                 SeedSet own;
                 own.add(part);
                 EXPECT_FALSE(together.overlap(own));
@@ -56,7 +58,7 @@ protected:
     static void forget() {
         for (const char* name : {"OMPI_COMM_WORLD_RANK", "OMPI_COMM_WORLD_SIZE", "PMI_RANK",
                                  "PMI_SIZE", "SLURM_PROCID", "SLURM_STEP_NUM_TASKS", "SLURM_NTASKS",
-                                 "SLURM_JOB_ID", "SLURM_STEP_ID"})
+                                 "SLURM_JOB_ID", "SLURM_STEP_ID", "SLURM_PTY_PORT"})
             ::unsetenv(name);
     }
     static void say(const char* name, const char* value) { ::setenv(name, value, 1); }
