@@ -21,10 +21,11 @@ std::string sentences(const scenario::Diagnostics& diagnostics, const scenario::
         };
         if (const auto meant = std::ranges::find_if(whole.clients, is_meant);
             meant != whole.clients.end())
-            all += fmt::format("\nthat program is named so: client({})", meant->id);
+            all += fmt::format("\nto target that client, write client({})", meant->id);
         else if (one.message.starts_with("there is no node"))
             all +=
-                "\na program that has not come yet needs --set 'clients.NAME={profile: outside}'";
+                "\nto target a client that has not connected yet, start the server with --set "
+                "'clients.NAME={profile: outside}'";
     }
     return all;
 }

@@ -94,10 +94,9 @@ std::vector<std::string> CommittedAudit::compare(const CommittedOffsets& answere
                 answer == offsets.end() ? Committed{} : Committed{answer->second};
             const Committed last = told.empty() ? Committed{} : told.back();
             if (committed == last || std::ranges::find(told, committed) != told.end()) continue;
-            found.push_back(
-                fmt::format("the coordinator of group {} answers that {} is committed "
-                            "for {}; its log says {}",
-                            group, text(committed), to_string(partition), text(last)));
+            found.push_back(fmt::format(
+                "the coordinator of group {} reports {} as committed for {}, but its log has {}",
+                group, text(committed), to_string(partition), text(last)));
         }
     }
     return found;

@@ -47,14 +47,15 @@ public:
         pass_over(batch.base_offset());
         if (met_ == batches_.size()) {
             if (may_know_less_) return std::nullopt;
-            return fmt::format("nobody wrote a batch at offset {}", batch.base_offset().value);
+            return fmt::format("the batch at offset {} was never written",
+                               batch.base_offset().value);
         }
         const TracedLog::Batch& told = batches_[met_];
         const bool is_same =
             batch.base_offset() == told.base && batch.next_offset() == told.end() &&
             batch.leader_epoch() == told.epoch && core::content_hash(batch) == told.content;
         if (!is_same)
-            return fmt::format("it is not the batch that was written at offset {}",
+            return fmt::format("the batch differs from the one written at offset {}",
                                told.base.value);
         ++met_;
         return std::nullopt;

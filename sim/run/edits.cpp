@@ -21,7 +21,8 @@ void Edits::apply_due(core::Instant until) {
         if (world_.inputs() < step) return;
         if (world_.inputs() > step || world_.now() > at.at) {
             if (stale_.empty())
-                stale_ = fmt::format("no input number {} at {}", step, format_time(at.at));
+                stale_ =
+                    fmt::format("the run has no input number {} at {}", step, format_time(at.at));
             continue;
         }
         if (at.at > until) return;

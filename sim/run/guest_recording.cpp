@@ -157,14 +157,14 @@ std::expected<std::shared_ptr<Outside>, std::string> outside_of(const LoadedTrac
     for (const auto& [key, value] : trace.header.more) {
         if (key != advertised_key) continue;
         const auto endpoint = endpoint_from(value);
-        if (!endpoint) return std::unexpected(fmt::format("{} is no address", value));
+        if (!endpoint) return std::unexpected(fmt::format("{} is not a valid address", value));
         outside->advertised.push_back(*endpoint);
     }
     if (outside->advertised.empty()) return nullptr;
     InputReader reader(trace.inputs);
     while (!reader.is_at_end()) {
         auto came = reader.next();
-        if (!came) return std::unexpected("what came from outside cannot be read");
+        if (!came) return std::unexpected("the recorded client input is damaged");
         outside->inputs.push_back(*std::move(came));
     }
     return outside;

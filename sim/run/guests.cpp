@@ -75,8 +75,8 @@ void Guests::add_node(Program& fresh) {
     };
     fresh.memory.on_second_group = [this, &fresh](const std::string& group) {
         advice_.push_back(
-            fmt::format("{} reads for the groups {} and {}, and the checks count both as one: give "
-                        "each consumer a client.id of its own",
+            fmt::format("{} consumes in the groups {} and {}, but the checks treat it as one "
+                        "consumer. Give each consumer its own client.id.",
                         fresh.name, program_name(fresh.memory.group), program_name(group)));
     };
     fresh.node = world_.add_node({.name = fresh.name, .make = [this, &fresh](core::Env& env) {

@@ -1,5 +1,7 @@
 #include "sim/run/observers.h"
 
+#include <system_error>
+
 namespace brokerscope::sim {
 
 Observers::Listeners::Listeners(const trace::NameTable& names, ObserverOptions wanted)
@@ -32,7 +34,12 @@ void Observers::on_event(const trace::Event& event) {
 
 void Observers::lag() {
     learn_names();
-    if (!lagging_) lagging_.emplace(names_, known_, listeners_);
+    if (lagging_) return;
+    try {
+        lagging_.emplace(names_, known_, listeners_);
+    } catch (const std::system_error&) {
+        return;  // no thread is available: the listeners stay on this one, with the same results
+    }
 }
 
 void Observers::keep_up() { lagging_.reset(); }

@@ -60,12 +60,12 @@ std::string why_no_library() {
     if (!list_library(library_folder()).empty()) return {};
     if (const std::string named = named_folder(); !named.empty())
         return fmt::format(
-            "there is no scenario in {}, the folder that {} names: unset it, or name a folder "
-            "that has GROUP/ID.yaml in it",
+            "there is no scenario in {}. Unset {}, or set it to a directory that contains "
+            "GROUP/ID.yaml files.",
             named, variable);
     return fmt::format(
-        "the library is missing: there is no scenario in {}, nor in {}. Install Brokerscope "
-        "again, or name the folder of its scenarios in {}",
+        "the scenario library is missing: there is no scenario in {} or {}. Reinstall Brokerscope, "
+        "or set {} to the scenario directory.",
         installed_folder(), BROKERSCOPE_SCENARIO_FOLDER, variable);
 }
 

@@ -115,8 +115,10 @@ Recording::Recording(StoredRun stored)
       store_(stored_->trace.store.get()),
       report_(judge(*stored_)) {
     if (const auto& damage = stored_->trace.damage)
-        notice_ = fmt::format("the trace is damaged at byte {} ({}): this is its beginning",
-                              damage->offset, damage->reason);
+        notice_ = fmt::format(
+            "the trace is damaged at byte {} ({}). Only the events before that point are shown, so "
+            "the verdict is not reliable.",
+            damage->offset, damage->reason);
     read();
 }
 

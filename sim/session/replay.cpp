@@ -86,9 +86,9 @@ std::optional<Replay::Difference> deviation(const LoadedTrace& stored, TraceRead
 
 std::string sentence(const Replay::Difference& difference) {
     return fmt::format(
-        "this is a new run, and not the stored one: that had {}, here is {}",
-        difference.recorded.empty() ? "come to its end" : '"' + difference.recorded + '"',
-        difference.now.empty() ? "nothing more" : '"' + difference.now + '"');
+        "the rerun differs from the recorded run. Recorded: {}. Rerun: {}.",
+        difference.recorded.empty() ? "no more events" : '"' + difference.recorded + '"',
+        difference.now.empty() ? "no more events" : '"' + difference.now + '"');
 }
 
 }  // namespace brokerscope::sim

@@ -24,7 +24,8 @@ Session::~Session() = default;
 std::string Session::complaint() const {
     if (!run_->boot_error().empty())
         return "the cluster was not up by time 0: " + run_->boot_error();
-    if (!run_->stale_edit().empty()) return "an edit is stale: " + run_->stale_edit();
+    if (!run_->stale_edit().empty())
+        return "a saved action no longer applies: " + run_->stale_edit();
     return "";
 }
 

@@ -241,8 +241,8 @@ std::expected<StoredRun, std::string> open_run(const std::string& path) {
     auto outside = outside_of(*trace);
     if (!outside) return std::unexpected(fmt::format("{}: {}", path, outside.error()));
     if (*outside && (*outside)->advertised.size() != scenario->cluster.brokers.size())
-        return std::unexpected(fmt::format("{}: it names {} addresses for {} brokers", path,
-                                           (*outside)->advertised.size(),
+        return std::unexpected(fmt::format("{}: the recording has {} addresses for {} brokers",
+                                           path, (*outside)->advertised.size(),
                                            scenario->cluster.brokers.size()));
     if (*outside) (*outside)->before = std::make_shared<scenario::Scenario>(*scenario);
     add_guests(trace->header, *scenario);
