@@ -1,5 +1,5 @@
-# Completion of brokerscope for bash. Commands and options are what --help says, scenarios and lessons
-# what `list` says, so that nothing here grows old.
+# bash completion for brokerscope. Commands and options come from --help, and scenario and lesson IDs
+# from the list commands, so this file never goes out of date.
 
 _brokerscope() {
     local program=${COMP_WORDS[0]} word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD - 1]}
@@ -14,10 +14,12 @@ _brokerscope() {
     done
     help=$("$program" "${path[@]}" --help 2>/dev/null)
 
-    if [[ $before == -* && $help =~ $before\ TEXT:\{([^}]*)\} ]]; then
+    if [[ $before == --lang ]]; then
+        words='en zh'
+    elif [[ $before == -* && $help =~ $before\ TEXT:\{([^}]*)\} ]]; then
         words=${BASH_REMATCH[1]//,/ }
     elif [[ $before == -* && $help =~ $before\ [A-Z] && ! $help =~ $before\ Excludes ]]; then
-        words=  # a value: perhaps a file
+        words=  # the option takes a value, possibly a file
     elif [[ $word == -* ]]; then
         words=$(grep '^ *-' <<<"$help" | grep -oE -e '--[a-z][a-z-]*')
     elif [[ $help == *Subcommands:* ]]; then
@@ -30,5 +32,5 @@ _brokerscope() {
     mapfile -t COMPREPLY < <(compgen -W "$words" -- "$word")
 }
 
-# Where nothing fits, the names of files.
+# Fall back to file names.
 complete -o bashdefault -o default -F _brokerscope brokerscope

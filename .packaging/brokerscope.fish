@@ -1,5 +1,5 @@
-# Completion of brokerscope for fish. Commands and options are what --help says, scenarios and lessons what
-# `list` says, so that nothing here grows old.
+# fish completion for brokerscope. Commands and options come from --help, and scenario and lesson IDs
+# from the list commands, so this file never goes out of date.
 
 # The words before the cursor that name the command: `run`, `lesson show`.
 function __brokerscope_path
@@ -31,6 +31,6 @@ function __brokerscope_words
 end
 
 complete -c brokerscope -a '(__brokerscope_words)'
-# Before the command stands no file.
+# Do not offer files before the command.
 complete -c brokerscope -n 'string match -q "*Subcommands:*" -- (__brokerscope_help)' -f
 complete -c brokerscope -n 'string match -q -- "-*" (commandline -ct)' -a '(__brokerscope_options)'

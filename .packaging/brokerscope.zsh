@@ -1,6 +1,6 @@
 #compdef brokerscope
-# Completion of brokerscope for zsh. Commands and options are what --help says, scenarios and lessons what
-# `list` says, so that nothing here grows old.
+# zsh completion for brokerscope. Commands and options come from --help, and scenario and lesson IDs
+# from the list commands, so this file never goes out of date.
 
 local program=$words[1] help
 local -a before=(${words[2,CURRENT-1]:#-*}) path_=() found

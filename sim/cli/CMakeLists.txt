@@ -1,5 +1,6 @@
 brokerscope_library(sim/cli
     SOURCES bench_command.cpp command.cpp command_line.cpp compared_runs.cpp control_command.cpp disk_command.cpp dump_command.cpp explain_command.cpp
+            early_exit.cpp output_files.cpp
             export_command.cpp export_picture.cpp gui_command.cpp lesson_commands.cpp library_commands.cpp manual_command.cpp
             run_command.cpp serve_command.cpp shrink_command.cpp sweep_command.cpp trace_commands.cpp trace_source.cpp verdict.cpp
     DEPENDS sim/lesson/model sim/lesson/play sim/lesson/publish sim/lesson/lint sim/run sim/inspect

@@ -169,8 +169,8 @@ void bench_batched() {
     }
     row("cluster, batched, records",
         fmt::format("{:.0f} k/s", static_cast<double>(median(speeds)) / 1000), "at least 600 k/s");
-    row("  reading the disks at its end",
-        fmt::format("{:.1f} %", static_cast<double>(median(audits)) / 10), "of the run");
+    row("  final disk audit", fmt::format("{:.1f} %", static_cast<double>(median(audits)) / 10),
+        "of the run");
 }
 
 void bench_group() {
@@ -184,7 +184,7 @@ void bench_group() {
         ASSERT(was_interrupted() || run.report().verdict == RunVerdict::as_expected,
                "the benchmark's own scenario does not hold");
     }
-    row("a group of three, 1 M records",
+    row("3-member group, 1 M records",
         fmt::format("{:.2f} s", static_cast<double>(median(times)) / 1e9), "under 2.5 s");
 }
 
@@ -213,7 +213,7 @@ void bench_plain() {
         return !was_interrupted();
     });
     if (was_interrupted()) return;
-    row("a plain run with its report, 1 M",
+    row("run and report, 1 M records",
         fmt::format("{:.2f} s, {} MB", static_cast<double>(median(times)) / 1e9,
                     median(peaks) * 1024 / 1'000'000),
         "under 1.5 s and 300 MB");
@@ -290,7 +290,7 @@ void bench_recording() {
             fmt::format("{:.1f} %", tenths(recording)), "at most 15 % of a run");
         row("  with all checks and invariants", fmt::format("{:.1f} %", tenths(all)),
             "at most 35 %");
-        row("  trace, bytes an event", fmt::format("{:.1f}", tenths(bytes)), "at most 64");
+        row("  trace size, bytes per event", fmt::format("{:.1f}", tenths(bytes)), "at most 64");
     }
 }
 
@@ -305,7 +305,7 @@ void bench_view() {
         speeds.push_back(static_cast<std::int64_t>(events) * 1'000'000 /
                          std::max<std::int64_t>((clock_ns() - began) / 1000, 1));
     }
-    row("view, events folded", millions(static_cast<std::uint64_t>(median(speeds))),
+    row("cluster view, events applied", millions(static_cast<std::uint64_t>(median(speeds))),
         "at least 5 M/s");
 }
 
@@ -326,7 +326,7 @@ void bench_library() {
             ++runs;
         }
     }
-    row(fmt::format("the library, {} runs", runs),
+    row(fmt::format("scenario library, {} runs", runs),
         fmt::format("{:.2f} s", static_cast<double>(clock_ns() - began) / 1e9), "under 2 s");
 }
 
@@ -340,12 +340,12 @@ std::int64_t thread_clock_ns() {
 void bench_real_log() {
     std::string folder = (std::filesystem::temp_directory_path() / "brokerscope-XXXXXX").string();
     if (mkdtemp(folder.data()) == nullptr) {
-        complain("brokerscope: no folder can be made in " + folder);
+        report_problem("cannot create the temporary directory " + folder);
         return;
     }
     std::vector<std::int64_t> follower, leader, tail;  // thousandths of the plain system call
     const auto share = [](std::int64_t plain, std::int64_t ours) { return plain * 1000 / ours; };
-    for (int round = 0; round < 7 && !was_interrupted(); ++round) {
+    for (int round = 0; round < 7 && (round == 0 || !was_interrupted()); ++round) {
         const LogBenchResult times = bench_log(folder, thread_clock_ns);
         follower.push_back(share(times.raw_write_ns, times.follower_ns));
         leader.push_back(share(times.raw_write_ns, times.leader_ns));
@@ -354,19 +354,19 @@ void bench_real_log() {
     const auto ratio = [](const std::vector<std::int64_t>& values) {
         return fmt::format("{:.2f}", static_cast<double>(median(values)) / 1000);
     };
-    row("log on real files / plain write", "", "");
-    row("  as a follower, 64 KiB batches", ratio(follower), "at least 0.80");
-    row("  as a leader, all validated", ratio(leader), "at least 0.65");
-    row("reading its tail / plain read", ratio(tail), "at least 0.90");
+    row("log append / raw write", "", "");
+    row("  follower, 64 KiB batches", ratio(follower), "at least 0.80");
+    row("  leader, with validation", ratio(leader), "at least 0.65");
+    row("log tail read / raw read", ratio(tail), "at least 0.90");
     for (const std::size_t bytes : {std::size_t{100}, std::size_t{1024}}) {
         std::vector<std::int64_t> log, leveldb;
-        for (int round = 0; round < 3 && !was_interrupted(); ++round) {
+        for (int round = 0; round < 3 && (round == 0 || !was_interrupted()); ++round) {
             const WriterBenchResult times = bench_writers(folder, bytes, thread_clock_ns);
             log.push_back(times.records * 1'000'000 / (times.log_ns / 1000));
             if (times.leveldb_ns)
                 leveldb.push_back(times.records * 1'000'000 / (*times.leveldb_ns / 1000));
         }
-        row(fmt::format("  records of {} bytes, by 100", bytes),
+        row(fmt::format("  {}-byte records, 100 per batch", bytes),
             millions(static_cast<std::uint64_t>(median(log))), "more than LevelDB");
         if (!leveldb.empty())
             row("  LevelDB", millions(static_cast<std::uint64_t>(median(leveldb))), "");
@@ -386,15 +386,15 @@ constexpr Benchmark benchmarks[] = {
 }  // namespace
 
 void add_bench(CLI::App& app, const Common&, int& exit) {
-    CLI::App* command = app.add_subcommand("bench", "the product's own benchmarks, as a table");
+    CLI::App* command = app.add_subcommand("bench", "Benchmark Brokerscope itself");
     auto name = std::make_shared<std::string>();
     std::vector<std::string> names;
     for (const Benchmark& benchmark : benchmarks) names.emplace_back(benchmark.name);
-    command->add_option("NAME", *name, "only this one")->check(CLI::IsMember(names));
+    command->add_option("NAME", *name, "Run only this benchmark")->check(CLI::IsMember(names));
     command->callback([&exit, name] {
         const std::string why = *name == "library" || name->empty() ? why_no_library() : "";
         if (!why.empty()) {
-            complain("brokerscope: " + why);
+            report_problem(why);
             exit = exit_bad_input;
             return;
         }

@@ -1,5 +1,6 @@
 #include "sim/cli/command.h"
 
+#include "core/base/printable.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/limits.h"
 #include "sim/session/library.h"
@@ -10,22 +11,21 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <charconv>
 #include <chrono>
-#include <csignal>
 #include <cstdio>
+#include <cstring>
 #include <expected>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
-#include <new>
+#include <memory>
 
 namespace brokerscope::sim::cli {
 
 namespace {
 
-volatile std::sig_atomic_t interrupted = 0;
 bool reader_has_left = false;
 
 std::int64_t milliseconds_now() {
@@ -39,7 +39,7 @@ std::string find_seed_fault(const std::string& text) {
     const char* const end = text.data() + text.size();
     const auto [stop, error] = std::from_chars(text.data(), end, seed);
     if (error == std::errc{} && stop == end) return {};
-    return fmt::format("{}: a seed is a whole number from 0 to {}", text, UINT64_MAX);
+    return fmt::format("{} is not a valid seed. Use an integer from 0 to {}.", text, UINT64_MAX);
 }
 
 /// The beginning of a file, by one byte longer than a scenario may be, so that a larger one shows.
@@ -59,29 +59,35 @@ std::optional<std::string> read_scenario(const std::string& path) {
     if (path == standard_input) {
         // Read once: a run with all variants asks for it again.
         static const std::optional<std::string> text = read_beginning("/dev/stdin");
-        if (!text) complain("brokerscope: standard input cannot be read");
+        if (!text) report_problem("cannot read standard input");
         return text;
     }
     std::error_code error;
+    if (is_trace_file(path)) {
+        report_problem(fmt::format(
+            "{} is a trace, not a scenario. Use it with trace, explain, replay, export or gui.",
+            path));
+        return std::nullopt;
+    }
     auto text = read_beginning(path);
     if (text) return text;
-    const char* why = std::filesystem::is_directory(path, error) ? "a folder: name a file in it"
-                      : std::filesystem::exists(path, error)     ? "cannot be read"
-                                                                 : "there is no such file";
-    complain(fmt::format("brokerscope: {}: {}", path, why));
+    const char* why =
+        std::filesystem::is_directory(path, error) ? "this is a directory, not a scenario file"
+        : std::filesystem::exists(path, error)     ? "cannot read the file; check its permissions"
+                                                   : "there is no such file";
+    report_problem(fmt::format("{}: {}", path, why));
     return std::nullopt;
 }
 
 }  // namespace
 
 void ScenarioChoice::add_to(CLI::App& command) {
-    command
-        .add_option("SCENARIO", name,
-                    "a path, the id of one in the library, or - for standard input")
+    command.add_option("SCENARIO", name, "A library scenario ID, a file, or - for standard input")
         ->required();
-    command.add_option("--seed", seed, "another seed than the file's")->check(find_seed_fault, "");
-    command.add_option("--variant", variant, "a variant of the file");
-    command.add_option("--set", sets, "PATH=VALUE: changes one value, as in a variant's `set`")
+    command.add_option("--seed", seed, "Override the scenario's seed")->check(find_seed_fault, "");
+    command.add_option("--variant", variant, "Use this variant of the scenario");
+    command
+        .add_option("--set", sets, "Override one value of the scenario: PATH=VALUE (repeatable)")
         ->allow_extra_args(false);
 }
 
@@ -93,25 +99,31 @@ void print(std::string_view text) {
 bool can_print() { return std::ferror(stdout) == 0; }
 
 void complain(std::string_view text) {
-    std::fprintf(stderr, "%.*s\n", static_cast<int>(text.size()), text.data());
+    std::fprintf(stderr, "%s\n", core::printable_lines(text).c_str());
 }
+
+void report_problem(std::string_view text) { complain("brokerscope: " + core::printable(text)); }
 
 bool flush_output() {
     errno = 0;
     if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0) return true;
     if (reader_has_left || errno == EPIPE) return true;
-    complain("brokerscope: the output could not be written");
+    report_problem("the output could not be written");
     return false;
 }
 
 std::optional<core::Bytes> read_file(const std::string& path) {
-    std::ifstream in(path, std::ios::binary);
-    std::string text((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
-    if (!in && text.empty()) {
-        complain(fmt::format("brokerscope: {}: cannot be read", path));
-        return std::nullopt;
+    const auto close = [](std::FILE* open) { (void)std::fclose(open); };
+    const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(path.c_str(), "rb"), close);
+    core::Bytes bytes;
+    std::array<std::byte, 65536> buffer{};
+    while (file && std::feof(file.get()) == 0 && std::ferror(file.get()) == 0) {
+        const std::size_t count = std::fread(buffer.data(), 1, buffer.size(), file.get());
+        bytes.insert(bytes.end(), buffer.data(), buffer.data() + count);
     }
-    return core::to_bytes(text);
+    if (file && std::ferror(file.get()) == 0) return bytes;
+    report_problem(fmt::format("{}: cannot read: {}", path, std::strerror(errno)));
+    return std::nullopt;
 }
 
 std::optional<LoadedScenario> load_with_text(const ScenarioChoice& choice) {
@@ -119,7 +131,7 @@ std::optional<LoadedScenario> load_with_text(const ScenarioChoice& choice) {
                           ? std::expected<std::string, std::string>(choice.name)
                           : find_scenario(choice.name);
     if (!path) {
-        complain("brokerscope: " + path.error());
+        report_problem(path.error());
         return std::nullopt;
     }
     auto text = read_scenario(*path);
@@ -127,10 +139,10 @@ std::optional<LoadedScenario> load_with_text(const ScenarioChoice& choice) {
     const std::string shown = *path == standard_input ? "standard input" : *path;
     auto loaded = scenario::load(*text, shown, {choice.variant, choice.sets, choice.seed});
     if (!loaded) {
-        for (const std::string& line : loaded.error().lines()) complain(line);
+        for (const std::string& line : loaded.error().lines()) complain(core::printable(line));
         return std::nullopt;
     }
-    for (const std::string& remark : loaded->remarks.lines) complain(remark);
+    for (const std::string& remark : loaded->remarks.lines) complain(core::printable(remark));
     return LoadedScenario{std::move(*loaded), std::move(*text), shown};
 }
 
@@ -146,9 +158,9 @@ bool has_room(const LoadedScenario& loaded) {
     if (there <= 0 || needed <= there) return true;
     const auto in_gib = [](std::int64_t bytes) { return static_cast<double>(bytes) / (1 << 30); };
     complain(
-        fmt::format("{}: its records take at least {:.0f} GiB of memory, and this machine has "
-                    "{:.0f} GiB: send fewer, or smaller ones",
-                    loaded.path, in_gib(needed), in_gib(there)));
+        fmt::format("{}: the records need at least {:.0f} GiB of memory, but this machine has "
+                    "{:.0f} GiB. Use fewer or smaller records.",
+                    core::printable(loaded.path), in_gib(needed), in_gib(there)));
     return false;
 }
 
@@ -162,33 +174,13 @@ TraceHeader trace_header(const LoadedScenario& scenario, const ScenarioChoice& c
     return header;
 }
 
-bool was_interrupted() { return interrupted != 0; }
-void forget_interruption() { interrupted = 0; }
-
-void watch_for_interruption() {
-    // Batch systems and launchers end a job by SIGTERM: what is done so far is kept then, too.
-    for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { interrupted = 1; });
-    // Output that goes nowhere is noticed where it is written.
-    std::signal(SIGPIPE, SIG_IGN);
-    std::signal(SIGXFSZ, SIG_IGN);
-}
-
-void watch_for_lack_of_memory() {
-    std::set_new_handler([] {
-        constexpr std::string_view text =
-            "brokerscope: there is no memory left for this run: send fewer records, or smaller "
-            "ones\n";
-        // Nothing that would ask for memory.
-        (void)!::write(STDERR_FILENO, text.data(), text.size());
-        ::_exit(exit_bad_input);
-    });
-}
-
 Progress::Progress(const Common& common, std::string what)
     : what_(std::move(what)),
       quiet_(common.quiet),
       terminal_(isatty(STDERR_FILENO) == 1),
-      began_ms_(milliseconds_now()) {}
+      began_ms_(milliseconds_now()) {
+    what_ = core::printable(what_);
+}
 
 Progress::~Progress() {
     if (shown_ && terminal_) std::fprintf(stderr, "\r\x1b[K");
@@ -202,28 +194,29 @@ bool Progress::is_due() const {
 
 void Progress::show(double done, std::string_view figures) {
     if (!is_due()) return;
+    const std::string details = core::printable(figures);
     const std::int64_t now = milliseconds_now();
     const std::int64_t elapsed = now - began_ms_;
     last_ms_ = now;
     shown_ = true;
     if (done <= 0) {
         if (terminal_)
-            std::fprintf(stderr, "\r\x1b[K%s", fmt::format("{}  {}", what_, figures).c_str());
+            std::fprintf(stderr, "\r\x1b[K%s", fmt::format("{}  {}", what_, details).c_str());
         else
-            complain(fmt::format("{}: {}", what_, figures));
+            complain(fmt::format("{}: {}", what_, details));
         return;
     }
     const double share = std::clamp(done, 0.001, 1.0);
     const auto left_s =
         static_cast<std::int64_t>(static_cast<double>(elapsed) * (1 - share) / share / 1000);
     if (!terminal_) {
-        complain(fmt::format("{}: {:.0f} %, {}, {} s left", what_, share * 100, figures, left_s));
+        complain(fmt::format("{}: {:.0f} %, {}, {} s left", what_, share * 100, details, left_s));
         return;
     }
     const auto bars = static_cast<std::size_t>(share * 30);
     std::fprintf(stderr, "\r\x1b[K%s",
                  fmt::format("{} [{:<30}] {:3.0f} %  {}  {} s left", what_, std::string(bars, '='),
-                             share * 100, figures, left_s)
+                             share * 100, details, left_s)
                      .c_str());
 }
 

@@ -48,8 +48,11 @@ struct ScenarioChoice {
 /// Everything goes to stdout through here; `flush_output` says whether it arrived. Who reads no
 /// further (`| head -1`) has got what he wanted: that is no failure.
 void print(std::string_view text);
-bool can_print();                      ///< false: what is printed from now on goes nowhere
-void complain(std::string_view text);  ///< a line on stderr
+bool can_print();  ///< false: what is printed from now on goes nowhere
+/// Prints lines on stderr. Control characters other than line feeds are escaped.
+void complain(std::string_view text);
+/// Prints `brokerscope: TEXT` on stderr as exactly one line, whatever `text` contains.
+void report_problem(std::string_view text);
 [[nodiscard]] bool flush_output();
 
 /// Loads it, or prints every error and returns nothing.

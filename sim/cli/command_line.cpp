@@ -1,13 +1,18 @@
 #include "sim/cli/command_line.h"
 
 #include "sim/cli/command.h"
+#include "sim/cli/early_exit.h"
+#include "sim/cli/output_files.h"
 #include "sim/session/version.h"
+
+#include <fmt/format.h>
 
 #include <unistd.h>
 
 #include <algorithm>
 #include <cstdlib>
 #include <optional>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -21,8 +26,8 @@ bool knows(const CLI::App& app, const std::string& word) {
         names.push_back(command->get_name());
     const std::vector<std::string_view> known(names.begin(), names.end());
     if (std::ranges::find(known, word) != known.end()) return true;
-    complain("brokerscope: there is no command \"" + word + "\"" +
-             scenario::did_you_mean(word, known) + " (--help lists them)");
+    report_problem("there is no command \"" + word + "\"" + scenario::did_you_mean(word, known) +
+                   " (see brokerscope --help)");
     return false;
 }
 
@@ -42,23 +47,50 @@ std::optional<std::vector<std::string>> words_for_window(int argc, char** argv) 
     return std::nullopt;
 }
 
+/// Narrower than CLI11's layout, so that every line fits a terminal.
+std::string top_level_help(const CLI::App* app, const std::string&, CLI::AppFormatMode) {
+    std::string help = fmt::format("{}\nUsage: {} [OPTIONS] SUBCOMMAND\n\nOptions:\n",
+                                   app->get_description(), app->get_name());
+    for (const CLI::Option* option : app->get_options())
+        help +=
+            fmt::format("  {:<13} {}\n", option->get_name(false, true), option->get_description());
+    help += "\nSubcommands:\n";
+    for (const CLI::App* command : app->get_subcommands([](const CLI::App*) { return true; }))
+        help += fmt::format("  {:<8} {}\n", command->get_name(), command->get_description());
+    return help;
+}
+
+/// Prints what CLI11 reports by exception: a usage error, the help or the version.
+int report_parse_result(const CLI::App& app, const CLI::ParseError& result) {
+    std::ostringstream out, errors;
+    const bool is_error = app.exit(result, out, errors) != 0;
+    print(out.str());
+    std::string message = errors.str();
+    if (message.ends_with('\n')) message.pop_back();
+    if (!message.empty()) complain(message);
+    return is_error ? exit_bad_input : exit_ok;
+}
+
 }  // namespace
 
 int run_command_line(int argc, char** argv) {
     watch_for_interruption();
     watch_for_lack_of_memory();
 
-    CLI::App app{"Brokerscope: a Kafka-compatible message queue in a deterministic world"};
+    CLI::App app{"Brokerscope: a Kafka-compatible message queue in a deterministic simulator"};
     app.name("brokerscope");
     app.require_subcommand(1);
     app.fallthrough();
-    app.set_version_flag("--version", "brokerscope " + std::string(product_version()));
+    app.set_help_flag("-h,--help", "Show this help and exit");
+    app.set_version_flag("--version", "brokerscope " + std::string(product_version()))
+        ->description("Show the version and exit");
 
     Common common;
-    app.add_flag("--json", common.json, "one JSON document on stdout");
-    app.add_flag("-q,--quiet", common.quiet, "print nothing but errors");
-    app.add_flag("-v,--verbose", common.verbose, "print more");
-    app.add_option("--lang", common.language, "en or zh")->check(CLI::IsMember({"en", "zh"}));
+    app.add_flag("--json", common.json, "Print one JSON document to stdout");
+    app.add_flag("-q,--quiet", common.quiet, "Print only errors");
+    app.add_flag("-v,--verbose", common.verbose, "Print more detail");
+    app.add_option("--lang", common.language, "Set the output language: en or zh")
+        ->check(CLI::IsMember({"en", "zh"}));
     common.colour = isatty(STDOUT_FILENO) == 1 && std::getenv("NO_COLOR") == nullptr;
 
     int exit = exit_ok;
@@ -67,6 +99,12 @@ int run_command_line(int argc, char** argv) {
           add_explain, add_trace, add_dump, add_replay, add_export, add_disk, add_bench, add_manual,
           add_serve, add_control, add_gui})
         add(app, common, exit);
+    // Set last: subcommands would inherit it.
+    app.formatter_fn(top_level_help);
+    // Runs before the subcommand does.
+    app.parse_complete_callback([&app] {
+        if (!check_output_files(app)) throw CLI::RuntimeError(exit_bad_input);
+    });
 
     if (const auto words = words_for_window(argc, argv)) return become_window(*words);
     // CLI11 would only say that a subcommand is required.
@@ -74,11 +112,16 @@ int run_command_line(int argc, char** argv) {
 
     try {
         app.parse(argc, argv);
-    } catch (const CLI::ParseError& error) {
-        // CLI11 reports by exceptions, also that help was asked for.
-        return app.exit(error) == 0 ? int{exit_ok} : int{exit_bad_input};
+    } catch (const CLI::ParseError& result) {
+        exit = report_parse_result(app, result);
+    } catch (...) {
+        exit_on_exception();
     }
-    if (was_interrupted()) exit = exit_interrupted;
+    if (was_interrupted()) {
+        (void)flush_output();
+        report_problem("interrupted");
+        return exit_interrupted;
+    }
     return flush_output() ? exit : std::max(exit, int{exit_not_as_expected});
 }
 

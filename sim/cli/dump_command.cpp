@@ -1,5 +1,6 @@
 // dump: files of a log directory, one by one or a folder of them, as lines.
 
+#include "core/base/printable.h"
 #include "sim/cli/command.h"
 #include "sim/tell/export/dump.h"
 
@@ -29,8 +30,9 @@ std::optional<std::vector<std::string>> files_under(const std::vector<std::strin
         for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error))
             if (entry->is_regular_file(error)) inside.push_back(entry->path().string());
         if (error || inside.empty()) {
-            complain(fmt::format("brokerscope: {}: {}", path,
-                                 error ? "cannot be read" : "there is no file in this folder"));
+            report_problem(fmt::format(
+                "{}: {}", path,
+                error ? "cannot read this directory" : "there is no file in this folder"));
             return std::nullopt;
         }
         std::ranges::sort(inside);
@@ -48,11 +50,13 @@ int dump_files(const Common& common, const std::vector<std::string>& paths) {
         if (was_interrupted() || !can_print()) break;
         const auto content = read_file(path);
         if (!content) return exit_bad_input;
-        if (many && !common.json) print(fmt::format("==> {} <==\n", path));
+        if (many && !common.json) print(fmt::format("==> {} <==\n", core::printable(path)));
         const DumpOutcome outcome =
             dump(path.substr(path.find_last_of('/') + 1), *content,
                  common.json ? DumpFormat::json : DumpFormat::lines,
-                 [](std::string_view line) { print(std::string(line) + "\n"); },
+                 [&](std::string_view line) {
+                     print((common.json ? std::string(line) : core::printable(line)) + "\n");
+                 },
                  {.path = path, .in_every_object = many});
         if (outcome == DumpOutcome::damaged) exit = std::max(exit, int{exit_not_as_expected});
         if (outcome == DumpOutcome::unrecognised) exit = std::max(exit, int{exit_bad_input});
@@ -64,9 +68,9 @@ int dump_files(const Common& common, const std::vector<std::string>& paths) {
 
 void add_dump(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command =
-        app.add_subcommand("dump", "decode segments, indexes, batches, checkpoints, snapshots");
+        app.add_subcommand("dump", "Decode segments, indexes, batches, checkpoints and snapshots");
     auto paths = std::make_shared<std::vector<std::string>>();
-    command->add_option("FILE", *paths, "files of a log directory, or the whole folder")
+    command->add_option("FILE", *paths, "Files from a Kafka log directory, or the directory itself")
         ->required();
     command->callback([&common, &exit, paths] { exit = dump_files(common, *paths); });
 }

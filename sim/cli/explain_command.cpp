@@ -1,6 +1,8 @@
 // explain: why a check found something, from the fault to the witness, in sentences.
 
+#include "core/base/printable.h"
 #include "sim/cli/command.h"
+#include "sim/cli/early_exit.h"
 #include "sim/cli/trace_source.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/session/recording.h"
@@ -46,24 +48,29 @@ std::vector<scenario::Scenario> other_forms(
 }
 
 /// A trace file explains the run that it holds, by its stored events.
-std::optional<Explained> read_trace_file(const std::string& path) {
-    auto stored = read_stored(path);
-    if (!stored) return std::nullopt;
+std::expected<Explained, Exit> read_trace_file(const std::string& path) {
+    auto stored = read_intact_trace(path);
+    if (!stored) return std::unexpected(stored.error());
+    if (!stored->has_ended())
+        report_problem(
+            fmt::format("warning: the run in {} was stopped early. Records that were still in "
+                        "flight may be reported as lost, and later findings are missing.",
+                        path));
     auto variants = other_forms(stored->scenario, [&](const std::string& variant) {
         return scenario_of(stored->trace.header, path, variant);
     });
     return Explained{Recording::of(std::move(*stored)), std::move(variants)};
 }
 
-std::optional<Explained> run_scenario(const ScenarioChoice& choice) {
+std::expected<Explained, Exit> run_scenario(const ScenarioChoice& choice) {
     const auto loaded = load_with_text(choice);
-    if (!loaded) return std::nullopt;
+    if (!loaded) return std::unexpected(exit_bad_input);
     Explained made;
     made.recording = Recording::make(loaded->scenario, {}, [] { return !was_interrupted(); });
-    if (!made.recording) return std::nullopt;
+    if (!made.recording) return std::unexpected(exit_bad_input);
     if (!made.recording->complaint().empty()) {
-        complain(fmt::format("{}: {}", loaded->path, made.recording->complaint()));
-        return std::nullopt;
+        complain(fmt::format("{}: {}", core::printable(loaded->path), made.recording->complaint()));
+        return std::unexpected(exit_bad_input);
     }
     made.variants = other_forms(loaded->scenario, [&](const std::string& variant) {
         return scenario::load(loaded->text, loaded->path, {variant, choice.sets, choice.seed});
@@ -71,12 +78,30 @@ std::optional<Explained> run_scenario(const ScenarioChoice& choice) {
     return made;
 }
 
+/// Titles, IDs and names in an explanation come from users and clients.
+Explanation with_printable_text(Explanation explanation) {
+    const auto escape = [](std::string& text) { text = core::printable(text); };
+    for (std::string* text : {&explanation.scenario, &explanation.variant, &explanation.title,
+                              &explanation.check, &explanation.headline})
+        escape(*text);
+    for (std::vector<Sentence>* part :
+         {&explanation.story, &explanation.why, &explanation.prevention, &explanation.logs_note})
+        for (Sentence& sentence : *part) escape(sentence.text);
+    for (LogLine& line : explanation.logs) escape(line.text);
+    for (MetricMove& metric : explanation.metrics) {
+        escape(metric.node);
+        escape(metric.mbean);
+    }
+    return explanation;
+}
+
 int explain_run(const Common& common, const ExplainOptions& options) {
+    exit_immediately_on_interruption();
     const auto is_trace = names_trace(options.choice);
     if (!is_trace) return exit_bad_input;
     const auto explained =
         *is_trace ? read_trace_file(options.choice.name) : run_scenario(options.choice);
-    if (!explained) return was_interrupted() ? exit_interrupted : exit_bad_input;
+    if (!explained) return explained.error();
     const Recording& recording = *explained->recording;
     TraceReader reader(recording.store());
     const scenario::Scenario whole = with_acts(recording.scenario());
@@ -87,23 +112,27 @@ int explain_run(const Common& common, const ExplainOptions& options) {
                  }},
                 {.check = options.check, .record = options.record, .language = common.language});
     if (!explanation) {
-        complain("brokerscope: " + explanation.error());
+        report_problem(explanation.error());
         return exit_bad_input;
     }
     print(common.json ? to_json(*explanation, 1) + "\n"
-                      : to_text(*explanation, common.language, common.colour));
-    return was_interrupted() ? int{exit_interrupted} : int{exit_ok};
+                      : to_text(with_printable_text(*explanation), common.language, common.colour));
+    return exit_ok;
 }
 
 }  // namespace
 
 void add_explain(CLI::App& app, const Common& common, int& exit) {
-    CLI::App* command = app.add_subcommand("explain", "why a check found something, in sentences");
+    CLI::App* command = app.add_subcommand("explain", "Explain what a check found and why");
     auto options = std::make_shared<ExplainOptions>();
     options->choice.add_to(*command);
-    auto* check = command->add_option("--check", options->check,
-                                      "the check to explain; also: failed, vacuous");
-    command->add_option("--record", options->record, "the life of one record: shop/3")
+    accept_trace(*command);
+    auto* check = command->add_option(
+        "--check", options->check,
+        "The check to explain, or failed (failed sends) or vacuous (faults with no effect)");
+    command
+        ->add_option("--record", options->record,
+                     "Explain what happened to one record, such as shop/3")
         ->excludes(check);
     command->callback([&common, &exit, options] { exit = explain_run(common, *options); });
 }

@@ -1,6 +1,7 @@
 // export: a run in the formats of other tools.
 
 #include "sim/cli/command.h"
+#include "sim/cli/early_exit.h"
 #include "sim/cli/export_picture.h"
 #include "sim/cli/trace_source.h"
 #include "sim/inspect/figure_series.h"
@@ -49,7 +50,7 @@ public:
         if (!file_) return exit_ok;
         const auto written = file_->finish();
         if (written) return exit_ok;
-        complain("brokerscope: " + written.error());
+        report_problem(written.error());
         return exit_not_as_expected;
     }
 
@@ -84,22 +85,22 @@ struct ToRun {
     std::optional<LoadedTrace> stored;
 };
 
-std::optional<ToRun> find_what_to_run(const ExportOptions& options) {
+std::expected<ToRun, Exit> find_what_to_run(const ExportOptions& options) {
     const auto is_trace = names_trace(options.choice);
-    if (!is_trace) return std::nullopt;
+    if (!is_trace) return std::unexpected(exit_bad_input);
     if (!*is_trace) {
         auto scenario = load(options.choice);
-        if (!scenario) return std::nullopt;
+        if (!scenario) return std::unexpected(exit_bad_input);
         return ToRun{std::move(*scenario), std::nullopt};
     }
-    auto stored = read_stored(options.choice.name);
-    if (!stored) return std::nullopt;
+    auto stored = read_intact_trace(options.choice.name);
+    if (!stored) return std::unexpected(stored.error());
     return ToRun{std::move(stored->scenario), std::move(stored->trace)};
 }
 
 bool has_booted(const Run& run) {
     if (run.boot_error().empty()) return true;
-    complain("brokerscope: the cluster was not up by time 0: " + run.boot_error());
+    report_problem("the cluster was not up by time 0: " + run.boot_error());
     return false;
 }
 
@@ -107,13 +108,12 @@ bool has_booted(const Run& run) {
 void complain_of_deviation(const ToRun& what, Run& run) {
     if (!what.stored) return;
     TraceReader again = run.recorder().reader();
-    if (const auto other = deviation(*what.stored, again))
-        complain("brokerscope: " + sentence(*other));
+    if (const auto other = deviation(*what.stored, again)) report_problem(sentence(*other));
 }
 
 int export_pcap(const ExportOptions& options) {
     auto what = find_what_to_run(options);
-    if (!what) return exit_bad_input;
+    if (!what) return what.error();
     if (options.decodable) cap_versions(what->scenario);
     Destination out(options.out);
     Run run(what->scenario);
@@ -132,7 +132,7 @@ int export_pcap(const ExportOptions& options) {
 
 int export_sqlite(const ExportOptions& options) {
     const auto what = find_what_to_run(options);
-    if (!what) return exit_bad_input;
+    if (!what) return what.error();
     constexpr core::Duration interval = core::milliseconds(100);
     Destination out(options.out);
     SqliteExport database;
@@ -152,11 +152,14 @@ int export_sqlite(const ExportOptions& options) {
 
 int export_dot(const ExportOptions& options) {
     if (options.record.empty()) {
-        complain("brokerscope: --to dot needs --record CLIENT/N, the record whose causes to draw");
+        report_problem(
+            "--to dot draws the causes of one record. Name it with --record, such as --record "
+            "shop/3.");
         return exit_bad_input;
     }
     const auto source = TraceSource::open(options.choice);
     if (!source) return exit_bad_input;
+    if (source->is_damaged()) return exit_not_as_expected;
     TraceReader reader(source->store());
     const TraceIndex index(reader);
     const auto life = life_of(reader, index, options.record);
@@ -167,6 +170,7 @@ int export_dot(const ExportOptions& options) {
 int export_jsonl(const ExportOptions& options) {
     const auto source = TraceSource::open(options.choice);
     if (!source) return exit_bad_input;
+    if (source->is_damaged()) return exit_not_as_expected;
     Destination out(options.out);
     TraceReader reader(source->store());
     (void)sim::export_jsonl(reader, [&](core::BytesView bytes) { return out.write(bytes); });
@@ -174,16 +178,18 @@ int export_jsonl(const ExportOptions& options) {
 }
 
 /// What pictures are made of: a run that ends now, or what a trace file holds.
-std::shared_ptr<const Recording> record(const ScenarioChoice& choice) {
+std::expected<std::shared_ptr<const Recording>, Exit> record(const ScenarioChoice& choice) {
     const auto is_trace = names_trace(choice);
-    if (!is_trace) return nullptr;
+    if (!is_trace) return std::unexpected(exit_bad_input);
     if (*is_trace) {
-        auto stored = read_stored(choice.name);
-        return stored ? Recording::of(std::move(*stored)) : nullptr;
+        auto stored = read_intact_trace(choice.name);
+        if (!stored) return std::unexpected(stored.error());
+        return Recording::of(std::move(*stored));
     }
     auto scenario = load(choice);
-    if (!scenario) return nullptr;
-    return Recording::make(std::move(*scenario), {}, [] { return !was_interrupted(); });
+    auto recording = scenario ? Recording::make(std::move(*scenario)) : nullptr;
+    if (!recording) return std::unexpected(exit_bad_input);
+    return recording;
 }
 
 int export_picture(const ExportOptions& options) {
@@ -193,10 +199,11 @@ int export_picture(const ExportOptions& options) {
         if (page) return write_whole(*page, options.out);
         return was_interrupted() ? exit_interrupted : exit_bad_input;
     }
-    const auto recording = record(options.choice);
-    if (!recording) return was_interrupted() ? exit_interrupted : exit_bad_input;
+    const auto recorded = record(options.choice);
+    if (!recorded) return recorded.error();
+    const std::shared_ptr<const Recording>& recording = *recorded;
     if (!recording->complaint().empty()) {
-        complain("brokerscope: " + recording->complaint());
+        report_problem(recording->complaint());
         return exit_bad_input;
     }
     if (is_page) return write_whole(html_of(*recording, options.picture), options.out);
@@ -205,13 +212,13 @@ int export_picture(const ExportOptions& options) {
 }
 
 int export_run(const Common& common, const ExportOptions& options) {
+    exit_immediately_on_interruption();
     if (common.json && options.to != "jsonl") {
-        complain(
-            "brokerscope: export has no --json: --to says the format, and jsonl is JSON lines");
+        report_problem("export has no --json option. Use --to jsonl for JSON Lines.");
         return exit_bad_input;
     }
     if (options.decodable && options.to != "pcap") {
-        complain("brokerscope: --decodable goes with --to pcap");
+        report_problem("--decodable applies only to --to pcap");
         return exit_bad_input;
     }
     if (options.to == "pcap") return export_pcap(options);
@@ -224,24 +231,32 @@ int export_run(const Common& common, const ExportOptions& options) {
 }  // namespace
 
 void add_export(CLI::App& app, const Common& common, int& exit) {
-    CLI::App* command = app.add_subcommand("export", "a run in the formats of other tools");
+    CLI::App* command =
+        app.add_subcommand("export", "Export a run as pcap, JSONL, SQLite, DOT, SVG or HTML");
     auto options = std::make_shared<ExportOptions>();
     options->choice.add_to(*command);
-    command->add_option("--to", options->to, "the format")
+    accept_trace(*command);
+    command->add_option("--to", options->to, "The output format")
         ->required()
         ->check(CLI::IsMember({"pcap", "jsonl", "sqlite", "dot", "svg", "html"}));
-    command->add_option("--out", options->out, "a file (default: stdout)");
+    command->add_option("--out", options->out, "Write to this file (default: stdout)");
     command->add_flag("--decodable", options->decodable,
-                      "pcap: clients speak no newer versions than Wireshark 4.0 decodes");
-    command->add_option("--record", options->record, "dot: the record whose causes to draw");
-    command->add_option("--at", options->picture.at, "svg: when, 1.5s or #812 (default: the end)");
-    command->add_option("--view", options->picture.view, "svg: what is drawn")
+                      "For pcap: limit clients to API versions that Wireshark 4.0 decodes");
+    command->add_option("--record", options->record,
+                        "For dot: draw the causes of this record, such as shop/3");
+    command->add_option("--at", options->picture.at,
+                        "For svg: the time (1.5s) or event (#812) to draw (default: the end)");
+    command
+        ->add_option("--view", options->picture.view, "For svg: the view to draw (default: stage)")
         ->check(CLI::IsMember({"stage", "logs", "timeline"}));
-    command->add_option("--theme", options->picture.theme, "svg, html: their colours")
+    command
+        ->add_option("--theme", options->picture.theme,
+                     "For svg and html: the color theme (default: light)")
         ->check(CLI::IsMember({"light", "dark", "projector"}));
-    command->add_option("--size", options->picture.size, "svg: 1280x720");
+    command->add_option("--size", options->picture.size,
+                        "For svg: the size in pixels (default: 1280x720)");
     command->add_flag("--no-lesson", options->picture.without_lesson,
-                      "html: the run alone, also if it has a lesson");
+                      "For html: export only the run, without the scenario's lesson");
     command->callback([&common, &exit, options] {
         options->picture.language = common.language;
         exit = export_run(common, *options);

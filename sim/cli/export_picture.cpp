@@ -43,12 +43,12 @@ std::optional<scene::Moment> moment_at(scene::Camera& camera, const Recording& r
         const char* end = text.data() + text.size();
         const auto parsed = std::from_chars(text.data() + 1, end, id);
         if (parsed.ec != std::errc{} || parsed.ptr != end) {
-            complain(fmt::format("brokerscope: {}: not an event (try #812)", text));
+            report_problem(fmt::format("--at {}: expected an event number, such as #812", text));
             return std::nullopt;
         }
         const std::size_t place = reader.lower_bound(trace::EventId{id});
         if (place == reader.size()) {
-            complain(fmt::format("brokerscope: the run has no event {}", text));
+            report_problem(fmt::format("the run has no event {}", text));
             return std::nullopt;
         }
         const core::Instant time = reader.at(place).time;
@@ -56,7 +56,8 @@ std::optional<scene::Moment> moment_at(scene::Camera& camera, const Recording& r
     }
     const auto time = scenario::parse_duration(text);
     if (!time) {
-        complain(fmt::format("brokerscope: {}: not a time (try 1.5s)", text));
+        report_problem(
+            fmt::format("--at {}: expected a time, such as 1.5s, or an event, such as #812", text));
         return std::nullopt;
     }
     return camera.at(std::min(core::Instant{time->ns}, recording.end()));
@@ -84,7 +85,8 @@ scene::DrawList timeline_of(scene::Camera& camera, const scene::Moment& moment,
 std::optional<std::string> svg_of(const Recording& recording, const PictureOptions& options) {
     const auto size = parse_size(options.size);
     if (!size) {
-        complain(fmt::format("brokerscope: {}: not a size (try 1280x720)", options.size));
+        report_problem(fmt::format("--size {}: expected WIDTHxHEIGHT, from 200x100 to 10000x10000",
+                                   options.size));
         return std::nullopt;
     }
     scene::Camera camera(recording.scenario(), recording.store(), recording.index(),

@@ -16,9 +16,9 @@ namespace brokerscope::sim::cli {
 int become_window(const std::vector<std::string>& arguments) {
     const std::string program = program_folder() + "/brokerscope-gui";
     if (access(program.c_str(), X_OK) != 0) {
-        complain(
-            fmt::format("brokerscope: the window is not there: no program {}. The package "
-                        "brokerscope-gui brings it; in a checkout `./dev run` builds it",
+        report_problem(
+            fmt::format("the GUI is not installed: {} is missing. Install the brokerscope-gui "
+                        "package, or build it with `./dev run` in a checkout.",
                         program));
         return exit_bad_input;
     }
@@ -28,14 +28,13 @@ int become_window(const std::vector<std::string>& arguments) {
     for (std::string& word : words) raw.push_back(word.data());
     raw.push_back(nullptr);
     execv(program.c_str(), raw.data());
-    complain(fmt::format("brokerscope: {} does not start: {}", program, std::strerror(errno)));
+    report_problem(fmt::format("cannot start {}: {}", program, std::strerror(errno)));
     return exit_bad_input;
 }
 
 void add_gui(CLI::App& app, const Common&, int& exit) {
     // For the list of commands: main knows `gui` before anything else reads the words behind it.
-    CLI::App* command = app.add_subcommand(
-        "gui", "the window; takes what brokerscope-gui takes (gui --help lists it)");
+    CLI::App* command = app.add_subcommand("gui", "Open the GUI (options: gui --help)");
     command->callback([&exit] { exit = become_window({}); });
 }
 

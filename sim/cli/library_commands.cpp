@@ -1,6 +1,7 @@
 // list, show, schema: the library and the language.
 
 #include "core/base/fixes.h"
+#include "core/base/printable.h"
 #include "sim/cli/command.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/forms.h"
@@ -28,28 +29,34 @@ struct ListOptions {
     bool fixes = false;
 };
 
+std::string json_text(const Json& json) {
+    return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
 std::string_view fix_text(core::Fix fix) {
     switch (fix) {
-        case core::Fix::kafka_3968:
-            return "a log that is flushed syncs the names of its files, too";
-        case core::Fix::kafka_5211: return "consumers stop at a damaged batch, and do not skip it";
-        case core::Fix::kafka_12257:
-            return "clients believe the leader epochs of a topic that was made anew";
+        case core::Fix::kafka_3968: return "flushing a log also fsyncs its directory";
+        case core::Fix::kafka_5211:
+            return "consumers stop at a corrupt batch instead of skipping it";
+        case core::Fix::kafka_12257: return "clients accept the leader epochs of a recreated topic";
         case core::Fix::kafka_14196:
-            return "a consumer that gives its partitions up reads on no more while it commits";
+            return "a consumer stops fetching from revoked partitions while it commits their "
+                   "offsets";
         case core::Fix::kafka_15583:
-            return "min.insync.replicas is at most the number of copies; below it the high "
-                   "watermark stands still";
+            return "min.insync.replicas is capped at the replication factor; with a smaller ISR, "
+                   "the high watermark does not advance";
         case core::Fix::kafka_19012:
-            return "producers use the memory of a request again only when it was answered";
-        case core::Fix::kip_211: return "offsets of a group that has members do not grow old";
-        case core::Fix::kip_320: return "consumers notice that their position was truncated away";
+            return "producers reuse a request's buffer only after the response arrives";
+        case core::Fix::kip_211:
+            return "committed offsets do not expire while the group has members";
+        case core::Fix::kip_320: return "consumers detect log truncation";
         case core::Fix::kip_794:
-            return "records without a key are spread by bytes, and a slow broker gets fewer";
-        case core::Fix::kip_841: return "a fenced replica may not enter the ISR";
-        case core::Fix::kip_903:
-            return "a replica enters the ISR only under its present broker epoch";
-        case core::Fix::kip_966: return "eligible leader replicas: the last one standing";
+            return "the sticky partitioner switches partitions by bytes and sends less to slow "
+                   "brokers";
+        case core::Fix::kip_841: return "a fenced replica cannot join the ISR";
+        case core::Fix::kip_903: return "a replica with a stale broker epoch cannot join the ISR";
+        case core::Fix::kip_966:
+            return "eligible leader replicas (ELR) can become leader when the ISR is empty";
     }
     UNREACHABLE("a fix without a text");
 }
@@ -63,7 +70,7 @@ int list_fixes(const Common& common) {
         else
             print(fmt::format("{:<12} {}\n", to_string(fix), fix_text(fix)));
     }
-    if (common.json) print(json.dump(2) + "\n");
+    if (common.json) print(json_text(json));
     return exit_ok;
 }
 
@@ -103,14 +110,14 @@ int show(const Common& common, const ScenarioChoice& choice) {
     scenario::Diagnostics diagnostics({choice.name});
     const auto document = scenario::parse_document(yaml, 0, diagnostics);
     ASSERT(document.has_value(), "what we write can be read");
-    print(json_of(*document).dump(2) + "\n");
+    print(json_text(json_of(*document)));
     return exit_ok;
 }
 
 int list(const Common& common, const ListOptions& options) {
     if (options.fixes) return list_fixes(common);
     if (const std::string why = why_no_library(); !why.empty()) {
-        complain("brokerscope: " + why);
+        report_problem(why);
         return exit_bad_input;
     }
     Json json = Json::array();
@@ -119,7 +126,7 @@ int list(const Common& common, const ListOptions& options) {
     for (const LibraryEntry& entry : list_library(library_folder())) {
         const auto loaded = scenario::load_file(entry.path);
         if (!loaded) {
-            for (const std::string& line : loaded.error().lines()) complain(line);
+            for (const std::string& line : loaded.error().lines()) complain(core::printable(line));
             return exit_bad_input;
         }
         groups.insert(loaded->group);
@@ -137,42 +144,45 @@ int list(const Common& common, const ListOptions& options) {
                             {"variants", std::move(variants)}});
             continue;
         }
-        if (loaded->group != group) print((group.empty() ? "" : "\n") + loaded->group + "\n");
+        if (loaded->group != group)
+            print((group.empty() ? "" : "\n") + core::printable(loaded->group) + "\n");
         group = loaded->group;
-        print(fmt::format("  {:<26} {}\n", loaded->id, loaded->title.in(common.language)));
-        if (!names.empty()) print(fmt::format("  {:<26} variants: {}\n", "", names));
+        print(fmt::format("  {:<26} {}\n", core::printable(loaded->id),
+                          core::printable(loaded->title.in(common.language))));
+        if (!names.empty())
+            print(fmt::format("  {:<26} variants: {}\n", "", core::printable(names)));
     }
     if (!options.group.empty() && !groups.contains(options.group)) {
         const std::vector<std::string_view> known(groups.begin(), groups.end());
-        complain(fmt::format("brokerscope: there is no group \"{}\"{} ({})", options.group,
-                             scenario::did_you_mean(options.group, known),
-                             fmt::join(groups, ", ")));
+        report_problem(fmt::format("there is no group \"{}\"{} ({})", options.group,
+                                   scenario::did_you_mean(options.group, known),
+                                   fmt::join(groups, ", ")));
         return exit_bad_input;
     }
-    if (common.json) print(json.dump(2) + "\n");
+    if (common.json) print(json_text(json));
     return exit_ok;
 }
 
 }  // namespace
 
 void add_list(CLI::App& app, const Common& common, int& exit) {
-    CLI::App* command = app.add_subcommand("list", "the library: id, group, title, variants");
+    CLI::App* command = app.add_subcommand("list", "List the scenarios and their variants");
     auto options = std::make_shared<ListOptions>();
-    command->add_option("--group", options->group, "only this group");
-    command->add_flag("--fixes", options->fixes, "what `without` can take out");
+    command->add_option("--group", options->group, "List only the scenarios in this group");
+    command->add_flag("--fixes", options->fixes,
+                      "List the Kafka fixes that a scenario's `without` key can disable");
     command->callback([&common, &exit, options] { exit = list(common, *options); });
 }
 
 void add_show(CLI::App& app, const Common& common, int& exit) {
-    CLI::App* command =
-        app.add_subcommand("show", "a scenario resolved: every default filled in, as YAML");
+    CLI::App* command = app.add_subcommand("show", "Print a scenario as YAML, with all defaults");
     auto choice = std::make_shared<ScenarioChoice>();
     choice->add_to(*command);
     command->callback([&common, &exit, choice] { exit = show(common, *choice); });
 }
 
 void add_schema(CLI::App& app, const Common&, int& exit) {
-    CLI::App* command = app.add_subcommand("schema", "JSON Schema of the scenario file");
+    CLI::App* command = app.add_subcommand("schema", "Print the JSON Schema for scenario files");
     command->callback([&exit] {
         print(scenario::json_schema() + "\n");
         exit = exit_ok;

@@ -14,51 +14,55 @@ namespace brokerscope::sim::cli {
 namespace {
 
 constexpr std::string_view beginning = R"(.SH NAME
-brokerscope \- a Kafka\-compatible message queue in a deterministic world
+brokerscope \- a Kafka\-compatible message queue in a deterministic simulator
 .SH SYNOPSIS
 .B brokerscope
 .RI [ OPTIONS ] " COMMAND " [ ARGUMENTS ]
 .SH DESCRIPTION
-Runs a cluster of message brokers with its clients in a simulated world, lets the faults of a
-scenario strike it, judges what came of it, and explains why. The same scenario and seed give the
-same run, event by event.
+Brokerscope runs a cluster of Kafka\-compatible brokers and their clients in a simulator. It injects
+the faults that a scenario describes, checks the results and explains them. The same scenario and
+seed always produce the same run, event for event.
 .PP
-A SCENARIO is the id of one in the library
-.RB ( "brokerscope list" )
-or a YAML file. The window is
+SCENARIO is the ID of a library scenario (see
+.BR "brokerscope list" ),
+a YAML file, or \- for standard input. The GUI is
 .BR brokerscope\-gui (1).
 .SH OPTIONS
 .TP
 .B \-h,\-\-help
-Help; behind a COMMAND, for that command.
+Show help and exit. After a COMMAND, show the help for that command.
 )";
 
 constexpr std::string_view end = R"(.SH ENVIRONMENT
 .TP
 .B BROKERSCOPE_SCENARIOS
-The folder of the library: GROUP/ID.yaml, course.yaml, glossary.yaml. Where it is not set, the
-library lies in ../share/brokerscope/scenarios, seen from the folder of the program; a program that
-was built and not installed uses the scenarios of its checkout.
+The directory of the scenario library, which contains GROUP/ID.yaml, course.yaml and glossary.yaml.
+The default is ../share/brokerscope/scenarios, relative to the executable. An executable that was
+built but not installed uses the scenarios in its checkout.
 .TP
 .B NO_COLOR
-No colour, also on a terminal.
+Disable color, even on a terminal.
+.SH OUTPUT FILES
+No command overwrites one of its own inputs. An output file is replaced only when the new contents
+are complete, so an interruption, a full disk or a lack of memory leaves the old file intact.
+Symbolic links are followed. /dev/stdout, FIFOs and devices are written in place.
 .SH EXIT STATUS
 .TP
 .B 0
-Everything asked for holds.
+Success: every check had the expected result.
 .TP
 .B 1
-A check did not find what was expected, a fault did nothing, a replay differs, a file is damaged
-after a good beginning, or output could not be written.
+A check failed, a fault had no effect, a replay differs, a file is truncated or damaged, a sweep is
+missing shards, or output could not be written.
 .TP
 .B 2
-Bad usage or bad input, or no library; nothing was run.
+Invalid usage or input, no scenario library, or not enough memory.
 .TP
 .B 3
-An invariant of the core was broken, or a run was not deterministic.
+A bug in Brokerscope: a core invariant was violated, or a run was not deterministic.
 .TP
 .B 130
-Interrupted; what was done so far is printed.
+Interrupted by SIGINT (Ctrl\-C), SIGTERM or SIGHUP.
 .SH EXAMPLES
 .nf
 brokerscope run dup\-lost\-response
@@ -118,8 +122,8 @@ std::string manual_page(const CLI::App& app) {
 }  // namespace
 
 void add_manual(CLI::App& app, const Common&, int& exit) {
-    CLI::App* command = app.add_subcommand(
-        "manual", "this manual page; where it is not installed: brokerscope manual | man -l -");
+    CLI::App* command =
+        app.add_subcommand("manual", "Print the man page (brokerscope manual | man -l -)");
     command->callback([&app, &exit] {
         print(manual_page(app));
         exit = exit_ok;

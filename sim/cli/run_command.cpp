@@ -1,8 +1,10 @@
 // run: what happened to whom, each check with expected and found, the verdict; with --compare the
 // figures of several runs.
 
+#include "core/base/printable.h"
 #include "sim/cli/command.h"
 #include "sim/cli/compared_runs.h"
+#include "sim/cli/output_files.h"
 #include "sim/cli/verdict.h"
 #include "sim/run/run.h"
 #include "sim/scenario/forms.h"
@@ -40,7 +42,7 @@ std::string command_line(const ScenarioChoice& choice, std::uint64_t seed) {
     std::string line = fmt::format("brokerscope run {} --seed {}", choice.name, seed);
     if (!choice.variant.empty()) line += " --variant " + choice.variant;
     for (const std::string& set : choice.sets) line += fmt::format(" --set '{}'", set);
-    return line;
+    return core::printable(line);
 }
 
 struct Finished {
@@ -87,21 +89,22 @@ std::optional<Finished> run_one(const Common& common, const std::string& trace_f
         while (run.now() < until && go_on())
             if (!run.run_until(std::min(until, run.now() + core::milliseconds(100)))) break;
     if (!run.boot_error().empty()) {
-        complain(
-            fmt::format("{}: the cluster was not up by time 0: {}", loaded.path, run.boot_error()));
+        complain(fmt::format("{}: the cluster was not up by time 0: {}",
+                             core::printable(loaded.path), run.boot_error()));
         return std::nullopt;
     }
     Finished finished{run.report()};
     finished.exit = was_interrupted() ? int{exit_interrupted} : exit_code(finished.report);
     if (finished.report.verdict == RunVerdict::invariant_broken)
         complain("replay: " + replay_line());
-    if (!trace_file.empty()) {
+    const bool is_partial = finished.report.verdict == RunVerdict::incomplete || !run.has_ended();
+    if (!trace_file.empty() && !(is_partial && keeps_existing_file(trace_file))) {
         run.recorder().finish();
         TraceHeader header = trace_header(loaded, choice);
         add_findings(run, header);
         const auto saved = save_trace(trace_file, header, run.recorder().store());
         if (!saved) {
-            complain("brokerscope: " + saved.error());
+            report_problem(saved.error());
             finished.exit = std::max(finished.exit, int{exit_not_as_expected});
         }
     }
@@ -155,7 +158,7 @@ int compare(const Common& common, const RunFlags& options, core::Instant until) 
     auto columns = columns_of(options);
     if (!columns) return exit_bad_input;
     if (columns->size() < 2) {
-        complain("brokerscope: --compare names nothing but the run itself");
+        report_problem("--compare needs a variant or a setting that differs from the run itself");
         return exit_bad_input;
     }
     int exit = exit_ok;
@@ -193,8 +196,8 @@ int run(const Common& common, const RunFlags& options) {
     if (!options.until.empty()) {
         const auto time = scenario::parse_duration(options.until);
         if (!time) {
-            complain(
-                fmt::format("brokerscope: --until {}: not a duration (try 1.5s)", options.until));
+            report_problem(
+                fmt::format("--until {}: expected a duration, such as 1.5s", options.until));
             return exit_bad_input;
         }
         until = core::Instant{0} + *time;
@@ -208,6 +211,7 @@ int run(const Common& common, const RunFlags& options) {
     tell(common, story->report, "");
     if (options.all_variants) {
         const auto scenario = load(options.choice);
+        if (!scenario) return exit_bad_input;
         for (const scenario::VariantInfo& variant : scenario->variants) {
             if (was_interrupted()) break;
             ScenarioChoice choice = options.choice;
@@ -226,18 +230,20 @@ int run(const Common& common, const RunFlags& options) {
 }  // namespace
 
 void add_run(CLI::App& app, const Common& common, int& exit) {
-    CLI::App* command = app.add_subcommand("run", "run a scenario and judge it");
+    CLI::App* command = app.add_subcommand("run", "Run a scenario and check the results");
     auto options = std::make_shared<RunFlags>();
     options->choice.add_to(*command);
-    command->add_flag("--all-variants", options->all_variants, "the story and all its variants")
+    command
+        ->add_flag("--all-variants", options->all_variants,
+                   "Run the base scenario and all its variants")
         ->excludes("--variant");
     command
         ->add_option("--compare", options->compare,
-                     "a table of figures beside those of a variant, or of a change: PATH=VALUE, or "
-                     "several with ; between them")
+                     "Compare metrics with a variant, or with changed settings: "
+                     "PATH=VALUE;PATH=VALUE (repeatable)")
         ->allow_extra_args(false);
-    command->add_option("--trace", options->trace_file, "keep the trace in this file");
-    command->add_option("--until", options->until, "stop at this virtual time");
+    command->add_option("--trace", options->trace_file, "Save the trace to this file");
+    command->add_option("--until", options->until, "Stop at this virtual time");
     command->callback([&common, &exit, options] { exit = run(common, *options); });
 }
 

@@ -1,12 +1,13 @@
 // shrink: the smallest scenario that still breaks the same check.
 
+#include "core/base/printable.h"
 #include "sim/cli/command.h"
+#include "sim/cli/output_files.h"
 #include "sim/search/crew.h"
 #include "sim/search/shrink.h"
 
 #include <fmt/format.h>
 
-#include <fstream>
 #include <memory>
 
 namespace brokerscope::sim::cli {
@@ -27,38 +28,35 @@ int shrink(const Common& common, const ShrinkFlags& options) {
     const auto shrunk =
         sim::shrink(std::move(*loaded),
                     {.check = options.check, .workers = options.jobs, .go_on = [&](auto runs) {
-                         progress.show(0, fmt::format("{} smaller ones tried", runs));
+                         progress.show(0, fmt::format("{} candidates tried", runs));
                          return !was_interrupted();
                      }});
     if (!shrunk) {
-        complain(fmt::format("brokerscope: nothing to shrink: {}", shrunk.error()));
-        return was_interrupted() ? exit_interrupted : exit_not_as_expected;
+        if (was_interrupted()) return exit_interrupted;
+        report_problem(fmt::format("nothing to shrink: {}", shrunk.error()));
+        return exit_not_as_expected;
     }
     if (!common.quiet)
-        complain(fmt::format("still finds {}; {} scenarios tried", shrunk->found, shrunk->runs));
-    if (options.out.empty()) {
+        complain(fmt::format("the minimized scenario still triggers {} ({} candidates tried)",
+                             core::printable(shrunk->found), shrunk->runs));
+    if (options.out.empty() || keeps_existing_file(options.out)) {
         print(shrunk->text);
         return exit_ok;
     }
-    std::ofstream out(options.out, std::ios::binary);
-    out << shrunk->text;
-    out.close();
-    if (out) return exit_ok;
-    complain(fmt::format("brokerscope: {}: cannot be written", options.out));
-    return exit_not_as_expected;
+    return write_output_file(options.out, shrunk->text) ? exit_ok : exit_not_as_expected;
 }
 
 }  // namespace
 
 void add_shrink(CLI::App& app, const Common& common, int& exit) {
-    CLI::App* command =
-        app.add_subcommand("shrink", "the smallest scenario that still breaks the same check");
+    CLI::App* command = app.add_subcommand("shrink", "Minimize a scenario that fails a check");
     auto options = std::make_shared<ShrinkFlags>();
     options->choice.add_to(*command);
     command->add_option("--check", options->check,
-                        "the check or invariant that must go on finding");
-    command->add_option("--out", options->out, "write the scenario here");
-    command->add_option("--jobs", options->jobs, "processes at a time")
+                        "The check or invariant that the result must still trigger");
+    command->add_option("--out", options->out,
+                        "Write the minimized scenario to this file (default: stdout)");
+    command->add_option("--jobs", options->jobs, "The number of worker processes")
         ->check(CLI::Range(1, 1024))
         ->capture_default_str();
     command->callback([&common, &exit, options] { exit = shrink(common, *options); });

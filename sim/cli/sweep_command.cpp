@@ -1,6 +1,8 @@
 // sweep: many seeds at once. merge: what several machines found.
 
+#include "core/base/printable.h"
 #include "sim/cli/command.h"
+#include "sim/cli/output_files.h"
 #include "sim/search/crew.h"
 #include "sim/search/ordinary_scenario.h"
 #include "sim/search/sweep.h"
@@ -11,7 +13,6 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <fstream>
 #include <memory>
 
 namespace brokerscope::sim::cli {
@@ -37,7 +38,7 @@ struct SweepFlags {
 };
 
 int refuse(std::string_view why) {
-    complain(fmt::format("brokerscope: {}", why));
+    report_problem(why);
     return exit_bad_input;
 }
 
@@ -51,34 +52,20 @@ std::string shell_word(const std::string& word) {
     return quoted + "'";
 }
 
-/// Replaces the file at once, so that whoever stops us finds the old one or the new one whole.
-bool write_file(const std::string& path, std::string_view text) {
-    std::error_code ignored;
-    const bool is_special = fs::exists(path, ignored) && !fs::is_regular_file(path, ignored);
-    const std::string target = is_special ? path : path + ".new";
-    std::ofstream out(target, std::ios::binary);
-    out << text;
-    out.close();
-    std::error_code failed;
-    if (out && !is_special) fs::rename(target, path, failed);
-    if (out && !failed) return true;
-    if (!is_special) fs::remove(target, ignored);
-    complain(fmt::format("brokerscope: {}: cannot be written", path));
-    return false;
-}
-
-std::expected<Tally, std::string> read_tally_file(const std::string& path) {
-    std::ifstream in(path, std::ios::binary);
-    const std::string text((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
-    if (!in) return std::unexpected(path + ": cannot be read");
-    auto tally = read_tally(text);
-    if (!tally) return std::unexpected(path + ": " + tally.error());
-    return tally;
+/// Prints an error and returns nothing if the file is not a sweep result.
+std::optional<Tally> read_tally_file(const std::string& path) {
+    const auto bytes = read_file(path);
+    if (!bytes) return std::nullopt;
+    auto tally = read_tally(core::as_text(*bytes));
+    if (tally) return std::move(*tally);
+    report_problem(path + ": " + tally.error());
+    return std::nullopt;
 }
 
 int exit_code(const Tally& tally) {
     switch (tally.verdict()) {
-        case SweepVerdict::as_expected: return exit_ok;
+        case SweepVerdict::as_expected:
+            return tally.lacks_shards() ? exit_not_as_expected : exit_ok;
         case SweepVerdict::vacuous:
         case SweepVerdict::not_as_expected: return exit_not_as_expected;
         case SweepVerdict::invariant_broken: return exit_broken;
@@ -95,8 +82,9 @@ bool tell_tally(const Common& common, const Tally& tally, const std::string& jun
     else
         for (const ScenarioTally& scenario : tally.scenarios)
             for (const auto& [what, finding] : scenario.findings)
-                complain(fmt::format("{}: {}", what, scenario.replay_of(finding.seeds.front())));
-    return junit.empty() || write_file(junit, to_junit(tally));
+                complain(core::printable(
+                    fmt::format("{}: {}", what, scenario.replay_of(finding.seeds.front()))));
+    return junit.empty() || keeps_existing_file(junit) || write_output_file(junit, to_junit(tally));
 }
 
 /// A folder's scenarios: those that lie in it, or a library's, which lie one below. A name that is
@@ -150,7 +138,7 @@ std::optional<std::vector<SweptScenario>> scenarios_of(const SweepFlags& options
     for (const std::string& name : options.names) {
         const std::vector<std::string> found = scenarios_in(name);
         if (found.empty()) {
-            refuse(fmt::format("no scenario in {}", name));
+            refuse(fmt::format("there is no scenario in {}", name));
             return std::nullopt;
         }
         for (const std::string& each : found)
@@ -174,14 +162,15 @@ public:
                 static_cast<double>(now.done) / static_cast<double>(now.total),
                 fmt::format("{:.0f} runs/s, {} failed", static_cast<double>(now.done) / seconds,
                             now.tally.failures()));
-        if (!out_.empty() && time - kept_ > std::chrono::seconds(5)) {
-            keep(now.tally);
+        if (time - kept_ > std::chrono::seconds(5)) {
+            // A pipe or a log gets only the final result.
+            if (is_ordinary_file(out_)) keep(now.tally);
             kept_ = time;
         }
         return !was_interrupted() && could_write_;
     }
     void keep(const Tally& tally) {
-        if (!out_.empty()) could_write_ = write_file(out_, to_json(tally)) && could_write_;
+        if (!out_.empty()) could_write_ = write_output_file(out_, to_json(tally)) && could_write_;
     }
     bool could_write() const { return could_write_; }
 
@@ -191,8 +180,9 @@ private:
         std::string found = outcome.example.empty() ? outcome.what : outcome.example;
         std::ranges::replace(found, '\n', ' ');
         could_write_ =
-            write_file(fmt::format("{}/random-{}.yaml", options_.save, outcome.seed),
-                       fmt::format("# {}\n{}", found, ordinary_scenario(outcome.seed))) &&
+            write_output_file(
+                fmt::format("{}/random-{}.yaml", options_.save, outcome.seed),
+                fmt::format("# {}\n{}", core::printable(found), ordinary_scenario(outcome.seed))) &&
             could_write_;
     }
 
@@ -205,21 +195,59 @@ private:
 };
 
 /// What `out` has of an earlier part of this sweep.
-std::expected<Tally, std::string> earlier(const std::string& out,
-                                          const std::vector<SweptScenario>& scenarios) {
-    std::error_code ignored;
-    if (out.empty() || !fs::is_regular_file(out, ignored)) return Tally{};
+std::optional<Tally> earlier(const std::string& out, const std::vector<SweptScenario>& scenarios) {
+    std::error_code error;
+    if (out.empty() || !is_ordinary_file(out) || fs::is_empty(out, error) || error) return Tally{};
     auto tally = read_tally_file(out);
     if (!tally) return tally;
     for (const SweptScenario& scenario : scenarios) {
         const ScenarioTally* before = tally->find(scenario.name);
-        if (before != nullptr && before->content != scenario.content)
-            return std::unexpected(
-                fmt::format("{}: {} was another scenario then, or another "
-                            "product; begin another file",
-                            out, scenario.name));
+        if (before == nullptr || (before->content == scenario.content &&
+                                  before->faults.size() == scenario.faults.size()))
+            continue;
+        report_problem(
+            fmt::format("{}: cannot resume, because {} or the Brokerscope version has changed. Use "
+                        "a new --out file.",
+                        out, scenario.name));
+        return std::nullopt;
     }
     return tally;
+}
+
+/// The shard that mpirun or srun assigned. Always reported: nothing on the command line shows that
+/// only some of the seeds will run.
+std::optional<Shard> shard_from_launcher(SeedRange seeds) {
+    const auto shard = shard_from_environment();
+    if (!shard && is_interactive_slurm_shell())
+        report_problem(
+            "this is an interactive Slurm shell (SLURM_PTY_PORT is set), so all seeds will run. "
+            "Use --shard to split them.");
+    if (!shard || shard->of == 1) return std::nullopt;
+    report_problem(
+        fmt::format("running shard {}/{} ({} of {} seeds), as set by the MPI or Slurm environment. "
+                    "Use --shard 1/1 to run all seeds.",
+                    shard->number, shard->of, part_of(seeds, *shard).count(), seeds.count()));
+    return shard;
+}
+
+/// Runs this shard's seeds and saves the result. Returns false if a file could not be written.
+bool run_shard(const Common& common, const SweepFlags& options, const std::string& out,
+               const std::vector<SweptScenario>& scenarios, SeedRange seeds, Shard shard,
+               Tally& tally) {
+    for (const SweptScenario& scenario : scenarios) {
+        ScenarioTally& own = tally_of(scenario, tally);
+        if (shard.of > 1) own.add_split({seeds, shard.of});
+    }
+    Bookkeeper books(common, options, out);
+    try {
+        sim::sweep(scenarios, part_of(seeds, shard), options.jobs, tally,
+                   [&](const SweepProgress& now) { return books.go_on(now); });
+    } catch (...) {
+        books.keep(tally);  // a worker ran out of memory: the finished seeds still count
+        throw;
+    }
+    books.keep(tally);
+    return books.could_write();
 }
 
 int sweep(const Common& common, const SweepFlags& options) {
@@ -228,54 +256,55 @@ int sweep(const Common& common, const SweepFlags& options) {
         return exit_ok;
     }
     if (options.random != options.names.empty())
-        return refuse("a sweep is of scenarios and folders, or --random");
+        return refuse(
+            "sweep needs either scenarios (IDs, files or directories) or --random, but not both");
     const auto seeds = parse_seeds(options.seeds);
-    if (!seeds) return refuse(fmt::format("--seeds {}: not a range (try 1..1000)", options.seeds));
-    auto shard = options.shard.empty() ? shard_from_environment() : parse_shard(options.shard);
+    if (!seeds)
+        return refuse(fmt::format("--seeds {}: expected a range, such as 1..1000", options.seeds));
+    auto shard = options.shard.empty() ? shard_from_launcher(*seeds) : parse_shard(options.shard);
     if (!options.shard.empty() && !shard)
-        return refuse(fmt::format("--shard {}: not a part (try 1/4)", options.shard));
+        return refuse(
+            fmt::format("--shard {}: expected I/N with I from 1 to N, such as 1/4", options.shard));
     std::string out = options.out, junit = options.junit;
-    const bool is_launched = shard && options.shard.empty() && shard->of > 1;
+    const bool is_launched = shard && options.shard.empty();
     if (is_launched) {
         // The launcher gave every process the same words: each needs files of its own.
         const std::string mine = fmt::format(".{}-of-{}", shard->number, shard->of);
-        if (!out.empty()) out += mine;
-        if (!junit.empty()) junit += mine;
+        for (std::string* path : {&out, &junit})
+            if (!path->empty() && is_ordinary_file(*path)) *path += mine;
     }
     const auto scenarios = scenarios_of(options);
     if (!scenarios) return exit_bad_input;
     auto tally = earlier(out, *scenarios);
-    if (!tally) return refuse(tally.error());
+    if (!tally) return exit_bad_input;
     if (!options.save.empty()) {
         std::error_code error;
         fs::create_directories(options.save, error);
         if (error) return refuse(fmt::format("{}: {}", options.save, error.message()));
     }
-    bool could_write = true;
-    {
-        Bookkeeper books(common, options, out);
-        sim::sweep(*scenarios, part_of(*seeds, shard.value_or(Shard{})), options.jobs, *tally,
-                   [&](const SweepProgress& now) { return books.go_on(now); });
-        books.keep(*tally);
-        could_write = books.could_write();
-    }
+    bool could_write =
+        run_shard(common, options, out, *scenarios, *seeds, shard.value_or(Shard{}), *tally);
     could_write = tell_tally(common, *tally, junit) && could_write;
     // mpirun ends all processes as soon as one ends with another code than 0. What the others have
     // to do yet would never be done: the verdict is that of `merge`.
-    const int found = is_launched && !out.empty() ? int{exit_ok} : exit_code(*tally);
+    const int found =
+        is_launched && !out.empty() && is_ordinary_file(out) ? int{exit_ok} : exit_code(*tally);
     return could_write ? found : std::max(found, int{exit_not_as_expected});
 }
 
 int merge(const Common& common, const std::vector<std::string>& files, const std::string& out,
           const std::string& junit) {
-    Tally sum;
+    Tally sum{.needs_all_shards = true};
     for (const std::string& file : files) {
         const auto tally = read_tally_file(file);
-        if (!tally) return refuse(tally.error());
+        if (!tally) return exit_bad_input;
         if (const auto added = sum.add(*tally); !added)
             return refuse(fmt::format("{}: {}", file, added.error()));
     }
-    if (!out.empty() && !write_file(out, to_json(sum))) return exit_not_as_expected;
+    for (const ScenarioTally& scenario : sum.scenarios)
+        for (const std::string& missing : describe_missing_shards(scenario))
+            report_problem(fmt::format("{}: {}", scenario.name, missing));
+    if (!out.empty() && !write_output_file(out, to_json(sum))) return exit_not_as_expected;
     return tell_tally(common, sum, junit) ? exit_code(sum)
                                           : std::max(exit_code(sum), int{exit_not_as_expected});
 }
@@ -283,26 +312,33 @@ int merge(const Common& common, const std::vector<std::string>& files, const std
 }  // namespace
 
 void add_sweep(CLI::App& app, const Common& common, int& exit) {
-    CLI::App* command = app.add_subcommand("sweep", "many seeds of scenarios, on all cores");
+    CLI::App* command = app.add_subcommand("sweep", "Run scenarios with many seeds on all cores");
     auto options = std::make_shared<SweepFlags>();
-    command->add_option("SCENARIO", options->names, "ids, paths, or folders of scenarios");
-    command->add_option("--seeds", options->seeds, "A..B")->capture_default_str();
-    command->add_option("--variant", options->variant, "a variant of the file");
-    command->add_option("--set", options->sets, "PATH=VALUE: changes one value")
+    command->add_option("SCENARIO", options->names, "Library scenario IDs, files or directories");
+    command->add_option("--seeds", options->seeds, "The range of seeds: FIRST..LAST")
+        ->capture_default_str();
+    command->add_option("--variant", options->variant, "Use this variant of the scenario");
+    command
+        ->add_option("--set", options->sets,
+                     "Override one value of the scenario: PATH=VALUE (repeatable)")
         ->allow_extra_args(false);
-    command->add_flag("--all-variants", options->all_variants, "the story and all its variants")
+    command
+        ->add_flag("--all-variants", options->all_variants,
+                   "Run the base scenario and all its variants")
         ->excludes("--variant");
-    command->add_flag("--random", options->random, "ordinary scenarios, one drawn from each seed");
-    command->add_option("--print", options->print, "print the random scenario of this seed");
-    command->add_option("--save", options->save, "keep random scenarios that fail in this folder")
+    command->add_flag("--random", options->random, "Generate a random scenario from each seed");
+    command->add_option("--print", options->print,
+                        "Print the random scenario for this seed and exit");
+    command->add_option("--save", options->save, "Save failing random scenarios in this directory")
         ->needs("--random");
-    command->add_option("--jobs", options->jobs, "processes at a time")
+    command->add_option("--jobs", options->jobs, "The number of worker processes")
         ->check(CLI::Range(1, 1024))
         ->capture_default_str();
     command->add_option("--shard", options->shard,
-                        "I/N: only the I-th of N parts; mpirun and srun say it by themselves");
-    command->add_option("--out", options->out, "keep the result here; goes on where it stopped");
-    command->add_option("--junit", options->junit, "write the result for CI servers");
+                        "Run only shard I of N: I/N (automatic under mpirun and srun)");
+    command->add_option("--out", options->out,
+                        "Save the result to this file, and resume from it if it exists");
+    command->add_option("--junit", options->junit, "Write a JUnit XML report to this file");
     command->callback([&common, &exit, options] { exit = sweep(common, *options); });
 }
 
@@ -311,11 +347,11 @@ void add_merge(CLI::App& app, const Common& common, int& exit) {
         std::vector<std::string> files;
         std::string out, junit;
     };
-    CLI::App* command = app.add_subcommand("merge", "the results of several sweeps as one");
+    CLI::App* command = app.add_subcommand("merge", "Combine the results of several sweeps");
     auto words = std::make_shared<Words>();
-    command->add_option("FILE", words->files, "what `sweep --out` kept")->required();
-    command->add_option("--out", words->out, "keep the sum here");
-    command->add_option("--junit", words->junit, "write it for CI servers");
+    command->add_option("FILE", words->files, "Result files from sweep --out")->required();
+    command->add_option("--out", words->out, "Save the combined result to this file");
+    command->add_option("--junit", words->junit, "Write a JUnit XML report to this file");
     command->callback(
         [&common, &exit, words] { exit = merge(common, words->files, words->out, words->junit); });
 }

@@ -1,6 +1,8 @@
 // trace, replay: what a run left behind, event by event.
 
+#include "core/base/printable.h"
 #include "sim/cli/command.h"
+#include "sim/cli/early_exit.h"
 #include "sim/cli/trace_source.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/scenario/forms.h"
@@ -32,7 +34,9 @@ bool parse_bound(const std::string& text, core::Instant& bound) {
     const bool negative = text.starts_with('-');
     const auto time = scenario::parse_duration(std::string_view(text).substr(negative ? 1 : 0));
     if (time) bound = core::Instant{negative ? -time->ns : time->ns};
-    if (!time) complain(fmt::format("brokerscope: {}: not a time (try 1.5s)", text));
+    if (!time)
+        report_problem(
+            fmt::format("{} is not a valid time. Use a number and a unit, such as 1.5s.", text));
     return time.has_value();
 }
 
@@ -40,8 +44,8 @@ bool know_kinds(const std::vector<std::string>& kinds) {
     const std::vector<std::string_view> known(trace::kind_names.begin(), trace::kind_names.end());
     for (const std::string& kind : kinds) {
         if (trace::kind_index(kind)) continue;
-        complain(fmt::format("brokerscope: there is no event \"{}\"{}", kind,
-                             scenario::did_you_mean(kind, known)));
+        report_problem(fmt::format("there is no event kind \"{}\"{}", kind,
+                                   scenario::did_you_mean(kind, known)));
         return false;
     }
     return true;
@@ -66,14 +70,16 @@ int print_trace(const Common& common, const TraceOptions& options) {
     auto source = TraceSource::open(options.choice);
     if (!source) return exit_bad_input;
     TraceReader reader(source->store());
-    if (!know_nodes(reader, options.nodes)) return exit_bad_input;
+    // What a damaged trace lacks may well have been in the run.
+    const Exit not_found = source->is_damaged() ? exit_not_as_expected : exit_bad_input;
+    if (!know_nodes(reader, options.nodes)) return not_found;
     std::optional<std::set<std::size_t>> followed;
     const bool tells = !common.json && !options.fields;
     std::optional<TraceIndex> index;
     if (tells || !options.follow.empty()) index.emplace(reader);
     if (!options.follow.empty()) {
         const auto life = life_of(reader, *index, options.follow);
-        if (!life) return exit_bad_input;
+        if (!life) return not_found;
         followed.emplace(life->begin(), life->end());
     }
     const auto is_wanted = [](const std::vector<std::string>& wanted, std::string_view name) {
@@ -87,14 +93,17 @@ int print_trace(const Common& common, const TraceOptions& options) {
         if (!is_wanted(options.kinds, kind_of(event.payload))) continue;
         const std::string_view node = reader.names().text(event.node);
         if (!is_wanted(options.nodes, node.empty() ? "world" : node)) continue;
-        print((tells         ? told(event, {reader.names(), *index, common.language})
-               : common.json ? json_event(event, reader.names())
-                             : format_event(event, reader.names())) +
-              "\n");
+        if (common.json)
+            print(json_event(event, reader.names()));
+        else
+            print(core::printable(tells ? told(event, {reader.names(), *index, common.language})
+                                        : format_event(event, reader.names())));
+        print("\n");
         is_empty = false;
         if (!can_print()) break;
     }
-    if (is_empty) complain("brokerscope: no event of this run fits");
+    if (is_empty && !was_interrupted() && !source->is_damaged())
+        report_problem("no events match the filters");
     return source->is_damaged() ? exit_not_as_expected : exit_ok;
 }
 
@@ -103,27 +112,27 @@ void name_product(const StoredRun& stored) {
     const TraceHeader own = this_product();
     const TraceHeader& header = stored.trace.header;
     if (header.product != own.product || header.codecs != own.codecs)
-        complain(fmt::format("brokerscope: recorded by {} ({}); this is {} ({})", header.product,
-                             header.codecs, own.product, own.codecs));
+        report_problem(fmt::format("recorded by {} ({}); this is {} ({})", header.product,
+                                   header.codecs, own.product, own.codecs));
     else
-        complain(fmt::format("brokerscope: recorded by an earlier {}", own.product));
-    complain("brokerscope: compared is what both can tell");
+        report_problem(fmt::format("recorded by an earlier build of {}", own.product));
+    report_problem("comparing only the events and fields that both versions know");
 }
 
 std::string in_words(const Replay& outcome) {
     if (outcome.difference) {
         const Replay::Difference& difference = *outcome.difference;
         return fmt::format(
-            "it differs{}, after {} events that are the same\nrecorded: {}\nnow:      {}\n",
+            "replay differs{} after {} matching events\nrecorded: {}\nreplayed: {}\n",
             difference.field.empty() ? "" : " in " + difference.field, outcome.compared,
-            difference.recorded.empty() ? "nothing more" : difference.recorded,
-            difference.now.empty() ? "nothing more" : difference.now);
+            difference.recorded.empty() ? "no more events" : core::printable(difference.recorded),
+            difference.now.empty() ? "no more events" : core::printable(difference.now));
     }
-    const std::string_view as_far = outcome.is_partial ? " as far as the trace goes" : "";
+    const std::string_view as_far = outcome.is_partial ? " up to the end of the trace" : "";
     if (outcome.is_exact)
-        return fmt::format("the same{}: {} events, trace {:016x}\n", as_far, outcome.compared,
+        return fmt::format("replay matches{}: {} events, trace {:016x}\n", as_far, outcome.compared,
                            outcome.hash);
-    return fmt::format("it means the same{}: {} events\n", as_far, outcome.compared);
+    return fmt::format("replay is equivalent{}: {} events\n", as_far, outcome.compared);
 }
 
 std::string in_json(const Replay& outcome) {
@@ -143,8 +152,9 @@ std::string in_json(const Replay& outcome) {
 }
 
 int replay(const Common& common, const std::string& path) {
-    const auto stored = read_stored(path);
-    if (!stored) return exit_bad_input;
+    exit_immediately_on_interruption();
+    const auto stored = read_intact_trace(path);
+    if (!stored) return stored.error();
     if (!stored->is_by_this_product()) name_product(*stored);
     const auto outcome = sim::replay(*stored, [] { return !was_interrupted(); });
     if (!outcome) return exit_interrupted;
@@ -152,30 +162,35 @@ int replay(const Common& common, const std::string& path) {
         print(in_json(*outcome));
     else if (outcome->difference || !common.quiet)
         print(in_words(*outcome));
-    return outcome->difference || stored->trace.damage ? exit_not_as_expected : exit_ok;
+    return outcome->difference ? exit_not_as_expected : exit_ok;
 }
 
 }  // namespace
 
 void add_trace(CLI::App& app, const Common& common, int& exit) {
-    CLI::App* command = app.add_subcommand("trace", "the events of a run, as lines");
+    CLI::App* command = app.add_subcommand("trace", "Print a run's events, one per line");
     auto options = std::make_shared<TraceOptions>();
     options->choice.add_to(*command);
-    command->add_option("--kind", options->kinds, "only events of this kind")
+    accept_trace(*command);
+    command->add_option("--kind", options->kinds, "Print only events of this kind (repeatable)")
         ->allow_extra_args(false);
-    command->add_option("--node", options->nodes, "only events of this node")
+    command->add_option("--node", options->nodes, "Print only events on this node (repeatable)")
         ->allow_extra_args(false);
-    command->add_option("--from", options->from, "from this virtual time on");
-    command->add_option("--to", options->to, "up to this virtual time");
-    command->add_option("--follow", options->follow, "one record's life: shop/3");
-    command->add_flag("--fields", options->fields, "each event's fields in place of its sentence");
+    command->add_option("--from", options->from, "Start at this virtual time");
+    command->add_option("--to", options->to, "Stop before this virtual time");
+    command->add_option("--follow", options->follow,
+                        "Print only the events of one record, such as shop/3");
+    command->add_flag("--fields", options->fields,
+                      "Print each event's fields instead of a sentence");
     command->callback([&common, &exit, options] { exit = print_trace(common, *options); });
 }
 
 void add_replay(CLI::App& app, const Common& common, int& exit) {
-    CLI::App* command = app.add_subcommand("replay", "run a trace's scenario again and compare");
+    CLI::App* command =
+        app.add_subcommand("replay", "Rerun a saved trace and verify that it matches");
     auto path = std::make_shared<std::string>();
-    command->add_option("FILE", *path, "a trace")->required();
+    command->add_option("FILE", *path, "A trace file from run --trace or serve --record")
+        ->required();
     command->callback([&common, &exit, path] { exit = replay(common, *path); });
 }
 

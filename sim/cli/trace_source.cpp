@@ -1,5 +1,7 @@
 #include "sim/cli/trace_source.h"
 
+#include "core/base/printable.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -50,18 +52,29 @@ std::string records_in(TraceReader& reader) {
 
 void complain_of_damage(const std::string& path, const LoadedTrace& trace) {
     if (const auto& damage = trace.damage)
-        complain(fmt::format("{}: damaged at byte {}: {}", path, damage->offset, damage->reason));
+        complain(fmt::format(
+            "{}: damaged at byte {}: {}. `brokerscope trace` prints the events up to that point.",
+            core::printable(path), damage->offset, damage->reason));
+}
+
+bool is_intact(const std::string& path, const LoadedTrace& trace) {
+    complain_of_damage(path, trace);
+    return !trace.damage;
 }
 
 }  // namespace
 
+void accept_trace(CLI::App& command) {
+    command.get_option("SCENARIO")
+        ->description("A library scenario ID, a scenario or trace file, or - for standard input");
+}
+
 std::optional<bool> names_trace(const ScenarioChoice& choice) {
     if (!is_trace_file(choice.name)) return false;
     if (choice.variant.empty() && choice.sets.empty() && !choice.seed) return true;
-    complain(
-        fmt::format("brokerscope: {} is a trace: it holds one run. --seed, --variant and "
-                    "--set go with a scenario",
-                    choice.name));
+    report_problem(fmt::format(
+        "{} is a trace of one run. --seed, --variant and --set apply only to scenarios.",
+        choice.name));
     return std::nullopt;
 }
 
@@ -75,6 +88,20 @@ std::optional<StoredRun> read_stored(const std::string& path) {
     return std::move(*stored);
 }
 
+std::expected<StoredRun, Exit> read_intact_trace(const std::string& path) {
+    auto stored = open_run(path);
+    if (stored) {
+        if (!is_intact(path, stored->trace)) return std::unexpected(exit_not_as_expected);
+        return std::move(*stored);
+    }
+    // A recording of real clients fails to open if the cut went through their inputs.
+    const auto trace = load_trace(path);
+    if (trace && !is_intact(path, *trace)) return std::unexpected(exit_not_as_expected);
+    // Only errors in the stored scenario take several lines.
+    complain(trace ? stored.error() : core::printable(stored.error()));
+    return std::unexpected(exit_bad_input);
+}
+
 std::optional<TraceSource> TraceSource::open(const ScenarioChoice& choice) {
     TraceSource source;
     const auto is_trace = names_trace(choice);
@@ -82,7 +109,7 @@ std::optional<TraceSource> TraceSource::open(const ScenarioChoice& choice) {
     if (*is_trace) {
         auto loaded = load_trace(choice.name);
         if (!loaded) {
-            complain(fmt::format("{}: {}", choice.name, loaded.error()));
+            complain(core::printable(fmt::format("{}: {}", choice.name, loaded.error())));
             return std::nullopt;
         }
         complain_of_damage(choice.name, *loaded);
@@ -93,8 +120,9 @@ std::optional<TraceSource> TraceSource::open(const ScenarioChoice& choice) {
     if (!loaded || !has_room(*loaded)) return std::nullopt;
     source.run_ = std::make_unique<Run>(loaded->scenario);
     source.run_->finish([] { return !was_interrupted(); });
+    if (was_interrupted()) return std::nullopt;
     if (source.run_->boot_error().empty()) return source;
-    complain("brokerscope: the cluster was not up by time 0: " + source.run_->boot_error());
+    report_problem("the cluster was not up by time 0: " + source.run_->boot_error());
     return std::nullopt;
 }
 
@@ -103,8 +131,8 @@ bool know_nodes(TraceReader& reader, const std::vector<std::string>& nodes) {
     const std::vector<std::string_view> known = nodes_of(reader);
     for (const std::string& node : nodes) {
         if (std::ranges::find(known, node) != known.end()) continue;
-        complain(fmt::format("brokerscope: the run has no node \"{}\"{}", node,
-                             scenario::did_you_mean(node, known)));
+        report_problem(
+            fmt::format("the run has no node \"{}\"{}", node, scenario::did_you_mean(node, known)));
         return false;
     }
     return true;
@@ -115,8 +143,8 @@ std::optional<std::vector<Place>> life_of(TraceReader& reader, const TraceIndex&
     if (const auto id = parse_record(record, reader.names()))
         if (auto life = index.life_of(*id); !life.empty()) return life;
     const std::string all = records_in(reader);
-    complain(fmt::format("brokerscope: the run has no record {}; it has {}", record,
-                         all.empty() ? "none" : all));
+    report_problem(
+        fmt::format("the run has no record {}; it has {}", record, all.empty() ? "none" : all));
     return std::nullopt;
 }
 

@@ -7,6 +7,7 @@
 #include "sim/run/run.h"
 #include "sim/session/stored_run.h"
 
+#include <expected>
 #include <memory>
 #include <optional>
 #include <string>
@@ -29,12 +30,19 @@ private:
     std::unique_ptr<LoadedTrace> file_;
 };
 
+/// Updates the help of SCENARIO for a command that also takes a trace file.
+void accept_trace(CLI::App& command);
+
 /// Is it a trace file, and nothing asked of it that only a scenario can have? Complains of the
 /// latter and then returns nothing.
 std::optional<bool> names_trace(const ScenarioChoice& choice);
 /// Opens a trace with its scenario; complains of what is wrong with it, and returns nothing if
 /// nothing of it can be had.
 std::optional<StoredRun> read_stored(const std::string& path);
+
+/// Opens a trace for a command that draws conclusions from it. Prints an error and returns the exit
+/// code if the trace is unreadable (2), or truncated or damaged (1).
+std::expected<StoredRun, Exit> read_intact_trace(const std::string& path);
 
 /// Complains of the first of `nodes` that the run does not have.
 bool know_nodes(TraceReader& reader, const std::vector<std::string>& nodes);

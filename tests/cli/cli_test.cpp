@@ -73,8 +73,8 @@ TEST_F(CommandLine, gui_is_the_program_beside_it_with_the_same_words) {
     std::filesystem::copy_file(BROKERSCOPE_BINARY_DIR "/bin/brokerscope", beside);
     const Output none = run_shell(beside + " gui dup-lost-response", folder_.path());
     EXPECT_EQ(none.exit, 2);
-    EXPECT_NE(none.text.find("no program " + beside + "-gui"), std::string::npos) << none.text;
-    EXPECT_NE(none.text.find("The package brokerscope-gui brings it"), std::string::npos);
+    EXPECT_NE(none.text.find(beside + "-gui is missing"), std::string::npos) << none.text;
+    EXPECT_NE(none.text.find("Install the brokerscope-gui package"), std::string::npos);
     write("brokerscope-gui", "#!/bin/sh\necho \"window: $*\"\nexit 7\n");
     std::filesystem::permissions(folder_.path() + "/brokerscope-gui",
                                  std::filesystem::perms::owner_all);
@@ -181,7 +181,7 @@ expect: {}
     for (const char* command : {"run large.yaml", "trace large.yaml"}) {
         const Output output = run(command);
         EXPECT_EQ(output.exit, 2) << output.text;
-        EXPECT_NE(output.text.find("its records take at least 976563"), std::string::npos)
+        EXPECT_NE(output.text.find("the records need at least 976563"), std::string::npos)
             << output.text;
     }
 }
@@ -233,7 +233,7 @@ TEST_F(CommandLine, a_trace_is_kept_and_replays) {
     ASSERT_EQ(run("run dup-lost-response -q --trace a.trace").exit, 0);
     const Output same = run("replay a.trace");
     EXPECT_EQ(same.exit, 0) << same.text;
-    EXPECT_TRUE(same.text.starts_with("the same")) << same.text;
+    EXPECT_TRUE(same.text.starts_with("replay matches")) << same.text;
     EXPECT_EQ(run("trace a.trace --follow shop/3").lines,
               run("trace dup-lost-response --follow shop/3").lines);
 }

@@ -68,7 +68,7 @@ TEST_F(Sweep, a_fault_must_strike_with_some_seed_not_with_each) {
     EXPECT_TRUE(has(output, "idle-fault")) << output.text;
     const Output never = run("sweep by-chance.yaml --seeds 1..5 --set 'faults.0.to=1ns'");
     EXPECT_EQ(never.exit, 1) << never.text;
-    EXPECT_TRUE(has(never, "fault 0 pause did nothing with any seed")) << never.text;
+    EXPECT_TRUE(has(never, "fault 0 pause had no effect with any seed")) << never.text;
     EXPECT_TRUE(has(never, "verdict: vacuous")) << never.text;
 }
 
@@ -80,8 +80,8 @@ TEST_F(Sweep, goes_on_where_it_stopped) {
     write("by-chance.yaml", std::string(by_chance) + "duration: 5min\n");
     const Output other = run("sweep by-chance.yaml --seeds 1..30 --out a.json");
     EXPECT_EQ(other.exit, 2) << other.text;
-    EXPECT_TRUE(has(other, "was another scenario then")) << other.text;
-    EXPECT_EQ(run("sweep by-chance.yaml --out by-chance.yaml").exit, 2) << "no result of a sweep";
+    EXPECT_TRUE(has(other, "cannot resume, because by-chance.yaml")) << other.text;
+    EXPECT_EQ(run("sweep by-chance.yaml --out by-chance.yaml").exit, 2) << "it is an input";
     EXPECT_TRUE(text_of("by-chance.yaml").starts_with("scenario: by-chance"));
 }
 
@@ -106,7 +106,7 @@ TEST_F(Sweep, two_machines_share_the_seeds_and_are_added_up) {
     EXPECT_EQ(text_of("part.2-of-2"), text_of("step.2-of-2"));
     const Output twice = run("merge part.1-of-2 part.1-of-2");
     EXPECT_EQ(twice.exit, 2);
-    EXPECT_TRUE(has(twice, "seed 1 is in both")) << twice.text;
+    EXPECT_TRUE(has(twice, "seed 1 is also in an earlier file")) << twice.text;
 }
 
 TEST_F(Sweep, a_part_that_finds_something_does_not_end_the_others) {
@@ -167,7 +167,7 @@ TEST_F(Sweep, refuses_what_makes_no_sense) {
 TEST_F(Sweep, shrink_writes_a_scenario_that_still_finds_it) {
     const Output shrunk = run("shrink dup-lost-response --seed 1 --out least.yaml");
     EXPECT_EQ(shrunk.exit, 0) << shrunk.text;
-    EXPECT_TRUE(has(shrunk, "still finds dup-log")) << shrunk.text;
+    EXPECT_TRUE(has(shrunk, "still triggers dup-log")) << shrunk.text;
     const Output least = run("run least.yaml");
     EXPECT_EQ(least.exit, 0) << text_of("least.yaml") << least.text;
     EXPECT_TRUE(has(least, "sent 1,")) << text_of("least.yaml") << least.text;
