@@ -120,8 +120,9 @@ std::string to_junit(const Tally& tally) {
     std::string cases;
     for (const ScenarioTally& scenario : tally.scenarios) {
         const SweepVerdict verdict = scenario.verdict();
-        const std::string head = fmt::format(
-            "  <testcase classname=\"brokerscope.sweep\" name=\"{}\"", escaped(scenario.name));
+        const std::string head =
+            fmt::format("  <testcase classname=\"brokerscope.sweep\" name=\"{}\"",
+                        escaped(core::printable(scenario.name)));
         const bool lacks_shards = tally.lacks_shards(scenario);
         if (verdict == SweepVerdict::as_expected && !lacks_shards) {
             cases += head + "/>\n";
