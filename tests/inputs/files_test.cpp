@@ -147,10 +147,7 @@ TEST_F(OutputFiles, links_fifos_and_permissions_survive) {
 
 TEST_F(OutputFiles, a_truncated_trace_gives_no_conclusion) {
     write("old", "good");
-    ASSERT_EQ(shell("brokerscope run dup-crash-before-commit -q --trace whole.trace && "
-                    "head -c $(($(stat -c %s whole.trace) / 2)) whole.trace > cut-off.trace")
-                  .exit,
-              0);
+    write("cut-off.trace", read(input_file("cut-off.trace")));
     for (const std::string arguments :
          {"explain", "explain --json", "replay", "export --to jsonl", "export --out old --to pcap",
           "export --out old --to sqlite", "export --out old --to svg", "export --out old --to html",

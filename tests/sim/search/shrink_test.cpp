@@ -55,7 +55,7 @@ TEST(Shrink, says_when_there_is_nothing_to_look_for) {
     ASSERT_TRUE(scenario) << scenario.error().lines().front();
     const auto shrunk = shrink(*scenario, {});
     ASSERT_FALSE(shrunk);
-    EXPECT_EQ(shrunk.error(), "with seed 1 no check finds anything");
+    EXPECT_EQ(shrunk.error(), "no check finds anything with seed 1");
 }
 
 }  // namespace
