@@ -5,8 +5,10 @@
 namespace brokerscope::core::zstd {
 
 namespace {
-/// A frame may ask for a window of 2 GiB; Kafka's writers stay far below these 8 MiB.
-constexpr int window_log_max = 23;
+/// 128 MiB, libzstd's default limit. The Java producer compresses as a stream of unknown size, so
+/// at levels 20 to 22 even a small batch declares a window of 32 to 128 MiB. The decoder only
+/// touches as much of the window as it decompresses, which `size_max` bounds.
+constexpr int window_log_max = 27;
 }  // namespace
 
 void compress(BytesView plain, std::int32_t level, Bytes& out) {

@@ -80,6 +80,34 @@ TEST(Compression, cut_or_longer_data_are_damaged) {
     }
 }
 
+/// A zstd frame as a streaming compressor writes it: a window size, but no content size. It holds
+/// `blocks` run-length blocks of 100 letters each.
+Bytes streamed_zstd_frame(int window_log, int blocks) {
+    std::string frame("\x28\xb5\x2f\xfd\x00", 5);
+    frame += static_cast<char>((window_log - 10) << 3);
+    for (int i = 1; i <= blocks; ++i) {
+        constexpr int run_length_type = 1;
+        const int header = 100 << 3 | run_length_type << 1 | (i == blocks ? 1 : 0);
+        frame += {static_cast<char>(header & 0xff), static_cast<char>(header >> 8), '\0', 'k'};
+    }
+    return to_bytes(frame);
+}
+
+/// The Java producer declares these windows at levels 20, 21 and 22, whatever the batch size.
+TEST(Compression, zstd_streams_of_the_highest_levels_are_accepted) {
+    for (const int window_log : {25, 26, 27}) {
+        SCOPED_TRACE(window_log);
+        Bytes out;
+        ASSERT_TRUE(decompress(Codec::zstd, streamed_zstd_frame(window_log, 30), plenty, out));
+        EXPECT_EQ(as_text(out), std::string(3000, 'k'));
+        const auto over = decompress(Codec::zstd, streamed_zstd_frame(window_log, 30), 2999, out);
+        ASSERT_FALSE(over.has_value());
+        EXPECT_EQ(over.error(), CompressionFault::too_large);
+    }
+    Bytes out;
+    EXPECT_FALSE(decompress(Codec::zstd, streamed_zstd_frame(28, 30), plenty, out).has_value());
+}
+
 TEST(Compression, snappy_without_a_frame_is_read_too) {
     // One literal of five bytes: length, tag, text.
     const Bytes bare = to_bytes(std::string_view{"\x05\x10hello"});
