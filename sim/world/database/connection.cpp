@@ -1,5 +1,6 @@
 #include "sim/world/database/connection.h"
 
+#include "sim/world/database/sqlite_lock.h"
 #include "sim/world/database/storage_vfs.h"
 
 namespace brokerscope::sim {
@@ -42,6 +43,7 @@ std::string database_version() { return std::string("sqlite ") + sqlite3_libvers
 Connection::Connection(core::Env& env) : env_(env), vfs_(std::make_unique<StorageVfs>(env)) {}
 
 Connection::~Connection() {
+    const SqliteLock lock;
     for (const auto& [sql, statement] : statements_) sqlite3_finalize(statement);
     seed();
     const int code = sqlite3_close(database_);
@@ -49,6 +51,7 @@ Connection::~Connection() {
 }
 
 DatabaseResult<std::unique_ptr<Connection>> Connection::open(core::Env& env, const char* path) {
+    const SqliteLock lock;
     std::unique_ptr<Connection> made(new Connection(env));
     made->seed();
     if (const int code = made->vfs_->open(path, &made->database_); code != SQLITE_OK)
@@ -83,6 +86,7 @@ DatabaseResult<sqlite3_stmt*> Connection::prepare(std::string_view sql,
 }
 
 DatabaseResult<bool> Connection::run(std::string_view sql, std::initializer_list<SqlValue> values) {
+    const SqliteLock lock;
     const auto statement = prepare(sql, values);
     if (!statement) return std::unexpected(statement.error());
     int code = SQLITE_ROW;
@@ -96,6 +100,7 @@ DatabaseResult<bool> Connection::run(std::string_view sql, std::initializer_list
 
 DatabaseResult<void> Connection::query(std::string_view sql, std::initializer_list<SqlValue> values,
                                        const std::function<void(const SqlRow&)>& take) {
+    const SqliteLock lock;
     const auto statement = prepare(sql, values);
     if (!statement) return std::unexpected(statement.error());
     int code = sqlite3_step(*statement);

@@ -1,5 +1,7 @@
 #include "sim/world/database/storage_vfs.h"
 
+#include "sim/world/database/sqlite_lock.h"
+
 #include <algorithm>
 #include <memory>
 #include <new>
@@ -145,6 +147,7 @@ StorageVfs::StorageVfs(core::Env& env) : env_(env) {
 int StorageVfs::open(const char* path, sqlite3** database) {
     // SQLite finds a VFS by name, in a list that the whole program shares: ours stands in it for as
     // long as this call takes. The database keeps the address.
+    const SqliteLock lock;
     int code = sqlite3_vfs_register(&vfs_, 0);
     ASSERT(code == SQLITE_OK);
     constexpr int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX |
