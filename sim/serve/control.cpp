@@ -6,12 +6,15 @@
 #include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
+#include <expected>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace brokerscope::sim {
 
@@ -29,6 +32,42 @@ std::string text_of(const ordered_json& json) {
 ordered_json value_of(const std::optional<std::string>& bytes) {
     if (!bytes) return nullptr;
     return *bytes;
+}
+
+std::expected<ordered_json, std::string> parse_request(const std::string& line) {
+    // JSON values are copied and printed recursively, so deep nesting would overflow the stack.
+    constexpr int depth_max = 64;
+    bool is_too_deep = false;
+    const auto is_shallow = [&](int depth, ordered_json::parse_event_t, ordered_json&) {
+        if (depth > depth_max) is_too_deep = true;
+        return depth <= depth_max;
+    };
+    ordered_json request = ordered_json::parse(line, is_shallow, false);
+    if (is_too_deep)
+        return std::unexpected(
+            fmt::format("the request is nested more than {} levels deep", depth_max));
+    if (!request.is_object())
+        return std::unexpected("a request must be one JSON object on one line of at most 1 MiB");
+    return request;
+}
+
+/// The key that says what a request is; empty if it has none.
+std::string_view command_of(const ordered_json& request) {
+    for (const char* command : {"do", "wait", "read", "checks", "end"})
+        if (request.contains(command)) return command;
+    return {};
+}
+
+/// The keys that `command` does not use, as a quoted list. Not for `do`, which checks its own keys.
+std::string unused_keys(const ordered_json& request, std::string_view command) {
+    std::vector<std::string> keys;
+    for (const auto& item : request.items()) {
+        const std::string& key = item.key();
+        const bool is_used = (!command.empty() && key == command) ||
+                             (command == "wait" && (key == "nth" || key == "within"));
+        if (!is_used) keys.push_back(text_of(ordered_json(key)));
+    }
+    return fmt::format("{}", fmt::join(keys, ", "));
 }
 
 }  // namespace
@@ -49,21 +88,28 @@ void Control::take(const ControlLine& line) {
         std::erase_if(waits_, [&](const Wait& wait) { return wait.question.from == line.from; });
         return;
     }
-    if (line.text.find_first_not_of(" \t\r") == std::string::npos) return;
     Question question{.from = line.from};
-    ordered_json asked = ordered_json::parse(line.text, nullptr, false);
-    if (!asked.is_object()) return refuse(question, "this is no JSON object on one line");
-    if (const auto id = asked.find("id"); id != asked.end() && !asked.contains("do")) {
+    auto parsed = parse_request(line.text);
+    if (!parsed) return refuse(question, parsed.error());
+    ordered_json& asked = *parsed;
+    const std::string_view command = command_of(asked);
+    if (command == "do") return act(question, asked);
+    if (const auto id = asked.find("id"); id != asked.end()) {
         question.id = text_of(*id);
         asked.erase(id);
     }
-    if (asked.contains("do")) return act(question, asked);
-    if (asked.contains("wait")) return wait(question, asked);
-    if (asked.contains("read")) return read(question, asked);
-    if (asked.contains("checks"))
-        return answer(question, "\"report\": " + to_json(run_.report(), {}));
-    if (asked.contains("end")) return enders_.push_back(question);
-    refuse(question, "it asks for nothing: \"do\", \"wait\", \"checks\", \"read\" or \"end\"");
+    const std::string unused = unused_keys(asked, command);
+    // Only a warning: existing clients may send extra keys, and their requests must keep working.
+    if (!unused.empty())
+        question.warning =
+            fmt::format("ignored keys that \"{}\" does not use: {}", command, unused);
+    if (command == "wait") return wait(question, asked);
+    if (command == "read") return read(question, asked);
+    if (command == "checks") return answer(question, "\"report\": " + to_json(run_.report(), {}));
+    if (command == "end") return enders_.push_back(question);
+    refuse(question,
+           fmt::format(R"(a request needs the key "do", "wait", "checks", "read" or "end"{}{})",
+                       unused.empty() ? "" : "; this one has ", unused));
 }
 
 std::expected<scenario::Fault, std::string> Control::fault_of(const ordered_json& entry) const {
@@ -92,20 +138,22 @@ void Control::wait(const Question& question, const ordered_json& asked) {
     const ordered_json entry{{"when", asked["wait"]}, {"do", {{"heal", "all"}}}};
     auto fault = fault_of(entry);
     if (!fault) return refuse(question, fault.error());
-    const auto& moment = std::get<scenario::OnEvent>(fault->trigger);
+    const auto* moment = std::get_if<scenario::OnEvent>(&fault->trigger);
+    if (moment == nullptr)
+        return refuse(question, R"("wait" must name an event, such as {"leader.elected": {}})");
     Wait wait{.question = question,
-              .match = moment.event,
-              .left = moment.nth.matches.empty() ? 1 : moment.nth.matches.front(),
+              .match = moment->event,
+              .left = moment->nth.matches.empty() ? 1 : moment->nth.matches.front(),
               .until = run_.now() + wait_default};
     if (const auto nth = asked.find("nth"); nth != asked.end()) {
         if (!nth->is_number_integer() || nth->get<std::int64_t>() < 1)
-            return refuse(question, "\"nth\" is a number from 1");
+            return refuse(question, "\"nth\" must be an integer of at least 1");
         wait.left = nth->get<std::int64_t>();
     }
     if (const auto within = asked.find("within"); within != asked.end()) {
         const auto time = within->is_string() ? scenario::parse_duration(within->get<std::string>())
                                               : std::nullopt;
-        if (!time) return refuse(question, "\"within\" is a duration such as \"10s\"");
+        if (!time) return refuse(question, "\"within\" must be a duration, such as \"10s\"");
         wait.until = run_.now() + *time;
     }
     run_.prepare(wait.match);
@@ -127,20 +175,23 @@ void Control::answer_waits() {
             return true;
         }
         if (run_.now() < wait.until) return false;
-        refuse(wait.question, "it has not happened in that time");
+        refuse(wait.question, "timed out waiting for the event");
         return true;
     });
 }
 
 void Control::read(const Question& question, const ordered_json& asked) {
     const ordered_json& topic = asked["read"];
-    if (!topic.is_string()) return refuse(question, "\"read\" names a topic");
+    if (!topic.is_string()) return refuse(question, "\"read\" must be a topic name");
     const scenario::Scenario whole = run_.whole_scenario();
     const scenario::Topic* known = whole.topic(topic.get<std::string>());
     if (known == nullptr)
-        return refuse(question, fmt::format("there is no topic {}", text_of(topic)));
+        return refuse(question, fmt::format("topic {} does not exist", text_of(topic)));
+    std::vector<StoredRecord> stored = content_of(run_, *known, records_max + 1);
+    const bool is_truncated = stored.size() > records_max;
+    if (is_truncated) stored.pop_back();
     ordered_json records = ordered_json::array();
-    for (const StoredRecord& record : content_of(run_, *known, records_max)) {
+    for (const StoredRecord& record : stored) {
         ordered_json headers = ordered_json::array();
         for (const auto& [name, content] : record.headers)
             headers.push_back(ordered_json::array({name, value_of(content)}));
@@ -151,13 +202,14 @@ void Control::read(const Question& question, const ordered_json& asked) {
                            {"value", value_of(record.value)},
                            {"headers", std::move(headers)}});
     }
-    answer(question, "\"records\": " + text_of(records));
+    answer(question, fmt::format("\"records\": {}{}", text_of(records),
+                                 is_truncated ? ", \"truncated\": true" : ""));
 }
 
 void Control::finish(const Report& report) {
     answer_waits();
     for (const Wait& wait : std::exchange(waits_, {}))
-        refuse(wait.question, "the server has ended");
+        refuse(wait.question, "the server stopped before the event occurred");
     for (const Question& question : std::exchange(enders_, {}))
         answer(question, "\"report\": " + to_json(report, {}));
 }
@@ -167,7 +219,10 @@ std::string Control::id_of(const Question& question) {
 }
 
 void Control::answer(const Question& question, const std::string& fields) {
-    socket_->answer(question.from, fmt::format("{{\"ok\": true{}, {}}}", id_of(question), fields));
+    const std::string warning =
+        question.warning.empty() ? "" : ", \"warning\": " + text_of(ordered_json(question.warning));
+    socket_->answer(question.from,
+                    fmt::format("{{\"ok\": true{}, {}{}}}", id_of(question), fields, warning));
 }
 
 void Control::refuse(const Question& question, const std::string& why) {

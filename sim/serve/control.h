@@ -43,7 +43,8 @@ public:
 private:
     struct Question {
         std::int64_t from = 0;
-        std::string id;  ///< as it was written; empty: none
+        std::string id;       ///< as it was written; empty: none
+        std::string warning;  ///< added to the response; empty: none
     };
     struct Wait {
         Question question;

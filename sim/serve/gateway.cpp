@@ -1,5 +1,6 @@
 #include "sim/serve/gateway.h"
 
+#include "core/base/printable.h"
 #include "sim/serve/request_frames.h"
 
 #include <fmt/format.h>
@@ -105,9 +106,9 @@ private:
                    std::ranges::count(unanswered, core::ApiKey::fetch) < fetches_max;
         }
         std::string_view why_idle() const {
-            if (unread_bytes > 0) return "it does not read its answers";
-            if (requests.pending_bytes() > 0) return "its request has stopped halfway";
-            return link.value == 0 ? "it has asked for nothing" : "it has been silent for too long";
+            if (unread_bytes > 0) return "it is not reading its responses";
+            if (requests.pending_bytes() > 0) return "its request is still incomplete";
+            return link.value == 0 ? "it has not sent a request" : "it has been idle for too long";
         }
     };
     using Pointer = std::shared_ptr<Connection>;
@@ -121,7 +122,8 @@ private:
     void close(Connection& connection, std::string_view reason);
     void look_for_idle();
     void tell(std::vector<GuestInput> inputs);
-    void note(std::string line);
+    /// Reports `line`, unless one of the same `kind` was reported a moment ago.
+    void note(std::string_view kind, std::string_view line);
     void note_closed(const std::string& peer, std::string_view reason);
 
     asio::io_context io_;
@@ -145,7 +147,8 @@ std::expected<void, std::string> Gateway::Impl::listen() {
     const asio::ip::address address = asio::ip::make_address(options_.address, error);
     if (error)
         return std::unexpected(
-            fmt::format("{} is no address: try 127.0.0.1, ::1 or 0.0.0.0", options_.address));
+            fmt::format("\"{}\" is not an IP address; use one such as 127.0.0.1, ::1 or 0.0.0.0",
+                        core::printable(options_.address)));
     std::string host = options_.advertised_host;
     if (host.empty())
         host = address.is_unspecified() ? asio::ip::host_name(error) : options_.address;
@@ -157,8 +160,9 @@ std::expected<void, std::string> Gateway::Impl::listen() {
         if (!error) (void)acceptor.bind(endpoint, error);
         if (!error) (void)acceptor.listen(asio::socket_base::max_listen_connections, error);
         if (error)
-            return std::unexpected(
-                fmt::format("cannot listen on {}:{}: {}", options_.address, port, error.message()));
+            return std::unexpected(fmt::format("cannot listen on {}:{}: {}",
+                                               core::printable(options_.address), port,
+                                               error.message()));
         endpoints_.push_back({host, acceptor.local_endpoint().port()});
     }
     return {};
@@ -190,8 +194,9 @@ void Gateway::Impl::accept(std::size_t broker) {
     acceptors_[broker].async_accept([this, broker](const error_code& error, tcp::socket socket) {
         if (!acceptors_[broker].is_open()) return;
         if (!error && connections_.size() >= options_.connections_max)
-            note(fmt::format("refused a connection: there are {} (max.connections)",
-                             connections_.size()));
+            note("max.connections", fmt::format("refused a connection: the limit of {} connections "
+                                                "is reached (max.connections)",
+                                                connections_.size()));
         else if (!error) {
             const auto connection =
                 std::make_shared<Connection>(std::move(socket), broker, options_.request_bytes_max);
@@ -203,9 +208,12 @@ void Gateway::Impl::accept(std::size_t broker) {
             connection_count_ = connections_.size();
             read(connection);
         }
-        if (error != asio::error::no_descriptors) return accept(broker);
-        note("refused a connection: this process may open no more files (ulimit -n)");
-        // Somebody has to leave first.
+        if (!error) return accept(broker);
+        note("accept",
+             fmt::format(
+                 "cannot accept connections: {}{}", error.message(),
+                 error == asio::error::no_descriptors ? "; raise the limit with ulimit -n" : ""));
+        // Out of file descriptors or memory: an immediate retry would fail too, and spin.
         const auto later =
             std::make_shared<asio::steady_timer>(io_, std::chrono::milliseconds(100));
         later->async_wait([this, broker, later](const error_code&) { accept(broker); });
@@ -241,7 +249,9 @@ bool Gateway::Impl::read_some(Connection& connection) {
     if (error) {
         const std::size_t begun = connection.requests.pending_bytes();
         close(connection,
-              begun == 0 ? "" : fmt::format("it has left amid a request, after {} bytes", begun));
+              begun == 0 ? ""
+                         : fmt::format("it disconnected in the middle of a request, after {} bytes",
+                                       begun));
         return false;
     }
     connection.last_used = Clock::now();
@@ -380,20 +390,21 @@ void Gateway::Impl::look_for_idle() {
 }
 
 void Gateway::Impl::note_closed(const std::string& peer, std::string_view reason) {
-    Said& said = said_[std::string(reason.substr(0, reason_words))];
+    note(reason.substr(0, reason_words),
+         fmt::format("closed the connection from {}: {}", peer, reason));
+}
+
+void Gateway::Impl::note(std::string_view kind, std::string_view line) {
+    Said& said = said_[std::string(kind)];
     if (said.at != Clock::time_point{} && Clock::now() - said.at < repeat_after) {
         ++said.unsaid;
         return;
     }
-    note(fmt::format(
-        "closed {}: {}{}", peer, reason,
-        said.unsaid > 0 ? fmt::format(" ({} more since the last line)", said.unsaid) : ""));
+    std::string text = core::printable(line);
+    if (said.unsaid > 0) text += fmt::format(" ({} more since the last report)", said.unsaid);
     said = {.at = Clock::now()};
-}
-
-void Gateway::Impl::note(std::string line) {
     const std::lock_guard lock(mutex_);
-    if (notes_.size() < notes_max) notes_.push_back(std::move(line));
+    if (notes_.size() < notes_max) notes_.push_back(std::move(text));
 }
 
 Gateway::Gateway(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}

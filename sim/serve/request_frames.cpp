@@ -22,9 +22,10 @@ constexpr std::size_t trust = 64;
 std::string_view stranger(core::BytesView first) {
     const std::string_view text = core::as_text(first);
     for (const std::string_view method : {"GET ", "POST", "HEAD", "PUT ", "OPTI", "DELE", "PRI "})
-        if (text == method) return "it speaks HTTP: this port speaks Kafka's protocol";
+        if (text == method)
+            return "it sent an HTTP request, but this port serves the Kafka protocol";
     if (text.starts_with("\x16\x03"))
-        return "it speaks TLS: set security.protocol=PLAINTEXT, there is no TLS here";
+        return "TLS is not supported; set security.protocol=PLAINTEXT";
     return {};
 }
 
@@ -50,19 +51,18 @@ bool is_answered(const core::SharedBytes& frame,
 
 std::string complaint(core::BytesView frame) {
     const auto head = core::peek_request_header(frame);
-    if (!head) return "its request is too short to be one";
+    if (!head) return "its request is too short to contain a header";
     const core::Api* api = core::find_api(head->api_key);
     constexpr core::ApiKey sasl_handshake{17};
     if (head->api_key == sasl_handshake)
-        return "it wants to log in: set security.protocol=PLAINTEXT, there is no SASL here";
+        return "SASL is not supported; set security.protocol=PLAINTEXT";
     if (api == nullptr)
-        return fmt::format("it asks for API {}, which no broker here answers",
-                           std::to_underlying(head->api_key));
+        return fmt::format("unsupported API key {}", std::to_underlying(head->api_key));
     if (!api->has(head->api_version))
-        return fmt::format("it asks for {} in version {}; here are {} to {}",
+        return fmt::format("{} v{} is not supported; use v{} to v{}",
                            core::to_string(head->api_key), head->api_version, api->version_min,
                            api->version_max);
-    return "the header of its request makes no sense";
+    return "its request header is malformed";
 }
 
 }  // namespace
@@ -89,7 +89,7 @@ std::expected<std::optional<ReceivedRequest>, std::string> RequestFrames::next()
             if (const std::string_view who = stranger(rest.first(length_bytes)); !who.empty())
                 return std::unexpected(std::string(who));
             return std::unexpected(
-                fmt::format("its request says that it has {} bytes; up to {} are taken "
+                fmt::format("invalid request size of {} bytes; the maximum is {} "
                             "(socket.request.max.bytes)",
                             length, frame_max_));
         }

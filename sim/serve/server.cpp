@@ -1,5 +1,7 @@
 #include "sim/serve/server.h"
 
+#include "core/base/printable.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -40,7 +42,8 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
                                                               .keep_inputs = options.records});
     server->run_->run_until(core::Instant{0});
     if (!server->run_->boot_error().empty())
-        return std::unexpected("the cluster was not up by time 0: " + server->run_->boot_error());
+        return std::unexpected("the cluster failed to start: " +
+                               core::printable(server->run_->boot_error()));
     return server;
 }
 
@@ -50,7 +53,7 @@ void Server::on_event(const core::trace::Event& event) {
     const core::trace::NameTable& names = run_->world().names();
     gateway_->note_closed(
         program_name(names.text(rejected->client)),
-        fmt::format("its {} {} cannot be read: {}", core::to_string(rejected->api),
+        fmt::format("its {} v{} request is malformed: {}", core::to_string(rejected->api),
                     rejected->version, names.text(rejected->reason)));
 }
 
@@ -66,7 +69,8 @@ std::string Server::bootstrap_servers() const {
 std::vector<std::string> Server::notes() {
     std::vector<std::string> lines = gateway_->notes();
     const std::vector<std::string>& advice = run_->guests()->advice();
-    for (; advice_told_ < advice.size(); ++advice_told_) lines.push_back(advice[advice_told_]);
+    for (; advice_told_ < advice.size(); ++advice_told_)
+        lines.push_back(core::printable(advice[advice_told_]));
     return lines;
 }
 

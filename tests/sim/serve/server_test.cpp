@@ -181,20 +181,28 @@ TEST(Server, says_why_it_closes_whoever_stops_halfway) {
     serve(*server, [&] {
         const core::Endpoint& broker = server->endpoints()[0];
         RealClient(broker).write(core::as_bytes({"\0\0\0\x20half", 8}));
-        EXPECT_THAT(note_with(*server, "amid"), HasSubstr("left amid a request, after 8 bytes"));
+        EXPECT_THAT(note_with(*server, "middle"),
+                    HasSubstr("disconnected in the middle of a request, after 8 bytes"));
 
         RealClient vanished(broker);
         vanished.ask(frame(7, 1, order(std::string(900'000, 'x'))));
         vanished.answer();
-        EXPECT_THAT(note_with(*server, "my-app"), HasSubstr("silent"));
+        EXPECT_THAT(note_with(*server, "my-app"), HasSubstr("idle for too long"));
         EXPECT_TRUE(vanished.is_cut_off());
 
         RealClient deaf(broker);
         const core::FetchRequest all{
             .topics = {{.topic = "orders", .partitions = {{.partition_max_bytes = 1 << 20}}}}};
         for (int i = 0; i < 40; ++i) deaf.ask(frame(4, i, all));
-        EXPECT_THAT(note_with(*server, "my-app"), HasSubstr("does not read its answers"));
+        EXPECT_THAT(note_with(*server, "my-app"), HasSubstr("is not reading its responses"));
     });
+}
+
+TEST(Server, prints_client_ids_without_terminal_controls) {
+    const auto server = start();
+    server->gateway().note_closed("shop\xc2\x9bH\xe2\x80\xae", "no\nreason");
+    EXPECT_EQ(note_with(*server, "shop"),
+              "closed the connection from shop\\u009bH\\u202e: no\\nreason");
 }
 
 TEST(Server, lets_nobody_harm_the_others) {
@@ -222,10 +230,11 @@ TEST(Server, lets_nobody_harm_the_others) {
         notes = server->gateway().notes();
     });
     EXPECT_EQ(notes.size(), 5u) << testing::PrintToString(notes);
-    EXPECT_EQ(
-        std::ranges::count(
-            notes, "closed my-app: its Produce 7 cannot be read: the bytes end inside a field"),
-        1)
+    EXPECT_EQ(std::ranges::count(
+                  notes,
+                  "closed the connection from my-app: its Produce v7 request is malformed: "
+                  "the bytes end inside a field"),
+              1)
         << testing::PrintToString(notes);
     EXPECT_EQ(server->run().world().names().find("half"), nullptr);
 }
