@@ -1,5 +1,6 @@
 // serve: a simulated cluster on loopback ports, for real clients.
 
+#include "core/base/printable.h"
 #include "sim/cli/verdict.h"
 #include "sim/judge/trace/whole_file.h"
 #include "sim/scenario/forms.h"
@@ -50,7 +51,7 @@ expect: {}
 std::optional<LoadedScenario> scenario_of(const ScenarioChoice& choice) {
     if (!choice.name.empty()) return load_with_text(choice);
     const scenario::LoadOptions options{choice.variant, choice.sets, choice.seed};
-    auto loaded = scenario::load(plain_cluster, "the cluster without a scenario", options);
+    auto loaded = scenario::load(plain_cluster, "the default cluster", options);
     if (!loaded) {
         for (const std::string& line : loaded.error().lines()) complain(line);
         return std::nullopt;
@@ -58,18 +59,50 @@ std::optional<LoadedScenario> scenario_of(const ScenarioChoice& choice) {
     return LoadedScenario{*std::move(loaded), std::string(plain_cluster), "cluster"};
 }
 
-/// Whole or not there: whoever waits for it may read it at once.
-bool write_ready_file(const std::string& path, const std::string& control, const Server& server) {
-    nlohmann::ordered_json json{{"bootstrap.servers", server.bootstrap_servers()},
-                                {"pid", getpid()}};
-    if (!control.empty()) json["control"] = control;
-    const std::string next = path + ".tmp";
-    std::ofstream(next) << json.dump() << "\n";
-    std::error_code error;
-    std::filesystem::rename(next, path, error);
-    if (error) complain(fmt::format("brokerscope: {}: cannot be written", path));
-    return !error;
+void complain_of(std::string_view error) { complain("brokerscope: " + core::printable(error)); }
+
+/// Paths and host names can be any bytes; those that are not UTF-8 become U+FFFD.
+std::string json_line(const nlohmann::ordered_json& json) {
+    return json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
+
+/// Tells other processes where to connect. It appears atomically and is removed when this ends.
+class ReadyFile {
+public:
+    ReadyFile() = default;
+    ReadyFile(const ReadyFile&) = delete;
+    ReadyFile& operator=(const ReadyFile&) = delete;
+    ~ReadyFile() {
+        // Never a pipe or a link such as /dev/stdout, nor a file that another server has rewritten.
+        std::error_code ignored;
+        if (!std::filesystem::is_regular_file(std::filesystem::symlink_status(path_, ignored)))
+            return;
+        std::string line;
+        std::ifstream file(path_);
+        if (std::getline(file, line) && line == line_) std::filesystem::remove(path_, ignored);
+    }
+
+    /// Prints the error and returns false if the file cannot be written.
+    bool write(const ServeFlags& options, const Server& server) {
+        nlohmann::ordered_json json{{"bootstrap.servers", server.bootstrap_servers()},
+                                    {"pid", getpid()}};
+        if (!options.control.empty()) json["control"] = options.control;
+        line_ = json_line(json);
+        WholeFile file(options.ready_file);
+        const std::string content = line_ + "\n";
+        (void)file.write(core::as_bytes(content));
+        if (const auto written = file.finish(); !written) {
+            complain_of("--ready-file: " + written.error());
+            return false;
+        }
+        path_ = options.ready_file;
+        return true;
+    }
+
+private:
+    std::filesystem::path path_;  ///< empty: nothing was written
+    std::string line_;
+};
 
 /// One line that tells who is there, rewritten on a terminal; elsewhere only what is worth a line.
 class Status {
@@ -87,13 +120,12 @@ public:
         const core::Duration behind = server.behind();
         if (!terminal_) return tell_lag(behind);
         const auto present = server.run().guests()->present();
-        std::string line =
-            fmt::format("{:.1f} s · {}", static_cast<double>(server.run().now().ns) / 1e9,
-                        present.empty() ? "nobody is there"
-                                        : fmt::format("there: {}", fmt::join(present, ", ")));
+        std::string line = fmt::format(
+            "{:.1f} s · {}", static_cast<double>(server.run().now().ns) / 1e9,
+            present.empty() ? "no clients" : fmt::format("clients: {}", fmt::join(present, ", ")));
         if (behind > core::milliseconds(100))
             line += fmt::format(" · {:.1f} s behind", static_cast<double>(behind.ns) / 1e9);
-        std::fprintf(stderr, "\r\x1b[K%s", line.c_str());
+        std::fprintf(stderr, "\r\x1b[K%s", core::printable(line).c_str());
         is_shown_ = true;
     }
     void clear() {
@@ -104,8 +136,9 @@ private:
     /// At one second, and whenever it has doubled.
     void tell_lag(core::Duration behind) {
         if (behind < lag_to_tell_) return;
-        complain(fmt::format("the cluster is {:.1f} s behind the real time: its answers come late",
-                             static_cast<double>(behind.ns) / 1e9));
+        complain(
+            fmt::format("the simulation is {:.1f} s behind real time, so responses are delayed",
+                        static_cast<double>(behind.ns) / 1e9));
         lag_to_tell_ = behind + behind;
     }
 
@@ -119,7 +152,7 @@ bool keep_recording(Server& server, const ServeFlags& options, const LoadedScena
     Run& run = server.run();
     run.recorder().finish();
     const auto saved = save_recording(options.record, trace_header(loaded, options.choice), run);
-    if (!saved) complain("brokerscope: " + saved.error());
+    if (!saved) complain_of(saved.error());
     return saved.has_value();
 }
 
@@ -127,10 +160,10 @@ bool open_control(Server& server, const ServeFlags& options) {
     const nlohmann::ordered_json greeting{{"brokerscope", product_version()},
                                           {"control", control_version},
                                           {"bootstrap.servers", server.bootstrap_servers()}};
-    auto socket = ControlSocket::open(options.control, greeting.dump(),
+    auto socket = ControlSocket::open(options.control, json_line(greeting),
                                       [&gateway = server.gateway()] { gateway.wake(); });
     if (!socket) {
-        complain("brokerscope: " + socket.error());
+        complain_of(socket.error());
         return false;
     }
     server.set_control(std::make_unique<Control>(*std::move(socket), server.run()));
@@ -142,13 +175,15 @@ std::expected<ServerOptions, std::string> server_options(const ServeFlags& optio
                                                          std::size_t brokers) {
     if (options.port + brokers - 1 > UINT16_MAX)
         return std::unexpected(
-            fmt::format("--port {}: {} brokers need as many ports, and the last one is {}",
+            fmt::format("--port {}: {} brokers need consecutive ports, and the highest port is {}; "
+                        "choose a lower one",
                         options.port, brokers, UINT16_MAX));
     constexpr std::size_t host_bytes_max = 253;
     if (std::ranges::count(options.advertise, ':') == 1 || options.advertise.contains('/') ||
         options.advertise.size() > host_bytes_max)
-        return std::unexpected(fmt::format(
-            "--advertise {}: a host's name or address, without a port", options.advertise));
+        return std::unexpected(
+            fmt::format("--advertise {}: expected a host name or an IP address, without a port",
+                        options.advertise));
     // What is there and can be written is not tried: a pipe would end by it.
     std::error_code none;
     if (!options.record.empty() && (access(options.record.c_str(), W_OK) != 0 ||
@@ -178,7 +213,7 @@ int serve(const Common& common, const ServeFlags& options) {
     if (!options.last.empty()) {
         const auto time = scenario::parse_duration(options.last);
         if (!time) {
-            complain(fmt::format("brokerscope: --for {}: not a duration (try 30s)", options.last));
+            complain_of(fmt::format("--for {}: expected a duration, such as 30s", options.last));
             return exit_bad_input;
         }
         last = core::Instant{0} + *time;
@@ -190,18 +225,18 @@ int serve(const Common& common, const ServeFlags& options) {
     auto started =
         wanted ? Server::start(loaded->scenario, *wanted) : std::unexpected(wanted.error());
     if (!started) {
-        complain("brokerscope: " + started.error());
+        complain_of(started.error());
         return exit_bad_input;
     }
     Server& server = **started;
     if (!common.quiet && !common.json)
-        print(fmt::format("bootstrap.servers={}\n", server.bootstrap_servers()));
+        print(fmt::format("bootstrap.servers={}\n", core::printable(server.bootstrap_servers())));
     if (!flush_output()) return exit_not_as_expected;
     if (!options.control.empty() && !open_control(server, options)) return exit_bad_input;
-    if (!options.ready_file.empty() &&
-        !write_ready_file(options.ready_file, options.control, server))
-        return exit_not_as_expected;
     {
+        ReadyFile ready_file;
+        if (!options.ready_file.empty() && !ready_file.write(options, server))
+            return exit_not_as_expected;
         Status status(common);
         server.serve([&] {
             status.show(server);
@@ -212,12 +247,13 @@ int serve(const Common& common, const ServeFlags& options) {
     forget_interruption();
     server.end([] { return !was_interrupted(); });
     const Report report = server.run().report();
-    if (server.control() != nullptr) server.control()->finish(report);
     int exit = was_interrupted() ? int{exit_interrupted} : exit_code(report);
-    tell(common, report, "");
-    if (common.json) print(to_json(report, {}, 1) + "\n");
+    // Saved first: a test may open the recording, or kill the server, once `end` has its response.
     if (!options.record.empty() && !keep_recording(server, options, *loaded))
         exit = std::max(exit, int{exit_not_as_expected});
+    if (server.control() != nullptr) server.control()->finish(report);
+    tell(common, report, "");
+    if (common.json) print(to_json(report, {}, 1) + "\n");
     return exit;
 }
 
@@ -225,24 +261,26 @@ int serve(const Common& common, const ServeFlags& options) {
 
 void add_serve(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command =
-        app.add_subcommand("serve", "a simulated cluster on loopback ports, for real clients");
+        app.add_subcommand("serve", "Serve a simulated cluster to real clients on localhost");
     auto options = std::make_shared<ServeFlags>();
     options->choice.add_to(*command);
     command->get_option("SCENARIO")->required(false);
-    command->add_option("--port", options->port,
-                        "the first broker's port, the others have the next ones (0: any)");
-    command->add_option("--address", options->address, "listen there instead of 127.0.0.1");
+    command->add_option(
+        "--port", options->port,
+        "Port of the first broker; the others use the following ports (default: any free ports)");
+    command->add_option("--address", options->address,
+                        "IP address to listen on (default: 127.0.0.1)");
     command->add_option("--advertise", options->advertise,
-                        "the host that clients are told to connect to, where it is not --address");
-    command->add_option("--speed", options->speed, "seconds of virtual time in a real one")
+                        "Host name to advertise to clients (default: the listen address)");
+    command->add_option("--speed", options->speed, "Simulated seconds per real second (default: 1)")
         ->check(CLI::Range(0.001, 1000.0));
-    command->add_option("--for", options->last, "end after this virtual time");
+    command->add_option("--for", options->last, "Stop after this much simulated time, such as 30s");
     command->add_option("--record", options->record,
-                        "keep the run in this file: replay and the window open it");
+                        "Save the run to this trace file on exit, for replay, explain and the GUI");
     command->add_option("--control", options->control,
-                        "a Unix socket for programs that steer the cluster (docs/real-clients.md)");
+                        "Accept control commands on this Unix socket (see docs/real-clients.md)");
     command->add_option("--ready-file", options->ready_file,
-                        "written when clients may come: JSON with bootstrap.servers");
+                        "Write bootstrap.servers to this JSON file once clients can connect");
     command->callback([&common, &exit, options] { exit = serve(common, *options); });
 }
 

@@ -1,0 +1,148 @@
+// `serve` and `control` with awkward arguments, files and timing.
+
+#include "tests/support/shell.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <string>
+
+namespace brokerscope::test {
+namespace {
+
+class Serve : public testing::Test {
+protected:
+    /// Runs a shell script in which `$B` is the command.
+    Output script(const std::string& text) const {
+        return run_shell("B='" BROKERSCOPE_BINARY_DIR "/bin/brokerscope'; " + text, folder_.path());
+    }
+    /// Runs `text` while a server is listening on the socket `c`, then stops the server.
+    Output with_server(const std::string& text, const std::string& options = "") const {
+        return script("$B -q serve --control c --ready-file ready " + options +
+                      " & S=$!; while kill -0 $S && ! test -e ready; do sleep 0.02; done; " + text +
+                      "; kill $S 2>/dev/null; wait $S; echo server exit $?");
+    }
+    std::filesystem::path file(const std::string& name) const {
+        return std::filesystem::path(folder_.path()) / name;
+    }
+    static auto has(const std::string& text) { return testing::HasSubstr(text); }
+
+    TemporaryFolder folder_;
+};
+
+TEST_F(Serve, control_waits_for_a_server_that_is_starting) {
+    const Output output = script(
+        "(sleep 0.3; exec $B -q serve --control c --for 30s) & "
+        R"($B control c '{"end": true}'; echo exit $?; wait)");
+    EXPECT_THAT(output.text, has("\nexit 0\n"));
+}
+
+TEST_F(Serve, control_rejects_an_empty_command_before_it_sends_anything) {
+    const Output output =
+        with_server(R"(timeout 20 $B control c '{"checks": true}' ' '; echo exit $?)");
+    EXPECT_THAT(output.lines,
+                testing::ElementsAre(has("command 2 is empty"), "exit 2", "server exit 0"));
+}
+
+TEST_F(Serve, control_pairs_responses_with_commands_that_span_lines) {
+    const Output output = with_server(R"($B control c '{"checks": true,
+        "id": 1}' '{"checks": true, "id": 2}
+        {"checks": true, "id": 3}' '{"checks":
+        nonsense' '{"checks": true, "id": 4}' | cut -c1-40)");
+    EXPECT_THAT(output.lines, testing::ElementsAre(has(R"(true, "id": 1)"), has(R"(true, "id": 2)"),
+                                                   has(R"(true, "id": 3)"), has(R"("ok": false)"),
+                                                   has(R"(true, "id": 4)"), "server exit 0"));
+}
+
+TEST_F(Serve, ctrl_c_interrupts_control) {
+    const Output output = with_server(
+        R"($B control c '{"checks": true}' '{"wait": {"node.crashed": {}}, "within": "60s"}' >out &
+        C=$!; while kill -0 $C && ! test -s out; do sleep 0.02; done
+        kill -INT $C; wait $C; echo exit $?)");
+    EXPECT_THAT(output.lines,
+                testing::ElementsAre(has("interrupted"), "exit 130", "server exit 0"));
+}
+
+TEST_F(Serve, rejects_deeply_nested_json) {
+    std::ofstream(file("deep")) << R"({"id": )" << std::string(60'000, '[')
+                                << std::string(60'000, ']') << R"(, "checks": true})";
+    const Output output = with_server(R"sh($B control c "$(cat deep)")sh");
+    EXPECT_THAT(output.lines, testing::ElementsAre(has("nested more than"), "server exit 0"));
+}
+
+TEST_F(Serve, names_the_keys_that_it_does_not_know) {
+    const Output output = with_server(
+        R"($B control c '{"read": "orders", "from": 5}' '{"read": "orders", "id": 1}' '{"red": 1}')",
+        "dup-lost-response");
+    ASSERT_EQ(output.lines.size(), 4u) << output.text;
+    EXPECT_THAT(output.lines[0], testing::StartsWith(R"({"ok": true)"));
+    EXPECT_THAT(output.lines[0],
+                has(R"("warning": "ignored keys that \"read\" does not use: \"from)"));
+    EXPECT_THAT(output.lines[1], testing::Not(has("warning")));
+    EXPECT_THAT(output.lines[2], has(R"(this one has \"red\")"));
+}
+
+TEST_F(Serve, read_says_when_it_stops_early) {
+    std::ofstream(file("full.yaml")) << R"(scenario: full
+title: One topic at the limit and one above it
+cluster: {brokers: 1, topics: {at: {partitions: 1}, above: {partitions: 1}}}
+clients:
+  first: {send: {topic: at, count: 10000, every: 1us, value: v}}
+  second: {send: {topic: above, count: 10001, every: 1us, value: v}}
+expect: {}
+)";
+    const Output output = with_server(
+        R"($B -q control c '{"wait": {"node.crashed": {}}, "within": "1s"}'
+        for T in at above; do $B control c "{\"read\": \"$T\"}" | tail -c 120; done)",
+        "full.yaml");
+    ASSERT_EQ(output.lines.size(), 3u) << output.text;
+    EXPECT_THAT(output.lines[0], has(R"("offset":9999,)"));
+    EXPECT_THAT(output.lines[0], testing::EndsWith("}]}"));
+    EXPECT_THAT(output.lines[1], has(R"("offset":9999,)"));
+    EXPECT_THAT(output.lines[1], testing::EndsWith(R"(}], "truncated": true})"));
+}
+
+TEST_F(Serve, the_recording_exists_when_end_has_its_response) {
+    const Output output = with_server(
+        R"($B -q control c '{"end": true}'; kill -KILL $S; $B -q replay r.trace; echo exit $?)",
+        "--record r.trace");
+    EXPECT_THAT(output.lines, testing::Contains("exit 0"));
+}
+
+TEST_F(Serve, accepts_names_that_are_not_utf8) {
+    const Output output =
+        script(R"sh(N=$(printf 'x\377'); $B serve --for 1ms --control "$N" --advertise "$N" )sh"
+               "--ready-file /dev/stdout");
+    EXPECT_EQ(output.exit, 0) << output.text;
+    EXPECT_THAT(output.text, has("bootstrap.servers=x\\xff:"));
+    EXPECT_THAT(output.text, has("\"control\":\"x\ufffd\""));
+}
+
+TEST_F(Serve, removes_its_ready_file_when_it_exits) {
+    EXPECT_THAT(with_server("cat ready").text, has("bootstrap.servers"));
+    EXPECT_FALSE(std::filesystem::exists(file("ready")));
+}
+
+TEST_F(Serve, keeps_a_ready_file_that_another_process_has_replaced) {
+    EXPECT_THAT(with_server("echo other >ready").text, has("server exit 0"));
+    EXPECT_TRUE(std::filesystem::exists(file("ready")));
+}
+
+TEST_F(Serve, writes_the_ready_file_into_a_fifo_and_keeps_the_fifo) {
+    const Output output = script(
+        "mkfifo ready; $B -q serve --for 1ms --ready-file ready & timeout 30 cat ready; wait");
+    EXPECT_THAT(output.text, has("bootstrap.servers"));
+    EXPECT_TRUE(std::filesystem::is_fifo(file("ready")));
+}
+
+TEST_F(Serve, fails_if_the_ready_file_cannot_be_written) {
+    const Output output = script("(ulimit -f 0; $B -q serve --for 1ms --ready-file ready)");
+    EXPECT_EQ(output.exit, 1);
+    EXPECT_THAT(output.text, has("--ready-file: ready"));
+    EXPECT_TRUE(std::filesystem::is_empty(folder_.path()));
+}
+
+}  // namespace
+}  // namespace brokerscope::test
