@@ -13,7 +13,8 @@ trap 'rm -rf "$folder"' EXIT
 "$brokerscope" export dup-lost-response --to html --out "$folder/lesson.html"
 "$brokerscope" --lang zh export loss-acks1-crash --theme dark --to html --out "$folder/chinese.html"
 "$brokerscope" export repl-unclean-election --no-lesson --to html --out "$folder/run.html"
-for page in lesson chinese run; do
+"$brokerscope" export "$(dirname "$0")/../inputs/files/html-title.yaml" --to html --out "$folder/title.html"
+for page in lesson chinese run title; do
     HOME="$folder" "$chromium" --headless=new --no-sandbox --disable-gpu --virtual-time-budget=8000 \
         --dump-dom "file://$folder/$page.html#autotest" >"$folder/$page.dom" 2>"$folder/errors" ||
         { cat "$folder/errors" >&2; exit 1; }
@@ -21,7 +22,7 @@ done
 python3 - "$folder" <<'PYTHON'
 import html, json, re, sys
 folder = sys.argv[1]
-for page in ("lesson", "chinese", "run"):
+for page in ("lesson", "chinese", "run", "title"):
     source = open(f"{folder}/{page}.html", encoding="utf-8").read()
     assert not re.search(r"""(src|href)\s*=\s*["']|https?://|url\(""", source), f"{page}: names an address"
     assert len(source) < 5_000_000, f"{page}: too large"
@@ -30,7 +31,7 @@ for page in ("lesson", "chinese", "run"):
     assert found, f"{page}: the page's script did not come to its end"
     seen = json.loads(html.unescape(found.group(1)))
     assert re.search(r'<canvas id="stage"[^>]*aria-label="[^"]+', dom), f"{page}: says nothing"
-    if page == "run":
+    if page in ("run", "title"):
         assert seen[-1]["frame"] == seen[-1]["limit"] > 0, seen[-1]
         continue
     asked = [one for one in seen if one["phase"] == "asking"]

@@ -1,5 +1,6 @@
 #include "sim/tell/export/dot.h"
 
+#include "core/base/printable.h"
 #include "sim/judge/trace/event_text.h"
 
 #include <fmt/format.h>
@@ -36,7 +37,7 @@ std::string label_of(const trace::Event& event, const trace::NameTable& names) {
 /// As a string of the dot language, its line ends as `\n`.
 std::string dot_string(std::string_view text) {
     std::string quoted = "\"";
-    for (const char c : text) {
+    for (const char c : core::printable_lines(text)) {
         if (c == '"' || c == '\\') quoted += '\\';
         if (c == '\n') {
             quoted += "\\n";

@@ -1,6 +1,7 @@
 #include "sim/tell/export/dump.h"
 
 #include "core/base/crc32c.h"
+#include "core/base/printable.h"
 #include "core/record/compression.h"
 #include "core/record/control.h"
 #include "core/record/record.h"
@@ -131,7 +132,7 @@ std::string line_of(const Json& object) {
         if (!line.empty()) line += ' ';
         line += text_of(name, value);
     }
-    return line;
+    return core::printable(line);
 }
 
 /// Takes the objects of one file and remembers how it went.
@@ -156,7 +157,7 @@ public:
         if (format_ == DumpFormat::json)
             emit_(written(object));
         else
-            emit_(fmt::format("{}{}damaged at {}: {}", source_.path,
+            emit_(fmt::format("{}{}damaged at {}: {}", core::printable(source_.path),
                               source_.path.empty() ? "" : ": ", at, reason));
     }
     DumpOutcome outcome() const {
@@ -172,7 +173,7 @@ private:
 
     void write(const Json& object) {
         if (format_ == DumpFormat::json) {
-            if (!source_.in_every_object) return emit_(object.dump());
+            if (!source_.in_every_object) return emit_(written(object));
             Json named;
             named["file"] = source_.path;
             named.update(object);
@@ -259,7 +260,7 @@ void dump_offset_index(BytesView content, std::optional<std::int64_t> base, Outp
         const auto relative = integer_at<std::int32_t>(entry, 0);
         const auto position = integer_at<std::int32_t>(entry, 4);
         if (relative < 0 || position < 0 || relative <= last) {
-            output.damage(at, "offsets and positions do not ascend");
+            output.damage(at, "offsets and positions are not in ascending order");
             return false;
         }
         last = relative;
@@ -278,7 +279,7 @@ void dump_time_index(BytesView content, std::optional<std::int64_t> base, Output
         const auto timestamp = integer_at<std::int64_t>(entry, 0);
         const auto relative = integer_at<std::int32_t>(entry, 8);
         if (relative < 0 || (last && timestamp <= *last)) {
-            output.damage(at, "timestamps do not ascend");
+            output.damage(at, "timestamps are not in ascending order");
             return false;
         }
         last = timestamp;
@@ -311,16 +312,17 @@ void dump_transaction_index(BytesView content, Output& output) {
 void dump_producer_snapshot(BytesView content, Output& output) {
     constexpr std::size_t head = 10;
     constexpr std::size_t entry_size = 46;
-    if (content.size() < head) return output.damage(content.size(), "the file ends in its head");
+    if (content.size() < head)
+        return output.damage(content.size(), "the file ends inside its header");
     if (integer_at<std::int16_t>(content, 0) != 1)
         return output.damage(0, "the snapshot's version is not 1");
     if (core::crc32c(content.subspan(6)) != integer_at<std::uint32_t>(content, 2))
-        return output.damage(2, "the checksum does not match the bytes");
+        return output.damage(2, "the checksum does not match the content");
     const auto count = integer_at<std::int32_t>(content, 6);
     const std::size_t room = (content.size() - head) / entry_size;
     if (count < 0 || static_cast<std::size_t>(count) != room ||
         (content.size() - head) % entry_size != 0)
-        return output.damage(6, "the number of entries does not fit the file");
+        return output.damage(6, "the entry count does not match the file size");
     for (std::size_t i = 0; i < room; ++i) {
         const BytesView entry = content.subspan(head + i * entry_size, entry_size);
         Json json;
@@ -345,7 +347,7 @@ std::string_view take_line(std::string_view& rest) {
 }
 
 void dump_checkpoint(BytesView content, Output& output) {
-    if (!is_utf8(content)) return output.damage(0, "the file is no text");
+    if (!is_utf8(content)) return output.damage(0, "the file is not UTF-8 text");
     std::string_view rest = core::as_text(content);
     const auto at = [&] { return content.size() - rest.size(); };
     if (take_line(rest) != "0") return output.damage(0, "the checkpoint's version is not 0");
@@ -356,19 +358,20 @@ void dump_checkpoint(BytesView content, Output& output) {
     const char* const count_end = count_begin + count_text.size();
     const auto [end, error] = std::from_chars(count_begin, count_end, count);
     if (error != std::errc{} || end != count_end)
-        return output.damage(count_at, "the number of entries is no number");
+        return output.damage(count_at, "the entry count is not a number");
     for (std::uint64_t i = 0; i < count; ++i) {
-        if (rest.empty()) return output.damage(at(), "there are fewer entries than it says");
+        if (rest.empty())
+            return output.damage(at(), "the file has fewer entries than its entry count");
         Json json;
         json["entry"] = take_line(rest);
         output.entry(json);
     }
-    if (!rest.empty()) output.damage(at(), "there are more entries than it says");
+    if (!rest.empty()) output.damage(at(), "the file has more entries than its entry count");
 }
 
 /// `version: 0`, `node.id=1`: a name and its value a line.
 void dump_properties(BytesView content, std::string_view between, Output& output) {
-    if (!is_utf8(content)) return output.damage(0, "the file is no text");
+    if (!is_utf8(content)) return output.damage(0, "the file is not UTF-8 text");
     std::string_view rest = core::as_text(content);
     Json json = Json::object();
     while (!rest.empty()) {
@@ -377,7 +380,7 @@ void dump_properties(BytesView content, std::string_view between, Output& output
         if (line.empty() || line.starts_with('#')) continue;
         const std::size_t middle = line.find(between);
         if (middle == std::string_view::npos)
-            return output.damage(at, fmt::format("a line without \"{}\"", between));
+            return output.damage(at, fmt::format("the line has no \"{}\" separator", between));
         json[std::string(line.substr(0, middle))] = line.substr(middle + between.size());
     }
     output.entry(json);
@@ -387,7 +390,7 @@ void dump_json(BytesView content, Output& output) {
     // What is nested deeper is none of Kafka's, and would be written by recursion.
     const auto is_flat = [](int depth, Json::parse_event_t, Json&) { return depth < 16; };
     const Json json = Json::parse(core::as_text(content), is_flat, false);
-    if (!json.is_object()) return output.damage(0, "the file is no JSON object");
+    if (!json.is_object()) return output.damage(0, "the file is not a JSON object");
     output.entry(json);
 }
 

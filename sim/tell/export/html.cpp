@@ -1,7 +1,9 @@
 #include "sim/tell/export/html.h"
 
+#include "core/base/assert.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/tell/export/page_files.h"
+#include "sim/tell/export/xml_text.h"
 
 #include <fmt/format.h>
 
@@ -72,45 +74,42 @@ std::string json_of(const PageScene& scene) {
                              json_string(scene.name), json_string(scene.name_beside), scene.speed);
 }
 
-/// Within a script element nothing may look like its end.
-std::string within_script(std::string json) {
-    for (std::size_t at = json.find("</"); at != std::string::npos; at = json.find("</", at + 2))
-        json.replace(at, 2, "<\\/");
-    return json;
-}
-
-std::string escaped(std::string_view text) {
+/// JSON for a script element. `</script` would end the element, and `<!--<script` would hide its
+/// real end tag. In JSON, `<` occurs only inside strings, where an escape means the same.
+std::string within_script(std::string_view json) {
     std::string out;
-    for (const char c : text) {
-        if (c == '&')
-            out += "&amp;";
-        else if (c == '<')
-            out += "&lt;";
-        else if (c == '"')
-            out += "&quot;";
+    out.reserve(json.size());
+    for (const char c : json) {
+        if (c == '<')
+            out += "\\u003c";
         else
             out += c;
     }
     return out;
 }
 
-void put(std::string& page, std::string_view mark, std::string_view text) {
-    const std::size_t at = page.find(mark);
-    if (at != std::string::npos) page.replace(at, mark.size(), text);
-}
-
 /// A whole page: its body and script in the frame that all have, with its data.
 std::string framed(std::string_view body, std::string_view script, std::string_view title,
                    std::string_view language, std::string data) {
-    std::string out(frame_html);
-    put(out, "$BODY$", body);
-    put(out, "$LANGUAGE$", language == "zh" ? "zh-CN" : "en");
-    put(out, "$TITLE$", escaped(title));
-    put(out, "$STYLE$", page_css);
-    put(out, "$SCRIPT$", script);
-    // Last: nothing in it is a mark.
-    put(out, "$DATA$", within_script(std::move(data)));
-    return out;
+    const std::string escaped_title = xml_text(title);
+    data = within_script(data);
+    // In the order of frame.html. Inserted text is never searched, so a title may contain a mark.
+    const std::pair<std::string_view, std::string_view> parts[] = {
+        {"$LANGUAGE$", language == "zh" ? "zh-CN" : "en"},
+        {"$TITLE$", escaped_title},
+        {"$STYLE$", page_css},
+        {"$BODY$", body},
+        {"$DATA$", data},
+        {"$SCRIPT$", script}};
+    std::string out;
+    std::string_view rest = frame_html;
+    for (const auto& [mark, text] : parts) {
+        const std::size_t at = rest.find(mark);
+        ASSERT(at != std::string_view::npos, "frame.html has each mark, in this order");
+        out.append(rest.substr(0, at)).append(text);
+        rest.remove_prefix(at + mark.size());
+    }
+    return out.append(rest);
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "sim/tell/export/svg.h"
 
+#include "sim/tell/export/xml_text.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -27,25 +29,6 @@ std::string svg_number(double value) {
     return text == "-0" ? "0" : text;
 }
 
-/// For text and attributes; characters that XML 1.0 does not have are left out.
-std::string xml_escaped(std::string_view text) {
-    std::string out;
-    out.reserve(text.size());
-    for (const char c : text) {
-        if (c == '&')
-            out += "&amp;";
-        else if (c == '<')
-            out += "&lt;";
-        else if (c == '>')
-            out += "&gt;";
-        else if (c == '"')
-            out += "&quot;";
-        else if (static_cast<unsigned char>(c) >= 0x20 || c == '\t' || c == '\n')
-            out += c;
-    }
-    return out;
-}
-
 std::string svg_colour(Colour colour) {
     return fmt::format("#{:02x}{:02x}{:02x}", colour.red, colour.green, colour.blue);
 }
@@ -66,9 +49,9 @@ public:
         line(
             fmt::format("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0}\" height=\"{1}\" "
                         "viewBox=\"0 0 {0} {1}\" lang=\"{2}\" role=\"group\" font-family=\"{3}\">",
-                        width, height, xml_escaped(options_.language), text_faces));
+                        width, height, xml_text(options_.language), text_faces));
         if (!options_.title.empty())
-            line(fmt::format("<title>{}</title>", xml_escaped(options_.title)));
+            line(fmt::format("<title>{}</title>", xml_text(options_.title)));
         patterns();
         if (list_.ground.alpha > 0)
             line(fmt::format("<rect width=\"{}\" height=\"{}\" fill=\"{}\"{}/>", width, height,
@@ -139,13 +122,13 @@ private:
     /// An entity's first run speaks; its later ones are silent, and all can be pointed at.
     void group(std::size_t index, std::vector<bool>& named) {
         const scene::Entity& entity = list_.entities[index];
-        std::string said = xml_escaped(entity.name);
-        if (!entity.description.empty()) said += ": " + xml_escaped(entity.description);
+        std::string said = xml_text(entity.name);
+        if (!entity.description.empty()) said += ": " + xml_text(entity.description);
         const std::string voice = named[index]
                                       ? std::string(" aria-hidden=\"true\"")
                                       : fmt::format(" role=\"img\" aria-label=\"{}\"", said);
         named[index] = true;
-        line(fmt::format("<g data-entity=\"{}\"{}><title>{}</title>", xml_escaped(entity.id), voice,
+        line(fmt::format("<g data-entity=\"{}\"{}><title>{}</title>", xml_text(entity.id), voice,
                          said));
     }
 
@@ -235,8 +218,7 @@ private:
             style.strike ? " text-decoration=\"line-through\"" : "",
             style.face == scene::Face::mono ? fmt::format(" font-family=\"{}\"", mono_faces)
                                             : std::string(),
-            svg_colour(style.colour), opacity("fill-opacity", style.colour),
-            xml_escaped(item.text)));
+            svg_colour(style.colour), opacity("fill-opacity", style.colour), xml_text(item.text)));
     }
 
     const DrawList& list_;

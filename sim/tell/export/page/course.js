@@ -58,7 +58,7 @@ function show() {
       const link = element("a", "", lesson.title);
       if (lesson.question !== lesson.title) link.append(element("small", "", lesson.question));
       link.href = lesson.page;
-      const note = (lesson.further ? say("for the curious, ", "选学，") : "") + lesson.minutes +
+      const note = (lesson.further ? say("optional, ", "选学，") : "") + lesson.minutes +
                    say(" min", " 分钟");
       list.append(element("li", "", element("span", "tick", is_finished ? "✓" : ""), link,
                           element("span", "hint", note)));
@@ -68,16 +68,16 @@ function show() {
                          element("p", "question", module.question), list));
   }
   if (!modules.length)
-    modules.push(element("p", "hint", say("No lesson has these words.", "没有包含这些词的课。")));
+    modules.push(element("p", "hint", say("No lessons match your search.", "没有包含这些词的课。")));
   $("modules").replaceChildren(...modules);
-  $("progress").textContent = say(`${finished} of ${all} lessons finished`,
+  $("progress").textContent = say(`${finished} of ${all} lessons completed`,
                                   `已完成 ${finished} / ${all} 课`);
 }
 
 $("title").textContent = data.title;
 $("other").textContent = say("中文", "English");
 $("other").href = data.other;
-$("search").placeholder = say("What do you want to understand?", "你想弄懂什么？");
+$("search").placeholder = say("What do you want to learn about?", "你想弄懂什么？");
 $("search").setAttribute("aria-label", $("search").placeholder);
 $("search").oninput = show;
 $("name").placeholder = say("Your name", "你的名字");
@@ -94,7 +94,7 @@ $("hand-in").onsubmit = (event) => {
   link.download = `${name}.json`;
   link.click();
   URL.revokeObjectURL(link.href);
-  $("saved").textContent = say("Saved with your downloads: hand this file in.",
+  $("saved").textContent = say("Saved to your Downloads folder. Submit this file to your teacher.",
                                "已存到下载文件夹，把这个文件交给老师。");
 };
 addEventListener("pageshow", show);  // also on the way back from a lesson

@@ -445,7 +445,7 @@ const lesson = {
     const caption = scene.challenge || (told && !asked) ? scene.text : [];
     $("caption").replaceChildren(finished ? runs(data.takeaway) : runs(caption));
     if (this.phase === "going" && !asked)
-      $("caption").replaceChildren(this.at > 0 ? "…" : say("Press Space or “Go on” to begin.",
+      $("caption").replaceChildren(this.at > 0 ? "…" : say("Press Space or click Next to start.",
                                                            "按空格键或“继续”开始。"));
     $("question").replaceChildren();
     $("outcome").replaceChildren();
@@ -477,7 +477,7 @@ const lesson = {
         box.append(element("p", "why", runs(choice.why)));
     });
     if (asking && scene.several) {
-      const done = element("button", "", say("That is my answer", "就选这些"));
+      const done = element("button", "", say("Submit answer", "就选这些"));
       done.disabled = !this.chosen.length;
       done.onclick = () => this.travel();
       box.append(done);
@@ -485,17 +485,17 @@ const lesson = {
     if (asking && scene.number !== undefined) {
       const field = element("input", "");
       field.type = "number";
-      field.setAttribute("aria-label", say("your number", "你的数字"));
-      const done = element("button", "", say("That is my answer", "这是我的答案"));
+      field.setAttribute("aria-label", say("Your answer", "你的数字"));
+      const done = element("button", "", say("Submit answer", "这是我的答案"));
       done.onclick = () => { if (field.value !== "") this.give(Number(field.value)); };
       field.onkeydown = (event) => { if (event.key === "Enter") done.click(); };
       box.append(field, " ", done);
     }
     if (asking && scene.points.length)
-      box.append(element("p", "hint", say("Click it in the picture.", "请在图中点击它。")));
+      box.append(element("p", "hint", say("Click your answer in the diagram.", "请在图中点击它。")));
     for (const hint of scene.hints.slice(0, this.hints)) box.append(element("p", "hint", runs(hint)));
     if (asking && this.hints < scene.hints.length) {
-      const more = element("button", "", say("A hint", "提示"));
+      const more = element("button", "", say("Hint", "提示"));
       more.onclick = () => { ++this.hints; this.show(); };
       box.append(" ", more);
     }
@@ -507,15 +507,15 @@ const lesson = {
     const right = this.right();
     if (scene.question.length && right !== null)
       box.append(element("p", right ? "verdict right" : "verdict wrong",
-                         right ? say("✓ As you said.", "✓ 和你说的一样。")
-                               : say("✗ It came otherwise.", "✗ 结果不是这样。")));
+                         right ? say("✓ Correct.", "✓ 和你说的一样。")
+                               : say("✗ Not quite.", "✗ 结果不是这样。")));
     if (scene.number !== undefined)
-      box.append(element("p", "", say(`Your answer: ${this.chosen[0] ?? "—"}; it is ${scene.number}.`,
+      box.append(element("p", "", say(`Your answer: ${this.chosen[0] ?? "—"}. Correct answer: ${scene.number}.`,
                                       `你的答案：${this.chosen[0] ?? "—"}；实际是 ${scene.number}。`)));
     if (scene.figures.length && scene.figures[0].length > 3) {
       const table = element("table", "", element("tr", "", element("th", ""), element("th", ""),
-                                                 element("th", "", say("with", "开")),
-                                                 element("th", "", say("without", "关")),
+                                                 element("th", "", say("With", "开")),
+                                                 element("th", "", say("Without", "关")),
                                                  element("th", "")));
       for (const [name, first, second, line, factor] of scene.figures)
         table.append(element("tr", "", element("td", "", line), element("td", "", name),
@@ -542,10 +542,10 @@ const lesson = {
     }
     if (scene.beside !== undefined) this.showSwitch(box);
     if (!scene.challenge) { box.append(element("p", "", runs(scene.reveal))); return; }
-    box.append(element("p", "hint", say("To try it yourself, open this lesson in the window: ",
+    box.append(element("p", "hint", say("To try it yourself, open this lesson in the GUI: ",
                                         "想亲手试一试，请在窗口中打开这一课："),
                        element("code", "", data.command)));
-    const more = element("button", "", say("What comes of it", "看看结果"));
+    const more = element("button", "", say("Show what happens", "看看结果"));
     more.onclick = () => more.replaceWith(element("p", "", runs(scene.reveal)));
     if (scene.reveal.length) box.append(more);
   },
@@ -556,7 +556,7 @@ const lesson = {
     const row = element("p", "");
     for (const [name, wanted, stop] of [[scene.name, scene.film, scene.stop],
                                         [scene.nameBeside, scene.beside, scene.stopBeside]]) {
-      const button = element("button", "", name || say("the story", "原场景"));
+      const button = element("button", "", name || say("Baseline run", "原场景"));
       button.onclick = () => {
         world.playing = false;
         world.film = wanted;
@@ -571,10 +571,10 @@ const lesson = {
   showEnd() {
     if (data.simplified.length)
       $("outcome").append(element("p", "hint", "≈ ", runs(data.simplified)));
-    $("outcome").append(element("p", "hint", say("The whole run can be looked at now.",
+    $("outcome").append(element("p", "hint", say("You can now explore the whole run.",
                                                  "现在可以随意查看整个过程。")));
     if (!place || !place.next) return;
-    const next = element("a", "", say("Next: ", "下一课：") + place.nextTitle);
+    const next = element("a", "", say("Next lesson: ", "下一课：") + place.nextTitle);
     next.href = place.next;
     $("outcome").append(element("p", "", next));
   },
@@ -650,14 +650,14 @@ for (const [id, words, link] of [["home", say("← Course", "← 课程"), place
 $("start").textContent = "|◀";
 $("back").textContent = "◀";
 $("on").textContent = "▶|";
-for (const [id, words] of [["start", say("to the start", "回到开头")],
-                           ["back", say("one event back", "后退一个事件")],
-                           ["on", say("one event on", "前进一个事件")],
-                           ["scrub", say("time", "时间")], ["speed", say("speed", "速度")]])
+for (const [id, words] of [["start", say("Go to start", "回到开头")],
+                           ["back", say("Previous event", "后退一个事件")],
+                           ["on", say("Next event", "前进一个事件")],
+                           ["scrub", say("Time", "时间")], ["speed", say("Speed", "速度")]])
   $(id).setAttribute("aria-label", words);
 $("previous").textContent = say("Back", "上一步");
-$("next").textContent = say("Go on", "继续");
-$("keys").textContent = say("Space plays; ← → step; 1–4 answer; PgDn goes on.",
+$("next").textContent = say("Next", "继续");
+$("keys").textContent = say("Space: play · ← →: step · 1–4: answer · PgDn: next",
                             "空格播放；← → 单步；1–4 作答；PgDn 继续。");
 document.body.classList.toggle("plain", !scenes.length);
 document.body.classList.toggle("dark", data.dark);

@@ -227,6 +227,22 @@ TEST(Dot, draws_the_chain_with_the_names_of_its_edges) {
     EXPECT_EQ(static_cast<std::size_t>(std::ranges::count(text, '{')), 4u);
 }
 
+TEST(Dot, escapes_bytes_that_graphviz_cannot_read) {
+    trace::NameTable names;
+    Recorder recorder(names, {});
+    trace::Event event;
+    event.id = trace::EventId{0};
+    event.cause = trace::no_event;
+    event.node = names.intern({"a\0\xff\"\\", 5});
+    event.payload = trace::NodeStarted{};
+    recorder.on_event(event);
+    recorder.finish();
+    TraceReader reader = recorder.reader();
+    const TraceIndex index(reader);
+    const std::string text = export_dot(reader, CausalGraph(index), std::vector<Place>{0});
+    EXPECT_TRUE(text.contains(R"(label="a\\u0000\\xff\"\\";)")) << text;
+}
+
 TEST(Dot, a_record_s_life_hangs_together_over_messages_that_are_not_drawn) {
     const MadeRun run(5, {.trouble = false});
     TraceReader reader = run.recorder.reader();

@@ -114,5 +114,11 @@ TEST(Svg, leaves_out_what_xml_cannot_hold) {
     EXPECT_NE(to_svg(list).find(">ab</text>"), std::string::npos);
 }
 
+TEST(Svg, is_valid_utf8_for_any_bytes) {
+    DrawList list{.size = {10, 10}};
+    list.items.push_back({.kind = Item::Kind::text, .text = "x\xffy\xef\xbf\xbfz\xe6\xb6"});
+    EXPECT_NE(to_svg(list).find(">x\ufffdyz\ufffd\ufffd</text>"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace brokerscope::sim
