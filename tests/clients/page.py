@@ -3,8 +3,9 @@
 
 A block whose first line names a file (`# shop.py`, `// control.mjs …`) becomes that file. Of the
 blocks of `text`, each line `$ COMMAND` is run, in their order, and the lines below it must come
-out, `…` standing for anything. Commands that end in `&` stay until the end. What needs a program
-that is missing is left out, and said; 77 is the exit code where that is all that went wrong.
+out, `…` standing for anything. A command that ends in `&` runs in the background, and the next one
+starts immediately, as when the block is pasted into a shell. Commands that need a missing program are
+skipped and reported; the exit code is 77 if nothing else went wrong.
 """
 
 from __future__ import annotations
@@ -16,7 +17,6 @@ import signal
 import subprocess
 import sys
 import tempfile
-import time
 from pathlib import Path
 
 EXIT_LEFT_OUT = 77
@@ -79,8 +79,6 @@ def main(brokerscope: str, page: str) -> int:
                     behind.append(subprocess.Popen(["bash", "-c", f"exec {command[:-1]}"],
                                                    stdout=subprocess.DEVNULL, env=environment,
                                                    start_new_session=True))
-                    while not Path("ready").exists() and behind[-1].poll() is None:
-                        time.sleep(0.01)
                 elif not ("shop.trace" in command and "python3" in left_out):
                     is_right &= run(command, below.splitlines(), environment)
     finally:
@@ -90,7 +88,7 @@ def main(brokerscope: str, page: str) -> int:
     os.chdir("/")
     shutil.rmtree(folder)
     for program in sorted(left_out):
-        print(f"left out: `{program} …`, which needs {NEEDS.get(program, program)}")
+        print(f"skipped: `{program} …`, which needs {NEEDS.get(program, program)}")
     return 1 if not is_right else EXIT_LEFT_OUT if left_out else 0
 
 
