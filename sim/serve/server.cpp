@@ -42,7 +42,7 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
                                                               .keep_inputs = options.records});
     server->run_->run_until(core::Instant{0});
     if (!server->run_->boot_error().empty())
-        return std::unexpected("the cluster failed to start: " +
+        return std::unexpected("the cluster was not up by time 0: " +
                                core::printable(server->run_->boot_error()));
     return server;
 }
