@@ -79,7 +79,7 @@ private:
     bool at_work_ = false;                  ///< on the first order
     core::Timer again_;
     core::Timer next_order_;
-    std::string complaint_ = "the controller did not answer";
+    std::string complaint_ = "the controller did not respond";
 };
 
 }  // namespace brokerscope::sim
