@@ -104,20 +104,25 @@ expect: {}
     EXPECT_THAT(output.lines[1], testing::EndsWith(R"(}], "truncated": true})"));
 }
 
-TEST_F(Serve, the_recording_exists_when_end_has_its_response) {
+TEST_F(Serve, end_responds_only_after_the_recording_is_saved) {
+    // The server cannot save into a FIFO before the reader has opened it.
+    ASSERT_EQ(script("mkfifo fifo").exit, 0);
     const Output output = with_server(
-        R"($B -q control c '{"end": true}'; kill -KILL $S; $B -q replay r.trace; echo exit $?)",
-        "--record r.trace");
-    EXPECT_THAT(output.lines, testing::Contains("exit 0"));
+        R"((sleep 0.5; touch opened; timeout 60 cat fifo >r.trace) & R=$!
+        $B -q control c '{"end": true}'; ls opened; wait $R; $B -q replay r.trace; echo exit $?)",
+        "--record fifo");
+    EXPECT_THAT(output.lines, testing::IsSupersetOf({"opened", "exit 0"}));
 }
 
 TEST_F(Serve, accepts_names_that_are_not_utf8) {
-    const Output output =
-        script(R"sh(N=$(printf 'x\377'); $B serve --for 1ms --control "$N" --advertise "$N" )sh"
-               "--ready-file /dev/stdout");
+    const Output output = script(
+        R"sh(N=$(printf 'x\377'); $B serve --for 60s --control "$N" --advertise "$N" --ready-file r &
+        S=$!; while kill -0 $S && ! test -e r; do sleep 0.02; done
+        cat r; $B control "$N"; kill $S; wait $S)sh");
     EXPECT_EQ(output.exit, 0) << output.text;
     EXPECT_THAT(output.text, has("bootstrap.servers=x\\xff:"));
     EXPECT_THAT(output.text, has("\"control\":\"x\ufffd\""));
+    EXPECT_THAT(output.text, has("\"control\":1,\"bootstrap.servers\":\"x\ufffd:"));
 }
 
 TEST_F(Serve, removes_its_ready_file_when_it_exits) {
