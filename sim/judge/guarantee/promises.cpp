@@ -1,6 +1,7 @@
 #include "sim/judge/guarantee/promises.h"
 
 #include "sim/judge/check/checks.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/scenario/check_table.h"
 
 #include <algorithm>
@@ -172,44 +173,41 @@ bool comes_back_with_one_copy(const Scenario& scenario) {
 void weigh_cluster(const Scenario& scenario, Facts& facts) {
     const std::int64_t losses = losses_of(scenario);
     facts.durable.unless(losses == 0 || !comes_back_with_one_copy(scenario),
-                         "a deleted topic comes back with default.replication.factor");
+                         because::topic_auto_created_again);
     for (const scenario::Topic& topic : scenario.cluster.topics) {
         const std::int32_t min_isr = effective_min_isr(scenario, topic);
-        facts.durable.unless(min_isr >= 2, "min.insync.replicas of 1");
+        facts.durable.unless(min_isr >= 2, because::min_isr_of_one);
         facts.durable.unless(topic_setting(scenario, topic.name, "unclean.leader.election.enable",
                                            "false") == "false",
-                             "unclean.leader.election.enable");
-        facts.durable.unless(losses <= min_isr - 1, "more disks lost than may be");
+                             because::unclean_election_enabled);
+        facts.durable.unless(losses <= min_isr - 1, because::too_many_disks_lost);
     }
-    facts.durable.unless(!has_unclean_election(scenario), "an unclean election");
+    facts.durable.unless(!has_unclean_election(scenario), because::unclean_election);
     facts.durable.unless(losses == 0 || scenario.cluster.fixes.has(core::Fix::kip_966),
-                         "a power loss without KIP-966");
+                         because::power_loss_without_kip_966);
     facts.durable.unless(losses == 0 || scenario.cluster.fixes.has(core::Fix::kip_903),
-                         "an emptied disk without KIP-903");
+                         because::disk_wiped_without_kip_903);
 }
 
 void weigh_producer(const scenario::ProducerSpec& producer, Facts& facts) {
-    facts.all_acks.unless(is_acks_all(producer), "acks is not all");
-    facts.one_copy.unless(is_idempotent(producer), "no idempotence");
+    facts.all_acks.unless(is_acks_all(producer), because::acks_not_all);
+    facts.one_copy.unless(is_idempotent(producer), because::no_idempotence);
     facts.one_copy.unless(producer.on_failure != scenario::OnFailure::resend,
-                          "the application sends again");
+                          because::application_resends);
     facts.one_copy.unless(producer.on_restart == scenario::OnRestart::next,
-                          "the application sends again after a restart");
+                          because::application_resends_after_restart);
     facts.log_order.unless(is_idempotent(producer) || max_in_flight(producer) == 1,
-                           "several requests in flight without idempotence");
+                           because::several_in_flight);
     facts.log_order.unless(producer.on_failure != scenario::OnFailure::resend,
-                           "the application sends again");
+                           because::application_resends);
     facts.heard.unless(producer.on_failure != scenario::OnFailure::ignore,
-                       "the application ignores answers");
+                       because::application_ignores_failures);
 }
-
-constexpr std::string_view sets_aside = "it goes on while what failed waits";
-constexpr std::string_view begins_by_itself = "it seeks, whatever its group has committed";
 
 Reason nobody_seeks(const Scenario& scenario) {
     Reason reason;
     for (const scenario::Client& client : scenario.clients)
-        reason.unless(!client.consumer || !client.consumer->seek, begins_by_itself);
+        reason.unless(!client.consumer || !client.consumer->seek, because::consumer_seeks);
     return reason;
 }
 
@@ -222,39 +220,36 @@ void weigh_consumer(const scenario::Client& client, const scenario::ConsumerSpec
     const scenario::Commit& commit = process.commit;
     facts.one_worker.unless(
         process.threads == 1 || process.threads_by != scenario::ThreadsBy::record,
-        "several workers take records of one key");
+        because::workers_share_key);
     if (!process.given) return;
     const bool in_group = !consumer.group().empty();
     const bool stores_early = client.profile.starts_with("librdkafka");
-    facts.done_first.unless(in_group, "a consumer without a group");
-    facts.done_first.unless(commit.when != When::before, "it commits before it processes");
-    facts.done_first.unless(commit.when != When::stored || commit.rescan,
-                            "what is stored is not looked for again");
-    facts.none_kept.unless(commit.when != When::stored, "it commits what it has stored");
-    facts.done_first.unless(!commit.highest, "it commits beyond what is still open");
+    facts.done_first.unless(in_group, because::no_group);
+    facts.done_first.unless(commit.when != When::before, because::commits_before_processing);
+    facts.done_first.unless(commit.when != When::stored || commit.rescan, because::no_rescan);
+    facts.none_kept.unless(commit.when != When::stored, because::commits_stored_records);
+    facts.done_first.unless(!commit.highest, because::commits_past_unfinished);
     facts.done_first.unless(commit.when != When::automatic || !stores_early,
-                            "the client library commits what it has handed out");
+                            because::library_commits_polled);
     facts.done_first.unless(commit.when != When::automatic || !process.hands_over,
-                            "it polls on while its workers have records");
+                            because::polls_while_workers_busy);
     const bool leaves =
         process.on_error == scenario::OnError::stop || (!process.fails.empty() && ends_clients);
     facts.done_first.unless(commit.when != When::automatic || !leaves,
-                            "it closes over a record that it has not processed");
+                            because::closes_with_unprocessed);
     const bool parks = process.on_error == scenario::OnError::park_key;
-    facts.done_first.unless(commit.when != When::automatic || !parks, sets_aside);
-    facts.told_first.unless(in_group, "a consumer without a group");
+    facts.done_first.unless(commit.when != When::automatic || !parks,
+                            because::continues_past_parked);
+    facts.told_first.unless(in_group, because::no_group);
     facts.told_first.unless(commit.when == When::before && !commit.async,
-                            "it commits after it has processed");
-    facts.told_first.unless(!consumer.seek, begins_by_itself);
+                            because::commits_after_processing);
+    facts.told_first.unless(!consumer.seek, because::consumer_seeks);
     const bool skips = process.on_error == scenario::OnError::skip;
-    facts.insists.unless(!skips, "it skips what fails");
+    facts.insists.unless(!skips, because::skips_failed_records);
     // After a crash it may read it again, behind what came later.
-    facts.one_worker.unless(!skips, "it skips what fails");
-    facts.insists.unless(process.on_error != scenario::OnError::dead_letter,
-                         "dead letters wait for somebody");
+    facts.one_worker.unless(!skips, because::skips_failed_records);
+    facts.insists.unless(process.on_error != scenario::OnError::dead_letter, because::dead_letters);
 }
-
-constexpr std::string_view unfinished = "who loses a partition may finish its work later";
 
 /// Its successor begins behind what is committed already, and does not wait.
 bool leaves_work_unfinished(const Scenario& scenario) {
@@ -276,18 +271,17 @@ Facts weigh(const Scenario& scenario) {
         return has_action<scenario::Shutdown>(fault.action) ||
                has_action<scenario::Scale>(fault.action);
     });
-    facts.one_worker.unless(!leaves_work_unfinished(scenario), unfinished);
+    facts.one_worker.unless(!leaves_work_unfinished(scenario), because::revoked_work_finishes_late);
     for (const scenario::Client& client : scenario.clients) {
         if (client.producer) weigh_producer(*client.producer, facts);
         if (client.producer && client.profile == "librdkafka-1.8")
-            facts.durable.unless(!is_idempotent(*client.producer),
-                                 "librdkafka before 1.9 forgets its sequence numbers");
+            facts.durable.unless(!is_idempotent(*client.producer), because::old_librdkafka);
         if (client.consumer) weigh_consumer(client, *client.consumer, ends_clients, facts);
     }
     for (const scenario::Fault& fault : scenario.faults)
         facts.heard.unless(!has_action<scenario::Crash>(fault.action) &&
                                !has_action<scenario::PowerLoss>(fault.action),
-                           "a process may die with what it has not sent");
+                           because::crash_loses_buffer);
     return facts;
 }
 
@@ -296,9 +290,9 @@ Facts weigh(const Scenario& scenario) {
 Reason topics_stay(const Scenario& scenario) {
     Reason reason;
     for (const scenario::Fault& fault : scenario.faults)
-        reason.unless(!has_action<scenario::DeleteTopic>(fault.action), "a topic is deleted");
+        reason.unless(!has_action<scenario::DeleteTopic>(fault.action), because::topic_deleted);
     for (const scenario::Topic& topic : scenario.cluster.topics)
-        reason.unless(!scenario.came.outside || !topic.deleted, "a topic is deleted");
+        reason.unless(!scenario.came.outside || !topic.deleted, because::topic_deleted);
     return reason;
 }
 
@@ -310,7 +304,7 @@ Reason groups_repeat_nothing(const Scenario& scenario) {
     };
     Reason reason;
     for (const scenario::Fault& fault : scenario.faults)
-        reason.unless(!may_be(fault.action, moves_back), "offsets are reset to earlier records");
+        reason.unless(!may_be(fault.action, moves_back), because::offsets_reset_back);
     return reason;
 }
 
@@ -330,9 +324,9 @@ bool deletes_keys(const Scenario& scenario) {
 /// Who moves a group forward means to skip what lies between.
 Reason groups_skip_nothing(const Scenario& scenario) {
     Reason reason;
-    reason.unless(!deletes_keys(scenario), "a tombstone goes after delete.retention.ms");
+    reason.unless(!deletes_keys(scenario), because::tombstones_expire);
     for (const scenario::Fault& fault : scenario.faults)
-        reason.unless(!moves_groups_forward(fault.action), "offsets are reset past records");
+        reason.unless(!moves_groups_forward(fault.action), because::offsets_reset_forward);
     return reason;
 }
 
@@ -361,22 +355,22 @@ bool reads_keys_of_several_topics(const Scenario& scenario) {
 /// Where every record of a key goes to one partition, and one order exists across producers.
 Reason keys_stay_together(const Scenario& scenario) {
     Reason reason;
-    reason.unless(!reads_keys_of_several_topics(scenario), "keys in several topics");
+    reason.unless(!reads_keys_of_several_topics(scenario), because::keys_in_several_topics);
     for (const scenario::Topic& topic : scenario.cluster.topics)
-        reason.unless(topic.grown == 0, "a topic gets more partitions");
+        reason.unless(topic.grown == 0, because::partitions_added);
     for (const scenario::Client& client : scenario.clients) {
         if (!client.producer) continue;
         const std::string partitioner = setting(client.producer->config, "partitioner.class", "");
         reason.unless(partitioner.find("RoundRobin") == std::string::npos,
-                      "the partitioner ignores keys");
+                      because::partitioner_ignores_keys);
         reason.unless(
             setting(client.producer->config, "partitioner.ignore.keys", "false") == "false",
             "partitioner.ignore.keys");
         for (const scenario::Send& send : client.producer->send) {
-            reason.unless(!send.number, "a business order across producers");
+            reason.unless(!send.number, because::order_across_producers);
             const scenario::Topic* topic = scenario.topic(send.topic);
             reason.unless(!send.partition || topic == nullptr || topic->partitions_max() == 1,
-                          "partitions chosen by hand");
+                          because::partitions_chosen_manually);
         }
     }
     return reason;
@@ -386,17 +380,18 @@ Reason one_of_everything(const Scenario& scenario) {
     Reason reason;
     const auto producers = std::ranges::count_if(
         scenario.clients, [](const auto& client) { return client.producer.has_value(); });
-    reason.unless(!leaves_work_unfinished(scenario), unfinished);
-    reason.unless(producers <= 1, "several producers");
-    reason.unless(scenario.cluster.topics.size() == 1, "several topics");
+    reason.unless(!leaves_work_unfinished(scenario), because::revoked_work_finishes_late);
+    reason.unless(producers <= 1, because::several_producers);
+    reason.unless(scenario.cluster.topics.size() == 1, because::several_topics);
     for (const scenario::Topic& topic : scenario.cluster.topics)
-        reason.unless(topic.partitions_max() == 1, "several partitions");
+        reason.unless(topic.partitions_max() == 1, because::several_partitions);
     for (const scenario::Client& client : scenario.clients) {
         if (!client.consumer) continue;
         const scenario::Process& process = client.consumer->process;
-        reason.unless(process.threads == 1, "several workers");
-        reason.unless(process.on_error != scenario::OnError::park_key, sets_aside);
-        reason.unless(process.on_error != scenario::OnError::skip, "it skips what fails");
+        reason.unless(process.threads == 1, because::several_workers);
+        reason.unless(process.on_error != scenario::OnError::park_key,
+                      because::continues_past_parked);
+        reason.unless(process.on_error != scenario::OnError::skip, because::skips_failed_records);
     }
     return reason;
 }
@@ -417,7 +412,7 @@ Reason one_teller(const Scenario& scenario) {
             return other.consumer && other.consumer->group() == client.consumer->group();
         });
         reason.unless(client.consumer->assign.empty() || members == 1,
-                      "several consumers by hand in one group");
+                      because::manual_assignment_in_group);
     }
     return reason;
 }
@@ -430,7 +425,7 @@ Reason first_copies_first(const Scenario& scenario) {
     Reason reason;
     reason.unless(std::ranges::none_of(scenario.clients, sends_again) ||
                       std::ranges::all_of(scenario.clients, resets_to_earliest),
-                  "the application sends again after a restart");
+                  because::application_resends_after_restart);
     const Reason back = groups_repeat_nothing(scenario);
     reason.unless(back.holds() || std::ranges::all_of(scenario.clients, resets_to_earliest),
                   back.text());
@@ -468,7 +463,7 @@ void take_back(Promises& promises, const Circumstances& circumstances) {
     };
     if (circumstances.outside)
         for (auto& [check, promise] : promises)
-            if (promise.given) promise = {false, "a disk has not kept what it confirmed"};
+            if (promise.given) promise = {false, std::string(because::disk_broke_contract)};
     if (circumstances.logs_replaced)
         // With the records their producers are forgotten, and a leader takes any batch of one that
         // it does not know; groups go back to where the new log ends.
@@ -476,28 +471,22 @@ void take_back(Promises& promises, const Circumstances& circumstances) {
               Check::inconsistent_offset, Check::nonmonotonic_poll, Check::poll_skip,
               Check::commit_regress, Check::commit_ahead, Check::dup_effect, Check::order_log,
               Check::order_key, Check::order_global},
-             "committed records are gone");
+             because::committed_records_lost);
     if (circumstances.first_batch_overtaken)
         take({Check::order_log, Check::order_key, Check::order_global},
-             "a leader takes any batch of an unknown producer as its first");
+             because::first_batch_overtaken);
     if (circumstances.retry_forgotten)
-        take({Check::dup_log, Check::dup_effect},
-             "a broker that starts again knows a producer's last batch");
+        take({Check::dup_log, Check::dup_effect}, because::only_last_batch_known);
     if (circumstances.retry_renumbered)
-        take({Check::dup_log, Check::dup_effect},
-             "a new producer epoch numbers anew what has no answer");
+        take({Check::dup_log, Check::dup_effect}, because::epoch_bump);
     if (circumstances.reader_overtaken)
-        take({Check::lost_delivery, Check::lost_effect},
-             "a log let records go before they were read");
+        take({Check::lost_delivery, Check::lost_effect}, because::deleted_before_read);
     if (circumstances.old_life_came_late)
-        take({Check::order_key, Check::order_global}, "a request from before a crash came late");
-    if (circumstances.poll_overdue)
-        take({Check::unseen}, "a poll's records take longer than max.poll.interval.ms");
+        take({Check::order_key, Check::order_global}, because::request_from_before_crash);
+    if (circumstances.poll_overdue) take({Check::unseen}, because::poll_interval_exceeded);
     if (circumstances.cut_off_at_work)
-        take({Check::unseen, Check::lost_unheard},
-             "applications were still at work when the run ended");
-    if (circumstances.commit_overtaken)
-        take({Check::commit_regress}, "a commit came later than the one that was sent after it");
+        take({Check::unseen, Check::lost_unheard}, because::still_busy_at_end);
+    if (circumstances.commit_overtaken) take({Check::commit_regress}, because::commits_reordered);
 }
 
 bool asks_unclean_election(const scenario::Action& action) {
@@ -536,13 +525,12 @@ Promises promises_of(const Scenario& scenario) {
     const Reason alone = one_teller(scenario);
     facts.told_first.unless(alone.holds(), alone.text());
     facts.one_worker.unless(alone.holds(), alone.text());
-    const Promise never{false, "no setting promises it"};
-    const Promise always{true, "every configuration"};
+    const Promise never{false, std::string(because::no_setting)};
+    const Promise always{true, std::string(because::any_configuration)};
     Promises promises;
     for (const std::string_view check : check_names) promises[check] = never;
     Reason memory;
-    memory.unless(scenario.cluster.fixes.has(core::Fix::kafka_19012),
-                  "producers without KAFKA-19012");
+    memory.unless(scenario.cluster.fixes.has(core::Fix::kafka_19012), because::without_kafka_19012);
     promises[check_name(Check::phantom)] = memory.promise(always.because);
     promises[check_name(Check::failed_but_visible)] = always;
     promises[check_name(Check::divergent)] = always;
@@ -550,14 +538,14 @@ Promises promises_of(const Scenario& scenario) {
         both(facts.all_acks, facts.durable, "acks=all, min.insync.replicas");
     promises[check_name(Check::inconsistent_offset)] = promises[check_name(Check::lost_acked)];
     promises[check_name(Check::nonmonotonic_poll)] =
-        both(facts.durable, same_topics, "one log, read in order");
+        both(facts.durable, same_topics, because::log_read_in_order);
     promises[check_name(Check::poll_skip)] = promises[check_name(Check::nonmonotonic_poll)];
     const Reason by_group = nobody_seeks(scenario);
     Reason earliest;
     earliest.unless(by_group.holds() || std::ranges::all_of(scenario.clients, resets_to_earliest),
-                    begins_by_itself);
+                    because::consumer_seeks);
     earliest.unless(std::ranges::all_of(scenario.clients, resets_to_earliest),
-                    "auto.offset.reset is not earliest");
+                    because::reset_not_earliest);
     earliest.unless(same_topics.holds(), same_topics.text());
     const Reason nothing_skipped = groups_skip_nothing(scenario);
     earliest.unless(nothing_skipped.holds(), nothing_skipped.text());
@@ -567,20 +555,19 @@ Promises promises_of(const Scenario& scenario) {
     for (const Reason* part : std::initializer_list<const Reason*>{
              &facts.durable, &earliest, &facts.done_first, &facts.insists})
         processed.unless(part->holds(), part->text());
-    promises[check_name(Check::lost_effect)] =
-        processed.promise("it commits what it has processed");
+    promises[check_name(Check::lost_effect)] = processed.promise(because::commits_only_processed);
     promises[check_name(Check::commit_ahead)] =
-        both(facts.done_first, facts.none_kept, "it commits what it has processed");
-    promises[check_name(Check::commit_regress)] = both(same_topics, alone, "every configuration");
+        both(facts.done_first, facts.none_kept, because::commits_only_processed);
+    promises[check_name(Check::commit_regress)] =
+        both(same_topics, alone, because::any_configuration);
     if (!by_group.holds()) promises[check_name(Check::commit_regress)] = by_group.promise("");
     promises[check_name(Check::dup_effect)] =
-        both(facts.one_copy, facts.told_first, "it commits before it processes");
+        both(facts.one_copy, facts.told_first, because::commits_before_processing);
     promises[check_name(Check::dup_log)] = facts.one_copy.promise("enable.idempotence");
     promises[check_name(Check::order_log)] =
-        facts.log_order.promise("idempotence, or max.in.flight.requests.per.connection=1");
-    Promise keys = both(facts.log_order, facts.one_worker, "one partition and one worker a key");
-    Promise whole = both(facts.log_order, one_of_everything(scenario),
-                         "one producer, one partition, one worker");
+        facts.log_order.promise(because::idempotent_or_one_in_flight);
+    Promise keys = both(facts.log_order, facts.one_worker, because::one_worker_per_key);
+    Promise whole = both(facts.log_order, one_of_everything(scenario), because::single_path);
     const Reason together = keys_stay_together(scenario);
     if (keys.given && !together.holds()) keys = together.promise("");
     const Reason first_copies = first_copies_first(scenario);
@@ -591,10 +578,10 @@ Promises promises_of(const Scenario& scenario) {
     // Who has not heard of the change may go on where it was in the old topic.
     Reason settled = same_topics;
     settled.unless(scenario.settle == scenario::Settle::all && !scenario.until,
-                   "the run ends before everything has settled");
-    settled.unless(!has_endless_fault(scenario.faults), "a fault never ends");
+                   because::ends_unsettled);
+    settled.unless(!has_endless_fault(scenario.faults), because::endless_fault);
     promises[check_name(Check::lost_unheard)] = both(facts.heard, settled, "on.failure");
-    promises[check_name(Check::unseen)] = settled.promise("faults end and everything settles");
+    promises[check_name(Check::unseen)] = settled.promise(because::everything_settles);
     take_back_for_programs(promises, scenario);
     return promises;
 }

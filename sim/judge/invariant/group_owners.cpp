@@ -59,7 +59,7 @@ std::optional<std::string> GroupOwners::on_assigned(const trace::PartitionAssign
     const Given before = std::exchange(given_[share], {fact.generation, fact.member, fact.client});
     // A static member that came back has another member id and what it had before.
     if (before.generation != fact.generation || before.client == fact.client) return std::nullopt;
-    return fmt::format("{} was given to {} and to {} in generation {}", name(share),
+    return fmt::format("{} was assigned to both {} and {} in generation {}", name(share),
                        names_.text(before.client), names_.text(fact.client), fact.generation);
 }
 
@@ -71,8 +71,9 @@ std::optional<std::string> GroupOwners::on_acquired(trace::Name node,
     const trace::Name before = std::exchange(held_[share], {fact.generation, node}).by;
     if (before == trace::Name{} || before == node || !in_[fact.group].contains(before))
         return std::nullopt;
-    return fmt::format("{} is {}'s in generation {}, and {}, still a member, has not given it up",
-                       name(share), names_.text(node), fact.generation, names_.text(before));
+    return fmt::format(
+        "{} is owned by {} in generation {}, but {} is still a member and has not revoked it",
+        name(share), names_.text(node), fact.generation, names_.text(before));
 }
 
 }  // namespace brokerscope::sim

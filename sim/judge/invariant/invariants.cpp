@@ -91,9 +91,8 @@ void Invariants::add_committed_fault(trace::EventId end, core::Instant time, std
 }
 
 void Invariants::add_unsettled(trace::EventId now, core::Instant time) {
-    broke(
-        Invariant::conv, now, time,
-        "no fault acts any more, and there are still replicas that are down, behind or different");
+    broke(Invariant::conv, now, time,
+          "all faults have ended, but some replicas are still down, lagging or divergent");
 }
 
 /// A producer's records come one after the other, or not at all (KIP-98).
@@ -111,7 +110,8 @@ void Invariants::check_sequence(const trace::Event& event, PartitionModel& model
         circumstances_.first_batch_overtaken = true;
     if (fresh || expected == fact.base_sequence) return;
     broke(Invariant::pid, event,
-          fmt::format("{} appended record {} of producer {} to {}; the one before was not {}",
+          fmt::format("{} appended sequence number {} from producer {} to {}, but the previous "
+                      "sequence number was not {}",
                       node_name(event), fact.base_sequence.value, fact.producer_id.value,
                       name(fact.partition), fact.base_sequence.value - 1));
 }
@@ -162,7 +162,8 @@ void Invariants::check_members(const trace::Event& event, trace::Partition parti
             continue;
         if (may_be_replaced(model)) continue;
         broke(Invariant::strong, event,
-              fmt::format("{} is in the ISR of {} and ends at {}, but {} is committed",
+              fmt::format("{} is in the ISR of {} with log end offset {}, but lacks committed "
+                          "records below offset {}",
                           names_.text(node), name(partition), replica.log.end().value,
                           model.true_hw.value));
     }
@@ -174,10 +175,10 @@ void Invariants::check_match(const trace::Event& event, trace::Partition partiti
     if (replica.epoch < model.replaced_in) return;
     if (replica.hw > model.true_hw || is_canonical(model, replica.log, replica.hw)) return;
     if (may_be_replaced(model)) return;
-    broke(
-        Invariant::match, event,
-        fmt::format("{} holds other records of {} below its high watermark {} than were committed",
-                    node_name(event), name(partition), replica.hw.value));
+    broke(Invariant::match, event,
+          fmt::format("on {}, the records of {} below its high watermark {} differ from the "
+                      "committed records",
+                      node_name(event), name(partition), replica.hw.value));
 }
 
 void Invariants::on(const trace::Event& event, const trace::NodeStarted&) {
@@ -284,7 +285,7 @@ void Invariants::on(const trace::Event& event, const trace::LeaderElected& fact)
     model.is_deleted = false;
     if (fact.epoch < model.controller_epoch)
         broke(Invariant::epoch, event,
-              fmt::format("the controller went back from leader epoch {} to {} in {}",
+              fmt::format("the controller lowered the leader epoch from {} to {} for {}",
                           model.controller_epoch.value, fact.epoch.value, name(fact.partition)));
     model.controller_epoch = fact.epoch;
     model.isr = fact.isr;
@@ -315,7 +316,7 @@ void Invariants::take_up(const trace::Event& event, trace::Partition partition, 
     replica.running = true;
     if (epoch < replica.epoch)
         broke(Invariant::epoch, event,
-              fmt::format("{} went back from leader epoch {} to {} in {}", node_name(event),
+              fmt::format("{} lowered the leader epoch from {} to {} for {}", node_name(event),
                           replica.epoch.value, epoch.value, name(partition)));
     replica.epoch = epoch;
     if (log_end == replica.log.end()) return;
@@ -347,7 +348,8 @@ void Invariants::reopen(const trace::Event& event, trace::Partition partition, R
     if (log_end == before) return;
     if (replica.storage_lost && log_end < replica.synced)
         broke(Invariant::disk, event,
-              fmt::format("{} found {} to end at {}; what is below {} had been synced",
+              fmt::format("{} recovered {} with log end offset {}, but the log had been flushed up "
+                          "to offset {}",
                           node_name(event), name(partition), log_end.value, replica.synced.value));
     replica.synced = std::min(replica.synced, log_end);
     if (log_end < before && replica.storage_lost) {
@@ -357,7 +359,8 @@ void Invariants::reopen(const trace::Event& event, trace::Partition partition, R
         replica.producers = replica.uncut->producers;
     } else if (log_end != before) {
         broke(Invariant::disk, event,
-              fmt::format("{} found {} to end at {}; it ended at {} and no storage was lost",
+              fmt::format("{} recovered {} with log end offset {} instead of {}, although its disk "
+                          "lost no data",
                           node_name(event), name(partition), log_end.value, before.value));
     }
     replica.storage_lost = false;
@@ -371,8 +374,9 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
     const auto [leader, fresh] = model.leader_of.try_emplace(fact.epoch, event.node);
     if (!fresh && leader->second != event.node)
         broke(Invariant::epoch, event,
-              fmt::format("{} and {} both lead {} in epoch {}", names_.text(leader->second),
-                          node_name(event), name(fact.partition), fact.epoch.value));
+              fmt::format("{} and {} are both leaders of {} in leader epoch {}",
+                          names_.text(leader->second), node_name(event), name(fact.partition),
+                          fact.epoch.value));
     take_up(event, fact.partition, replica, fact.log_end_offset, fact.epoch);
     replica.leads = true;
     replica.hw = fact.hw;
@@ -383,13 +387,13 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
     if (!complete && may_be_replaced(model)) {
         circumstances_.logs_replaced = true;
     } else if (!complete) {
-        broke(
-            Invariant::leader, event,
-            fmt::format("{} leads {} from epoch {} with a log that ends at {}, but {} is committed",
-                        node_name(event), name(fact.partition), fact.epoch.value,
-                        replica.log.end().value, model.true_hw.value));
+        broke(Invariant::leader, event,
+              fmt::format("{} became leader of {} in epoch {} with log end offset {}, but lacks "
+                          "committed records below offset {}",
+                          node_name(event), name(fact.partition), fact.epoch.value,
+                          replica.log.end().value, model.true_hw.value));
         broke(Invariant::truehw, event,
-              fmt::format("committed records of {} below {} are gone", name(fact.partition),
+              fmt::format("committed records of {} below offset {} were lost", name(fact.partition),
                           model.true_hw.value));
     }
     if (!complete) {
@@ -417,13 +421,16 @@ void Invariants::on(const trace::Event& event, const trace::BatchAppended& fact)
                                                         : fact.base_offset >= replica.log.end();
     if (!rises)
         broke(Invariant::log, event,
-              fmt::format("{} appended offset {} to {}, whose log ended at {}", node_name(event),
-                          fact.base_offset.value, name(fact.partition), replica.log.end().value));
+              fmt::format("{} appended offset {} to {}, but the log end offset was {}",
+                          node_name(event), fact.base_offset.value, name(fact.partition),
+                          replica.log.end().value));
     if (fact.epoch < replica.log.last_epoch())
-        broke(Invariant::log, event,
-              fmt::format("{} appended a batch of leader epoch {} behind one of {} in {}",
-                          node_name(event), fact.epoch.value, replica.log.last_epoch().value,
-                          name(fact.partition)));
+        broke(
+            Invariant::log, event,
+            fmt::format(
+                "{} appended a batch with leader epoch {} after a batch with leader epoch {} in {}",
+                node_name(event), fact.epoch.value, replica.log.last_epoch().value,
+                name(fact.partition)));
     if (is_legitimate(model, replica)) check_sequence(event, model, replica, fact);
     replica.log.append(fact.base_offset, fact.count, fact.epoch, fact.content);
     if (fact.producer_id != core::no_producer_id)
@@ -437,7 +444,7 @@ void Invariants::on(const trace::Event& event, const trace::HwAdvanced& fact) {
     replica.hw = fact.hw;
     if (fact.hw > replica.log.end())
         broke(Invariant::log, event,
-              fmt::format("{} moved the high watermark of {} to {}, beyond its log's end {}",
+              fmt::format("{} advanced the high watermark of {} to {}, past the log end offset {}",
                           node_name(event), name(fact.partition), fact.hw.value,
                           replica.log.end().value));
     if (is_legitimate(model, replica) && fact.hw > model.true_hw) {
@@ -463,7 +470,8 @@ void Invariants::on(const trace::Event& event, const trace::LogTruncated& fact) 
     const bool in_sync = model.isr.contains(number_of(names_.text(event.node)));
     if (in_sync && fact.to < model.true_hw && !may_be_replaced(model))
         broke(Invariant::trunc, event,
-              fmt::format("{} is in sync and cut {} back to {}, but {} is committed",
+              fmt::format("{} is in the ISR and truncated {} to offset {}, but records below "
+                          "offset {} are committed",
                           node_name(event), name(fact.partition), fact.to.value,
                           model.true_hw.value));
     if (fact.to < replica.synced && !replica.uncut)
@@ -479,10 +487,11 @@ void Invariants::on(const trace::Event& event, const trace::LogStartAdvanced& fa
     PartitionModel& model = this->model(fact.partition);
     Replica& replica = model.replicas[event.node];
     if (fact.log_start_offset > replica.hw)
-        broke(Invariant::log, event,
-              fmt::format("{} let {} begin at {}, and knows only what is below {} to be committed",
-                          node_name(event), name(fact.partition), fact.log_start_offset.value,
-                          replica.hw.value));
+        broke(
+            Invariant::log, event,
+            fmt::format("{} advanced the log start offset of {} to {}, past its high watermark {}",
+                        node_name(event), name(fact.partition), fact.log_start_offset.value,
+                        replica.hw.value));
     replica.log.begin_at(fact.log_start_offset);
     // Who never saw those records does not know their producers.
     model.forgets_producers = true;
@@ -508,8 +517,9 @@ void Invariants::on(const trace::Event& event, const trace::LogRecovered& fact) 
     replica.running = true;
     if (fact.clean && fact.cut_bytes > 0)
         broke(Invariant::disk, event,
-              fmt::format("{} cut {} bytes of {} although it had been stopped in good order",
-                          node_name(event), fact.cut_bytes, name(fact.partition)));
+              fmt::format(
+                  "{} truncated {} bytes of {} during recovery, although it had shut down cleanly",
+                  node_name(event), fact.cut_bytes, name(fact.partition)));
     replica.hw = fact.hw;
     if (fact.log_end_offset != replica.log.end())
         reopen(event, fact.partition, replica, fact.log_start_offset, fact.log_end_offset);
@@ -528,10 +538,10 @@ void Invariants::on(const trace::Event& event, const trace::StateDigest& fact) {
     const std::pair key{fact.log_end_offset, removed + fact.log_hash};
     const auto [at, fresh] = model.producers_of.try_emplace(key, fact.producers_hash);
     if (fresh || model.forgets_producers || at->second == fact.producers_hash) return;
-    broke(
-        Invariant::pid, event,
-        fmt::format("{} remembers other producers of {} up to {} than a replica with the same log",
-                    node_name(event), name(fact.partition), fact.log_end_offset.value));
+    broke(Invariant::pid, event,
+          fmt::format("on {}, the producer state of {} at offset {} differs from that of a replica "
+                      "with the same log",
+                      node_name(event), name(fact.partition), fact.log_end_offset.value));
 }
 
 std::optional<trace::Name> Invariants::leader_of(trace::Partition partition) const {

@@ -3,6 +3,7 @@
 
 #include "sim/tell/explain/explanation_parts.h"
 
+#include "sim/judge/guarantee/because.h"
 #include "sim/scenario/check_table.h"
 
 #include <fmt/format.h>
@@ -122,41 +123,43 @@ bool expects_nothing(const Scenario& variant, std::string_view check) {
 }
 
 struct Advice {
-    std::string_view because;  ///< as promises.cpp says it
+    std::string_view because;  ///< one of sim/judge/guarantee/because.h
     Phrase phrase;
     bool is_setting = true;  ///< it can be tried out, and then is
 };
 constexpr Advice advices[] = {
-    {"no idempotence", Phrase::advice_idempotence},
-    {"several requests in flight without idempotence", Phrase::advice_idempotence},
-    {"several requests in flight without idempotence", Phrase::advice_in_flight},
-    {"acks is not all", Phrase::advice_acks_all},
-    {"min.insync.replicas of 1", Phrase::advice_min_isr},
-    {"unclean.leader.election.enable", Phrase::advice_unclean},
-    {"an unclean election", Phrase::advice_unclean},
-    {"the application ignores answers", Phrase::advice_listen},
-    {"the application sends again", Phrase::advice_application_resend, false},
-    {"the application sends again after a restart", Phrase::advice_application_resend, false},
-    {"several workers take records of one key", Phrase::advice_one_worker},
-    {"several producers", Phrase::advice_partitions, false},
-    {"several partitions", Phrase::advice_partitions, false},
-    {"several workers", Phrase::advice_partitions, false},
-    {"it commits before it processes", Phrase::advice_after},
-    {"it commits after it has processed", Phrase::advice_before, false},
-    {"it commits beyond what is still open", Phrase::advice_contiguous},
-    {"the client library commits what it has handed out", Phrase::advice_own_commit},
-    {"a tombstone goes after delete.retention.ms", Phrase::advice_deletions, false},
-    {"a log let records go before they were read", Phrase::advice_retention, false},
+    {because::no_idempotence, Phrase::advice_idempotence},
+    {because::several_in_flight, Phrase::advice_idempotence},
+    {because::several_in_flight, Phrase::advice_in_flight},
+    {because::acks_not_all, Phrase::advice_acks_all},
+    {because::min_isr_of_one, Phrase::advice_min_isr},
+    {because::unclean_election_enabled, Phrase::advice_unclean},
+    {because::unclean_election, Phrase::advice_unclean},
+    {because::application_ignores_failures, Phrase::advice_listen},
+    {because::application_resends, Phrase::advice_application_resend, false},
+    {because::application_resends_after_restart, Phrase::advice_application_resend, false},
+    {because::workers_share_key, Phrase::advice_one_worker},
+    {because::several_producers, Phrase::advice_partitions, false},
+    {because::several_partitions, Phrase::advice_partitions, false},
+    {because::several_workers, Phrase::advice_partitions, false},
+    {because::commits_before_processing, Phrase::advice_after},
+    {because::commits_after_processing, Phrase::advice_before, false},
+    {because::commits_past_unfinished, Phrase::advice_contiguous},
+    {because::library_commits_polled, Phrase::advice_own_commit},
+    {because::tombstones_expire, Phrase::advice_deletions, false},
+    {because::deleted_before_read, Phrase::advice_retention, false},
 };
 
 /// Does the reason against the promise say how this record came to be missed? One that can still be
 /// read, that its log let go, or that lies there damaged, was not lost with a disk or a leader.
 bool is_to_the_point(const Finding& finding, const Promise& promise) {
-    constexpr std::string_view of_logs[] = {
-        "min.insync.replicas of 1",       "acks is not all",
-        "more disks lost than may be",    "an unclean election",
-        "a power loss without KIP-966",   "unclean.leader.election.enable",
-        "an emptied disk without KIP-903"};
+    constexpr std::string_view of_logs[] = {because::min_isr_of_one,
+                                            because::acks_not_all,
+                                            because::too_many_disks_lost,
+                                            because::unclean_election,
+                                            because::power_loss_without_kip_966,
+                                            because::unclean_election_enabled,
+                                            because::disk_wiped_without_kip_903};
     const bool was_kept = !finding.story.records.empty() &&
                           (!finding.story.records.front().readable.empty() ||
                            finding.story.records.front().removed || !finding.story.flipped.empty());
