@@ -2,6 +2,7 @@
 
 #include "core/base/api_key.h"
 #include "core/base/error_code.h"
+#include "core/base/printable.h"
 
 #include <fmt/format.h>
 
@@ -37,19 +38,9 @@ bool is_text(FieldType type) {
            type != FieldType::event && type != FieldType::brokers;
 }
 
-}  // namespace
-
-std::string format_time(core::Instant time) {
-    const bool negative = time.ns < 0;
-    const auto magnitude =
-        negative ? ~static_cast<std::uint64_t>(time.ns) + 1 : static_cast<std::uint64_t>(time.ns);
-    std::string fraction = fmt::format("{:09}", magnitude % 1'000'000'000);
-    while (fraction.size() > 3 && fraction.back() == '0') fraction.pop_back();
-    return fmt::format("{}{}.{}s", negative ? "-" : "", magnitude / 1'000'000'000, fraction);
-}
-
-std::string format_field(const FieldSchema& field, const PackedFields& words,
-                         const trace::NameTable& names) {
+/// The exact value, for filters and JSON. It is not safe to print.
+std::string raw_field(const FieldSchema& field, const PackedFields& words,
+                      const trace::NameTable& names) {
     const std::uint64_t word = words[field.word];
     switch (field.type) {
         case FieldType::boolean: return word != 0 ? "true" : "false";
@@ -77,6 +68,22 @@ std::string format_field(const FieldSchema& field, const PackedFields& words,
     UNREACHABLE("a type of field without a text");
 }
 
+}  // namespace
+
+std::string format_time(core::Instant time) {
+    const bool negative = time.ns < 0;
+    const auto magnitude =
+        negative ? ~static_cast<std::uint64_t>(time.ns) + 1 : static_cast<std::uint64_t>(time.ns);
+    std::string fraction = fmt::format("{:09}", magnitude % 1'000'000'000);
+    while (fraction.size() > 3 && fraction.back() == '0') fraction.pop_back();
+    return fmt::format("{}{}.{}s", negative ? "-" : "", magnitude / 1'000'000'000, fraction);
+}
+
+std::string format_field(const FieldSchema& field, const PackedFields& words,
+                         const trace::NameTable& names) {
+    return core::printable(raw_field(field, words, names));
+}
+
 std::string format_event(const trace::Event& event, const trace::NameTable& names) {
     const KindSchema& kind = schema(event.payload.index());
     PackedFields words;
@@ -89,24 +96,34 @@ std::string format_event(const trace::Event& event, const trace::NameTable& name
     } else {
         for (std::size_t i = 0; i < kind.fields.size(); ++i)
             fmt::format_to(std::back_inserter(line), "{}{} {}", i == 0 ? " " : ", ",
-                           kind.fields[i].name, format_field(kind.fields[i], words, names));
+                           kind.fields[i].name, raw_field(kind.fields[i], words, names));
     }
     if (event.cause != trace::no_event)
         fmt::format_to(std::back_inserter(line), "  (by #{})", event.cause.value);
-    return line;
+    return core::printable(line);
 }
 
 std::string json_string(std::string_view text) {
     std::string quoted = "\"";
-    for (const char c : text) {
+    while (!text.empty()) {
+        const char c = text.front();
+        const auto byte = static_cast<unsigned char>(c);
+        std::size_t length = 1;
         if (c == '"' || c == '\\') {
             quoted += '\\';
             quoted += c;
-        } else if (static_cast<unsigned char>(c) < 0x20) {
-            quoted += fmt::format("\\u{:04x}", static_cast<unsigned>(c));
-        } else {
+        } else if (byte < 0x20) {
+            quoted += fmt::format("\\u{:04x}", static_cast<unsigned>(byte));
+        } else if (byte < 0x7f) {
             quoted += c;
+        } else if (const std::size_t valid = core::utf8_character_length(text); valid > 0) {
+            // The remaining control characters become \uXXXX, which is also JSON's escape.
+            length = valid;
+            quoted += core::printable(text.substr(0, length));
+        } else {
+            quoted += "\\ufffd";  // JSON cannot hold a byte that is not UTF-8
         }
+        text.remove_prefix(length);
     }
     return quoted + '"';
 }
@@ -128,7 +145,7 @@ std::string json_event(const trace::Event& event, const trace::NameTable& names)
                           ? "null"
                           : std::to_string(number(words[field.word]));
         } else {
-            const std::string text = format_field(field, words, names);
+            const std::string text = raw_field(field, words, names);
             object += is_text(field.type) ? json_string(text) : text;
         }
     }
@@ -145,7 +162,7 @@ std::optional<std::string> field(const trace::Event& event, std::string_view nam
     }
     PackedFields words;
     to_words(event.payload, words);
-    return format_field(*found, words, names);
+    return raw_field(*found, words, names);
 }
 
 std::optional<std::int64_t> number_field(const trace::Event& event, std::string_view name) {

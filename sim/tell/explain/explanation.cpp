@@ -2,6 +2,7 @@
 
 #include "sim/tell/explain/explanation.h"
 
+#include "core/base/printable.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/scenario/check_table.h"
 #include "sim/tell/explain/explanation_parts.h"
@@ -329,8 +330,8 @@ std::expected<Explanation, std::string> explain(const Explainable& what, const Q
     if (!question.record.empty()) {
         const auto record = parse_record(question.record, what.reader.names());
         if (!record || what.graph.index().life_of(*record).empty())
-            return std::unexpected(
-                fmt::format("there is no record {} (a record is client/n)", question.record));
+            return std::unexpected(fmt::format("there is no record {} (a record is client/n)",
+                                               core::printable(question.record)));
         return explainer.life(*record);
     }
     const bool asks_failures =
@@ -339,8 +340,9 @@ std::expected<Explanation, std::string> explain(const Explainable& what, const Q
     const bool asks_all = question.check.empty();
     if (!asks_all && !asks_failures && !asks_vacuous &&
         std::ranges::find(check_names, question.check) == check_names.end())
-        return std::unexpected(fmt::format(
-            "there is no check \"{}\" (nor \"failed\" or \"vacuous\")", question.check));
+        return std::unexpected(
+            fmt::format("there is no check \"{}\" (nor \"failed\" or \"vacuous\")",
+                        core::printable(question.check)));
     const CheckRow* row = choose(what.report, question.check);
     if (row != nullptr && !asks_all) return explainer.finding(*row);
     // What the scenario is about comes first, then what went wrong beside it.

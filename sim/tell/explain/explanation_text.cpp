@@ -1,8 +1,10 @@
 // An explanation as text for a terminal, and as JSON.
 
+#include "core/base/printable.h"
 #include "sim/tell/explain/explanation.h"
 #include "sim/tell/explain/phrases.h"
 #include "sim/tell/report/figure_text.h"
+#include "sim/tell/report/thousandths.h"
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -40,9 +42,11 @@ std::string_view piece_of(std::string_view text) {
     return text.substr(0, end);
 }
 
-/// Breaks `text` at spaces and between ideographs; lines after the first begin with `indent`
-/// spaces.
-std::string wrap(std::string_view text, std::size_t first_column, std::size_t indent) {
+/// Makes `raw` printable and breaks it at spaces and between ideographs; lines after the first
+/// start with `indent` spaces.
+std::string wrap(std::string_view raw, std::size_t first_column, std::size_t indent) {
+    const std::string escaped = core::printable(raw);
+    std::string_view text = escaped;
     std::string out;
     std::size_t column = first_column;
     bool space = false;
@@ -66,8 +70,8 @@ std::string wrap(std::string_view text, std::size_t first_column, std::size_t in
 
 std::string clock_text(core::Instant time) {
     const std::int64_t us = time.ns / 1'000;
-    if (us < 10'000'000) return fmt::format("{}.{:03} ms", us / 1'000, us % 1'000);
-    return fmt::format("{}.{:03} s", us / 1'000'000, us / 1'000 % 1'000);
+    if (us > -1'000'000 && us < 10'000'000) return thousandths_text(us) + " ms";
+    return thousandths_text(us / 1'000) + " s";
 }
 
 /// As Kafka's log4j prints it, in UTC.
@@ -83,6 +87,7 @@ std::string event_list(const std::vector<trace::EventId>& events) {
     return text.empty() ? "" : " [" + text + "]";
 }
 
+/// All text goes through `wrap`, `plain` or `strong`, which make users' text printable.
 class Page {
 public:
     Page(std::string_view language, bool colour) : language_(language), colour_(colour) {}
@@ -90,7 +95,8 @@ public:
     void title(Phrase phrase) { text_ += "\n" + strong(say(phrase, language_, {})) + "\n"; }
     void headline(const Explanation& explanation) {
         const std::string variant = explanation.variant.empty() ? "" : " · " + explanation.variant;
-        text_ += strong(explanation.scenario) + variant + "  " + explanation.title + "\n\n";
+        text_ += strong(explanation.scenario) +
+                 core::printable(variant + "  " + explanation.title) + "\n\n";
         if (!explanation.check.empty()) text_ += strong(explanation.check) + ": ";
         const std::size_t column = explanation.check.empty() ? 0 : explanation.check.size() + 2;
         text_ += wrap(explanation.headline, column, 0);
@@ -105,23 +111,24 @@ public:
         text_ += "  " + wrap(sentence.text + event_list(sentence.events), 2, 2);
     }
     void log(const LogLine& line, core::WallTime time_zero) {
-        text_ += fmt::format("  {} {} {} ({})", log_time(time_zero, line.time), line.level,
-                             line.text, line.source);
+        std::string text = fmt::format("{} {} {} ({})", log_time(time_zero, line.time), line.level,
+                                       line.text, line.source);
         if (line.repeats > 0)
-            text_ += " " + say(Phrase::logs_repeated, language_,
-                               {{"count", std::to_string(line.repeats)}});
-        text_ += '\n';
+            text += " " + say(Phrase::logs_repeated, language_,
+                              {{"count", std::to_string(line.repeats)}});
+        plain(text);
     }
     void metric(const MetricMove& move) {
-        text_ += fmt::format("  {:<12} {:<34} {} → {} → {}   ({})\n", move.node, move.name,
-                             move.before, move.highest, move.after, move.mbean);
+        plain(fmt::format("{:<12} {:<34} {} → {} → {}   ({})", move.node, move.name, move.before,
+                          move.highest, move.after, move.mbean));
     }
-    void plain(std::string_view line) { text_ += fmt::format("  {}\n", line); }
+    void plain(std::string_view line) { text_ += fmt::format("  {}\n", core::printable(line)); }
     std::string text() && { return std::move(text_); }
 
 private:
     std::string strong(std::string_view text) const {
-        return colour_ ? fmt::format("\x1b[1m{}\x1b[0m", text) : std::string(text);
+        return fmt::format("{}{}{}", colour_ ? "\x1b[1m" : "", core::printable(text),
+                           colour_ ? "\x1b[0m" : "");
     }
     std::string_view language_;
     bool colour_;

@@ -1,5 +1,7 @@
 #include "sim/tell/report/figure_text.h"
 
+#include "core/base/printable.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -60,6 +62,7 @@ std::string_view plain(std::string_view name) {
 }
 
 void TextTable::add(std::vector<std::string> cells) {
+    for (std::string& cell : cells) cell = core::printable(cell);
     widths_.resize(std::max(widths_.size(), cells.size()));
     for (std::size_t i = 0; i < cells.size(); ++i)
         widths_[i] = std::max(widths_[i], columns_of(cells[i]));

@@ -1,37 +1,56 @@
 // The report that a person reads on a terminal.
 
 #include "sim/tell/report/report_text.h"
+#include "core/base/printable.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/figure_words.h"
+#include "sim/tell/report/thousandths.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstdint>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::sim {
 
 namespace {
 
-class Paint {
+enum class Tone : std::uint8_t { plain, good, bad, dim, strong };
+
+/// The text of a report. Only this class writes line breaks and terminal escapes: whatever is added
+/// is made printable, so that a title or a name cannot forge a line.
+class ReportPage {
 public:
-    explicit Paint(bool on) : on_(on) {}
-    std::string good(std::string_view text) const { return with("32", text); }
-    std::string bad(std::string_view text) const { return with("31;1", text); }
-    std::string dim(std::string_view text) const { return with("2", text); }
-    std::string strong(std::string_view text) const { return with("1", text); }
+    explicit ReportPage(bool color) : color_(color) {}
+    void add(std::string_view text, Tone tone = Tone::plain) {
+        constexpr std::string_view codes[] = {"", "32", "31;1", "2", "1"};
+        const bool painted = color_ && tone != Tone::plain;
+        if (painted) text_ += fmt::format("\x1b[{}m", codes[static_cast<std::size_t>(tone)]);
+        text_ += core::printable(text);
+        if (painted) text_ += "\x1b[0m";
+    }
+    /// Adds `text` and ends the line.
+    void line(std::string_view text = {}, Tone tone = Tone::plain) {
+        add(text, tone);
+        text_ += '\n';
+    }
+    void heading(std::string_view text) {
+        line();
+        line(text);
+    }
+    /// A table has made its cells printable.
+    void table(const TextTable& rows) { text_ += rows.text(); }
+    std::string text() && { return std::move(text_); }
 
 private:
-    std::string with(std::string_view code, std::string_view text) const {
-        return on_ ? fmt::format("\x1b[{}m{}\x1b[0m", code, text) : std::string(text);
-    }
-    bool on_;
+    bool color_;
+    std::string text_;
 };
 
-std::string seconds_text(std::int64_t ns) {
-    return fmt::format("{}.{:03} s", ns / 1'000'000'000, ns / 1'000'000 % 1'000);
-}
+std::string seconds_text(std::int64_t ns) { return thousandths_text(ns / 1'000'000) + " s"; }
 
 /// Says things in the reader's language.
 class Speech {
@@ -43,8 +62,12 @@ public:
     template <class... Values>
     std::string fill(fmt::format_string<const Values&...> english,
                      fmt::format_string<const Values&...> chinese, const Values&... values) const {
-        const fmt::string_view pattern = language_ == "zh" ? chinese : english;
-        return fmt::vformat(pattern, fmt::make_format_args(values...));
+        return language_ == "zh" ? fmt::format(chinese, values...)
+                                 : fmt::format(english, values...);
+    }
+    /// `1 time`, `2 times`.
+    std::string times(std::int64_t count) const {
+        return fmt::format("{} {}", count, (*this)(count == 1 ? "time" : "times", "次"));
     }
     std::string reason(const Promise& promise) const { return in_words(promise, language_); }
 
@@ -75,33 +98,49 @@ std::string name_of(const FigureRow& row) {
     return row.scope.empty() ? row.name : fmt::format("{} ({})", row.name, row.scope);
 }
 
-void add_clients(const Report& report, const Speech& say, std::string& text) {
+void add_header(const Report& report, const Speech& say, std::string_view language,
+                ReportPage& page) {
+    page.add(report.scenario, Tone::strong);
+    page.line(fmt::format("{}  {}", report.variant.empty() ? "" : " · " + report.variant,
+                          report.title.in(language)));
+    page.add(say.fill("seed {}, {} of virtual time", "种子 {}，虚拟时间 {}", report.seed,
+                      seconds_text(report.virtual_time_ns)),
+             Tone::dim);
+    // Without a recording nothing was counted.
+    if (report.events > 0)
+        page.add(say.fill(", {} events, trace {:016x}", "，{} 个事件，轨迹 {:016x}", report.events,
+                          report.trace_hash),
+                 Tone::dim);
+    page.line();
+    page.line();
+}
+
+void add_clients(const Report& report, const Speech& say, ReportPage& page) {
     for (const ClientRow& row : report.clients) {
         const Counts& counts = row.counts;
+        page.add(fmt::format("  {:<12} ", row.name));
         if (row.produces) {
-            text += say.fill("  {:<12} sent {}, acknowledged {}", "  {:<12} 发送 {}，已确认 {}",
-                             row.name, counts.sent, counts.acked);
+            page.add(say.fill("sent {}, acknowledged {}", "发送 {}，已确认 {}", counts.sent,
+                              counts.acked));
             const auto add = [&](std::int64_t count, std::string_view en, std::string_view zh) {
-                if (count > 0) text += fmt::format("{} {}", say(en, zh), count);
+                if (count > 0) page.add(fmt::format("{} {}", say(en, zh), count));
             };
             add(counts.failed, ", failed", "，失败");
             add(counts.unknown, ", outcome unknown", "，结果未知");
-            add(counts.retries, ", batches sent again", "，重发批次");
+            add(counts.retries, ", batch retries", "，重发批次");
             add(counts.alarms, ", alarms", "，报警");
             if (row.is_real) add(counts.polled, ", polled", "，读取");
-        } else if (row.is_real) {
-            text += say.fill("  {:<12} polled {}", "  {:<12} 读取 {}", row.name, counts.polled);
         } else {
-            text += say.fill("  {:<12} polled {}, processed {}", "  {:<12} 读取 {}，处理 {}",
-                             row.name, counts.polled, counts.processed);
+            page.add(say.fill("polled {}", "读取 {}", counts.polled));
+            if (!row.is_real) page.add(say.fill(", processed {}", "，处理 {}", counts.processed));
         }
-        text += '\n';
+        page.line();
     }
 }
 
-void add_faults(const Report& report, const Paint& paint, const Speech& say, std::string& text) {
+void add_faults(const Report& report, const Speech& say, ReportPage& page) {
     if (report.faults.empty()) return;
-    text += say("\nfaults\n", "\n故障\n");
+    page.heading(say("faults", "故障"));
     for (const FaultRow& row : report.faults) {
         std::string touched;
         const auto add = [&](std::int64_t count, std::string_view one, std::string_view many,
@@ -114,13 +153,12 @@ void add_faults(const Report& report, const Paint& paint, const Speech& say, std
         add(row.bytes, "byte", "bytes", "字节");
         add(row.processes, "process", "processes", "个进程");
         add(row.connections, "connection", "connections", "个连接");
-        const std::string name = name_of(row);
+        const std::string fired =
+            say.fill("  {:<18} fired {}", "  {:<18} 触发 {}", name_of(row), say.times(row.fired));
         if (row.vacuous())
-            text += paint.bad(say.fill("  {:<18} fired {}, touched nothing\n",
-                                       "  {:<18} 触发 {} 次，什么也没影响到\n", name, row.fired));
+            page.line(say.fill("{}, affected nothing", "{}，什么也没影响到", fired), Tone::bad);
         else
-            text += say.fill("  {:<18} fired {}, touched {}\n", "  {:<18} 触发 {} 次，影响 {}\n",
-                             name, row.fired, touched);
+            page.line(say.fill("{}, affected {}", "{}，影响 {}", fired, touched));
     }
 }
 
@@ -132,80 +170,86 @@ std::string witness_text(const CheckRow::Seen& seen, const Speech& say) {
         std::string offsets;
         for (const std::int64_t offset : seen.offsets)
             offsets += fmt::format("{}{}", offsets.empty() ? "" : ", ", offset);
-        text += say.fill("{}{} at {}", "{}{} 的偏移量 {}",
-                         text.empty() ? "" : say(" in ", "，位于 "), seen.partition, offsets);
+        text += say.fill("{}{} at {} {}", "{}{} 的{} {}",
+                         text.empty() ? "" : say(" in ", "，位于 "), seen.partition,
+                         say(seen.offsets.size() == 1 ? "offset" : "offsets", "偏移量"), offsets);
     }
     if (seen.event) text += fmt::format("  #{}", *seen.event);
     return text;
 }
 
-void add_check(const CheckRow& row, const Paint& paint, const Speech& say, std::string& text) {
+/// The line of a check, a count or a metric.
+void add_result(bool holds, std::string_view name, std::int64_t found, std::string_view wanted,
+                ReportPage& page) {
+    page.add("  ");
+    page.add(holds ? "ok " : "NO ", holds ? Tone::good : Tone::bad);
+    page.add(fmt::format(" {:<22} {:>4}   ", name, found));
+    page.line(wanted, Tone::dim);
+}
+
+void add_check(const CheckRow& row, const Speech& say, ReportPage& page) {
     std::string wanted;
     if (row.expected)
         wanted = say.fill("expected {}", "预期 {}", scenario::to_string(*row.expected));
+    else if (row.promise.given)
+        wanted = say.fill("guaranteed: {}", "有保证：{}", say.reason(row.promise));
     else
-        wanted = fmt::format(
-            "{}{}",
-            row.promise.given ? say("promised: ", "有保证：") : say("not promised: ", "不保证："),
-            say.reason(row.promise));
-    const std::string mark = row.holds ? paint.good("ok ") : paint.bad("NO ");
-    text +=
-        fmt::format("  {} {:<22} {:>4}   {}\n", mark, name_of(row), row.found, paint.dim(wanted));
+        wanted = say.fill("not guaranteed: {}", "不保证：{}", say.reason(row.promise));
+    add_result(row.holds, name_of(row), row.found, wanted, page);
     if (row.found == 0) return;
     const std::size_t shown = std::min<std::size_t>(row.witnesses.size(), 3);
     for (std::size_t i = 0; i < shown; ++i)
-        text += paint.dim(fmt::format("        {}\n", witness_text(row.witnesses[i], say)));
-    if (row.found > static_cast<std::int64_t>(shown) && shown > 0)
-        text += paint.dim(say.fill("        and {} more\n", "        还有 {} 处\n",
-                                   row.found - static_cast<std::int64_t>(shown)));
+        page.line("        " + witness_text(row.witnesses[i], say), Tone::dim);
+    const std::int64_t more = row.found - static_cast<std::int64_t>(shown);
+    if (more > 0 && shown > 0)
+        page.line(say.fill("        and {} more", "        还有 {} 处", more), Tone::dim);
 }
 
-void add_checks(const Report& report, const Paint& paint, const Speech& say, bool verbose,
-                std::string& text) {
-    text += say("\nchecks\n", "\n检查\n");
+void add_checks(const Report& report, const Speech& say, bool verbose, ReportPage& page) {
+    page.heading(say("checks", "检查"));
     std::int64_t quiet = 0;
     for (const CheckRow& row : report.checks) {
         if (!row.is_asked) continue;
         if (verbose || row.expected || row.found != 0)
-            add_check(row, paint, say, text);
+            add_check(row, say, page);
         else
             ++quiet;
     }
     if (quiet > 0)
-        text += paint.dim(say.fill("      {} more checks found nothing\n",
-                                   "      另外 {} 项检查没有发现问题\n", quiet));
+        page.line(say.fill("      {} more {} found nothing", "      另外 {} {}没有发现问题", quiet,
+                           say(quiet == 1 ? "check" : "checks", "项检查")),
+                  Tone::dim);
     for (const FigureRow& row : report.figures)
-        text += fmt::format(
-            "  {} {:<22} {:>4}   {}\n", row.holds ? paint.good("ok ") : paint.bad("NO "),
-            name_of(row), row.found,
-            paint.dim(say.fill("expected {}", "预期 {}", scenario::to_string(row.expected))));
+        add_result(row.holds, name_of(row), row.found,
+                   say.fill("expected {}", "预期 {}", scenario::to_string(row.expected)), page);
     for (const std::string& kind : report.not_reached)
-        text += paint.bad(say.fill("  NO  {} never happened, though it had to\n",
-                                   "  NO  {} 应当发生，却没有发生\n", kind));
+        page.line(say.fill("  NO  {} was expected but never happened",
+                           "  NO  {} 应当发生，却没有发生", kind),
+                  Tone::bad);
 }
 
-void add_invariants(const Report& report, const Paint& paint, const Speech& say,
-                    std::string& text) {
+void add_invariants(const Report& report, const Speech& say, ReportPage& page) {
     std::int64_t held = 0;
     for (const InvariantRow& row : report.invariants) {
         if (!row.first) {
             ++held;
             continue;
         }
-        const std::string line =
-            say.fill("  {} broken {} times, first at #{}, {}: {}\n",
-                     "  {} 被破坏 {} 次，首次在 #{}，{}：{}\n", row.name, row.broken,
-                     row.first->event.value, seconds_text(row.first->time.ns), row.first->what);
-        text += row.allowed ? line : paint.bad(line);
+        page.line(
+            say.fill("  {} violated {}, first at #{}, {}: {}", "  {} 被破坏 {}，首次在 #{}，{}：{}",
+                     row.name, say.times(row.broken), row.first->event.value,
+                     seconds_text(row.first->time.ns), row.first->what),
+            row.allowed ? Tone::plain : Tone::bad);
     }
-    text += paint.dim(say.fill("      {} of {} invariants held at every event\n",
-                               "      {} / {} 个不变量在每个事件上都成立\n", held,
-                               report.invariants.size()));
+    page.line(say.fill("      {} of {} invariants held at every event",
+                       "      {} / {} 个不变量在每个事件上都成立", held, report.invariants.size()),
+              Tone::dim);
 }
 
-/// What each change of the variants does to the figure that it is for.
-std::string beside_text(const Report& report, const Speech& say, std::string_view language) {
-    if (report.beside.empty()) return {};
+/// The metrics of `expect: compare`, in this run and in each variant.
+void add_comparisons(const Report& report, const Speech& say, std::string_view language,
+                     ReportPage& page) {
+    if (report.beside.empty()) return;
     TextTable table(2);
     table.add({"", "", std::string(say("this run", "本次")), std::string(say("variant", "变体"))});
     for (const BesideRow& row : report.beside) {
@@ -214,53 +258,53 @@ std::string beside_text(const Report& report, const Speech& say, std::string_vie
                    figure_words(plain(row.figure), language), value_text(row.figure, row.here),
                    value_text(row.figure, row.there), factor_text(row.there, row.here)});
     }
-    return fmt::format("\n{}\n{}", say("beside the variants", "与变体相比"), table.text());
+    page.heading(say("compared with the variants", "与变体相比"));
+    page.table(table);
+}
+
+void add_metrics(const Report& report, const Speech& say, ReportPage& page) {
+    page.heading(say("metrics", "指标"));
+    // The cluster's own topics have fifty partitions: JSON has them.
+    for (const auto& [name, value] : report.metrics)
+        if (!name.starts_with("unavailable.__")) page.line(fmt::format("  {:<34} {}", name, value));
+}
+
+void add_verdict(const Report& report, const Speech& say, ReportPage& page) {
+    if (report.outside) {
+        page.line();
+        page.line(say.fill(
+            "Outside Kafka's guarantees from {} (#{}): the disk on {} lost or corrupted "
+            "acknowledged data.",
+            "从 {} 起（#{}）超出 Kafka 的保证范围：{} 的磁盘没有保住它确认过的数据。",
+            seconds_text(report.outside->time_ns), report.outside->event, report.outside->node));
+        page.line(say("From that point, only the scenario's explicit expectations are checked.",
+                      "此后只判断场景自己写明的预期。"));
+    }
+    if (report.reached_duration) {
+        page.line();
+        page.line(say("The run reached its duration limit while there was still activity.",
+                      "一切平静下来之前，运行已到时限。"));
+    }
+    page.line();
+    page.add(say("verdict: ", "结论："));
+    page.line(say(to_string(report.verdict), in_chinese(report.verdict)),
+              report.verdict == RunVerdict::as_expected ? Tone::good : Tone::bad);
 }
 
 }  // namespace
 
 std::string to_text(const Report& report, std::string_view language, bool colour, bool verbose) {
-    const Paint paint(colour);
     const Speech say(language);
-    std::string text = fmt::format("{}{}  {}\n", paint.strong(report.scenario),
-                                   report.variant.empty() ? "" : " · " + report.variant,
-                                   report.title.in(language));
-    const std::string time = seconds_text(report.virtual_time_ns);
-    // Without a recording nothing was counted.
-    text += paint.dim(report.events == 0
-                          ? say.fill("seed {}, {} of virtual time\n\n", "种子 {}，虚拟时间 {}\n\n",
-                                     report.seed, time)
-                          : say.fill("seed {}, {} of virtual time, {} events, trace {:016x}\n\n",
-                                     "种子 {}，虚拟时间 {}，{} 个事件，轨迹 {:016x}\n\n",
-                                     report.seed, time, report.events, report.trace_hash));
-    add_clients(report, say, text);
-    add_faults(report, paint, say, text);
-    add_checks(report, paint, say, verbose, text);
-    add_invariants(report, paint, say, text);
-    text += beside_text(report, say, language);
-    if (verbose) {
-        text += say("\nmetrics\n", "\n指标\n");
-        // The cluster's own topics have fifty partitions: JSON has them.
-        for (const auto& [name, value] : report.metrics)
-            if (!name.starts_with("unavailable.__"))
-                text += fmt::format("  {:<34} {}\n", name, value);
-    }
-    if (report.outside)
-        text += say.fill(
-            "\nOutside the contract from {} on (#{}): the disk of {} has not kept what it "
-            "confirmed.\nKafka promises nothing for that; only what the scenario "
-            "expects is judged.\n",
-            "\n从 {} 起（#{}）超出 Kafka 的保证范围：{} 的磁盘没有保住它确认过的数据。\n"
-            "此后只判断场景自己写明的预期。\n",
-            seconds_text(report.outside->time_ns), report.outside->event, report.outside->node);
-    if (report.reached_duration)
-        text += say("\nThe run reached its duration before everything was quiet.\n",
-                    "\n一切平静下来之前，运行已到时限。\n");
-    const bool good = report.verdict == RunVerdict::as_expected;
-    const std::string_view verdict = say(to_string(report.verdict), in_chinese(report.verdict));
-    text += fmt::format("\n{}{}\n", say("verdict: ", "结论："),
-                        good ? paint.good(verdict) : paint.bad(verdict));
-    return text;
+    ReportPage page(colour);
+    add_header(report, say, language, page);
+    add_clients(report, say, page);
+    add_faults(report, say, page);
+    add_checks(report, say, verbose, page);
+    add_invariants(report, say, page);
+    add_comparisons(report, say, language, page);
+    if (verbose) add_metrics(report, say, page);
+    add_verdict(report, say, page);
+    return std::move(page).text();
 }
 
 std::string to_line(const Report& report, std::string_view language) {
@@ -269,7 +313,7 @@ std::string to_line(const Report& report, std::string_view language) {
     for (const InvariantRow& row : report.invariants)
         if (row.broken > 0 && !row.allowed)
             reasons.push_back(
-                say.fill("{} broken {} times", "{} 被破坏 {} 次", row.name, row.broken));
+                say.fill("{} violated {}", "{} 被破坏 {}", row.name, say.times(row.broken)));
     for (const CheckRow& row : report.checks)
         if (!row.holds)
             reasons.push_back(
@@ -284,11 +328,12 @@ std::string to_line(const Report& report, std::string_view language) {
     for (const FaultRow& row : report.faults)
         if (row.vacuous())
             reasons.push_back(
-                say.fill("fault {} touched nothing", "故障 {} 什么也没影响到", name_of(row)));
-    return fmt::format("{}{} ({} {}): {}{}{}", report.scenario,
-                       report.variant.empty() ? "" : " · " + report.variant, say("seed", "种子"),
-                       report.seed, say(to_string(report.verdict), in_chinese(report.verdict)),
-                       reasons.empty() ? "" : say(": ", "："), fmt::join(reasons, say("; ", "；")));
+                say.fill("fault {} affected nothing", "故障 {} 什么也没影响到", name_of(row)));
+    return core::printable(
+        fmt::format("{}{} ({} {}): {}{}{}", report.scenario,
+                    report.variant.empty() ? "" : " · " + report.variant, say("seed", "种子"),
+                    report.seed, say(to_string(report.verdict), in_chinese(report.verdict)),
+                    reasons.empty() ? "" : say(": ", "："), fmt::join(reasons, say("; ", "；"))));
 }
 
 }  // namespace brokerscope::sim

@@ -2,6 +2,7 @@
 
 #include "sim/tell/report/side_by_side.h"
 
+#include "core/base/printable.h"
 #include "sim/tell/report/figure_text.h"
 
 #include <fmt/format.h>
@@ -26,7 +27,10 @@ std::string settings_text(const std::vector<SideRun>& runs) {
     const auto written = [](const std::string& yaml) {
         constexpr std::size_t width = 32;
         if (yaml.empty()) return std::string("-");
-        return yaml.size() <= width ? yaml : yaml.substr(0, width - 3) + "...";
+        if (yaml.size() <= width) return yaml;
+        std::size_t end = width - 3;
+        while (end > 0 && (static_cast<unsigned char>(yaml[end]) & 0xc0U) == 0x80U) --end;
+        return yaml.substr(0, end) + "...";
     };
     for (std::size_t i = 1; i < runs.size(); ++i) {
         const std::vector<scenario::Difference>& settings = runs[i].settings;
@@ -85,17 +89,18 @@ std::string to_text(const SideRuns& all, std::string_view language, bool colour,
         if (verbose || row.tells())
             telling.push_back(std::move(row));
         else
-            same.emplace_back(plain(row.name));
+            same.push_back(core::printable(plain(row.name)));
     }
-    std::string text = fmt::format("{}{}{}  {}\n{} {}\n", colour ? "\x1b[1m" : "", first.scenario,
-                                   colour ? "\x1b[0m" : "", first.title.in(language),
-                                   say("seed", "种子"), first.seed);
+    std::string text =
+        fmt::format("{}{}{}  {}\n{} {}\n", colour ? "\x1b[1m" : "", core::printable(first.scenario),
+                    colour ? "\x1b[0m" : "", core::printable(first.title.in(language)),
+                    say("seed", "种子"), first.seed);
     text += fmt::format("\n{}\n{}", say("settings that differ", "不同的设置"), settings_text(runs));
-    text += fmt::format("\n{}\n{}", say("figures", "指标"), figures_text(runs, telling));
+    text += fmt::format("\n{}\n{}", say("metrics", "指标"), figures_text(runs, telling));
     if (!same.empty())
-        text += fmt::format("\n{}\n{}",
-                            say("no further apart than other seeds", "差别不超过换一个种子"),
-                            paragraph(same));
+        text +=
+            fmt::format("\n{}\n{}", say("within seed-to-seed variation", "差别不超过换一个种子"),
+                        paragraph(same));
     return text;
 }
 

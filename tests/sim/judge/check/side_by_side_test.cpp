@@ -47,7 +47,7 @@ TEST(SideBySide, the_table_says_how_many_times_as_much) {
     EXPECT_THAT(text, HasSubstr("24.6 ms  12.3x"));
     EXPECT_THAT(text, HasSubstr("500 us  1/4.00"));
     EXPECT_THAT(text, HasSubstr("cluster.disk  ssd  ->  memory"));
-    EXPECT_THAT(text, HasSubstr("no further apart than other seeds\n  same\n"));
+    EXPECT_THAT(text, HasSubstr("within seed-to-seed variation\n  same\n"));
 }
 
 }  // namespace
