@@ -36,7 +36,7 @@ public:
         if (shown_.view == nullptr)
             say_instead({"Reading the disk …", "正在读取磁盘……"});
         else if (shown_.view->segments.empty())
-            say_instead({"No such log lies here.", "这里没有这个日志。"});
+            say_instead({"No such log on disk.", "这里没有这个日志。"});
         else
             paint_log();
         return std::move(easel_).finish();
@@ -118,8 +118,8 @@ private:
         paint_zoom();
         paint_files();
         paint_index();
-        paint_label(plan_.memory, {"In memory", "内存中"}, {"a power loss takes it", "断电即丢失"});
-        paint_label(plan_.device, {"On the disk", "磁盘上"}, {"survives a power loss", "断电不丢"});
+        paint_label(plan_.memory, {"In memory", "内存中"}, {"lost if power fails", "断电即丢失"});
+        paint_label(plan_.device, {"On disk", "磁盘上"}, {"survives a power loss", "断电不丢"});
         for (const Rect& lane : {plan_.memory, plan_.device})
             easel_.box(lane, 3 * plan_.scale, {.colour = theme_.track}, {});
         if (plan_.earlier.width > 0) paint_earlier();
@@ -186,9 +186,8 @@ private:
         const EntityIndex entity = easel_.entity(
             EntityKind::button, fmt::format("button:disk-segment-{}", all[box.first].base.value),
             box.rect, name,
-            fmt::format(
-                fmt::runtime(easel_.say({"{}, {} of it on the disk", "{}，其中 {} 在磁盘上"})),
-                facts, bytes_text(synced)));
+            fmt::format(fmt::runtime(easel_.say({"{}, {} of it on disk", "{}，其中 {} 在磁盘上"})),
+                        facts, bytes_text(synced)));
         if (count > 1)  // a pile
             for (const double behind : {6.0, 3.0})
                 easel_.box({box.rect.x + behind * plan_.scale, box.rect.y - behind * plan_.scale,
@@ -236,7 +235,7 @@ private:
         paint_label(plan_.index, {"Index", "索引"}, {});
         if (shown_.view->close_up.entries.empty())
             easel_.text(plan_.index,
-                        easel_.say({"no entry yet: one is made every index.interval.bytes",
+                        easel_.say({"no entries yet: one per index.interval.bytes",
                                     "还没有条目：每隔 index.interval.bytes 才有一条"}),
                         picture_.small(theme_.quiet));
         for (const StoredEntry& entry : shown_.view->close_up.entries) {
@@ -290,8 +289,8 @@ private:
         const std::string name = offsets_text(batch);
         const Bilingual state = !synced ? Bilingual{"only in memory", "只在内存中"}
                                 : batch.in_memory
-                                    ? Bilingual{"in memory and on the disk", "内存和磁盘上都有"}
-                                    : Bilingual{"on the disk only", "只在磁盘上"};
+                                    ? Bilingual{"in memory and on disk", "内存和磁盘上都有"}
+                                    : Bilingual{"on disk only", "只在磁盘上"};
         const EntityIndex entity = easel_.entity(
             EntityKind::record, fmt::format("record:{}#{}", id_, batch.first.value), cell.rect,
             name, fmt::format("{}, {}", bytes_text(batch.size), easel_.say(state)));

@@ -94,7 +94,7 @@ private:
         std::string text;
         Colour colour = theme_.ink;
         if (picture_.view.is_stalled) {
-            text = picture_.easel.say({"it does not answer", "没有响应"});
+            text = picture_.easel.say({"not responding", "没有响应"});
             colour = theme_.violation;
         } else if (current_ != nullptr && age < fades_in) {
             text = words();
@@ -104,7 +104,7 @@ private:
         }
         if (waiting_ > 0)
             text += fmt::format(
-                fmt::runtime(picture_.easel.say({" · {} more wait", " · 另有 {} 个在等待"})),
+                fmt::runtime(picture_.easel.say({" · {} queued", " · 另有 {} 个在等待"})),
                 waiting_);
         const Rect row{plan_.arm.x, plan_.arm.y, plan_.arm.width, plan_.arm.height * 0.9};
         const TextStyle style = picture_.small(colour, Align::left, is_busy());

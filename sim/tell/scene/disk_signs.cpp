@@ -116,22 +116,23 @@ std::string DiskSign::title(std::string_view language) const {
 
 std::string DiskSign::meaning(std::string_view language) const {
     const auto say = [&](Bilingual words) { return std::string(words.in(language)); };
-    std::string no_more = given_up ? say({"The broker uses it no more until it starts again.",
-                                          "Broker 不再使用它，直到重新启动。"})
-                                   : std::string();
+    std::string no_more = given_up
+                              ? say({"The broker does not use this disk again until it restarts.",
+                                     "Broker 不再使用它，直到重新启动。"})
+                              : std::string();
     const auto with = [&](const std::string& words) {
         return no_more.empty() ? words : words + std::string(language == "zh" ? "" : " ") + no_more;
     };
     switch (trouble) {
         case DiskTrouble::full:
-            return with(say({"The next write finds no room.", "下一次写入就没有空间了。"}));
+            return with(
+                say({"The next write will fail for lack of space.", "下一次写入就没有空间了。"}));
         case DiskTrouble::hangs:
-            return with(say({"Whoever changes something on it waits until it answers again.",
+            return with(say({"Every write blocks until the disk responds again.",
                              "要修改磁盘内容的操作都会等到它恢复响应。"}));
         case DiskTrouble::failed: return no_more;
         case DiskTrouble::slow:
-            return fmt::format(fmt::runtime(say({"Whatever reaches the device takes {} times as "
-                                                 "long.",
+            return fmt::format(fmt::runtime(say({"Every device operation takes {} times as long.",
                                                  "凡是要用到设备的操作都慢 {} 倍。"})),
                                factor);
     }

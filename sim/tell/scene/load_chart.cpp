@@ -125,21 +125,16 @@ private:
             Colour colour;
             bool filled = false;
         };
-        std::vector<Entry> entries{{{"arrive a second", "每秒到达"},
-                                    {"arrive/s", "到达/秒"},
-                                    last.arriving,
-                                    theme_.leader},
-                                   {{"processed a second", "每秒处理"},
-                                    {"done/s", "处理/秒"},
-                                    last.serving,
-                                    theme_.consumer},
-                                   {{"waiting (lag)", "等待中（落后）"},
-                                    {"waiting", "等待中"},
-                                    static_cast<double>(waiting(sum_)),
-                                    faded(theme_.offline, 0.8),
-                                    true}};
+        std::vector<Entry> entries{
+            {{"arrivals/s", "每秒到达"}, {"arrive/s", "到达/秒"}, last.arriving, theme_.leader},
+            {{"processed/s", "每秒处理"}, {"done/s", "处理/秒"}, last.serving, theme_.consumer},
+            {{"waiting (lag)", "等待中（落后）"},
+             {"waiting", "等待中"},
+             static_cast<double>(waiting(sum_)),
+             faded(theme_.offline, 0.8),
+             true}};
         if (sum_.refused > 0)
-            entries.push_back({{"refused a second", "每秒拒绝"},
+            entries.push_back({{"refused/s", "每秒拒绝"},
                                {"refused/s", "拒绝/秒"},
                                last.refusing,
                                theme_.violation});
@@ -191,8 +186,8 @@ private:
     }
 
     void paint_axes() {
-        paint_axis(rates_, rate_top_, {"records a second", "每秒消息数"});
-        paint_axis(lags_, lag_top_, {"records that wait", "等待处理的消息数"});
+        paint_axis(rates_, rate_top_, {"records/s", "每秒消息数"});
+        paint_axis(lags_, lag_top_, {"waiting records", "等待处理的消息数"});
         for (int i = 0; i <= axis_lines; ++i)
             easel_.text({place_.x + place_.width * i / axis_lines - small_ * 4, place_.bottom() + 4,
                          small_ * 8, small_ * 1.6},

@@ -147,7 +147,7 @@ private:
             facts += fmt::format(", {} {}", easel_.say({"batch of", "批次大小"}), cell.batch.count);
         if (is_tombstone(cell)) facts += fmt::format(", {}", easel_.say(tombstone_words));
         if (replica.log.is_damaged(cell.offset))
-            facts += easel_.say({", damaged on the disk", "，磁盘上已损坏"});
+            facts += easel_.say({", corrupted on disk", "，磁盘上已损坏"});
         if (copies > 1)
             facts += fmt::format(", {} {}", easel_.say({"copies in this log:", "日志中的份数："}),
                                  copies);
@@ -220,7 +220,7 @@ private:
             {plan_.x_of(from), top(), plan_.x_of(to) - plan_.x_of(from), plan_.cell},
             std::string(easel_.say({"compacted", "已压实"})),
             std::string(easel_.say(
-                {"later records of the same keys took their place", "同键的后续消息取代了它们"})));
+                {"replaced by later records with the same keys", "同键的后续消息取代了它们"})));
         easel_.line({plan_.x_of(from) + 4, y}, {plan_.x_of(to) - 4, y},
                     {.colour = theme_.quiet, .width = line(), .dash = Dash::dotted}, mark);
     }
@@ -236,7 +236,7 @@ private:
             EntityKind::mark, "mark:synced:" + id_, bounds,
             fmt::format("{} {}", easel_.say({"synced", "已刷盘"}), row_.replica->synced.value),
             std::string(
-                easel_.say({"below it a power loss destroys nothing", "在它之下断电也不会丢失"})));
+                easel_.say({"records below it survive a power loss", "在它之下断电也不会丢失"})));
         const Pen pen{.colour = theme_.ink, .width = 2.4 * line()};
         easel_.line({plan_.x_of(from) + 2, y}, {plan_.x_of(to) - 2, y}, pen, mark);
         easel_.line({plan_.x_of(to) - 2, y}, {plan_.x_of(to) - 2, y + 5 * plan_.scale},

@@ -76,8 +76,8 @@ private:
             return std::string(say({"has read nothing yet", "还没有读取任何消息"}));
         std::size_t in_work = 0;
         for (const Reading& one : row_.all) in_work += one.consumed->in_work.size();
-        return fmt::format("{}, {}, {} {}", position_text(), done_text(),
-                           say({"in work", "处理中"}), in_work);
+        return fmt::format("{}, {}, {} {}", position_text(), done_text(), say({"active", "处理中"}),
+                           in_work);
     }
 
     /// What was read, up to the position, whose head points up at the boundary. It lives in the
@@ -178,7 +178,7 @@ private:
             EntityKind::mark, "mark:committed:" + id_, {x - 4, y - 2, 8, plan_.small * 1.7},
             fmt::format("{} {}", say({"committed", "已提交"}), committed->value),
             std::string(
-                say({"where the group goes on after a restart", "重启之后，组从这里继续"})));
+                say({"where the group resumes after a restart", "重启之后，组从这里继续"})));
         easel_.line({x, y - 2}, {x, y + plan_.small * 1.5},
                     {.colour = theme_.ink, .width = 2.4 * theme_.line * plan_.scale}, mark);
     }
@@ -227,7 +227,7 @@ private:
             lower,
             in_work == 0
                 ? finished
-                : and_also(finished, fmt::format("{} {}", say({"in work", "处理中"}), in_work)),
+                : and_also(finished, fmt::format("{} {}", say({"active", "处理中"}), in_work)),
             small(theme_.ink), entity_);
     }
 
@@ -252,7 +252,7 @@ std::string reader_state(const ReaderRow& row, std::string_view language) {
         return std::string(row.offline ? Bilingual{"offline", "离线"}.in(language)
                                        : Bilingual{"consumer", "消费者"}.in(language));
     if (row.owned == nullptr || row.owned->assigned == trace::Name{})
-        return std::string(Bilingual{"nobody reads", "无人读取"}.in(language));
+        return std::string(Bilingual{"unassigned", "无人读取"}.in(language));
     const Bilingual does = row.offline ? Bilingual{"offline", "离线"} : Bilingual{"reads", "读取"};
     return fmt::format("{} {}", row.node, does.in(language));
 }

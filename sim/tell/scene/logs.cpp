@@ -67,18 +67,17 @@ private:
         if (plan_.has_synced())
             words.push_back(say({"synced: survives a power loss", "已刷盘：断电不丢"}));
         if (!plan_.readers.empty())
-            words.push_back(say({"position: read next", "位置：下一个读取"}));
+            words.push_back(say({"position: next read", "位置：下一个读取"}));
         if (plan_.has_members())
-            words.push_back(say(
-                {"committed offset: a restart goes on here", "已提交的偏移量：重启后从此继续"}));
-        if (plan_.has_compacted())
-            words.push_back(say(
-                {"dotted line: records that compaction removed", "点线：被日志压实删除的消息"}));
-        if (has_tombstone())
             words.push_back(
-                say({"struck circle: tombstone, no value", "斜线圆圈：墓碑消息，没有值"}));
+                say({"committed offset: resume point", "已提交的偏移量：重启后从此继续"}));
+        if (plan_.has_compacted())
+            words.push_back(
+                say({"dotted line: records removed by compaction", "点线：被日志压实删除的消息"}));
+        if (has_tombstone())
+            words.push_back(say({"slashed circle: tombstone", "斜线圆圈：墓碑消息，没有值"}));
         if (plan_.has_damaged())
-            words.push_back(say({"crack: damaged on the disk", "裂纹：磁盘上已损坏"}));
+            words.push_back(say({"crack: corrupted on disk", "裂纹：磁盘上已损坏"}));
         std::vector<std::string_view> troubles;
         for (const ReplicaRow& row : plan_.replicas)
             for (const DiskSign& sign : disks_.of(row.node))
@@ -413,7 +412,7 @@ private:
             const std::string name = fmt::format("HW {}", replica.hw.value);
             const EntityIndex mark = easel_.entity(
                 EntityKind::mark, "mark:hw:" + id, {x - head - 2, top, head + 4, lane}, name,
-                std::string(say({"records below it are committed, as this replica knows",
+                std::string(say({"records below it are committed, as far as this replica knows",
                                  "在它之下的消息已提交（就该副本所知）"})));
             easel_.line({x, top}, {x, bottom}, pen(theme_.good, 1.7), mark);
             if (named)

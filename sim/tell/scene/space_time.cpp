@@ -199,7 +199,7 @@ private:
         const EntityIndex entity =
             easel_.entity(EntityKind::node, "node:" + column.node, rect, column.node,
                           std::string(runs ? easel_.say({"up", "运行中"})
-                                           : easel_.say({"does not run", "未运行"})));
+                                           : easel_.say({"not running", "未运行"})));
         easel_.box(rect, 5 * scale_,
                    {.colour = theme_.panel,
                     .hatch = runs ? Hatch::none : Hatch::diagonal,
@@ -300,7 +300,7 @@ private:
         Colour colour = request ? theme_.request : theme_.good;
         if (lost) colour = theme_.violation;
         std::string what(core::to_string(sent->api));
-        what += request ? load_of(*sent) : std::string(easel_.say({" answer", " 响应"}));
+        what += request ? load_of(*sent) : std::string(easel_.say({" response", " 响应"}));
         if (!request && over) what += fetched(*sent, flight->ended);
         const TextStyle style = small(colour, Align::centre, request);
         const double width = std::min(text_width(what, style) + 6, std::abs(to->x - from->x) * 0.8);
@@ -319,7 +319,7 @@ private:
                           plate, fmt::format("{}: {} → {}", what, name(sent->from), name(sent->to)),
                           std::string(lost   ? easel_.say({"lost", "丢失"})
                                       : over ? easel_.say({"arrived", "已到达"})
-                                             : easel_.say({"on its way", "传输中"})));
+                                             : easel_.say({"in flight", "传输中"})));
         easel_.line(a, b, pen(colour, request ? 1.5 : 1, over ? Dash::solid : Dash::dashed),
                     entity);
         if (lost)

@@ -2,6 +2,7 @@
 
 #include "sim/tell/scene/stage_parts.h"
 #include "sim/tell/scene/text_metrics.h"
+#include "sim/tell/scene/timeline.h"
 
 #include <fmt/format.h>
 
@@ -60,15 +61,6 @@ void StageParts::plate(Rect rect, std::string_view text, const TextStyle& style,
     sketch.text(rect, shown, style);
 }
 
-namespace {
-
-/// `0.700 s`
-std::string seconds_text(core::Instant time) {
-    return fmt::format("{}.{:03} s", time.ns / 1'000'000'000, time.ns / 1'000'000 % 1000);
-}
-
-}  // namespace
-
 std::string state_within(const StageParts& parts, const NodeView* node, const TextStyle& style,
                          double width) {
     std::string state = state_in_words(parts, node);
@@ -100,7 +92,7 @@ void draw_isolation(StageParts& parts, const StagePlace& place) {
 
 std::string state_in_words(const StageParts& parts, const NodeView* node) {
     const auto since = [&](Bilingual words) {
-        return parts.fill(words, {seconds_text(node->since)});
+        return parts.fill(words, {clock_text(node->since)});
     };
     if (node == nullptr) return std::string(parts.say({"not started", "尚未启动"}));
     switch (node->state) {

@@ -116,7 +116,7 @@ Bilingual reason_of(core::ApiKey api) {
         case core::ApiKey::fetch: return {"waits for records", "等新消息"};
         case core::ApiKey::produce: return {"waits for the copies", "等副本"};
         case core::ApiKey::join_group: return {"waits for the group", "等组员到齐"};
-        case core::ApiKey::sync_group: return {"waits for its share", "等待分配"};
+        case core::ApiKey::sync_group: return {"awaits partitions", "等待分配"};
         case core::ApiKey::offset_commit:
         case core::ApiKey::txn_offset_commit: return {"waits for its commit", "等提交写好"};
         default: return {"waits", "等待"};
@@ -151,12 +151,11 @@ std::vector<Waiting> waiting_at(const StageParts& parts, std::string_view broker
 }
 
 std::string waiting_in_words(const StageParts& parts, const Waiting& kept) {
-    Bilingual reason =
-        kept.for_quota ? Bilingual{"waits for its quota", "等配额"} : reason_of(kept.api);
+    Bilingual reason = kept.for_quota ? Bilingual{"is throttled", "等配额"} : reason_of(kept.api);
     for (const ConsumedView& one : parts.moment.view.consumed())
         if (!kept.for_quota && kept.api == core::ApiKey::fetch && one.node == kept.client &&
             !one.in_work.empty())
-            reason = {"asks for more", "请求更多消息"};  // it is at work meanwhile
+            reason = {"prefetches", "请求更多消息"};  // it is at work meanwhile
     return fmt::format("{} {}", parts.name(kept.client), parts.say(reason));
 }
 

@@ -180,7 +180,7 @@ void fill_membership(Column& column, const Membership& member, bool is_low) {
         return;  // nobody gives work to who is gone
     } else if (member.owned.empty()) {
         const TextStyle style = parts.bold(parts.small(theme.ink));
-        column.text(column.fitting(style, {parts.say({"no partition for it", "没有分到分区"}),
+        column.text(column.fitting(style, {parts.say({"no assignment", "没有分到分区"}),
                                            parts.say({"no partition", "无分区"})}),
                     style);
     } else if (is_low) {

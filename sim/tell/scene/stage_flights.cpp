@@ -202,7 +202,7 @@ std::string name_of(const StageParts& parts, const Dot& dot) {
 std::string flight_in_words(const StageParts& parts, const Dot& dot) {
     std::string out(dot.lost    ? parts.say({"lost here", "在此丢失"})
                     : dot.waits ? parts.say({"waits", "等待中"})
-                                : parts.say({"on its way", "传输中"}));
+                                : parts.say({"in flight", "传输中"}));
     if (dot.attempt > 1)
         out += parts.fill({", try {}", "，第 {} 次"}, {fmt::format("{}", dot.attempt)});
     if (dot.sign == AnswerSign::plus) out += parts.say({", written", "，已写入"});
@@ -507,7 +507,7 @@ void draw_bundles(StageParts& parts, const std::vector<Dot>& dots) {
             parts.fill(
                 {"{} messages from {} to {}", "{} 个报文：{} → {}"},
                 {count, std::string(parts.name(ends.first)), std::string(parts.name(ends.second))}),
-            std::string(parts.say({"on their way", "传输中"})));
+            std::string(parts.say({"in flight", "传输中"})));
         parts.sketch.circle(step.at, radius, {parts.theme().request});
         parts.sketch.text(where, count,
                           parts.centred(parts.small(ink_on(parts.theme().request, parts.theme()))));

@@ -56,7 +56,7 @@ std::vector<LegendRow> rows_of(const StageParts& parts) {
         if (parts.has_lagging)
             rows.insert(rows.begin() + 1, {Sign::lagging, {"not in sync", "不同步"}});
         if (parts.has_synced)
-            rows.push_back({Sign::synced, {"on disk, power-safe", "已刷盘：断电不丢"}});
+            rows.push_back({Sign::synced, {"synced to disk", "已刷盘：断电不丢"}});
         if (parts.look.together)
             rows.push_back({Sign::log_end, {"log end offset (LEO)", "日志末端偏移量 (LEO)"}});
         if (parts.look.together && std::ranges::any_of(parts.moment.view.replicas(), is_compacted))
@@ -72,15 +72,15 @@ std::vector<LegendRow> rows_of(const StageParts& parts) {
             rows.push_back({parts.look.together ? Sign::committed : Sign::word,
                             parts.look.together
                                 ? Bilingual{"committed offset", "已提交的偏移量"}
-                                : Bilingual{"a restart goes on here", "重启后从此继续"},
+                                : Bilingual{"restart resumes here", "重启后从此继续"},
                             {"committed", "已提交"}});
     }
-    rows.push_back({Sign::messages, {"request, its answer", "请求，响应"}});
+    rows.push_back({Sign::messages, {"request, response", "请求，响应"}});
     // Seldom there, so not known yet: they come first.
     if (parts.has_deleted) rows.insert(rows.begin(), {Sign::deleted, deleted_words});
     if (parts.has_tombstone) rows.insert(rows.begin(), {Sign::tombstone, tombstone_words});
     if (parts.has_damaged)
-        rows.insert(rows.begin(), {Sign::damaged, {"damaged on the disk", "磁盘上已损坏"}});
+        rows.insert(rows.begin(), {Sign::damaged, {"corrupted on disk", "磁盘上已损坏"}});
     for (const DiskTrouble trouble :
          {DiskTrouble::slow, DiskTrouble::failed, DiskTrouble::hangs, DiskTrouble::full})
         if (parts.disks.has(trouble))

@@ -214,9 +214,9 @@ std::string in_words(const StageParts& parts, const ReplicaView& replica, const 
                            ? parts.say({"synced to disk", "已刷盘"})
                            : parts.say({"in the page cache only", "仅在页缓存"}));
     if (cell.tombstone) facts.emplace_back(parts.say(tombstone_words));
-    if (cell.again) facts.emplace_back(parts.say({"a second copy", "重复的一份"}));
+    if (cell.again) facts.emplace_back(parts.say({"a duplicate", "重复的一份"}));
     if (replica.log.is_damaged(cell.offset))
-        facts.emplace_back(parts.say({"damaged on the disk", "磁盘上已损坏"}));
+        facts.emplace_back(parts.say({"corrupted on disk", "磁盘上已损坏"}));
     return fmt::format("{}", fmt::join(facts, parts.say({", ", "，"})));
 }
 

@@ -139,7 +139,7 @@ private:
         const double rest = line.right() - text - width - 20;
         if (state_.horizon > state_.cursor) {
             const std::string seen =
-                fmt::format("{} {}", easel_.say({"seen to", "已看到"}), clock_text(state_.horizon));
+                fmt::format("{} {}", easel_.say({"run to", "已看到"}), clock_text(state_.horizon));
             easel_.text({text + width + 16, line.y, rest * 0.5, line.height}, seen,
                         small(theme_.quiet));
         }
@@ -191,9 +191,9 @@ private:
                         at_.from_x - margin * at_.scale - 14, at_.row_height};
         const EntityIndex entity = easel_.entity(
             EntityKind::branch, fmt::format("branch:{}", row), name, branch.name,
-            branch.parent
-                ? fmt::format("{} {}", easel_.say({"leaves at", "分叉于"}), clock_text(branch.from))
-                : std::string());
+            branch.parent ? fmt::format("{} {}", easel_.say({"branches at", "分叉于"}),
+                                        clock_text(branch.from))
+                          : std::string());
         easel_.text(name, branch.name,
                     small(current ? theme_.ink : theme_.quiet, Align::left, current), entity);
     }
@@ -341,9 +341,9 @@ std::string_view word_of(MarkKind kind, std::string_view language) {
                                             {"retry", "重试"},
                                             {"message lost", "报文丢失"},
                                             {"alarm", "报警"},
-                                            {"your act", "你的操作"},
+                                            {"your action", "你的操作"},
                                             {"violation", "违反保证"},
-                                            {"done on purpose", "有意的操作"}}};
+                                            {"planned action", "有意的操作"}}};
     return all[static_cast<std::size_t>(kind)].in(language);
 }
 

@@ -50,8 +50,7 @@ struct Judge {
     const trace::Event& event;
 
     Sight operator()(const trace::NodeStarted& fact) const {
-        if (fact.incarnation > 1)
-            return {Weight::notable, {"process started again", "进程重新启动"}};
+        if (fact.incarnation > 1) return {Weight::notable, {"process restarted", "进程重新启动"}};
         return {Weight::visible, {"process started", "进程启动"}};
     }
     Sight operator()(const trace::NodeStopped&) const {
@@ -65,7 +64,7 @@ struct Judge {
         return {Weight::notable, {"process paused", "进程暂停"}};
     }
     Sight operator()(const trace::NodeResumed&) const {
-        return {Weight::notable, {"process goes on", "进程恢复运行"}};
+        return {Weight::notable, {"process resumed", "进程恢复运行"}};
     }
     Sight operator()(const trace::ConnectionClosed& fact) const {
         if (fact.reason == trace::CloseCause::orderly) return {};
@@ -88,28 +87,28 @@ struct Judge {
         return {Weight::notable, {"response lost", "响应丢失"}};
     }
     Sight operator()(const trace::MessageHeld&) const {
-        return {Weight::notable, {"message held back", "报文被扣留"}};
+        return {Weight::notable, {"message held", "报文被扣留"}};
     }
     Sight operator()(const trace::FaultFired&) const {
         return {Weight::notable, {"fault", "故障"}};
     }
     Sight operator()(const trace::FaultEnded&) const {
-        return {Weight::notable, {"fault is over", "故障结束"}};
+        return {Weight::notable, {"fault ends", "故障结束"}};
     }
     Sight operator()(const trace::DiskLost&) const {
-        return {Weight::notable, {"bytes lost from a disk", "磁盘数据丢失"}};
+        return {Weight::notable, {"disk data lost", "磁盘数据丢失"}};
     }
     Sight operator()(const trace::LogDirFailed&) const {
         return {Weight::notable, {"log directory failed", "日志目录出错"}};
     }
     Sight operator()(const trace::ReplicaOffline&) const {
-        return {Weight::notable, {"a replica is offline", "副本离线"}};
+        return {Weight::notable, {"replica offline", "副本离线"}};
     }
     Sight operator()(const trace::DiskFailed&) const {
-        return {Weight::notable, {"a disk refused", "磁盘拒绝操作"}};
+        return {Weight::notable, {"disk error", "磁盘拒绝操作"}};
     }
     Sight operator()(const trace::DiskDamaged&) const {
-        return {Weight::notable, {"a disk keeps something else", "磁盘保存的内容有误"}};
+        return {Weight::notable, {"disk data corrupted", "磁盘保存的内容有误"}};
     }
 
     Sight operator()(const trace::BrokerFenced&) const {
@@ -120,7 +119,7 @@ struct Judge {
     }
     Sight operator()(const trace::LeaderElected& fact) const {
         if (fact.leader == core::no_broker)
-            return {Weight::notable, {"partition without leader", "分区没有 leader"}};
+            return {Weight::notable, {"partition has no leader", "分区没有 leader"}};
         if (fact.unclean) return {Weight::notable, {"unclean election", "不干净的 leader 选举"}};
         if (fact.first) return {Weight::visible, {"first leader", "首任 leader"}};
         return {Weight::notable, {"leader elected", "选出 leader"}};
@@ -143,16 +142,16 @@ struct Judge {
         return {Weight::visible, {"follower writes", "follower 写入"}};
     }
     Sight operator()(const trace::BatchDeduplicated&) const {
-        return {Weight::notable, {"duplicate recognised", "识别出重复"}};
+        return {Weight::notable, {"duplicate detected", "识别出重复"}};
     }
     Sight operator()(const trace::BatchRejected&) const {
-        return {Weight::notable, {"batch refused", "批次被拒绝"}};
+        return {Weight::notable, {"batch rejected", "批次被拒绝"}};
     }
     Sight operator()(const trace::RequestRejected&) const {
-        return {Weight::notable, {"unreadable request", "请求无法解析"}};
+        return {Weight::notable, {"invalid request", "请求无法解析"}};
     }
     Sight operator()(const trace::ClientThrottled&) const {
-        return {Weight::notable, {"over its quota", "超出配额"}};
+        return {Weight::notable, {"throttled", "超出配额"}};
     }
     Sight operator()(const trace::HwAdvanced& fact) const {
         if (fact.role == trace::Role::leader)
@@ -160,7 +159,7 @@ struct Judge {
         return {};
     }
     Sight operator()(const trace::HwLowered&) const {
-        return {Weight::visible, {"high watermark taken back", "高水位回退"}};
+        return {Weight::visible, {"high watermark lowered", "高水位回退"}};
     }
     Sight operator()(const trace::TopicDeleted&) const {
         return {Weight::notable, {"topic deleted", "主题被删除"}};
@@ -169,7 +168,7 @@ struct Judge {
         return {Weight::visible, {"log deleted", "日志被删除"}};
     }
     Sight operator()(const trace::ProducersExpired&) const {
-        return {Weight::notable, {"producers forgotten", "忘记了生产者"}};
+        return {Weight::notable, {"producer IDs expire", "忘记了生产者"}};
     }
     Sight operator()(const trace::LogTruncated&) const {
         return {Weight::notable, {"log truncated", "日志截断"}};
@@ -181,11 +180,10 @@ struct Judge {
         return {Weight::visible, {"record compacted away", "消息被压实清除"}};
     }
     Sight operator()(const trace::BatchRecompressed&) const {
-        return {Weight::visible, {"batch compressed anew", "批次被重新压缩"}};
+        return {Weight::visible, {"batch recompressed", "批次被重新压缩"}};
     }
     Sight operator()(const trace::LogRecovered& fact) const {
-        if (fact.cut_bytes > 0)
-            return {Weight::notable, {"torn log end cut", "截去不完整的日志尾"}};
+        if (fact.cut_bytes > 0) return {Weight::notable, {"log tail cut", "截去不完整的日志尾"}};
         return {Weight::visible, {"log opened", "日志打开"}};
     }
 
@@ -193,10 +191,10 @@ struct Judge {
         return {Weight::visible, {"send() called", "调用 send()"}};
     }
     Sight operator()(const trace::RecordRefused&) const {
-        return {Weight::notable, {"send() failed at once", "send() 立即失败"}};
+        return {Weight::notable, {"send() rejected", "send() 立即失败"}};
     }
     Sight operator()(const trace::BatchRetried&) const {
-        return {Weight::notable, {"will send again", "将重新发送"}};
+        return {Weight::notable, {"will retry", "将重新发送"}};
     }
     Sight operator()(const trace::BatchSplit&) const {
         return {Weight::notable, {"batch split", "批次拆分"}};
@@ -205,10 +203,10 @@ struct Judge {
         return {Weight::visible, {"send() succeeded", "发送成功"}};
     }
     Sight operator()(const trace::BatchFailed&) const {
-        return {Weight::notable, {"batch given up", "放弃批次"}};
+        return {Weight::notable, {"batch failed", "放弃批次"}};
     }
     Sight operator()(const trace::ProducerIdentified&) const {
-        return {Weight::visible, {"producer id", "获得 producer id"}};
+        return {Weight::visible, {"producer ID", "获得 producer id"}};
     }
     Sight operator()(const trace::LeaderLearned&) const {
         return {Weight::visible, {"new leader learned", "得知新 leader"}};
@@ -226,7 +224,7 @@ struct Judge {
         return {Weight::visible, {"position set", "设定消费位置"}};
     }
     Sight operator()(const trace::RecordTaken&) const {
-        return {Weight::visible, {"processing begins", "开始处理"}};
+        return {Weight::visible, {"processing starts", "开始处理"}};
     }
     Sight operator()(const trace::RecordProcessed& fact) const {
         if (fact.failed) return {Weight::notable, {"processing failed", "处理失败"}};
@@ -241,7 +239,7 @@ struct Judge {
         return {Weight::visible, {"member joins", "成员加入"}};
     }
     Sight operator()(const trace::MemberLeft&) const {
-        return {Weight::notable, {"member gone", "成员离开"}};
+        return {Weight::notable, {"member left", "成员离开"}};
     }
     Sight operator()(const trace::GroupRebalancing&) const {
         return {Weight::notable, {"group rebalances", "组开始重平衡"}};
@@ -250,24 +248,24 @@ struct Judge {
         return {Weight::visible, {"new assignment", "新的分区分配"}};
     }
     Sight operator()(const trace::PartitionAcquired&) const {
-        return {Weight::visible, {"partition taken on", "接手分区"}};
+        return {Weight::visible, {"partition gained", "接手分区"}};
     }
     Sight operator()(const trace::PartitionRevoked&) const {
-        return {Weight::visible, {"partition given up", "交出分区"}};
+        return {Weight::visible, {"partition revoked", "交出分区"}};
     }
     Sight operator()(const trace::OffsetsCommitted&) const {
         return {Weight::visible, {"offset committed", "偏移量已提交"}};
     }
     Sight operator()(const trace::CommitRejected&) const {
-        return {Weight::notable, {"commit refused", "提交被拒绝"}};
+        return {Weight::notable, {"commit rejected", "提交被拒绝"}};
     }
 
     // Databases and services of applications.
     Sight operator()(const trace::RecordParked&) const {
-        return {Weight::notable, {"record set aside", "消息被搁置"}};
+        return {Weight::notable, {"record parked", "消息被搁置"}};
     }
     Sight operator()(const trace::RecordRecognised&) const {
-        return {Weight::notable, {"known already, skipped", "已处理过，跳过"}};
+        return {Weight::notable, {"duplicate skipped", "已处理过，跳过"}};
     }
     Sight operator()(const trace::RowWritten&) const {
         return {Weight::visible, {"row written", "写入一行"}};

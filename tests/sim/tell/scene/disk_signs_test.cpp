@@ -131,11 +131,11 @@ TEST(DiskSigns, a_flipped_bit_is_a_crack_through_its_record_on_that_disk_alone) 
         for (const char* broker : {"broker-1", "broker-2"}) {
             const Entity* record = list.find(fmt::format("record:orders/0@{}#2", broker));
             ASSERT_NE(record, nullptr) << broker;
-            EXPECT_EQ(record->description.contains("damaged on the disk"),
+            EXPECT_EQ(record->description.contains("corrupted on disk"),
                       std::string_view(broker) == "broker-2");
         }
     }
-    EXPECT_TRUE(says(stage(film.at(ms(310)), look), "damaged on the disk"));
+    EXPECT_TRUE(says(stage(film.at(ms(310)), look), "corrupted on disk"));
 }
 
 TEST(DiskSigns, a_tombstone_is_told_from_other_records) {

@@ -133,7 +133,7 @@ TEST(Logs, the_line_of_what_compaction_removed_has_its_words) {
     Film film(BROKERSCOPE_SOURCE_DIR "/tests/verdicts/the-cleaner-was-faster.yaml");
     const auto explains = [&](const Moment& moment) {
         return std::ranges::any_of(picture(moment, {1280, 500}).items, [](const Item& item) {
-            return item.text.contains("dotted line: records that compaction removed");
+            return item.text.contains("dotted line: records removed by compaction");
         });
     };
     EXPECT_FALSE(explains(film.at(core::Instant{1'000'000'000})));

@@ -33,7 +33,7 @@ protected:
 TEST_F(SpaceTimeTest, a_lost_answer_ends_half_way_and_the_second_try_says_so) {
     const DrawList list = picture(film.behind("batch.retried"));
     const Entity* request = named(list, "Produce 3: shop → broker-1");
-    const Entity* answer = named(list, "Produce answer: broker-1 → shop");
+    const Entity* answer = named(list, "Produce response: broker-1 → shop");
     ASSERT_NE(request, nullptr);
     ASSERT_NE(answer, nullptr);
     EXPECT_EQ(request->description, "arrived");
@@ -45,7 +45,7 @@ TEST_F(SpaceTimeTest, what_is_on_its_way_does_not_tell_whether_it_arrives) {
     const DrawList list = picture(film.behind("message.sent", 1));
     for (const Entity& entity : list.entities)
         if (entity.kind == EntityKind::message) {
-            EXPECT_EQ(entity.description, "on its way");
+            EXPECT_EQ(entity.description, "in flight");
         }
 }
 

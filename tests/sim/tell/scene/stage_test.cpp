@@ -194,7 +194,7 @@ TEST(Stage, says_who_leads_and_what_its_signs_mean_in_both_layouts) {
             if (item.kind == Item::Kind::text) texts.insert(item.text);
         for (const char* text :
              {"LEADER", "leader of the partition", "high watermark (HW)",
-              "record not committed yet", "consumer's position", "request, its answer"})
+              "record not committed yet", "consumer's position", "request, response"})
             EXPECT_TRUE(texts.contains(text)) << look.theme.name << ": " << text;
         EXPECT_EQ(texts.contains("log end offset (LEO)"), look.together);
         EXPECT_EQ(texts.contains("leader epoch"), look.together);
