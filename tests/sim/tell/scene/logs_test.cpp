@@ -132,9 +132,11 @@ TEST(Logs, a_record_at_two_offsets_is_marked_at_both) {
 TEST(Logs, the_line_of_what_compaction_removed_has_its_words) {
     Film film(BROKERSCOPE_SOURCE_DIR "/tests/verdicts/the-cleaner-was-faster.yaml");
     const auto explains = [&](const Moment& moment) {
-        return std::ranges::any_of(picture(moment, {1280, 500}).items, [](const Item& item) {
-            return item.text.contains("dotted line: records removed by compaction");
-        });
+        // The legend wraps at any space.
+        const DrawList list = picture(moment, {1280, 500});
+        std::string texts;
+        for (const Item& item : list.items) texts += item.text + ' ';
+        return texts.contains("dotted line: records removed by compaction");
     };
     EXPECT_FALSE(explains(film.at(core::Instant{1'000'000'000})));
     EXPECT_TRUE(explains(film.at(film.end())));

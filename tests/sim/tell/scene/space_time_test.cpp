@@ -41,6 +41,17 @@ TEST_F(SpaceTimeTest, a_lost_answer_ends_half_way_and_the_second_try_says_so) {
     EXPECT_NE(named(later, "Produce 3, try 2: shop → broker-1"), nullptr);
 }
 
+TEST_F(SpaceTimeTest, the_labels_of_responses_are_not_cut) {
+    const DrawList list = picture(film.behind("batch.acknowledged", 3));
+    int responses = 0;
+    for (const Item& item : list.items) {
+        if (!item.text.contains(" resp")) continue;
+        ++responses;
+        EXPECT_FALSE(item.text.ends_with("…")) << item.text;
+    }
+    EXPECT_GT(responses, 0);
+}
+
 TEST_F(SpaceTimeTest, what_is_on_its_way_does_not_tell_whether_it_arrives) {
     const DrawList list = picture(film.behind("message.sent", 1));
     for (const Entity& entity : list.entities)
