@@ -1,15 +1,19 @@
 #include "sim/lesson/model/written_text.h"
 
+#include <array>
 #include <cctype>
 #include <fstream>
-#include <iterator>
 
 namespace brokerscope::sim::lesson {
 
 std::optional<std::string> text_of_file(const std::string& path) {
     std::ifstream in(path, std::ios::binary);
     if (!in) return std::nullopt;
-    std::string text(std::istreambuf_iterator<char>(in), {});
+    // `read` reports an error, such as reading a directory; a stream iterator would throw.
+    std::string text;
+    std::array<char, 4096> buffer{};
+    while (in.read(buffer.data(), buffer.size()) || in.gcount() > 0)
+        text.append(buffer.data(), static_cast<std::size_t>(in.gcount()));
     if (in.bad()) return std::nullopt;
     return text;
 }

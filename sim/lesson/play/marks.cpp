@@ -1,5 +1,6 @@
 #include "sim/lesson/play/marks.h"
 
+#include "core/base/printable.h"
 #include "sim/lesson/model/caption.h"
 
 #include <fmt/format.h>
@@ -27,12 +28,13 @@ Mark mark_of(const Progress& progress, std::string_view path) {
 std::string marks_table(const std::vector<Mark>& marks, std::string_view language) {
     const bool is_chinese = language == "zh";
     std::size_t widest = 4;
-    for (const Mark& mark : marks) widest = std::max(widest, length_of(mark.name));
-    const auto padded = [&](const std::string& name) {
+    for (const Mark& mark : marks) widest = std::max(widest, length_of(core::printable(mark.name)));
+    const auto padded = [&](const std::string& raw_name) {
+        const std::string name = core::printable(raw_name);
         return name + std::string(widest - std::min(widest, length_of(name)), ' ');
     };
     std::string table = is_chinese ? padded("") + "  学完  答对      提示  挑战\n"
-                                   : padded("") + "  lessons  right      hints  challenges\n";
+                                   : padded("") + "  lessons  correct    hints  challenges\n";
     for (const Mark& mark : marks) {
         const std::string right = fmt::format("{} of {}", mark.right, mark.answered);
         table += is_chinese ? fmt::format("{}  {:>4}  {:>3}/{:<3}  {:>4}  {:>4}\n",
@@ -47,8 +49,8 @@ std::string marks_table(const std::vector<Mark>& marks, std::string_view languag
 std::string marks_csv(const std::vector<Mark>& marks) {
     std::string table = "name,finished,answered,right,hints,challenges\n";
     for (const Mark& mark : marks)
-        table += fmt::format("{},{},{},{},{},{}\n", csv_field(mark.name), mark.finished,
-                             mark.answered, mark.right, mark.hints, mark.reached);
+        table += fmt::format("{},{},{},{},{},{}\n", csv_field(core::printable(mark.name)),
+                             mark.finished, mark.answered, mark.right, mark.hints, mark.reached);
     return table;
 }
 

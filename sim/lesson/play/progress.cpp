@@ -1,5 +1,7 @@
 #include "sim/lesson/play/progress.h"
 
+#include "sim/lesson/play/progress_json.h"
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
@@ -99,7 +101,7 @@ std::string csv_field(const std::string& text) {
     if (!text.empty() && std::string_view("=+-@\t\r").contains(text.front()) &&
         text.find_first_not_of("-0123456789") != std::string::npos)
         return csv_field("'" + text);
-    if (text.find_first_of(",\"\n") == std::string::npos) return text;
+    if (text.find_first_of(",\"\n\r") == std::string::npos) return text;
     std::string quoted = "\"";
     for (const char c : text) quoted += c == '"' ? std::string("\"\"") : std::string(1, c);
     return quoted + "\"";
@@ -118,11 +120,11 @@ void Progress::note(const LessonPlayer& player) {
 }
 
 std::string Progress::to_json() const {
-    const Json read = Json::parse(file, nullptr, /*allow_exceptions=*/false);
+    const Json read = parse_progress_json(file);
     const Json before = read.is_object() ? read : Json::object();
     const Json lessons_before = before.value("lessons", Json::object());
     Json json;
-    json["version"] = std::max<std::size_t>(1, count(before, "version"));
+    json["version"] = std::max(progress_format_version, count(before, "version"));
     if (!name.empty()) json["name"] = name;
     json["lessons"] = Json::object();
     for (const auto& [id, progress] : lessons) {
@@ -134,7 +136,8 @@ std::string Progress::to_json() const {
             keep_lesson(lesson, *at);
     }
     keep_others(json, before);
-    return json.dump(2) + "\n";
+    if (name.empty()) json.erase("name");
+    return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 std::string Progress::to_csv() const {
@@ -143,17 +146,17 @@ std::string Progress::to_csv() const {
         for (std::size_t i = 0; i < progress.steps.size(); ++i) {
             const StepRecord& record = progress.steps[i];
             const std::string right = !record.right ? "" : *record.right ? "yes" : "no";
-            table +=
-                fmt::format("{},{},{},{},{},{},{}\n", id, i + 1, csv_field(answer_text(record)),
-                            right, record.hints, record.attempts, record.reached ? "yes" : "");
+            table += fmt::format("{},{},{},{},{},{},{}\n", csv_field(id), i + 1,
+                                 csv_field(answer_text(record)), right, record.hints,
+                                 record.attempts, record.reached ? "yes" : "");
         }
     return table;
 }
 
 std::expected<Progress, std::string> Progress::from_json(std::string_view text) {
-    const Json json = Json::parse(text, nullptr, /*allow_exceptions=*/false);
+    const Json json = parse_progress_json(text);
     if (json.is_discarded() || !json.is_object() || count(json, "version") < 1)
-        return std::unexpected("not a file of progress");
+        return std::unexpected("not a progress file");
     Progress progress;
     progress.file = text;
     if (const auto name = json.find("name"); name != json.end() && name->is_string())

@@ -1,10 +1,14 @@
 // The file of what a person has done, across versions.
 
 #include "sim/lesson/play/progress.h"
+#include "sim/lesson/model/written_text.h"
 #include "sim/lesson/play/marks.h"
+#include "sim/lesson/play/progress_file.h"
+#include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
 
+#include <array>
 #include <fstream>
 #include <iterator>
 #include <string>
@@ -74,6 +78,56 @@ TEST(ProgressFile, strange_content_does_no_harm) {
         progress->lessons["a"].steps.resize(2);
         EXPECT_TRUE(Progress::from_json(progress->to_json()).has_value());
     }
+}
+
+constexpr std::array damaged_files{
+    R"({"version": 1, "lessons": {"a": {"steps": [{"told": tr)",
+    R"({"version": "one", "lessons": {}})",
+    R"({"version": 1})",
+    R"({"version": 1, "name": 7, "lessons": {}})",
+    R"({"version": 1, "lessons": {"a": 4}})",
+    R"({"version": 1, "lessons": {"a": {"steps": "damaged"}}})",
+    R"({"version": 1, "lessons": {"a": {"steps": [null]}}})",
+    R"({"version": 1, "lessons": {"a": {"steps": [{"right": "yes"}]}}})",
+    R"({"version": 1, "lessons": {"a": {"steps": [{"hints": -1}]}}})",
+    R"({"version": 1, "lessons": {"a": {"steps": [{"chosen": ["B"]}]}}})",
+    R"({"version": 2, "lessons": [{"id": "a"}]})"};
+
+TEST(Marks, are_not_computed_from_a_damaged_or_newer_file) {
+    for (const char* text : damaged_files) EXPECT_FALSE(read_answers(text).has_value()) << text;
+    EXPECT_FALSE(read_answers(newer).has_value());
+    const std::string deep = std::string(200'000, '[') + std::string(200'000, ']');
+    EXPECT_FALSE(read_answers(R"({"a": )" + deep + R"(, "version": 1, "lessons": {}})"));
+    EXPECT_TRUE(read_answers(
+        R"({"version": 1, "lessons": {"a": {"steps": [{"number": 2.5, "doubt": "some"}]}}})"));
+}
+
+TEST(ProgressFile, that_cannot_be_read_in_full_is_backed_up_once) {
+    const test::TemporaryFolder folder;
+    const std::string path = folder.path() + "/progress.json";
+    const auto backup = [&](int number) {
+        return text_of_file(path + "." + std::to_string(number) + ".bak");
+    };
+    EXPECT_TRUE(back_up_unreadable_progress(path)) << "there is no file yet";
+    int backups = 0;
+    for (const char* text : damaged_files) {
+        std::ofstream(path) << text;
+        const Progress progress = Progress::from_json(text).value_or(Progress{});
+        for (int save = 0; save < 2; ++save) {
+            ASSERT_TRUE(back_up_unreadable_progress(path));
+            std::ofstream(path) << progress.to_json();
+        }
+        EXPECT_EQ(backup(++backups), text);
+        EXPECT_EQ(backup(backups + 1), std::nullopt) << text;
+    }
+    std::ofstream(path) << newer;
+    EXPECT_TRUE(back_up_unreadable_progress(path));
+    EXPECT_EQ(text_of_file(path), newer) << "its extra keys are written back";
+}
+
+TEST(ProgressFile, is_valid_json_for_any_name) {
+    const Progress progress{.lessons = {}, .name = "Ren\xe9", .file = {}};
+    EXPECT_TRUE(read_answers(progress.to_json()).has_value());
 }
 
 }  // namespace
