@@ -1,12 +1,16 @@
 // lesson: the course; one lesson written out; solutions judged; the rules that every lesson keeps.
 
+#include "core/base/printable.h"
 #include "sim/cli/command.h"
 #include "sim/judge/trace/whole_file.h"
 #include "sim/lesson/lint/rules.h"
 #include "sim/lesson/model/load.h"
 #include "sim/lesson/model/new_lesson.h"
+#include "sim/lesson/model/written_text.h"
 #include "sim/lesson/play/marks.h"
+#include "sim/lesson/play/progress_file.h"
 #include "sim/lesson/publish/handout.h"
+#include "sim/lesson/publish/output_file.h"
 #include "sim/lesson/publish/page.h"
 #include "sim/lesson/publish/site.h"
 #include "sim/scenario/load.h"
@@ -27,6 +31,13 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
+// Titles, names and paths come from users' files, so all output goes through these three.
+void print_row(std::string_view line) { print(core::printable(line) + "\n"); }
+void report_error(std::string_view line) { complain(core::printable(line)); }
+void print_lesson_json(const Json& json) {
+    print(json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");
+}
+
 /// Somebody's own lessons, beside the library's.
 struct OwnCourse {
     std::string path;
@@ -42,17 +53,18 @@ struct OwnCourse {
 std::optional<lesson::Library> library_told(const OwnCourse& own) {
     lesson::Library library = lesson::load_library(library_folder());
     if (!own.path.empty()) lesson::add_own(library, own.path);
-    for (const std::string& line : library.errors) complain(line);
+    for (const std::string& line : library.errors) report_error(line);
     if (!library.lessons.empty()) return library;
     const std::string why = why_no_library();
-    complain("brokerscope: " + (why.empty() ? "there is no lesson in " + library_folder() : why));
+    report_error("brokerscope: " +
+                 (why.empty() ? "there is no lesson in " + library_folder() : why));
     return std::nullopt;
 }
 
 const lesson::Lesson* find(lesson::Library& library, const std::string& name) {
     const auto found = lesson::find_lesson(library, name);
     if (found) return *found;
-    for (const std::string& line : found.error()) complain(line);
+    for (const std::string& line : found.error()) report_error(line);
     return nullptr;
 }
 
@@ -67,8 +79,8 @@ std::optional<std::vector<std::string>> ids_of(lesson::Library& library,
         if (one == nullptr) return std::nullopt;
         const std::string& first = files.try_emplace(one->id, one->path).first->second;
         if (first != one->path) {
-            complain(fmt::format("{}: lesson \"{}\" is also in {}: give one of them another id",
-                                 one->path, one->id, first));
+            report_error(fmt::format("{}: lesson \"{}\" is also in {}: give one of them another id",
+                                     one->path, one->id, first));
             return std::nullopt;
         }
         ids.push_back(one->id);
@@ -84,8 +96,8 @@ void list_one(const Common& common, const lesson::Lesson& one, Json& json) {
                         {"steps", one.steps.size()},
                         {"scenario", one.scenario}});
     else
-        print(fmt::format("  {:<24} {:>2} min  {}\n", one.id, one.minutes,
-                          one.title.in(common.language)));
+        print_row(fmt::format("  {:<24} {:>2} min  {}", one.id, one.minutes,
+                              one.title.in(common.language)));
 }
 
 int list_lessons(const Common& common, const OwnCourse& own) {
@@ -95,8 +107,8 @@ int list_lessons(const Common& common, const OwnCourse& own) {
     std::vector<std::string> in_course;
     for (const lesson::Module& module : library->course.modules) {
         if (!common.json)
-            print(fmt::format("{}: {}\n", module.title.in(common.language),
-                              module.question.in(common.language)));
+            print_row(fmt::format("{}: {}", module.title.in(common.language),
+                                  module.question.in(common.language)));
         for (const auto* ids : {&module.lessons, &module.further})
             for (const std::string& id : *ids) {
                 in_course.push_back(id);
@@ -110,7 +122,7 @@ int list_lessons(const Common& common, const OwnCourse& own) {
         print(common.language == "zh" ? "不在课程里\n" : "In no module\n");
     for (const lesson::Lesson& one : library->lessons)
         if (is_loose(one)) list_one(common, one, json);
-    if (common.json) print(json.dump(2) + "\n");
+    if (common.json) print_lesson_json(json);
     return library->errors.empty() ? exit_ok : exit_bad_input;
 }
 
@@ -156,16 +168,16 @@ int show_lesson(const Common& common, const ShowOptions& options) {
     if (one == nullptr) return exit_bad_input;
     const auto prepared = lesson::prepare(*one);
     if (!prepared) {
-        complain(prepared.error());
+        report_error(prepared.error());
         return exit_bad_input;
     }
     const lesson::LessonPage page = lesson::page_of(**prepared, library->glossary, common.language);
     if (common.json) {
         if (options.handout) {
-            complain("brokerscope: a handout is Markdown: it has no --json");
+            report_error("brokerscope: a handout is Markdown: it has no --json");
             return exit_bad_input;
         }
-        print(page_json(page).dump(2) + "\n");
+        print_lesson_json(page_json(page));
         return exit_ok;
     }
     if (!options.handout) {
@@ -173,11 +185,17 @@ int show_lesson(const Common& common, const ShowOptions& options) {
         return exit_ok;
     }
     const lesson::Handout handout = lesson::handout_of(**prepared, page, common.language);
+    const auto path_of = [&](const std::string& name) { return options.out + "/" + name; };
     for (const auto& [name, svg] : handout.pictures) {
-        WholeFile file(options.out + "/" + name);
-        (void)file.write(core::as_bytes(svg));
-        if (const auto written = file.finish(); !written) {
-            complain("brokerscope: " + written.error());
+        if (const auto free = lesson::check_not_a_lesson_file(*library, path_of(name)); !free) {
+            report_error("brokerscope: " + free.error());
+            return exit_bad_input;
+        }
+    }
+    for (const auto& [name, svg] : handout.pictures) {
+        if (const auto written = lesson::write_output_file(*library, path_of(name), svg);
+            !written) {
+            report_error("brokerscope: " + written.error());
             return exit_not_as_expected;
         }
     }
@@ -206,11 +224,11 @@ void tell_judged(const Common& common, const lesson::Judged& judged, Json& json)
         return;
     }
     for (const lesson::Finding& finding : judged.goal)
-        print(fmt::format("{}  {} must be {}: {}\n", finding.holds ? "ok" : "NO", finding.name,
-                          finding.must, finding.found));
+        print_row(fmt::format("{}  {} must be {}: {}", finding.holds ? "ok" : "NO", finding.name,
+                              finding.must, finding.found));
     for (const lesson::ActUse& act : judged.acts)
-        print(fmt::format("act {}{}{}\n", act.yaml, act.allowed ? "" : "  (not allowed)",
-                          act.vacuous ? "  (touched nothing, does not count)" : ""));
+        print_row(fmt::format("act {}{}{}", act.yaml, act.allowed ? "" : "  (not allowed)",
+                              act.vacuous ? "  (touched nothing, does not count)" : ""));
     print(fmt::format("{}: {} of {} acts\n", judged.reached ? "reached" : "not reached",
                       judged.used, judged.acts_max));
 }
@@ -222,17 +240,17 @@ int check(const Common& common, const CheckOptions& options) {
     if (one == nullptr) return exit_bad_input;
     const auto solution = scenario::load_file(options.file);
     if (!solution) {
-        for (const std::string& line : solution.error().lines()) complain(line);
+        for (const std::string& line : solution.error().lines()) report_error(line);
         return exit_bad_input;
     }
     const auto judged = lesson::judge_file(*one, *solution);
     if (!judged) {
-        complain(fmt::format("{}: {}", options.file, judged.error()));
+        report_error(fmt::format("{}: {}", options.file, judged.error()));
         return exit_bad_input;
     }
     Json json;
     tell_judged(common, *judged, json);
-    if (common.json) print(json.dump(2) + "\n");
+    if (common.json) print_lesson_json(json);
     return judged->reached ? exit_ok : exit_not_as_expected;
 }
 
@@ -264,6 +282,7 @@ int test(const Common& common, const TestOptions& options) {
                                             return !was_interrupted();
                                         }};
         const lesson::RuleReport report = lesson::hold_rules(*one, *library, rules);
+        if (was_interrupted()) return exit_interrupted;  // the report is incomplete
         all_good = all_good && report.complaints.empty();
         if (common.json) {
             json.push_back({{"id", one->id},
@@ -274,13 +293,13 @@ int test(const Common& common, const TestOptions& options) {
             continue;
         }
         if (!common.quiet)
-            print(fmt::format("{:<4} {:<24} {}\n", report.complaints.empty() ? "ok" : "BAD",
-                              one->id, report.summary));
-        for (const std::string& line : report.complaints) print(fmt::format("     {}\n", line));
+            print_row(fmt::format("{:<4} {:<24} {}", report.complaints.empty() ? "ok" : "BAD",
+                                  one->id, report.summary));
+        for (const std::string& line : report.complaints) print_row("     " + line);
         if (common.quiet) continue;
-        for (const std::string& line : report.remarks) print(fmt::format("     note: {}\n", line));
+        for (const std::string& line : report.remarks) print_row("     note: " + line);
     }
-    if (common.json) print(json.dump(2) + "\n");
+    if (common.json) print_lesson_json(json);
     return all_good ? exit_ok : exit_not_as_expected;
 }
 
@@ -311,34 +330,32 @@ int site(const Common& common, const OwnCourse& own, const std::string& folder,
             progress.show(done, at);
             return !was_interrupted();
         });
-    for (const std::string& line : site.errors) complain("brokerscope: " + line);
-    if (!site.errors.empty()) return exit_bad_input;
     if (was_interrupted()) return exit_interrupted;
+    for (const std::string& line : site.errors) report_error("brokerscope: " + line);
+    if (!site.errors.empty()) return exit_bad_input;
     if (common.json)
-        print(Json{{"folder", folder}, {"lessons", site.lessons}, {"bytes", site.bytes}}.dump(2) +
-              "\n");
+        print_lesson_json({{"folder", folder}, {"lessons", site.lessons}, {"bytes", site.bytes}});
     else if (!common.quiet)
-        print(fmt::format("{} lessons in two languages, {:.0f} MB: open {}/index.html\n",
-                          site.lessons, static_cast<double>(site.bytes) / 1e6, folder));
+        print_row(fmt::format("{} lessons in two languages, {:.0f} MB: open {}/index.html",
+                              site.lessons, static_cast<double>(site.bytes) / 1e6, folder));
     return exit_ok;
 }
 
 int marks(const Common& common, const std::vector<std::string>& files, bool as_csv) {
     std::vector<lesson::Mark> marks;
     for (const std::string& path : files) {
-        const auto bytes = read_file(path);
-        if (!bytes) return exit_bad_input;
-        const auto progress = lesson::Progress::from_json(
-            std::string_view(reinterpret_cast<const char*>(bytes->data()), bytes->size()));
-        if (!progress) {
-            complain(
-                fmt::format("brokerscope: {}: {}: a student saves one in the window (File) or "
-                            "on the course's first page",
-                            path, progress.error()));
-            return exit_bad_input;
-        }
-        marks.push_back(lesson::mark_of(*progress, path));
+        const auto text = lesson::text_of_file(path);
+        const auto progress =
+            text ? lesson::read_answers(*text)
+                 : std::unexpected(std::string("cannot be read. Specify the students' answer "
+                                               "files, such as answers/*.json."));
+        if (progress)
+            marks.push_back(lesson::mark_of(*progress, path));
+        else
+            report_error(fmt::format("brokerscope: {}: {}", path, progress.error()));
     }
+    // Every bad file has been named. A table without those students would look complete.
+    if (marks.size() != files.size()) return exit_bad_input;
     std::ranges::stable_sort(marks, {}, &lesson::Mark::name);
     if (common.json) {
         Json json = Json::array();
@@ -349,7 +366,7 @@ int marks(const Common& common, const std::vector<std::string>& files, bool as_c
                             {"right", mark.right},
                             {"hints", mark.hints},
                             {"challenges", mark.reached}});
-        print(json.dump(2) + "\n");
+        print_lesson_json(json);
     } else {
         print(as_csv ? lesson::marks_csv(marks) : lesson::marks_table(marks, common.language));
     }
@@ -359,20 +376,20 @@ int marks(const Common& common, const std::vector<std::string>& files, bool as_c
 /// A lesson to begin with, never over a file that is there.
 int begin(const Common& common, const std::string& file) {
     std::error_code error;
-    if (std::filesystem::exists(file, error)) {
-        complain(fmt::format("brokerscope: {}: it is there already, and stays: name another file",
-                             file));
+    if (std::filesystem::exists(std::filesystem::symlink_status(file, error))) {
+        report_error(fmt::format(
+            "brokerscope: {}: it is there already, and stays: name another file", file));
         return exit_bad_input;
     }
     WholeFile whole(file);
     (void)whole.write(core::as_bytes(lesson::new_lesson(file, common.language)));
     if (const auto written = whole.finish(); !written) {
-        complain("brokerscope: " + written.error());
+        report_error("brokerscope: " + written.error());
         return exit_bad_input;
     }
     if (!common.quiet)
         print(fmt::format("{0}\n  brokerscope lesson test {0}\n  brokerscope gui --lesson {0}\n",
-                          file));
+                          core::printable(file)));
     return exit_ok;
 }
 

@@ -1,5 +1,6 @@
 #include "sim/lesson/model/new_lesson.h"
 
+#include "core/base/printable.h"
 #include "sim/lesson/model/lesson_pattern.h"
 
 #include <cctype>
@@ -44,8 +45,8 @@ std::string new_lesson(const std::string& path, std::string_view language) {
         rest.remove_prefix(close + 1);
     }
     text += rest;
-    replace(text, "FILE", path);
     replace(text, "ID", id_of(path));
+    replace(text, "FILE", core::printable(path));  // last: the path may contain "ID"
     return text;
 }
 

@@ -1,5 +1,6 @@
 brokerscope_library(sim/lesson/publish
-    SOURCES handout.cpp html_page.cpp outline.cpp page.cpp site.cpp stage_picture.cpp
+    SOURCES handout.cpp html_page.cpp outline.cpp output_file.cpp page.cpp site.cpp
+            stage_picture.cpp
     DEPENDS sim/lesson/play sim/lesson/model sim/tell/export sim/tell/scene sim/judge/trace
-            sim/scenario
+            sim/scenario core/base
     LIBRARIES fmt::fmt)

@@ -1,5 +1,6 @@
 #include "sim/lesson/publish/handout.h"
 
+#include "core/base/printable.h"
 #include "sim/lesson/publish/page_text.h"
 #include "sim/lesson/publish/stage_picture.h"
 #include "sim/tell/scene/bilingual.h"
@@ -48,7 +49,7 @@ Handout handout_of(const PreparedLesson& prepared, const LessonPage& page,
     const auto put = [&](const Runs& runs) {
         if (!runs.empty()) text += plain(runs) + "\n\n";
     };
-    text = fmt::format("# {}\n\n", page.title);
+    text = fmt::format("# {}\n\n", core::printable(page.title));
     std::size_t questions = 0;
     Stop drawn;
     for (std::size_t i = 0; i < page.steps.size(); ++i) {
@@ -94,6 +95,7 @@ Handout handout_of(const PreparedLesson& prepared, const LessonPage& page,
         text += fmt::format("- **{}**: {}\n", term.name(language), term.text(language));
     if (!answers.empty())
         text += fmt::format("\n## {}\n\n{}", Bilingual{"Answers", "答案"}.in(language), answers);
+    text = core::printable_lines(text);
     return handout;
 }
 

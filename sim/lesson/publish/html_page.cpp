@@ -1,5 +1,6 @@
 #include "sim/lesson/publish/html_page.h"
 
+#include "core/base/printable.h"
 #include "sim/lesson/publish/page.h"
 #include "sim/scenario/variant_title.h"
 #include "sim/tell/export/html.h"
@@ -41,7 +42,8 @@ private:
     /// Of a lesson that is in no library the window asks for its file.
     std::string name_for_others() const {
         const std::string& path = prepared_.lesson.path;
-        return prepared_.lesson.is_own ? path.substr(path.rfind('/') + 1) : page_.id;
+        return prepared_.lesson.is_own ? core::printable(path.substr(path.rfind('/') + 1))
+                                       : page_.id;
     }
 
     PageText text_of(const Runs& runs) const {

@@ -1,3 +1,4 @@
+#include "core/base/printable.h"
 #include "sim/lesson/publish/page_text.h"
 #include "sim/tell/scene/bilingual.h"
 
@@ -24,9 +25,10 @@ std::string right_text(const PageStep& step) {
 }
 
 std::string outline_of(const LessonPage& page, std::string_view language) {
-    std::string text = fmt::format("{}: {}\n\n", page.id, page.title);
+    std::string text = fmt::format("{}: {}\n\n", page.id, core::printable(page.title));
+    const auto put = [&](const std::string& row) { text += core::printable(row) + "\n"; };
     const auto line = [&](std::string_view sign, const Runs& runs) {
-        if (!runs.empty()) text += fmt::format("     {} {}\n", sign, plain(runs));
+        if (!runs.empty()) put(fmt::format("     {} {}", sign, plain(runs)));
     };
     for (std::size_t i = 0; i < page.steps.size(); ++i) {
         const PageStep& step = page.steps[i];
@@ -37,14 +39,14 @@ std::string outline_of(const LessonPage& page, std::string_view language) {
         for (const PageAnswer& answer : step.answers)
             line(answer.right ? "  *" : "  -", answer.text);
         if (step.answers.empty() && !step.question.empty())
-            text += fmt::format("       * {}\n", right_text(step));
+            put(fmt::format("       * {}", right_text(step)));
         for (const Runs& hint : step.hints) line("  (", hint);
         for (const FigureRow& row : step.figures)
-            text += fmt::format("       {}{}: {} | {}{}\n", row.line.empty() ? "" : row.line + ", ",
-                                row.name, row.first, row.second,
-                                row.factor.empty() ? "" : " | " + row.factor);
+            put(fmt::format("       {}{}: {} | {}{}", row.line.empty() ? "" : row.line + ", ",
+                            row.name, row.first, row.second,
+                            row.factor.empty() ? "" : " | " + row.factor));
         for (const scene::FigureBar& bar : step.chart.bars)
-            text += fmt::format("       {}: {}\n", bar.name, bar.value);
+            put(fmt::format("       {}: {}", bar.name, bar.value));
         line("=>", step.reveal);
     }
     text += "\n";

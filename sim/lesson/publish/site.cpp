@@ -1,8 +1,8 @@
 #include "sim/lesson/publish/site.h"
 
-#include "sim/judge/trace/whole_file.h"
 #include "sim/lesson/play/finder.h"
 #include "sim/lesson/publish/html_page.h"
+#include "sim/lesson/publish/output_file.h"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -21,7 +21,9 @@ std::string home_of(std::string_view language) {
     return language == "zh" ? "zh.html" : "index.html";
 }
 std::string page_name(std::string_view id, std::string_view language) {
-    return fmt::format("{}{}.html", id, language == "zh" ? ".zh" : "");
+    if (language == "zh") return fmt::format("{}.zh.html", id);
+    // The two home pages already have these names.
+    return fmt::format("{}{}.html", id, id == "index" || id == "zh" ? ".en" : "");
 }
 std::string_view other_than(std::string_view language) { return language == "zh" ? "en" : "zh"; }
 
@@ -42,7 +44,8 @@ public:
         std::error_code error;
         std::filesystem::create_directories(folder_, error);
         if (error) {
-            site_.errors.push_back(fmt::format("{}: {}", folder_, error.message()));
+            site_.errors.push_back(
+                fmt::format("{}: cannot create the folder: {}", folder_, error.message()));
             return std::move(site_);
         }
         for (std::size_t i = 0; i < lessons_.size() && site_.errors.empty(); ++i) {
@@ -50,6 +53,8 @@ public:
             if (!go_on_(done, lessons_[i]->id)) return std::move(site_);
             lesson(*lessons_[i]);
         }
+        // Keep the old home pages: new ones would link to pages that were not written.
+        if (!site_.errors.empty()) return std::move(site_);
         for (const std::string_view language : course_languages)
             put(home_of(language), course_to_html(title(language), language, course(language)));
         return std::move(site_);
@@ -57,9 +62,9 @@ public:
 
 private:
     void put(const std::string& name, const std::string& page) {
-        WholeFile file((std::filesystem::path(folder_) / name).string());
-        (void)file.write(core::as_bytes(page));
-        if (const auto written = file.finish(); !written) site_.errors.push_back(written.error());
+        const std::string path = (std::filesystem::path(folder_) / name).string();
+        if (const auto written = write_output_file(library_, path, page); !written)
+            site_.errors.push_back(written.error());
         site_.bytes += page.size();
     }
 
@@ -113,7 +118,7 @@ private:
                     {"language", language},
                     {"other", home_of(other_than(language))},
                     {"modules", std::move(modules)}}
-            .dump();
+            .dump(-1, ' ', false, Json::error_handler_t::replace);
     }
 
     const Library& library_;

@@ -1,0 +1,161 @@
+// The `lesson` commands against damaged answer files, awkward text and clashing file names.
+
+#include "tests/inputs/input_files.h"
+#include "tests/support/shell.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <utility>
+
+namespace brokerscope::test {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+class LessonFiles : public testing::Test {
+protected:
+    std::string path(const std::string& name) const { return folder_.path() + "/" + name; }
+    void write(const std::string& name, const std::string& text) const {
+        std::ofstream(path(name), std::ios::binary) << text;
+    }
+    std::string read(const std::string& name) const {
+        std::ifstream in(path(name), std::ios::binary);
+        return {std::istreambuf_iterator<char>(in), {}};
+    }
+    Output run(const std::string& arguments) const {
+        return run_brokerscope(arguments, folder_.path());
+    }
+    /// `text`, a YAML double-quoted string's content, is the title and every caption.
+    void write_lesson(const std::string& name, const std::string& id,
+                      const std::string& text) const {
+        write(name, "scenario: " + id + R"(
+title: A scenario
+cluster: {brokers: 1, topics: {orders: {}}}
+clients: {shop: {producer: {}, send: {topic: orders, count: 1}}}
+expect: {acked: 1}
+lesson:
+  title: ")" + text + "\"\n  takeaway: \"" +
+                        text + "\"\n  steps: [{until: end, say: \"" + text + "\"}]\n");
+    }
+
+private:
+    TemporaryFolder folder_;
+};
+
+TEST_F(LessonFiles, marks_escapes_a_students_name) {
+    for (const std::string format : {"", "--csv "}) {
+        const Output marks = run("lesson marks " + format + input_file("marks-escape.json"));
+        EXPECT_EQ(marks.exit, 0) << marks.text;
+        EXPECT_THAT(marks.text, HasSubstr("\\u001b[31mAda"));
+        EXPECT_THAT(marks.text, Not(HasSubstr("\x1b")));
+    }
+}
+
+TEST_F(LessonFiles, marks_accepts_a_file_name_that_is_not_utf8) {
+    write("Ren\xe9.json", R"({"version": 1, "lessons": {}})");
+    for (const std::string format : {"", "--json "}) {
+        const Output marks = run(format + "lesson marks Ren*.json");
+        EXPECT_EQ(marks.exit, 0) << marks.text;
+        EXPECT_THAT(marks.text, Not(HasSubstr("\xe9")));
+    }
+}
+
+TEST_F(LessonFiles, marks_names_every_bad_file_and_prints_no_table) {
+    write("good.json", R"({"version": 1, "name": "Grace", "lessons": {}})");
+    write("steps.json", R"({"version": 1, "lessons": {"a\u001b": {"steps": "damaged"}}})");
+    std::filesystem::create_directory(path("answers"));
+    const Output marks =
+        run("lesson marks good.json steps.json answers " + input_file("marks-damaged.json"));
+    EXPECT_EQ(marks.exit, 2);
+    EXPECT_THAT(
+        marks.lines,
+        testing::ElementsAre(
+            HasSubstr(R"(steps.json: the answer file is damaged (lesson "a\u001b": "steps")"),
+            HasSubstr("answers: cannot be read"), HasSubstr("format version 99")));
+}
+
+TEST_F(LessonFiles, marks_reads_a_file_from_the_first_release) {
+    const Output marks =
+        run("lesson marks --csv " BROKERSCOPE_SOURCE_DIR "/tests/compat/f6cb8ed/progress.json");
+    EXPECT_EQ(marks.exit, 0) << marks.text;
+    EXPECT_THAT(marks.text, HasSubstr("progress,5,"));
+}
+
+TEST_F(LessonFiles, a_lessons_text_cannot_control_the_terminal) {
+    // Long enough that `lesson test` quotes the caption.
+    write_lesson("mine.yaml", "mine", R"(\e[31mred\nforged )" + std::string(140, 'x'));
+    for (const std::string command :
+         {"list --course mine.yaml", "show mine.yaml", "test --seeds 0 mine.yaml"}) {
+        const Output output = run("lesson " + command);
+        EXPECT_THAT(output.text, HasSubstr("\\u001b[31mred")) << command;
+        EXPECT_THAT(output.text, Not(HasSubstr("\x1b"))) << command;
+        EXPECT_THAT(output.text, Not(HasSubstr("\nforged"))) << command;
+    }
+    const Output handout = run("lesson show --handout mine.yaml");
+    EXPECT_EQ(handout.exit, 0) << handout.text;
+    EXPECT_THAT(handout.text, Not(HasSubstr("\x1b")));
+}
+
+TEST_F(LessonFiles, a_title_cannot_end_the_script_of_a_page) {
+    write_lesson("mine.yaml", "mine", "<!--<script>");
+    ASSERT_EQ(run("lesson site pages mine.yaml").exit, 0);
+    for (const std::string page : {"pages/index.html", "pages/mine.html"})
+        EXPECT_FALSE(read(page).contains("<!--<script")) << page;
+}
+
+TEST_F(LessonFiles, paths_that_are_not_utf8_give_valid_pages_and_json) {
+    write_lesson("caf\xe9.yaml", "mine", "Text");
+    for (const auto& [command, exit] :
+         {std::pair{"site 'caf\xe9' caf*.yaml", 0}, std::pair{"test --seeds 0 caf*.yaml", 1}}) {
+        const Output output = run(std::string("--json lesson ") + command);
+        EXPECT_EQ(output.exit, exit) << output.text;
+        EXPECT_THAT(output.text, Not(HasSubstr("\xe9")));
+    }
+    EXPECT_TRUE(read("caf\xe9/mine.html").contains("--lesson caf\\\\xe9.yaml"));
+}
+
+TEST_F(LessonFiles, no_output_overwrites_the_lesson_file) {
+    write_lesson("mine.yaml", "mine", "Text");
+    const std::string lesson = read("mine.yaml");
+    std::filesystem::create_symlink("mine.yaml", path("mine.html"));
+    std::filesystem::create_symlink("mine.yaml", path("mine-1.svg"));
+    for (const std::string command : {"site . mine.yaml", "show --handout mine.yaml"}) {
+        const Output output = run("lesson " + command);
+        EXPECT_EQ(output.exit, 2) << command;
+        EXPECT_THAT(output.text, HasSubstr("would overwrite the lesson file mine.yaml"));
+        EXPECT_TRUE(read("mine.yaml") == lesson) << command;
+    }
+    EXPECT_FALSE(std::filesystem::exists(path("index.html"))) << "it would link to a missing page";
+}
+
+TEST_F(LessonFiles, the_home_page_does_not_overwrite_a_lesson_named_index) {
+    write_lesson("index.yaml", "index", "Text");
+    ASSERT_EQ(run("lesson site pages index.yaml").exit, 0);
+    EXPECT_TRUE(std::filesystem::exists(path("pages/index.en.html")));
+    EXPECT_TRUE(read("pages/index.html").contains("index.en.html"));
+}
+
+TEST_F(LessonFiles, new_keeps_a_dangling_link_and_accepts_any_file_name) {
+    std::filesystem::create_symlink("missing", path("link.yaml"));
+    EXPECT_EQ(run("lesson new link.yaml").exit, 2);
+    EXPECT_TRUE(std::filesystem::is_symlink(path("link.yaml")));
+
+    ASSERT_EQ(run("lesson new 'ID\ntwo.yaml'").exit, 0);
+    EXPECT_THAT(read("ID\ntwo.yaml"), HasSubstr("lesson test ID\\ntwo.yaml"));
+    EXPECT_EQ(run("lesson show ID*.yaml").exit, 0);
+}
+
+TEST_F(LessonFiles, a_course_folder_may_contain_a_folder_named_like_a_lesson) {
+    std::filesystem::create_directories(path("course/old.yaml"));
+    write_lesson("course/mine.yaml", "mine", "Text");
+    const Output list = run("lesson list --course course");
+    EXPECT_EQ(list.exit, 0) << list.text;
+}
+
+}  // namespace
+}  // namespace brokerscope::test
