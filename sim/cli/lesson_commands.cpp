@@ -44,8 +44,7 @@ struct OwnCourse {
 
     void add_to(CLI::App& command) {
         command.add_option("--course", path,
-                           "lessons of your own beside the library's: a course file, a lesson, or "
-                           "a folder of them");
+                           "Add custom lessons from a course file, a lesson file or a folder");
     }
 };
 
@@ -79,8 +78,9 @@ std::optional<std::vector<std::string>> ids_of(lesson::Library& library,
         if (one == nullptr) return std::nullopt;
         const std::string& first = files.try_emplace(one->id, one->path).first->second;
         if (first != one->path) {
-            report_error(fmt::format("{}: lesson \"{}\" is also in {}: give one of them another id",
-                                     one->path, one->id, first));
+            report_error(fmt::format(
+                "{}: lesson \"{}\" is also defined in {}. Give one of them a different id.",
+                one->path, one->id, first));
             return std::nullopt;
         }
         ids.push_back(one->id);
@@ -119,7 +119,7 @@ int list_lessons(const Common& common, const OwnCourse& own) {
         return std::ranges::find(in_course, one.id) == in_course.end();
     };
     if (!common.json && std::ranges::any_of(library->lessons, is_loose))
-        print(common.language == "zh" ? "不在课程里\n" : "In no module\n");
+        print(common.language == "zh" ? "不在课程里\n" : "Other lessons\n");
     for (const lesson::Lesson& one : library->lessons)
         if (is_loose(one)) list_one(common, one, json);
     if (common.json) print_lesson_json(json);
@@ -174,7 +174,7 @@ int show_lesson(const Common& common, const ShowOptions& options) {
     const lesson::LessonPage page = lesson::page_of(**prepared, library->glossary, common.language);
     if (common.json) {
         if (options.handout) {
-            report_error("brokerscope: a handout is Markdown: it has no --json");
+            report_error("brokerscope: --handout prints Markdown and cannot be used with --json");
             return exit_bad_input;
         }
         print_lesson_json(page_json(page));
@@ -227,10 +227,11 @@ void tell_judged(const Common& common, const lesson::Judged& judged, Json& json)
         print_row(fmt::format("{}  {} must be {}: {}", finding.holds ? "ok" : "NO", finding.name,
                               finding.must, finding.found));
     for (const lesson::ActUse& act : judged.acts)
-        print_row(fmt::format("act {}{}{}", act.yaml, act.allowed ? "" : "  (not allowed)",
-                              act.vacuous ? "  (touched nothing, does not count)" : ""));
-    print(fmt::format("{}: {} of {} acts\n", judged.reached ? "reached" : "not reached",
-                      judged.used, judged.acts_max));
+        print_row(fmt::format("action {}{}{}", act.yaml, act.allowed ? "" : "  (not allowed)",
+                              act.vacuous ? "  (had no effect, not counted)" : ""));
+    print(fmt::format("{}: {} of {} actions used\n",
+                      judged.reached ? "goal reached" : "goal not reached", judged.used,
+                      judged.acts_max));
 }
 
 int check(const Common& common, const CheckOptions& options) {
@@ -336,7 +337,7 @@ int site(const Common& common, const OwnCourse& own, const std::string& folder,
     if (common.json)
         print_lesson_json({{"folder", folder}, {"lessons", site.lessons}, {"bytes", site.bytes}});
     else if (!common.quiet)
-        print_row(fmt::format("{} lessons in two languages, {:.0f} MB: open {}/index.html",
+        print_row(fmt::format("Wrote {} lessons in two languages ({:.0f} MB). Open {}/index.html",
                               site.lessons, static_cast<double>(site.bytes) / 1e6, folder));
     return exit_ok;
 }
@@ -377,8 +378,8 @@ int marks(const Common& common, const std::vector<std::string>& files, bool as_c
 int begin(const Common& common, const std::string& file) {
     std::error_code error;
     if (std::filesystem::exists(std::filesystem::symlink_status(file, error))) {
-        report_error(fmt::format(
-            "brokerscope: {}: it is there already, and stays: name another file", file));
+        report_error(
+            fmt::format("brokerscope: {}: the file already exists. Choose another name.", file));
         return exit_bad_input;
     }
     WholeFile whole(file);
@@ -388,8 +389,10 @@ int begin(const Common& common, const std::string& file) {
         return exit_bad_input;
     }
     if (!common.quiet)
-        print(fmt::format("{0}\n  brokerscope lesson test {0}\n  brokerscope gui --lesson {0}\n",
-                          core::printable(file)));
+        print(
+            fmt::format("Created {0}. To test it and play it, run:\n  brokerscope lesson test "
+                        "{0}\n  brokerscope gui --lesson {0}\n",
+                        core::printable(file)));
     return exit_ok;
 }
 
@@ -397,61 +400,67 @@ int begin(const Common& common, const std::string& file) {
 
 void add_lesson(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command =
-        app.add_subcommand("lesson", "the course: list, show, check, test, new, site, marks");
+        app.add_subcommand("lesson", "List, show, create, test, publish and grade lessons");
     command->require_subcommand(1);
-    constexpr const char* lesson_help = "the lesson: its id, or a file with one in it";
-    CLI::App* lists = command->add_subcommand("list", "the course's lessons");
+    constexpr const char* lesson_help = "A lesson ID or a lesson file";
+    CLI::App* lists = command->add_subcommand("list", "List the lessons in the course");
     auto own = std::make_shared<OwnCourse>();
     own->add_to(*lists);
     lists->callback([&common, &exit, own] { exit = list_lessons(common, *own); });
 
-    CLI::App* begins = command->add_subcommand("new", "writes a lesson to begin with");
+    CLI::App* begins = command->add_subcommand("new", "Create a lesson file from a template");
     auto file = std::make_shared<std::string>();
-    begins->add_option("FILE", *file, "the scenario file to write")->required();
+    begins->add_option("FILE", *file, "The file to create")->required();
     begins->callback([&common, &exit, file] { exit = begin(common, *file); });
 
-    CLI::App* sites = command->add_subcommand("site", "the course as a folder of web pages");
+    CLI::App* sites = command->add_subcommand("site", "Publish the course as static web pages");
     auto folder = std::make_shared<std::string>();
-    sites->add_option("DIR", *folder, "the folder; made if it is not there")->required();
+    sites->add_option("DIR", *folder, "The output folder (created if needed)")->required();
     auto ids = std::make_shared<std::vector<std::string>>();
-    sites->add_option("ID", *ids, "lessons, by id or file; the whole course where it is left out");
+    sites->add_option("ID", *ids, "Lesson IDs or files (default: the whole course)");
     own->add_to(*sites);
     sites->callback(
         [&common, &exit, own, folder, ids] { exit = site(common, *own, *folder, *ids); });
 
-    CLI::App* tables = command->add_subcommand("marks", "one table of what students handed in");
+    CLI::App* tables =
+        command->add_subcommand("marks", "Summarize students' answer files in a table");
     auto files = std::make_shared<std::vector<std::string>>();
     auto as_csv = std::make_shared<bool>(false);
-    tables->add_option("FILE", *files, "their files of answers")->required();
-    tables->add_flag("--csv", *as_csv, "for a spreadsheet");
+    tables->add_option("FILE", *files, "The answer files that students submitted")->required();
+    tables->add_flag("--csv", *as_csv, "Print CSV for a spreadsheet");
     tables->callback([&common, &exit, files, as_csv] { exit = marks(common, *files, *as_csv); });
 
-    CLI::App* shows = command->add_subcommand("show", "one lesson, with its answers");
+    CLI::App* shows = command->add_subcommand("show", "Print a lesson with its answers");
     auto show_options = std::make_shared<ShowOptions>();
     shows->add_option("ID", show_options->id, lesson_help)->required();
     show_options->own.add_to(*shows);
     shows->add_flag("--handout", show_options->handout,
-                    "as Markdown, with a picture of each stop beside it");
-    shows->add_option("--out", show_options->out, "the folder of the pictures; default: here");
+                    "Print a Markdown handout and write its pictures as SVG files");
+    shows->add_option("--out", show_options->out,
+                      "The folder for the pictures (default: the current folder)");
     shows->callback([&common, &exit, show_options] { exit = show_lesson(common, *show_options); });
 
-    CLI::App* checks = command->add_subcommand("check", "judges a saved solution of a challenge");
+    CLI::App* checks = command->add_subcommand("check", "Check a saved solution to a challenge");
     auto check_options = std::make_shared<CheckOptions>();
     checks->add_option("ID", check_options->id, lesson_help)->required();
     check_options->own.add_to(*checks);
-    checks->add_option("FILE", check_options->file, "a scenario file with the acts in it")
+    checks
+        ->add_option("FILE", check_options->file,
+                     "The solution: a scenario file with the student's actions")
         ->required();
     checks->callback([&common, &exit, check_options] { exit = check(common, *check_options); });
 
-    CLI::App* tests = command->add_subcommand("test", "holds lessons against their rules");
+    CLI::App* tests = command->add_subcommand("test", "Validate lessons and verify their answers");
     auto test_options = std::make_shared<TestOptions>();
-    tests->add_option("ID", test_options->ids, "lessons, by id or file; all where it is left out");
+    tests->add_option("ID", test_options->ids, "Lesson IDs or files (default: all lessons)");
     test_options->own.add_to(*tests);
     tests
         ->add_option("--explore", test_options->explore,
-                     "runs at most to prove that a challenge is impossible")
+                     "Maximum runs to verify that a challenge is impossible (default: 20000)")
         ->check(CLI::Range(0, 1'000'000));
-    tests->add_option("--seeds", test_options->seeds, "seeds for which answers must be right")
+    tests
+        ->add_option("--seeds", test_options->seeds,
+                     "Number of seeds to verify the answers with (default: 20)")
         ->check(CLI::Range(0, 1'000'000));
     tests->callback([&common, &exit, test_options] { exit = test(common, *test_options); });
 }

@@ -193,8 +193,10 @@ std::expected<Judged, std::string> judge_file(const Lesson& lesson,
         if (last->reached) break;
     }
     if (!last)
-        return std::unexpected(fmt::format(
-            "this is none of the challenges of {} with acts among its faults", lesson.id));
+        return std::unexpected(
+            fmt::format("the file does not match any challenge in lesson {}. A solution must be "
+                        "the challenge's scenario with the student's actions added as faults.",
+                        lesson.id));
     return *last;
 }
 

@@ -259,10 +259,10 @@ std::string sentence_of(const Exploration& exploration, std::string_view languag
     }
     if (exploration.complete)
         return zh ? fmt::format("做不到：{} 种操作方式全部试过。", exploration.runs)
-                  : fmt::format("Not possible: all {} ways to act were tried.", exploration.runs);
+                  : fmt::format("Not possible: all {} options were tried.", exploration.runs);
     return zh ? fmt::format("试了 {} 次（共约 {} 种），没有找到办法。", exploration.runs,
                             exploration.planned)
-              : fmt::format("Not found in {} runs (of about {}).", exploration.runs,
+              : fmt::format("No solution found in {} runs (out of about {}).", exploration.runs,
                             exploration.planned);
 }
 

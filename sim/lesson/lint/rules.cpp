@@ -53,7 +53,7 @@ public:
     RuleReport hold() {
         words();
         remarks();
-        look("the lesson's own seed");
+        look("the lesson's seed");
         const auto prepared = prepare(lesson_, {}, [&] { return !stopped_; });
         if (!prepared) {
             complain(lesson_.place, prepared.error());
@@ -82,7 +82,7 @@ private:
         if (!contains(report_.complaints, line)) report_.complaints.push_back(std::move(line));
     }
     void unknown_word(Place place, std::string_view word) {
-        complain(place, fmt::format("\"{}\" is no word of the glossary{}", word,
+        complain(place, fmt::format("\"{}\" is not in the glossary{}", word,
                                     library_.glossary.did_you_mean(word)));
     }
     void look(std::string_view what, double share = 0) {
@@ -101,7 +101,7 @@ private:
                 (plain != by_language.end() && (written.empty() || written == language));
             if (!is_there && lesson_.is_own) ++missing_[language];
             if (!is_there && !lesson_.is_own)
-                complain(place, fmt::format("{} is not there in {}", what, language));
+                complain(place, fmt::format("{} has no \"{}\" translation", what, language));
         }
     }
 
@@ -117,7 +117,7 @@ private:
             // Who writes a lesson of their own may read the names of figures, too.
             if (!lesson_.is_own)
                 for (const std::string& name : figures_without_words(step))
-                    complain(step.place, fmt::format("no word says what {} is", name));
+                    complain(step.place, fmt::format("the metric {} has no display name", name));
             for (const Text& hint : step.hints) words(hint);
         }
         words(lesson_.takeaway);
@@ -128,13 +128,14 @@ private:
 
     void words(const Text& text, bool of_two_runs = false) {
         if (text.empty()) return;
-        in_both(text.by_language, text.place, "this");
+        in_both(text.by_language, text.place, "this text");
         for (const auto& [language, caption] : text.by_language)
             for (const Piece& piece : caption) {
                 if (!piece.term.empty() && library_.glossary.find(piece.term) == nullptr)
                     unknown_word(text.place, piece.term);
                 if (piece.value && piece.value->beside && !of_two_runs)
-                    complain(text.place, "only what a comparison reveals has a run at the right");
+                    complain(text.place,
+                             "{right: …} is allowed only in the reveal of a compare step");
             }
     }
     void words(const Question& question) {
@@ -165,11 +166,12 @@ private:
             const PreparedStep& done = prepared.steps[i];
             const Place place = step.until ? step.until->place : step.place;
             if (!done.stop)
-                complain(place, "this stop does not come");
+                complain(place, "the run never reaches this stop");
             else if (done.stop->event < done.begin.event)
-                complain(place, fmt::format("this stop (event #{}) comes before the stop of the "
-                                            "step before (#{})",
-                                            done.stop->event.value, done.begin.event.value));
+                complain(
+                    place,
+                    fmt::format("this stop (event #{}) comes before the previous step's stop (#{})",
+                                done.stop->event.value, done.begin.event.value));
         }
     }
 
@@ -195,8 +197,9 @@ private:
                 continue;
             if (!is_over(done.stop, done.run) ||
                 (done.beside && !is_over(done.stop_beside, *done.beside)))
-                complain(text->place,
-                         "a figure is known when the run is over: this step needs `until: end`");
+                complain(
+                    text->place,
+                    "a metric is known only at the end of the run: this step needs `until: end`");
         }
     }
 
@@ -244,7 +247,8 @@ private:
         for (const Unseen& unseen : unseen_in(prepared)) {
             if (unseen.step != last)
                 complain(lesson_.steps[unseen.step].place,
-                         fmt::format("the picture does not show it ({})", unseen.what));
+                         fmt::format("the picture does not show the subject of this step ({})",
+                                     unseen.what));
             last = unseen.step;
         }
     }
@@ -256,8 +260,9 @@ private:
         const std::string_view written = language_of(text);
         const std::size_t most = written == "zh" ? length_max_zh : length_max_en;
         if (length > most && written == language)
-            complain(place, fmt::format("{} characters in {} where {} may stand: {}", length,
-                                        language, most, text));
+            complain(place,
+                     fmt::format("the \"{}\" text has {} characters, but the limit is {}: {}",
+                                 language, length, most, text));
     }
 
     void first_question(const PreparedLesson& prepared) {
@@ -281,13 +286,15 @@ private:
             longest = film;
             slow = i;
         }
-        if (!asks) complain(lesson_.place, "nothing is asked");
+        if (!asks)
+            complain(lesson_.place, "the lesson has no question: add an ask, compare or try step");
         if (sum > first_question_s_max)
-            complain(lesson_.steps[slow].place,
-                     fmt::format("the first question comes after {:.0f} s of playing, not within "
-                                 "{:.0f} s; this step takes {:.0f} s of them: stop earlier, or "
-                                 "play it with `pace: express`",
-                                 sum, first_question_s_max, longest));
+            complain(
+                lesson_.steps[slow].place,
+                fmt::format(
+                    "the first question comes after {:.0f} s of playback, but the limit is {:.0f} "
+                    "s. This step takes {:.0f} s: stop it earlier or use `pace: express`",
+                    sum, first_question_s_max, longest));
         first_question_s_ = sum;
     }
 
@@ -319,7 +326,7 @@ private:
             look("a challenge");
             const auto goal = hold_against(attempt->goal, recording);
             if (std::ranges::all_of(goal, &Finding::holds))
-                complain(attempt->place, "the goal holds without doing anything");
+                complain(attempt->place, "the goal is already met without any action");
             if (attempt->impossible.empty())
                 solved(*attempt, recording, own);
             else
@@ -345,15 +352,16 @@ private:
                                                     finding.name, finding.must, finding.found));
         for (const ActUse& act : judged.acts) {
             if (!act.allowed)
-                complain(
-                    attempt.place,
-                    fmt::format("the solution uses {}, which is not allowed, or not on this node",
-                                act.word));
+                complain(attempt.place,
+                         fmt::format(
+                             "the solution uses {}, which \"acts\" does not allow on this target",
+                             act.word));
             if (act.vacuous)
-                complain(attempt.place, fmt::format("the solution's {} touches nothing", act.word));
+                complain(attempt.place,
+                         fmt::format("the solution's {} action has no effect", act.word));
         }
         if (judged.used > judged.acts_max)
-            complain(attempt.place, "the solution uses too many acts");
+            complain(attempt.place, "the solution uses more actions than \"at.most\" allows");
     }
 
     /// Every value on offer can be set, and the first is what holds already.
@@ -370,9 +378,11 @@ private:
                 }
                 const bool same = scenario::to_yaml(*changed, with_defaults) == present;
                 if (same != (&value == &setting.values.front()))
-                    complain(attempt.place, fmt::format("{}: the first value, and only that, is "
-                                                        "what the run has",
-                                                        set));
+                    complain(
+                        attempt.place,
+                        fmt::format(
+                            "{}: the scenario's current value must be listed first, and only once",
+                            set));
             }
         for (const std::string& set : attempt.solution_sets) {
             const bool offered = std::ranges::any_of(attempt.settings, [&](const auto& setting) {
@@ -380,7 +390,9 @@ private:
                     return setting.path + "=" + value == set;
                 });
             });
-            if (!offered) complain(attempt.place, "the solution sets what is not on offer: " + set);
+            if (!offered)
+                complain(attempt.place,
+                         "the solution uses a setting that \"acts\" does not offer: " + set);
         }
     }
 
@@ -390,28 +402,33 @@ private:
             [&](const Exploration& so_far) {
                 const auto planned =
                     static_cast<double>(std::min(so_far.planned, options_.runs_max));
-                look(fmt::format("{} of {} ways to act", so_far.runs, so_far.planned),
+                look(fmt::format("{} of {} options", so_far.runs, so_far.planned),
                      static_cast<double>(so_far.runs) / planned);
                 return !stopped_;
             },
             options_.runs_max);
         explored_ += found.runs;
-        if (found.counterexample != nullptr)
-            complain(attempt.place, "it is possible: " + found.acts);
-        bounds_ += fmt::format(", impossible: {} of {} ways tried", found.runs, found.planned);
+        if (found.counterexample != nullptr) {
+            std::string actions = found.acts;
+            std::ranges::replace(actions, '\n', ' ');
+            complain(attempt.place,
+                     "the goal is marked impossible, but these actions reach it: " + actions);
+        }
+        bounds_ += fmt::format(", impossible: {} of {} options tried", found.runs, found.planned);
     }
 
     void remarks() {
         for (const auto& [language, count] : missing_)
-            remark(lesson_.place,
-                   fmt::format("{} {} not there in {}: who reads that language sees the other",
-                               count, count == 1 ? "text is" : "texts are", language));
+            remark(
+                lesson_.place,
+                fmt::format("{} {} no \"{}\" translation, so the other language is shown instead",
+                            count, count == 1 ? "text has" : "texts have", language));
         if (!lesson_.is_own) return;
         for (const Step& step : lesson_.steps) {
             const Question* question = step.question();
             if (question != nullptr && question->kind == QuestionKind::number && !step.until)
                 remark(question->place,
-                       "what is asked is on the screen already: give the step an \"until\"");
+                       "the answer is already on screen: add \"until\" to this step");
         }
     }
     void remark(Place place, std::string_view what) {

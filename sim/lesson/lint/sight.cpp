@@ -45,11 +45,11 @@ private:
     /// It is there, and no text in it is cut.
     void entity(const std::string& id) {
         const scene::Entity* found = seen(id);
-        if (found == nullptr) return complain(id + " is not in sight");
+        if (found == nullptr) return complain(id + " is not visible");
         const auto index = found - picture_.entities.data();
         for (const scene::Item& item : picture_.items)
             if (item.entity == index && item.text.ends_with("…"))
-                complain(fmt::format("{} is cut: {}", id, item.text));
+                complain(fmt::format("{} has truncated text: {}", id, item.text));
     }
 
     void node(const std::string& name) {
@@ -94,10 +94,12 @@ private:
         for (const scene::Item& item : picture_.items) {
             if (item.kind != scene::Item::Kind::text || (item.entity != index && !is_chip(item)))
                 continue;
-            if (item.text.starts_with("+")) complain(id + " has no room for all: " + item.text);
+            if (item.text.starts_with("+"))
+                complain(id + " is too small to show all its records: " + item.text);
             chips += item.style.align == scene::Align::centre ? 1 : 0;
         }
-        if (chips < done) complain(fmt::format("{}: {} of {} are in sight", id, chips, done));
+        if (chips < done)
+            complain(fmt::format("{}: only {} of {} records are visible", id, chips, done));
     }
 
     /// What a member reads stands in its box, and its colour at the partition.
@@ -119,7 +121,7 @@ private:
             }
         });
         const std::string name = name_of(partition);
-        if (!said) complain(fmt::format("node:{} does not say that it reads {}", node, name));
+        if (!said) complain(fmt::format("node:{} does not show that it consumes {}", node, name));
         const PartitionView* decided = view_.partition(partition);
         for (const ReplicaView& one : view_.replicas())
             if (one.partition == partition && one.role == ReplicaRole::leader &&
@@ -207,11 +209,13 @@ public:
                     (display.above.height == 0 || shows_logs(display, recording.scenario()));
                 if (asking && asks_for_offset(*prepared_.lesson.steps[step_].question()) &&
                     !has_logs && !has_offsets(picture))
-                    missing.emplace_back("an offset is asked for, and none is drawn");
+                    missing.emplace_back(
+                        "the question asks for an offset, but no offsets are shown");
                 for (const std::string& what : missing)
                     unseen_.push_back(
-                        {step_, fmt::format("{}, {}, {}: {}", asking ? "asked" : "told",
-                                            display.name, language, what)});
+                        {step_,
+                         fmt::format("{}, {}, {}: {}", asking ? "at the question" : "at the stop",
+                                     display.name, language, what)});
             }
     }
 

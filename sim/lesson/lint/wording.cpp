@@ -63,12 +63,14 @@ std::vector<std::string> misleading_in(const PreparedLesson& prepared, const Les
     std::vector<std::string> found;
     const PageStep& step = page.steps[at];
     if (const std::string echo = echo_in(step); !echo.empty())
-        found.push_back(
-            fmt::format("the window says \"It is {0}.\" already: begin with what {0} means", echo));
+        found.push_back(fmt::format(
+            "the reveal repeats the answer, which is already shown: start with what {} means",
+            echo));
     if (names_a_side(plain(step.question)) && (at == 0 || !has_sides(prepared, at - 1)))
-        found.emplace_back("the question names a side, and there is one picture only");
+        found.emplace_back(
+            "the question refers to the left or right, but only one picture is shown");
     if (names_a_side(plain(step.reveal)) && !has_sides(prepared, at))
-        found.emplace_back("what is told names a side, and there is one picture only");
+        found.emplace_back("the reveal refers to the left or right, but only one picture is shown");
     return found;
 }
 

@@ -124,9 +124,12 @@ std::expected<Value, std::string> parse_value(std::string_view text) {
     const char sign = rest.front();
     const auto number = scenario::parse_integer(trim(rest.substr(1)));
     if ((sign != '+' && sign != '-') || !number || *number < 0)
-        return std::unexpected(fmt::format("\"{}\" is not + or - and a whole number", rest));
+        return std::unexpected(fmt::format(
+            "\"{}\" is not supported: a value can only be followed by + or - and an integer",
+            rest));
     if (value.kind == Kind::leader || value.kind == Kind::isr)
-        return std::unexpected(fmt::format("{} is no number", name));
+        return std::unexpected(
+            fmt::format("{} is not a number, so it cannot be used with + or -", name));
     value.plus = sign == '+' ? *number : -*number;
     return value;
 }
@@ -141,7 +144,7 @@ std::expected<Caption, std::string> parse_caption(std::string_view text) {
     while (!text.empty()) {
         const bool link = text.starts_with("[[");
         if (!link && text.front() != '{') {
-            if (text.front() == '}') return std::unexpected("a } without its {");
+            if (text.front() == '}') return std::unexpected("} has no matching {");
             words += text.front();
             text.remove_prefix(1);
             continue;
@@ -157,8 +160,8 @@ std::expected<Caption, std::string> parse_caption(std::string_view text) {
             const std::size_t bar = inside.find('|');
             Piece piece{.term = std::string(trim(inside.substr(0, bar)))};
             if (!scenario::is_id(piece.term))
-                return std::unexpected(fmt::format(
-                    "\"{}\" is no word of the glossary, such as high-watermark", piece.term));
+                return std::unexpected(
+                    fmt::format("\"{}\" is not a glossary ID such as high-watermark", piece.term));
             if (bar != std::string_view::npos) piece.text = std::string(inside.substr(bar + 1));
             caption.push_back(std::move(piece));
         } else {

@@ -21,17 +21,17 @@ constexpr std::pair<std::string_view, Bilingual> act_names[] = {
     {"lose", {"lose a message", "丢失一个报文"}},
     {"delay", {"delay a message", "延迟一个报文"}},
     {"hold", {"hold a message", "扣住一个报文"}},
-    {"answer", {"answer with an error", "用错误回复"}},
+    {"answer", {"respond with an error", "用错误回复"}},
     {"cut", {"cut a link", "切断一条连接"}},
-    {"one-way", {"cut one direction", "切断一个方向"}},
+    {"one-way", {"cut a link in one direction", "切断一个方向"}},
     {"isolate", {"isolate a node", "断开一个节点的网络"}},
-    {"slow", {"slow a link", "减慢一条连接"}},
+    {"slow", {"slow down a link", "减慢一条连接"}},
     {"crash", {"crash a node", "让一个节点宕机"}},
-    {"power-loss", {"take the power", "断电"}},
+    {"power-loss", {"cut power", "断电"}},
     {"pause", {"pause a node", "暂停一个节点"}},
     {"disk.flush", {"flush a disk", "刷盘"}},
     {"start", {"start a node", "启动一个节点"}},
-    {"shutdown", {"shut a node down", "正常关闭一个节点"}},
+    {"shutdown", {"shut down a node", "正常关闭一个节点"}},
     {"elect", {"elect a leader", "选举 Leader"}},
     {"set", {"change a setting", "更改一项配置"}}};
 
@@ -39,29 +39,28 @@ constexpr std::pair<std::string_view, Bilingual> act_names[] = {
 constexpr std::pair<std::string_view, Bilingual> goal_names[] = {
     {"sent", {"Sent", "已发送"}},
     {"acked", {"Acknowledged", "已确认"}},
-    {"failed", {"Failed, and the sender was told", "失败并已告知发送方"}},
-    {"polled", {"Read", "已读取"}},
+    {"failed", {"Failed and reported to the application", "失败并已告知发送方"}},
+    {"polled", {"Consumed", "已读取"}},
     {"processed", {"Processed", "已处理"}},
     {"rebalances", {"Rebalances", "重平衡次数"}},
-    {"elections", {"Elections of a leader", "Leader 选举次数"}},
-    {check_name(Check::lost_acked), {"Acknowledged, and lost", "确认后却丢失"}},
-    {check_name(Check::lost_delivery), {"Never read", "从未读到"}},
-    {check_name(Check::lost_effect), {"Done without any effect", "记为完成却没有生效"}},
-    {"lost-effect charge", {"Customers who never pay", "从未扣款的顾客"}},
-    {"lost-effect {}", {"Done without “{}”", "记为完成却没有“{}”"}},
-    {check_name(Check::lost_unheard), {"Given up, and nobody heard of it", "放弃且无人知晓"}},
-    {check_name(Check::dup_log), {"Extra copies in the log", "日志中多出的份数"}},
-    {check_name(Check::dup_effect), {"Extra effects", "多余的生效次数"}},
-    {"dup-effect charge", {"Extra charges", "多扣款的次数"}},
-    {"dup-effect {}", {"Extra times “{}”", "多出的“{}”次数"}},
-    {check_name(Check::order_log), {"Pairs in the wrong order in the log", "日志中顺序颠倒的对数"}},
+    {"elections", {"Leader elections", "Leader 选举次数"}},
+    {check_name(Check::lost_acked), {"Acknowledged but lost", "确认后却丢失"}},
+    {check_name(Check::lost_delivery), {"Never consumed", "从未读到"}},
+    {check_name(Check::lost_effect), {"Marked done without a side effect", "记为完成却没有生效"}},
+    {"lost-effect charge", {"Customers never charged", "从未扣款的顾客"}},
+    {"lost-effect {}", {"Marked done without “{}”", "记为完成却没有“{}”"}},
+    {check_name(Check::lost_unheard), {"Dropped without notice", "放弃且无人知晓"}},
+    {check_name(Check::dup_log), {"Duplicates in the log", "日志中多出的份数"}},
+    {check_name(Check::dup_effect), {"Duplicate side effects", "多余的生效次数"}},
+    {"dup-effect charge", {"Duplicate charges", "多扣款的次数"}},
+    {"dup-effect {}", {"Duplicate “{}” side effects", "多出的“{}”次数"}},
+    {check_name(Check::order_log), {"Out-of-order pairs in the log", "日志中顺序颠倒的对数"}},
     {check_name(Check::order_key),
-     {"Pairs in the wrong order for one key", "同一个键顺序颠倒的对数"}},
-    {check_name(Check::order_global),
-     {"Pairs in the wrong order among all", "全体中顺序颠倒的对数"}},
-    {check_name(Check::ghost_effect), {"Orders only half done", "只做了一半的订单"}},
+     {"Out-of-order pairs with the same key", "同一个键顺序颠倒的对数"}},
+    {check_name(Check::order_global), {"Out-of-order pairs overall", "全体中顺序颠倒的对数"}},
+    {check_name(Check::ghost_effect), {"Partially completed orders", "只做了一半的订单"}},
     {"requests.fetch", {"Fetch requests", "Fetch 请求数"}},
-    {"produce.latency.max", {"Longest wait for an answer", "等待响应最久"}},
+    {"produce.latency.max", {"Longest wait for a response", "等待响应最久"}},
     {"unavailable {}", {"Time without writes to {}", "{} 无法写入的时长"}},
 };
 
@@ -124,11 +123,11 @@ std::string time_words(core::Duration duration) {
 
 std::string goal_words(const Finding& finding, std::string_view language) {
     const Bilingual plain{"{}: {}", "{}：{}"};
-    const Bilingual missed{"{}: {}{}; wanted: {}", "{}：{}{}；目标：{}"};
+    const Bilingual missed{"{}: {}{}; goal: {}", "{}：{}{}；目标：{}"};
     const std::string name = name_of(finding.name, language);
     const std::string found = amount(finding.found, finding.wanted.unit);
     if (finding.holds) return fmt::format(fmt::runtime(plain.in(language)), name, found);
-    const Bilingual in_vain{", as without your act", "，和没操作时一样"};
+    const Bilingual in_vain{", unchanged by your action", "，和没操作时一样"};
     return fmt::format(fmt::runtime(missed.in(language)), name, found,
                        finding.untouched == finding.found ? in_vain.in(language) : "",
                        wanted_words(finding.wanted, language));

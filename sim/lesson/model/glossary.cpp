@@ -15,11 +15,11 @@ namespace {
 using namespace scenario;
 
 constexpr Key term_keys[] = {
-    {"term", &id_shape, {}, "its id", true},
-    {"en", &words_shape, {}, "its name in English", true},
-    {"zh_term", &words_shape, {}, "its name in Chinese", true},
-    {"en_text", &words_shape, {}, "one sentence", true},
-    {"zh_text", &words_shape, {}, "one sentence", true},
+    {"term", &id_shape, {}, "the term ID", true},
+    {"en", &words_shape, {}, "the English name", true},
+    {"zh_term", &words_shape, {}, "the Chinese name", true},
+    {"en_text", &words_shape, {}, "a one-sentence definition in English", true},
+    {"zh_text", &words_shape, {}, "a one-sentence definition in Chinese", true},
 };
 const Shape term_shape{.what = "a term", .keys = term_keys};
 const Shape terms_shape{.what = "a list of terms", .item = &term_shape};
@@ -58,7 +58,7 @@ std::expected<Glossary, Diagnostics> load_glossary(std::string_view text, std::s
             Term term{item["term"].string(), item["en"].string(), item["zh_term"].string(),
                       item["en_text"].string(), item["zh_text"].string()};
             if (glossary.find(term.id) != nullptr)
-                diagnostics.add(item.place(), fmt::format("two terms are \"{}\"", term.id));
+                diagnostics.add(item.place(), fmt::format("duplicate term \"{}\"", term.id));
             glossary.terms.push_back(std::move(term));
         }
     }

@@ -24,18 +24,18 @@ using scenario::ShapedValue;
 
 const Shape id_list_shape{.what = "a list of lessons", .item = &scenario::id_shape};
 constexpr scenario::Key module_keys[] = {
-    {"id", &scenario::id_shape, {}, "its name", true},
-    {"title", &scenario::text_shape, {}, "for people", true},
-    {"question", &scenario::text_shape, {}, "what it answers", true},
-    {"lessons", &id_list_shape, {}, "ids, in order", true},
-    {"further", &id_list_shape, {}, "ids: for the curious"},
+    {"id", &scenario::id_shape, {}, "the module ID", true},
+    {"title", &scenario::text_shape, {}, "the module title", true},
+    {"question", &scenario::text_shape, {}, "the question that the module answers", true},
+    {"lessons", &id_list_shape, {}, "lesson IDs, in order", true},
+    {"further", &id_list_shape, {}, "IDs of optional lessons"},
 };
 const Shape module_shape{.what = "a module", .keys = module_keys};
 const Shape modules_shape{.what = "a list of modules", .item = &module_shape, .items_least = 1};
 constexpr scenario::Key course_keys[] = {
-    {"course", &scenario::id_shape, {}, "its id", true},
-    {"title", &scenario::text_shape, {}, "for people", true},
-    {"modules", &modules_shape, {}, "in order", true},
+    {"course", &scenario::id_shape, {}, "the course ID", true},
+    {"title", &scenario::text_shape, {}, "the course title", true},
+    {"modules", &modules_shape, {}, "the modules, in order", true},
 };
 const Shape course_shape{.what = "a course", .keys = course_keys};
 
@@ -71,7 +71,7 @@ std::expected<std::vector<Lesson>, Diagnostics> load_lessons(std::string_view te
             Lesson lesson = read_lesson(one, *scenario, variant_of, diagnostics);
             lesson.path = std::string(file);
             if (std::ranges::find(lessons, lesson.id, &Lesson::id) != lessons.end())
-                diagnostics.add(lesson.place, fmt::format("two lessons are \"{}\"", lesson.id));
+                diagnostics.add(lesson.place, fmt::format("duplicate lesson id \"{}\"", lesson.id));
             lessons.push_back(std::move(lesson));
         }
     }
@@ -131,8 +131,9 @@ Library load_library(const std::string& folder) {
         }
         for (Lesson& lesson : *lessons) {
             if (const Lesson* other = library.find(lesson.id))
-                library.errors.push_back(fmt::format("{}: lesson \"{}\" is also in {}", entry.path,
-                                                     lesson.id, other->path));
+                library.errors.push_back(fmt::format(
+                    "{}: lesson \"{}\" is also defined in {}. Give one of them a different id.",
+                    entry.path, lesson.id, other->path));
             else
                 library.lessons.push_back(std::move(lesson));
         }

@@ -47,8 +47,8 @@ public:
             add_course(path);
         } else if (add_file(path, *text) == 0 && library_.errors.size() == errors_before_) {
             complain(
-                fmt::format("{}: there is no lesson in it: `brokerscope lesson new FILE` "
-                            "writes one to begin with",
+                fmt::format("{}: the file contains no lesson. Run `brokerscope lesson new FILE` to "
+                            "create one from a template.",
                             path));
         }
         if (!loose_.empty()) put_first({own_module()});
@@ -70,8 +70,9 @@ private:
         for (Lesson& lesson : *lessons) {
             lesson.is_own = true;
             if (std::ranges::find(ids_, lesson.id) != ids_.end()) {
-                complain(fmt::format("{}: lesson \"{}\" is also in {}", path, lesson.id,
-                                     library_.find(lesson.id)->path));
+                complain(fmt::format(
+                    "{}: lesson \"{}\" is also defined in {}. Give one of them a different id.",
+                    path, lesson.id, library_.find(lesson.id)->path));
                 continue;
             }
             ids_.push_back(lesson.id);
@@ -106,8 +107,8 @@ private:
                     std::erase(loose_, id);
                     if (library_.find(id) == nullptr)
                         complain(
-                            fmt::format("{}: module {}: there is no lesson \"{}\", neither "
-                                        "beside it nor in the library",
+                            fmt::format("{}: module {}: there is no lesson \"{}\" in the course "
+                                        "file's folder or in the library",
                                         path, module.id, id));
                 }
         put_first(std::move(course->modules));
@@ -160,9 +161,8 @@ std::expected<const Lesson*, std::vector<std::string>> find_lesson(Library& libr
     if (wanted.empty() && ids.size() == 1) return library.find(ids.front());
     if (std::ranges::find(ids, wanted) != ids.end()) return library.find(wanted);
     return std::unexpected(
-        std::vector{fmt::format("brokerscope: {} has several lessons: name one, "
-                                "as {}#{}",
-                                file, file, fmt::join(ids, fmt::format(" or {}#", file)))});
+        std::vector{fmt::format("brokerscope: {} has several lessons. Choose one with {}#{}", file,
+                                file, fmt::join(ids, fmt::format(" or {}#", file)))});
 }
 
 }  // namespace brokerscope::sim::lesson

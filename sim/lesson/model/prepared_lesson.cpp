@@ -306,10 +306,17 @@ std::string fault_of(const Question& question, const PreparedStep& step) {
     const auto right = std::ranges::count(step.right, true);
     switch (question.kind) {
         case QuestionKind::choice:
-            return right == 1 ? "" : fmt::format("{} answers are right, not one", right);
-        case QuestionKind::several: return right > 0 ? "" : "no answer is right";
-        case QuestionKind::number: return step.number ? "" : "there is no such number";
-        case QuestionKind::point: return !step.points.empty() ? "" : "there is no such thing";
+            return right == 1
+                       ? ""
+                       : fmt::format("exactly one answer must be correct, but {} are correct",
+                                     right);
+        case QuestionKind::several: return right > 0 ? "" : "none of the answers is correct";
+        case QuestionKind::number:
+            return step.number ? "" : "the answer has no value at this step's stop";
+        case QuestionKind::point:
+            return !step.points.empty() ? ""
+                                        : "the node, partition or record in \"answer\" does not "
+                                          "exist at this step's stop";
     }
     UNREACHABLE("a kind that is none");
 }

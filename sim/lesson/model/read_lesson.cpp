@@ -84,7 +84,8 @@ private:
             if (node.kind == scenario::NodeRef::Kind::id)
                 lesson.nodes.push_back(node.name);
             else
-                add(view["nodes"].place(), "nodes that are shown are named, not by a role");
+                add(view["nodes"].place(),
+                    "\"nodes\" needs node names such as broker-1, not roles");
         }
     }
 
@@ -153,7 +154,9 @@ private:
             if (view.is_map() && view[kind].in_file()) found.push_back(kind);
         const bool asks_beside = found.size() == 2 && found[0] == "compare" && found[1] == "ask";
         if (found.size() != 1 && !asks_beside) {
-            add(view.place(), "a step is one of say, ask, compare and try (compare may ask)");
+            add(view.place(),
+                "a step needs exactly one of say, ask, compare or try (compare can be combined "
+                "with ask)");
             return step;
         }
         set_stage(view, found[0]);
@@ -192,7 +195,8 @@ private:
                                 std::initializer_list<std::string_view> keys) {
             for (const std::string_view key : keys)
                 if (!fits && view[key].in_file())
-                    add(view[key].place(), fmt::format("\"{}\" goes with {}", key, with));
+                    add(view[key].place(),
+                        fmt::format("\"{}\" is allowed only with {}", key, with));
         };
         const std::string_view kind = kinds.front();
         refuse(asks, "ask", {"kind", "answers", "answer", "within"});
@@ -201,7 +205,7 @@ private:
         refuse(kind == "compare", "compare", {"look"});
         refuse(kind == "try", "try",
                {"in", "goal", "acts", "solution", "solution.set", "debrief", "impossible"});
-        refuse(kind != "try", "say, ask and compare", {"until", "pace", "chart"});
+        refuse(kind != "try", "say, ask or compare", {"until", "pace", "chart"});
     }
 
     StopAt stop(const ShapedValue& view) {
@@ -216,7 +220,7 @@ private:
     std::int64_t nth(const ShapedValue& view) {
         const scenario::Nth nth = scenario::read_nth(view);
         if (nth.all || nth.matches.size() != 1)
-            add(view.place(), "one match is meant: nth is a single number");
+            add(view.place(), "\"nth\" must be a single number in a lesson");
         return nth.matches.empty() ? 1 : nth.matches.front();
     }
 
@@ -263,13 +267,12 @@ private:
             question.kind == QuestionKind::choice || question.kind == QuestionKind::several;
         const bool no_kind = from_list && view["answer"].in_file();
         if (from_list != view["answers"].in_file() && !no_kind)
-            add(question.place, from_list ? "a choice needs \"answers\""
-                                          : fmt::format("\"answers\" goes with choice and several, "
-                                                        "not with {}",
-                                                        kind));
+            add(question.place,
+                from_list ? "a multiple-choice question needs \"answers\""
+                          : fmt::format("`kind: {}` takes \"answer\", not \"answers\"", kind));
         if (from_list == view["answer"].in_file())
-            add(question.place, from_list ? "\"answer\" goes with `kind: number` and `kind: point`"
-                                          : fmt::format("{} needs \"answer\"", kind));
+            add(question.place, from_list ? "\"answer\" needs `kind: number` or `kind: point`"
+                                          : fmt::format("`kind: {}` needs \"answer\"", kind));
         if (question.kind == QuestionKind::number) question.number = number(view["answer"]);
         if (question.kind == QuestionKind::point)
             question.points = things(view["answer"], judged());
@@ -285,7 +288,7 @@ private:
         }
         check(*value, view.place(), judged());
         if (value->kind == Value::Kind::leader || value->kind == Value::Kind::isr)
-            add(view.place(), "this is no number");
+            add(view.place(), "the answer must be a number, but leader and isr are broker names");
         return std::move(*value);
     }
 
@@ -322,7 +325,7 @@ private:
         compare.first = variants.size() == 2 ? variant(variants[0]) : variant_;
         if (!variants.empty()) compare.second = variant(variants.back());
         if (compare.first == compare.second)
-            add(compare.place, "a variant is compared with itself");
+            add(compare.place, "\"compare\" needs two different variants");
         if (asks) compare.question = question(view);
         for (const ShapedValue& item : view["look"].items_or_self())
             compare.look.push_back(figure(item));
@@ -367,16 +370,18 @@ private:
         attempt.text = text(view["try"]);
         attempt.variant = view["in"].in_file() ? variant(view["in"]) : variant_;
         for (const std::string_view key : {"goal", "acts"})
-            if (!view[key].in_file()) add(view.place(), fmt::format("try needs \"{}\"", key));
+            if (!view[key].in_file())
+                add(view.place(), fmt::format("a try step needs \"{}\"", key));
         if (view["goal"].in_file()) attempt.goal = expect(view["goal"]);
         if (!attempt.goal.compare.empty())
-            add(view["goal"].place(), "a goal is judged on one run: it has no \"compare\"");
+            add(view["goal"].place(),
+                "a goal is checked on a single run, so it cannot use \"compare\"");
         attempt.allowed = strings(view["acts"]["allow"]);
         attempt.on = node_ids(view["acts"]["on"]);
         for (const scenario::NamedValue& setting : view["acts"]["set"].own_entries())
             attempt.settings.push_back({*setting.name, strings(setting.value)});
         if (attempt.allowed.empty() && attempt.settings.empty())
-            add(view["acts"].place(), "acts needs \"allow\" or \"set\"");
+            add(view["acts"].place(), "\"acts\" needs \"allow\" or \"set\"");
         attempt.acts_max = view["acts"]["at.most"].small_integer();
         attempt.solution = scenario::read_faults(view["solution"], judged(), diagnostics_);
         attempt.debrief = text(view["debrief"]);
@@ -386,10 +391,13 @@ private:
                 fmt::format("{}={}", *setting.name, setting.value.text()));
         // The search for a way goes through acts, not through settings.
         if (view["acts"]["set"].in_file() && view["impossible"].in_file())
-            add(view["impossible"].place(), "what settings could do is not searched");
+            add(view["impossible"].place(),
+                "\"impossible\" cannot be combined with \"set\" in \"acts\", because the proof "
+                "does not search settings");
         const bool solved = view["solution"].in_file() || view["solution.set"].in_file();
         if (solved == view["impossible"].in_file())
-            add(view.place(), "a try has either a \"solution\" or is \"impossible\"");
+            add(view.place(),
+                "a try step needs either \"solution\" or \"impossible\", but not both");
         return attempt;
     }
 

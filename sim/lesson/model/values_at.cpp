@@ -223,7 +223,7 @@ std::string text_at(const Value& value, const Cursor& here, std::string_view lan
     if (value.kind == Kind::leader) {
         const std::string leader = name_of_broker(decided->leader.value, cursor);
         if (!leader.empty()) return leader;
-        return language == "zh" ? "无" : "nobody";
+        return language == "zh" ? "无" : "none";
     }
     std::string members;
     for (const std::int32_t member : decided->isr.view())

@@ -23,19 +23,19 @@ struct Pattern {
     std::string_view why_en, why_zh;
 };
 constexpr std::array<Pattern, 3> patterns{{
-    {"The leader of {0} gets the next batch. What will its [[log-end-offset]] be then?",
+    {"The leader of {0} appends the next batch. What will its [[log-end-offset]] be?",
      "{0} 的 Leader 收到下一个批次，此后它的[[log-end-offset]]是多少？",
-     "The offset that the next record will get: one more than the last.",
+     "It is the offset of the next record: the last record's offset plus one.",
      "下一条消息将得到的偏移量：比最后一条大一。"},
-    {"A follower's fetch tells the leader of {0} how far its copy is. Which [[high-watermark]] "
-     "does "
-     "the leader have then?",
+    {"A follower fetches from the leader of {0}, which reveals how far it has replicated. What "
+     "will the leader's [[high-watermark]] be?",
      "Follower 的拉取请求告诉 {0} 的 Leader 它复制到了哪里，此后 Leader "
      "的[[high-watermark]]是多少？",
-     "As far as every replica in sync has it.", "所有同步副本都有的，到这里为止。"},
-    {"Group {1} commits for {0}. Which [[committed-offset]] does it have then?",
+     "Every in-sync replica has all the records below this offset.",
+     "所有同步副本都有的，到这里为止。"},
+    {"Group {1} commits an offset for {0}. What will its [[committed-offset]] be?",
      "消费者组 {1} 为 {0} 提交，此后它[[committed-offset]]是多少？",
-     "Where it would go on after a restart: behind the last that is done.",
+     "It is where the group would resume after a restart: just after the last processed record.",
      "重启后从这里继续：最后处理完的那条之后。"},
 }};
 

@@ -40,7 +40,8 @@ Prepared prepare_sound(Lesson lesson, std::uint64_t seed, const std::function<bo
         if (sound.size() == lesson.steps.size()) return prepared;
         if (std::ranges::none_of(sound,
                                  [](const Step& step) { return step.question() != nullptr; }))
-            return std::unexpected("no question of this lesson fits another seed");
+            return std::unexpected(
+                "none of this lesson's questions can be practiced with a different seed");
         // What follows begins elsewhere now.
         lesson.steps = std::move(sound);
     }

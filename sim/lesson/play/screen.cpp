@@ -19,7 +19,7 @@ namespace {
 
 /// The lines of a lesson's table: the longer the bar, the more is lost without it.
 scene::FigureChart table_of(const PreparedStep& step, std::string_view language) {
-    const scene::Bilingual title{"Without it: how many times slower, or busier",
+    const scene::Bilingual title{"How much slower or busier without each technique",
                                  "关掉它，慢了多少倍，或忙了多少倍"};
     scene::FigureChart table{.title = std::string(title.in(language)), .bars = {}};
     for (const Figure& figure : step.figures) {
@@ -48,7 +48,7 @@ scene::FigureChart gain_of(const Try& challenge, const Recording& before, const 
     const std::int64_t is = find_metric(after.report().metrics, amiss->name).value_or(0);
     return {.title = figure_words(amiss->name, language),
             .bars = {bar({"Before the change", "改之前"}, amiss->found),
-                     bar({"After it", "改之后"}, is)}};
+                     bar({"After the change", "改之后"}, is)}};
 }
 
 }  // namespace

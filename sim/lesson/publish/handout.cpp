@@ -87,10 +87,10 @@ Handout handout_of(const PreparedLesson& prepared, const LessonPage& page,
         if (!runs.empty()) text += fmt::format("## {}\n\n{}\n\n", title.in(language), plain(runs));
     };
     section({"Takeaway", "要点"}, page.takeaway);
-    section({"At work", "在工作中"}, page.signs);
-    section({"Simplified here (≈)", "这里的简化（≈）"}, page.simplified);
+    section({"In practice", "在工作中"}, page.signs);
+    section({"Simplifications (≈)", "这里的简化（≈）"}, page.simplified);
     if (!page.terms.empty())
-        text += fmt::format("## {}\n\n", Bilingual{"Words", "术语"}.in(language));
+        text += fmt::format("## {}\n\n", Bilingual{"Glossary", "术语"}.in(language));
     for (const Term& term : page.terms)
         text += fmt::format("- **{}**: {}\n", term.name(language), term.text(language));
     if (!answers.empty())

@@ -80,14 +80,16 @@ TEST(Caption, what_is_wrong_is_said) {
         return caption ? std::string() : caption.error();
     };
     EXPECT_EQ(fault("{leo(orders/0)"), "{ is not closed");
-    EXPECT_EQ(fault("}"), "a } without its {");
+    EXPECT_EQ(fault("}"), "} has no matching {");
     EXPECT_EQ(fault("{loe(orders/0)}"), "unknown value \"loe\", did you mean \"leo\"?");
     EXPECT_EQ(fault("{leo(orders)}"), "leo: \"orders\" is not a partition such as orders/0");
-    EXPECT_EQ(fault("{leo(orders/0) * 2}"), "\"* 2\" is not + or - and a whole number");
+    EXPECT_EQ(fault("{leo(orders/0) * 2}"),
+              "\"* 2\" is not supported: a value can only be followed by + or - and an integer");
     EXPECT_EQ(fault("{committed(orders/0)}"), "committed: takes a group and a partition");
     EXPECT_EQ(fault("{lag()}"), "lag: takes a group");
-    EXPECT_EQ(fault("{leader(orders/0) + 1}"), "leader is no number");
-    EXPECT_EQ(fault("[[No]]"), "\"No\" is no word of the glossary, such as high-watermark");
+    EXPECT_EQ(fault("{leader(orders/0) + 1}"),
+              "leader is not a number, so it cannot be used with + or -");
+    EXPECT_EQ(fault("[[No]]"), "\"No\" is not a glossary ID such as high-watermark");
 }
 
 TEST(Caption, length_counts_characters) { EXPECT_EQ(length_of("高水位 HW"), 6u); }

@@ -126,11 +126,11 @@ TEST(ChallengeWords, speak_in_units_of_people) {
                     .wanted = {Relation::at_least, 1'000'000'000, Unit::nanoseconds},
                     .found = 1'945'024'449,
                     .holds = true};
-    EXPECT_EQ(goal_words(latency, "en"), "Longest wait for an answer: 1.94 s");
+    EXPECT_EQ(goal_words(latency, "en"), "Longest wait for a response: 1.94 s");
     latency.found = 17'900'000;
     latency.holds = false;
     EXPECT_EQ(goal_words(latency, "en"),
-              "Longest wait for an answer: 17.9 ms; wanted: at least 1 s");
+              "Longest wait for a response: 17.9 ms; goal: at least 1 s");
     const Finding charges{.name = "dup-effect charge",
                           .must = ">= 1",
                           .wanted = {Relation::at_least, 1},
@@ -138,7 +138,7 @@ TEST(ChallengeWords, speak_in_units_of_people) {
                           .untouched = 0,
                           .holds = false};
     EXPECT_EQ(goal_words(charges, "en"),
-              "Extra charges: 0, as without your act; wanted: at least 1");
+              "Duplicate charges: 0, unchanged by your action; goal: at least 1");
     EXPECT_EQ(goal_words(charges, "zh"), "多扣款的次数：0，和没操作时一样；目标：至少 1");
     EXPECT_EQ(time_words(core::nanoseconds(0)), "0 s");
     EXPECT_EQ(time_words(core::microseconds(60)), "60 µs");
@@ -182,7 +182,7 @@ TEST(Exploration, tries_every_placement_of_what_cannot) {
     EXPECT_TRUE(found.complete);
     EXPECT_EQ(found.runs, placements_of({"hold"}, idempotent, core::Instant{0}).size());
     EXPECT_EQ(sentence_of(found, "en"),
-              "Not possible: all " + std::to_string(found.runs) + " ways to act were tried.");
+              "Not possible: all " + std::to_string(found.runs) + " options were tried.");
 }
 
 TEST(Exploration, tries_the_settings_that_are_offered) {
@@ -221,7 +221,7 @@ TEST(Exploration, is_bounded_and_can_be_stopped) {
     const Exploration few = explore(impossible(), idempotent, {}, 10);
     EXPECT_LE(few.runs, 10u);
     EXPECT_FALSE(few.complete);
-    EXPECT_THAT(sentence_of(few, "en"), testing::StartsWith("Not found in "));
+    EXPECT_THAT(sentence_of(few, "en"), testing::StartsWith("No solution found in "));
     const Exploration stopped = explore(impossible(), idempotent,
                                         [](const Exploration& so_far) { return so_far.runs < 3; });
     EXPECT_EQ(stopped.runs, 3u);

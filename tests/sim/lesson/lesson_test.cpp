@@ -45,21 +45,24 @@ TEST(LessonFile, unknown_keys_are_told_with_the_nearest_name) {
 }
 
 TEST(LessonFile, a_step_is_one_thing_with_what_goes_with_it) {
-    EXPECT_THAT(
-        faults_of_step("{say: a, ask: b}"),
-        ElementsAre("f:8:41: a step is one of say, ask, compare and try (compare may ask)"));
+    EXPECT_THAT(faults_of_step("{say: a, ask: b}"),
+                ElementsAre("f:8:41: a step needs exactly one of say, ask, compare or try (compare "
+                            "can be combined with ask)"));
     EXPECT_THAT(faults_of_step("{say: a, look: [dup-log]}"),
-                ElementsAre("f:8:56: \"look\" goes with compare"));
-    EXPECT_THAT(faults_of_step("{ask: a}"), ElementsAre("f:8:47: a choice needs \"answers\""));
+                ElementsAre("f:8:56: \"look\" is allowed only with compare"));
+    EXPECT_THAT(faults_of_step("{ask: a}"),
+                ElementsAre("f:8:47: a multiple-choice question needs \"answers\""));
     EXPECT_THAT(faults_of_step("{ask: a, kind: number, answer: lo(orders/0)}"),
                 ElementsAre("f:8:72: unknown value \"lo\", did you mean \"leo\"?"));
     EXPECT_THAT(faults_of_step("{ask: a, kind: number, answer: 5}"),
                 ElementsAre("f:8:72: \"5\" is not a value such as leo(orders/0) or "
                             "count(dup-effect)"));
     EXPECT_THAT(faults_of_step("{ask: a, answer: shop}"),
-                ElementsAre("f:8:47: \"answer\" goes with `kind: number` and `kind: point`"));
-    EXPECT_THAT(faults_of_step("{try: a, goal: {sent: 1}, acts: {allow: [lose]}}"),
-                ElementsAre("f:8:41: a try has either a \"solution\" or is \"impossible\""));
+                ElementsAre("f:8:47: \"answer\" needs `kind: number` or `kind: point`"));
+    EXPECT_THAT(
+        faults_of_step("{try: a, goal: {sent: 1}, acts: {allow: [lose]}}"),
+        ElementsAre(
+            "f:8:41: a try step needs either \"solution\" or \"impossible\", but not both"));
 }
 
 TEST(LessonFile, dangling_names_are_told) {

@@ -51,13 +51,13 @@ TEST_F(OwnLessons, a_new_one_keeps_every_rule_in_either_language) {
         EXPECT_EQ((*found)->id, "first-try");
         const RuleReport report = hold_rules(**found, library_, {.seeds = 2});
         EXPECT_THAT(report.complaints, IsEmpty());
-        EXPECT_THAT(report.remarks, ElementsAre(HasSubstr("texts are not there in")));
+        EXPECT_THAT(report.remarks, ElementsAre(HasSubstr("texts have no \"")));
     }
 }
 
 TEST_F(OwnLessons, one_in_english_is_in_english_for_every_reader) {
     std::string text = new_lesson("mine.yaml", "en");
-    const std::string_view said = "Billing has charged two orders, and said so.";
+    const std::string_view said = "Billing has charged two orders and committed their offsets.";
     const std::string_view longer =
         "Billing has charged two orders, and said so: both lie below the [[high-watermark]].";
     text.replace(text.find(said), said.size(), longer);
@@ -74,20 +74,20 @@ TEST_F(OwnLessons, one_in_english_is_in_english_for_every_reader) {
 
 TEST_F(OwnLessons, a_word_that_the_glossary_does_not_have_is_answered_with_one_that_it_has) {
     std::string text = new_lesson("mine.yaml", "en");
-    const std::string_view takeaway = "What is done";
+    const std::string_view takeaway = "After a crash";
     text.replace(text.find(takeaway), takeaway.size(), "[[watermark]] [[irs]] [[zebra]]");
     const auto found = find_lesson(library_, write("mine.yaml", text));
     ASSERT_TRUE(found) << found.error().front();
     EXPECT_THAT(hold_rules(**found, library_, {.seeds = 1}).complaints,
-                ElementsAre(HasSubstr("\"watermark\" is no word of the glossary, did you mean "
+                ElementsAre(HasSubstr("\"watermark\" is not in the glossary, did you mean "
                                       "\"high-watermark\"?"),
-                            HasSubstr("\"irs\" is no word of the glossary, did you mean \"isr\"?"),
-                            EndsWith("\"zebra\" is no word of the glossary")));
+                            HasSubstr("\"irs\" is not in the glossary, did you mean \"isr\"?"),
+                            EndsWith("\"zebra\" is not in the glossary")));
 }
 
 TEST_F(OwnLessons, a_figure_is_not_told_before_the_run_is_over) {
     std::string text = new_lesson("mine.yaml", "en");
-    const std::string_view said = "Billing has charged two orders, and said so.";
+    const std::string_view said = "Billing has charged two orders and committed their offsets.";
     text.replace(text.find(said), said.size(), "The disk wrote {figure(device.writes)} times.");
     const auto found = find_lesson(library_, write("mine.yaml", text));
     ASSERT_TRUE(found) << found.error().front();
@@ -133,7 +133,7 @@ TEST_F(OwnLessons, what_is_wrong_with_a_file_is_said) {
     two.replace(two.find(beginning), beginning.size(),
                 "lesson:\n- {id: one, title: a, takeaway: b, steps: [{say: c}]}\n- id: two");
     const std::string path = write("two.yaml", two);
-    EXPECT_THAT(error_of(path), HasSubstr("name one, as " + path + "#one or " + path + "#two"));
+    EXPECT_THAT(error_of(path), HasSubstr("Choose one with " + path + "#one or " + path + "#two"));
     EXPECT_EQ(error_of(path + "#two"), "");
 }
 

@@ -55,7 +55,8 @@ TEST(Sight, an_offset_that_is_asked_for_needs_offsets) {
     PreparedLesson prepared = **prepare(lessons->front());
     const auto complains = [&] {
         return std::ranges::any_of(unseen_in(prepared), [](const Unseen& unseen) {
-            return unseen.what.ends_with("an offset is asked for, and none is drawn");
+            return unseen.what.ends_with(
+                "the question asks for an offset, but no offsets are shown");
         });
     };
     EXPECT_FALSE(complains()) << "the question tells one";

@@ -34,7 +34,8 @@ TEST(Wording, a_number_that_the_window_has_said_is_not_said_again) {
     const auto with = [](std::string_view reveal) {
         return found_in(2, [&](Step& step) { std::get<Ask>(step.what).reveal = said(reveal); });
     };
-    EXPECT_THAT(with("{leo(orders/0)}: one more than orders."), ElementsAre(HasSubstr("\"It is")));
+    EXPECT_THAT(with("{leo(orders/0)}: one more than orders."),
+                ElementsAre(HasSubstr("repeats the answer")));
     EXPECT_THAT(with("One more than orders: {leo(orders/0)}."), IsEmpty());
     EXPECT_THAT(with("{leo(orders/0)}000 would be many."), IsEmpty());
 }
@@ -43,7 +44,8 @@ TEST(Wording, a_thing_that_the_window_has_named_is_not_named_again) {
     const auto with = [](std::string_view reveal) {
         return found_in(3, [&](Step& step) { std::get<Ask>(step.what).reveal = said(reveal); });
     };
-    EXPECT_THAT(with("Broker-1, as the stage marks it."), ElementsAre(HasSubstr("\"It is")));
+    EXPECT_THAT(with("Broker-1, as the stage marks it."),
+                ElementsAre(HasSubstr("repeats the answer")));
     EXPECT_THAT(with("The stage marks it."), IsEmpty());
 }
 
@@ -57,7 +59,7 @@ TEST(Wording, nobody_is_sent_to_a_side_of_one_picture) {
         });
     };
     EXPECT_THAT(asks(4, "At the right batches are numbered. And now?"),
-                ElementsAre(HasSubstr("one picture only")));
+                ElementsAre(HasSubstr("only one picture")));
     EXPECT_THAT(asks(4, "Now batches are numbered. What comes of it?"), IsEmpty());
     EXPECT_THAT(found_in(4,
                          [](Step& step) {
