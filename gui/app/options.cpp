@@ -4,6 +4,7 @@
 #include "sim/session/version.h"
 
 #include <QCommandLineParser>
+#include <QFileInfo>
 
 namespace brokerscope::gui {
 
@@ -59,6 +60,10 @@ QString fault(const QCommandLineParser& parser) {
     if (const double scale = parser.value(u"scale"_s).toDouble(&number);
         !number || scale < 0.5 || scale > 8)
         return u"--scale is a number from 0.5 to 8"_s;
+    const QFileInfo script(parser.value(u"script"_s));
+    for (const QString& output : {u"shot"_s, u"ui-dump"_s})
+        if (script.isFile() && script == QFileInfo(parser.value(output)))
+            return u"--%1 would overwrite the script; choose another file name"_s.arg(output);
     if (parser.positionalArguments().size() > 1) return u"only one scenario can be opened"_s;
     return {};
 }

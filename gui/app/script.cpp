@@ -3,6 +3,7 @@
 #include "gui/app/main_window.h"
 #include "gui/app/options.h"
 #include "gui/app/ui_dump.h"
+#include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/acting.h"
@@ -11,7 +12,6 @@
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QApplication>
-#include <QFile>
 #include <QMenu>
 #include <QPainter>
 #include <QTabBar>
@@ -43,11 +43,6 @@ QList<QWidget*> inSight(QWidget& window) {
             if (widget->isVisible() && widget->window() == top) all.append(widget);
     }
     return all;
-}
-
-bool writeFile(const QString& path, const QByteArray& bytes) {
-    QFile file(path);
-    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size();
 }
 
 }  // namespace
@@ -339,14 +334,13 @@ QString Script::looking(const QString& verb, const QString& rest) {
     if (verb == u"refuse"_s)
         return onScreen(rest) ? u"\"%1\" is on the screen"_s.arg(rest) : QString();
     const QString file = rest.section(u' ', 0, 0);
-    bool written = false;
-    if (verb == u"shot"_s) {
-        const double scale = std::max(0.5, rest.section(u' ', 1, 1).toDouble());
-        written = pictureOf(window_, rest.contains(u' ') ? scale : 1).save(file);
-    } else {
-        written = writeFile(file, uiDump(window_));
-    }
-    return written ? QString() : u"%1 could not be written"_s.arg(file);
+    const std::string& language = window_.workspace().language();
+    const double scale =
+        rest.contains(u' ') ? std::max(0.5, rest.section(u' ', 1, 1).toDouble()) : 1;
+    const SaveResult saved = verb == u"shot"_s
+                                 ? saveImage(file, pictureOf(window_, scale), language)
+                                 : saveFile(file, uiDump(window_), FileKind::output, language);
+    return saved ? QString() : saved.error();
 }
 
 }  // namespace brokerscope::gui

@@ -5,6 +5,7 @@
 #include "gui/app/opener.h"
 #include "gui/app/script.h"
 #include "gui/app/ui_dump.h"
+#include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
 #include "gui/panels/dialogs.h"
 
@@ -104,12 +105,15 @@ QString Start::runHeadless() {
     }
     if (why.isEmpty() && options_.bench > 0) bench(window_, options_.bench);
     // Also after a line that failed: they show where it stood.
-    const auto finish = [&](const QString& line) {
-        const QString trouble = script.step(line);
-        if (why.isEmpty()) why = trouble;
+    script.step(u"wait idle"_s);
+    const auto finish = [&](const SaveResult& saved) {
+        if (why.isEmpty() && !saved) why = saved.error();
     };
-    if (!options_.shot.isEmpty()) finish(u"shot %1 %2"_s.arg(options_.shot).arg(options_.scale));
-    if (!options_.ui_dump.isEmpty()) finish(u"dump "_s + options_.ui_dump);
+    const std::string& language = window_.workspace().language();
+    if (!options_.shot.isEmpty())
+        finish(saveImage(options_.shot, pictureOf(window_, options_.scale), language));
+    if (!options_.ui_dump.isEmpty())
+        finish(saveFile(options_.ui_dump, uiDump(window_), FileKind::output, language));
     return why;
 }
 

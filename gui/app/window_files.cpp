@@ -4,6 +4,7 @@
 #include "gui/app/file_watch.h"
 #include "gui/app/main_window.h"
 #include "gui/app/opener.h"
+#include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
 #include "gui/home/start_page.h"
 #include "gui/lesson/lesson_panel.h"
@@ -18,7 +19,6 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QLabel>
-#include <QSaveFile>
 
 namespace brokerscope::gui {
 
@@ -85,13 +85,9 @@ void MainWindow::addOwnCommands() {
 void MainWindow::saveAnswers(const QString& path) {
     lesson::Progress answers = lesson_->progress();
     answers.name = fromQt(QFileInfo(path).completeBaseName());
-    QSaveFile file(path);
-    const bool written = file.open(QIODevice::WriteOnly) &&
-                         file.write(QByteArray::fromStdString(answers.to_json())) >= 0 &&
-                         file.commit();
-    say((written ? workspace_.say({"Saved: %1", "已保存：%1"})
-                 : workspace_.say({"%1 could not be written", "无法写入 %1"}))
-            .arg(path));
+    const SaveResult saved =
+        saveFile(path, answers.to_json(), FileKind::output, workspace_.language());
+    say(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(path) : saved.error());
 }
 
 void MainWindow::useLessonsOf(const QString& path) {

@@ -10,7 +10,6 @@
 #include "sim/tell/export/svg.h"
 
 #include <QDir>
-#include <QFile>
 #include <QFileInfo>
 #include <QFormLayout>
 #include <QLabel>
@@ -27,6 +26,15 @@ namespace {
 
 enum What : int { whole_window, stage, logs, space_time, disk };
 enum Form : int { png, fine_png, svg, page };
+
+/// Writes SVG if the file name ends in `.svg`, and otherwise a raster image at `scale`.
+SaveResult writePicture(const sim::scene::DrawList& list, const QString& file, double scale,
+                        const std::string& title, const std::string& language) {
+    if (!file.endsWith(u".svg"_s, Qt::CaseInsensitive))
+        return saveImage(file, picture(list, scale), language);
+    return saveFile(file, sim::to_svg(list, {.title = title, .language = language}),
+                    FileKind::output, language);
+}
 
 }  // namespace
 
@@ -115,8 +123,7 @@ void ExportDialog::save() {
     // The folder that is offered need not be there yet.
     QDir().mkpath(QFileInfo(file).absolutePath());
     if (form_->currentIndex() == page) return writePage(file);
-    if (!write(file))
-        return tell(workspace_.say({"%1 could not be written.", "无法写入 %1。"}).arg(file));
+    if (const SaveResult saved = write(file); !saved) return tell(saved.error());
     Q_EMIT written(file);
     close();
 }
@@ -130,25 +137,24 @@ void ExportDialog::writePage(const QString& file) {
     tell(workspace_.say({"Making the page …", "正在生成网页……"}));
     const QPointer<ExportDialog> alive(this);
     workspace_.engine().post(
-        [make = sources_.page, file](const JobControl&) {
-            const std::string text = make();
-            QFile out(file);
-            const auto size = static_cast<qint64>(text.size());
-            return out.open(QIODevice::WriteOnly) && out.write(text.data(), size) == size;
+        [make = sources_.page, file, language = workspace_.language()](const JobControl&) {
+            return saveFile(file, make(), FileKind::output, language);
         },
-        [alive, file](bool good) {
-            if (alive.isNull()) return;
-            if (!good)
-                return alive->tell(
-                    alive->workspace_.say({"%1 could not be written.", "无法写入 %1。"}).arg(file));
+        [alive, workspace = &workspace_, file](const SaveResult& saved) {
+            if (alive.isNull()) {
+                if (!saved) Q_EMIT workspace->failed(saved.error());
+                return;
+            }
+            if (!saved) return alive->tell(saved.error());
             Q_EMIT alive->written(file);
             alive->close();
         });
 }
 
-bool ExportDialog::write(const QString& file) {
+SaveResult ExportDialog::write(const QString& file) {
     const double scale = form_->currentIndex() == fine_png ? 2 : 1;
-    if (what_->currentIndex() == whole_window) return sources_.whole(scale).save(file);
+    if (what_->currentIndex() == whole_window)
+        return saveImage(file, sources_.whole(scale), workspace_.language());
     const sim::scene::Size size{static_cast<double>(world_.width()),
                                 static_cast<double>(world_.height())};
     // What is hidden has no size of its own.
@@ -164,16 +170,6 @@ bool ExportDialog::write(const QString& file) {
             ? world_.disk().list()
             : shown(world_.stage(), [&] { return stagePicture(workspace_, size); });
     return writePicture(list, file, scale, fromQt(sources_.title), workspace_.language());
-}
-
-bool writePicture(const sim::scene::DrawList& list, const QString& file, double scale,
-                  const std::string& title, const std::string& language) {
-    if (!file.endsWith(u".svg"_s)) return picture(list, scale).save(file);
-    const std::string text = sim::to_svg(list, {.title = title, .language = language});
-    QFile out(file);
-    return out.open(QIODevice::WriteOnly) &&
-           out.write(text.data(), static_cast<qint64>(text.size())) ==
-               static_cast<qint64>(text.size());
 }
 
 }  // namespace brokerscope::gui

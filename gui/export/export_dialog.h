@@ -2,6 +2,7 @@
 // What is on the screen as a file: a PNG, finer if wanted, an SVG whose text stays text, or a page
 // that plays the whole run, or the lesson, in any browser.
 
+#include "gui/engine/save_file.h"
 #include "gui/engine/workspace.h"
 #include "gui/panels/world_panel.h"
 
@@ -36,7 +37,7 @@ Q_SIGNALS:
 private:
     void propose();
     void save();
-    bool write(const QString& file);
+    SaveResult write(const QString& file);
     void writePage(const QString& file);
     void tell(const QString& complaint);
 
@@ -48,10 +49,5 @@ private:
     QLineEdit* file_;
     QLabel* complaint_;
 };
-
-/// Writes a picture as the file's name says: `.svg`, or else a raster at `scale`. False: it could
-/// not be written.
-bool writePicture(const sim::scene::DrawList& list, const QString& file, double scale,
-                  const std::string& title, const std::string& language);
 
 }  // namespace brokerscope::gui

@@ -1,12 +1,26 @@
 #include "gui/export/film.h"
 
+#include "gui/engine/save_file.h"
+
+#include <QFile>
 #include <QFileInfo>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QStandardPaths>
 
 namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+QString shellWord(QString word) {
+    static const QRegularExpression special(u"[^A-Za-z0-9_./%=-]"_s);
+    if (!word.contains(special)) return word;
+    return u"'%1'"_s.arg(word.replace(u'\'', uR"('\'')"_s));
+}
+
+}  // namespace
 
 Film::Film(Workspace& workspace, std::function<QImage()> frame, QObject* parent)
     : QObject(parent), workspace_(workspace), frame_(std::move(frame)) {
@@ -28,17 +42,27 @@ Film::~Film() {
 }
 
 void Film::make(const QString& file, Stretch stretch) {
-    file_ = file;
-    stretch_ = stretch;
     const QFileInfo info(file);
-    folder_ = QDir(info.absoluteDir().filePath(info.completeBaseName() + u"-frames"_s));
-    if (folder_.exists() || !folder_.mkpath(u"."_s)) {
-        Q_EMIT failed(workspace_
-                          .say({"The folder %1 is there already, or cannot be made.",
-                                "文件夹 %1 已存在，或无法创建。"})
-                          .arg(folder_.path()));
+    file_ = info.absoluteFilePath();
+    stretch_ = stretch;
+    if (const SaveResult allowed = checkReplaceable(file_, FileKind::output, workspace_.language());
+        !allowed) {
+        Q_EMIT failed(allowed.error());
         return;
     }
+    // The folder is deleted afterwards, so it must be a new one.
+    const QString stem = info.absoluteDir().filePath(info.completeBaseName() + u"-frames"_s);
+    QString folder = stem;
+    for (int number = 2; QFileInfo::exists(folder); ++number) folder = stem + u"-%1"_s.arg(number);
+    if (!QDir().mkdir(folder)) {
+        Q_EMIT failed(
+            workspace_
+                .say({"Could not create the folder %1 for the frames. Choose another location.",
+                      "无法创建存放帧的文件夹 %1，请换一个位置。"})
+                .arg(folder));
+        return;
+    }
+    folder_ = QDir(folder);
     Playback& playback = *workspace_.playback();
     before_ = playback.position();
     frames_ = 0;
@@ -71,49 +95,64 @@ void Film::rest() {
     if (Playback* playback = workspace_.playback()) playback->seek(before_);
 }
 
+QString Film::encodedName() const { return u"./video."_s + QFileInfo(file_).suffix(); }
+
+/// Paths are relative to the folder of frames: ffmpeg gives `%`, `:` and a leading `-` a meaning.
 QStringList Film::arguments() const {
-    QStringList all{u"-y"_s, u"-framerate"_s, QString::number(frames_a_second), u"-i"_s,
-                    folder_.filePath(u"%05d.png"_s)};
+    QStringList all{
+        u"-y"_s, u"-loglevel"_s, u"error"_s, u"-framerate"_s, QString::number(frames_a_second),
+        u"-i"_s, u"%05d.png"_s};
     // A palette of its own keeps letters sharp in a GIF; a video wants even sides.
     if (file_.endsWith(u".gif"_s, Qt::CaseInsensitive))
         all << u"-vf"_s << u"split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none"_s;
     else
         all << u"-vf"_s << u"pad=ceil(iw/2)*2:ceil(ih/2)*2"_s << u"-pix_fmt"_s << u"yuv420p"_s;
-    return all << file_;
+    return all << encodedName();
 }
 
 void Film::join() {
     const QString program = QStandardPaths::findExecutable(u"ffmpeg"_s);
     if (program.isEmpty()) {
-        QString command = u"ffmpeg"_s;
-        for (const QString& word : arguments()) {
-            const bool plain = !word.contains(u' ') && !word.contains(u'[') && !word.contains(u'(');
-            command += plain ? u' ' + word : u" '"_s + word + u'\'';
-        }
-        Q_EMIT framesLeft(folder_.path(), command);
+        QStringList words;
+        for (const QString& word : arguments()) words << shellWord(word);
+        Q_EMIT framesLeft(folder_.path(), u"cd %1 && ffmpeg %2 && mv %3 %4"_s.arg(
+                                              shellWord(folder_.path()), words.join(u' '),
+                                              shellWord(encodedName()), shellWord(file_)));
         return;
     }
     ffmpeg_ = new QProcess(this);
-    const auto end = [this](bool good) {
-        if (ffmpeg_ == nullptr) return;
-        const QString said =
-            QString::fromLocal8Bit(ffmpeg_->readAllStandardError()).trimmed().section(u'\n', -1);
-        ffmpeg_->deleteLater();
-        ffmpeg_ = nullptr;
-        folder_.removeRecursively();
-        if (good)
-            Q_EMIT written(file_);
-        else
-            Q_EMIT failed(
-                workspace_.say({"ffmpeg made no film: %1", "ffmpeg 未能生成影片：%1"}).arg(said));
-    };
-    connect(ffmpeg_, &QProcess::finished, this, [end](int code, QProcess::ExitStatus status) {
-        end(code == 0 && status == QProcess::NormalExit);
+    ffmpeg_->setWorkingDirectory(folder_.path());
+    connect(ffmpeg_, &QProcess::finished, this, [this](int code, QProcess::ExitStatus status) {
+        finish(code == 0 && status == QProcess::NormalExit);
     });
-    connect(ffmpeg_, &QProcess::errorOccurred, this, [end](QProcess::ProcessError error) {
-        if (error == QProcess::FailedToStart) end(false);
+    connect(ffmpeg_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+        if (error == QProcess::FailedToStart) finish(false);
     });
     ffmpeg_->start(program, arguments());
+}
+
+void Film::finish(bool encoded) {
+    if (ffmpeg_ == nullptr) return;
+    QString reason =
+        QString::fromLocal8Bit(ffmpeg_->readAllStandardError()).trimmed().section(u'\n', -1);
+    if (reason.isEmpty()) reason = ffmpeg_->errorString();
+    ffmpeg_->deleteLater();
+    ffmpeg_ = nullptr;
+
+    QFile video(folder_.filePath(encodedName()));
+    const QByteArray bytes =
+        encoded && video.open(QIODevice::ReadOnly) ? video.readAll() : QByteArray();
+    SaveResult saved = std::unexpected(
+        workspace_.say({"ffmpeg failed: %1", "ffmpeg 未能生成影片：%1"}).arg(reason));
+    if (!bytes.isEmpty() && bytes.size() == video.size())
+        saved = saveFile(file_, bytes, FileKind::output, workspace_.language());
+    if (!saved) {
+        Q_EMIT failed(workspace_.say({"%1\nThe frames were kept in %2.", "%1\n各帧保留在 %2。"})
+                          .arg(saved.error(), folder_.path()));
+        return;
+    }
+    folder_.removeRecursively();
+    Q_EMIT written(file_);
 }
 
 }  // namespace brokerscope::gui

@@ -1,8 +1,9 @@
 #pragma once
 // A stretch of the run as a film, drawn frame by frame as the window plays it.
 //
-// ffmpeg makes the file: an animated GIF or a video, as the file's name says. Without ffmpeg the
-// frames stay in a folder beside the file, and the command that makes the film of them is told.
+// ffmpeg encodes an animated GIF or a video, depending on the file's extension. It works inside the
+// folder of frames, so it never sees the user's file name and never touches an existing file. If
+// ffmpeg is missing or fails, the frames are kept.
 
 #include "gui/engine/workspace.h"
 
@@ -46,7 +47,9 @@ Q_SIGNALS:
 private:
     void drawOne();
     void join();
+    void finish(bool encoded);
     void rest();
+    QString encodedName() const;
     QStringList arguments() const;
 
     Workspace& workspace_;

@@ -1,5 +1,6 @@
 #include "gui/lesson/lesson_panel.h"
 
+#include "gui/engine/save_file.h"
 #include "gui/lesson/glossary_page.h"
 #include "sim/lesson/play/practice.h"
 #include "sim/session/library.h"
@@ -7,7 +8,6 @@
 #include <QDir>
 #include <QEvent>
 #include <QFile>
-#include <QSaveFile>
 #include <QScopedValueRollback>
 #include <QVBoxLayout>
 
@@ -26,6 +26,14 @@ constexpr double slow_pace = 1.0 / 3;
 
 QString progressFile() { return settingsFolder() + QStringLiteral("/progress.json"); }
 
+/// Renames the progress file to an unused name. Returns that name, or nothing on failure.
+QString moveProgressAside() {
+    QString backup = progressFile() + QStringLiteral(".bak");
+    for (int number = 2; QFile::exists(backup); ++number)
+        backup = progressFile() + QStringLiteral(".bak%1").arg(number);
+    return QFile::rename(progressFile(), backup) ? backup : QString();
+}
+
 Position positionOf(const lesson::Stop& stop) { return {stop.event, stop.time}; }
 
 double factorOf(lesson::Pace pace) {
@@ -43,9 +51,12 @@ LessonPanel::LessonPanel(Workspace& workspace, QWidget* parent)
     : QWidget(parent), workspace_(workspace) {
     setObjectName(QStringLiteral("lesson"));
     QFile file(progressFile());
+    progress_unreadable_ = file.exists();
     if (file.open(QIODevice::ReadOnly))
-        if (auto kept = lesson::Progress::from_json(file.readAll().toStdString()))
+        if (auto kept = lesson::Progress::from_json(file.readAll().toStdString())) {
             progress_ = std::move(*kept);
+            progress_unreadable_ = false;
+        }
 
     view_ = new LessonView(workspace_, library().glossary, this);
     auto* column = new QVBoxLayout(this);
@@ -136,12 +147,32 @@ void LessonPanel::useOwn(const QString& path) {
     *library_ = std::move(read);
 }
 
-void LessonPanel::saveProgress() const {
+void LessonPanel::saveProgress() {
+    // Queued, because the change of step that follows clears the current message.
+    const auto report = [this](const QString& message) {
+        QMetaObject::invokeMethod(
+            this, [this, message] { Q_EMIT failed(message); }, Qt::QueuedConnection);
+    };
     QDir().mkpath(settingsFolder());
-    QSaveFile file(progressFile());
-    if (!file.open(QIODevice::WriteOnly)) return;
-    file.write(QByteArray::fromStdString(progress_.to_json()));
-    file.commit();
+    // A file that is damaged or comes from a newer version may still hold a student's answers.
+    if (progress_unreadable_) {
+        const QString backup = moveProgressAside();
+        if (!backup.isEmpty())
+            report(workspace_
+                       .say({"Your saved progress could not be read. The file was kept as %1.",
+                             "无法读取已保存的进度，原文件保留为 %1。"})
+                       .arg(backup));
+        progress_unreadable_ = QFile::exists(progressFile());
+    }
+    const bool saved = !progress_unreadable_ && saveFile(progressFile(), progress_.to_json(),
+                                                         FileKind::output, workspace_.language());
+    if (!saved && !progress_failure_shown_)
+        report(workspace_
+                   .say({"Your progress could not be saved to %1. Check its permissions and the "
+                         "free disk space.",
+                         "无法把进度保存到 %1，请检查权限和磁盘空间。"})
+                   .arg(progressFile()));
+    progress_failure_shown_ = !saved;
 }
 
 void LessonPanel::eraseProgress() {
@@ -168,6 +199,7 @@ void LessonPanel::open(const std::string& name) {
     close();
     name_ = name;
     practising_ = false;
+    progress_failure_shown_ = false;
     prepare([one = *wanted](const JobControl& control) {
         return lesson::prepare(one, {}, control.asker());
     });

@@ -151,13 +151,15 @@ private:
     void stopExploring();
     /// The challenge's run again, with the settings that are chosen.
     void changeSettings();
-    void saveProgress() const;
+    void saveProgress();
     /// Is it one of the lesson's own runs, and not a branch of the person's?
     bool branchIsLessons(const lesson::Target& target) const;
 
     Workspace& workspace_;
     std::unique_ptr<lesson::Library> library_;
     lesson::Progress progress_;
+    bool progress_unreadable_ = false;  ///< the file exists but could not be loaded
+    bool progress_failure_shown_ = false;
     std::unique_ptr<lesson::LessonPlayer> player_;
     LessonView* view_ = nullptr;
     GlossaryPage* glossary_page_ = nullptr;

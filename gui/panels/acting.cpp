@@ -1,5 +1,6 @@
 #include "gui/panels/acting.h"
 
+#include "gui/engine/save_file.h"
 #include "gui/panels/drag_bin.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
@@ -10,7 +11,6 @@
 #include <QLabel>
 #include <QLineF>
 #include <QMenu>
-#include <QSaveFile>
 #include <QVBoxLayout>
 #include <QWidgetAction>
 
@@ -34,6 +34,20 @@ const ActChoice* choiceOf(const Act& act, const std::string& id) {
     if (id.empty()) return &act.choices.front();
     const auto at = std::ranges::find(act.choices, id, &ActChoice::id);
     return at == act.choices.end() ? nullptr : &*at;
+}
+
+/// Saves a run with real clients as a trace, and any other run as a scenario.
+SaveResult saveRun(const sim::Recording& run, const QString& file, std::string_view language) {
+    if (run.was_served()) {
+        if (SaveResult allowed = checkReplaceable(file, FileKind::trace, language); !allowed)
+            return allowed;
+        if (const auto saved = run.save_served(fromQt(file)); !saved)
+            return std::unexpected(toQt(saved.error()));
+        return {};
+    }
+    // The file name becomes the title, to tell it apart from the original scenario.
+    const std::string name = fromQt(QFileInfo(file).completeBaseName());
+    return saveFile(file, run.save({{{"en", name}, {"zh", name}}}), FileKind::scenario, language);
 }
 
 /// An entry of a menu that cannot be chosen, with the reason below its name.
@@ -430,25 +444,9 @@ void Acting::endDrag() {
 
 bool Acting::save(const QString& file) {
     if (!workspace_.isOpen()) return false;
-    if (workspace_.recording().was_served()) {
-        const auto saved = workspace_.recording().save_served(fromQt(file));
-        Q_EMIT told(
-            saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(file) : toQt(saved.error()),
-            {});
-        return saved.has_value();
-    }
-    QSaveFile out(file);
-    // Called as its file, so that it is not taken for the story that it came from.
-    const std::string name = fromQt(QFileInfo(file).completeBaseName());
-    const QByteArray text =
-        QByteArray::fromStdString(workspace_.recording().save({{{"en", name}, {"zh", name}}}));
-    const bool saved =
-        out.open(QIODevice::WriteOnly) && out.write(text) == text.size() && out.commit();
-    Q_EMIT told(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(file)
-                      : workspace_.say({"%1 cannot be written: %2", "无法写入 %1：%2"})
-                            .arg(file, out.errorString()),
-                {});
-    return saved;
+    const SaveResult saved = saveRun(workspace_.recording(), file, workspace_.language());
+    Q_EMIT told(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(file) : saved.error(), {});
+    return saved.has_value();
 }
 
 void Acting::askWhereToSave() {

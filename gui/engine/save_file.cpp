@@ -1,0 +1,81 @@
+#include "gui/engine/save_file.h"
+
+#include "gui/engine/text.h"
+#include "sim/judge/trace/trace_file.h"
+#include "sim/judge/trace/whole_file.h"
+#include "sim/scenario/load.h"
+
+#include <QBuffer>
+#include <QFile>
+#include <QFileInfo>
+
+#include <span>
+
+namespace brokerscope::gui {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 scenario_bytes_max = qint64{16} << 20;
+
+/// The kind of the existing file at `path`.
+FileKind kindOnDisk(const QString& path) {
+    const QFileInfo info(path);
+    // Reading from a pipe or a terminal would block.
+    if (!info.isFile() || info.size() == 0) return FileKind::output;
+    if (sim::is_trace_file(fromQt(path))) return FileKind::trace;
+    QFile file(path);
+    if (info.size() > scenario_bytes_max || !file.open(QIODevice::ReadOnly))
+        return FileKind::output;
+    const QByteArray text = file.readAll();
+    // A scenario can have any file name. One that does not load is recognized by its extension.
+    const QString suffix = info.suffix().toLower();
+    if (suffix != u"yaml"_s && suffix != u"yml"_s &&
+        !sim::scenario::load(text.toStdString(), fromQt(path), {}))
+        return FileKind::output;
+    return text.startsWith("lesson:") || text.contains("\nlesson:") ? FileKind::lesson
+                                                                    : FileKind::scenario;
+}
+
+}  // namespace
+
+SaveResult checkReplaceable(const QString& path, FileKind kind, std::string_view language) {
+    const FileKind existing = kindOnDisk(path);
+    if (existing == FileKind::output || existing == kind) return {};
+    sim::scene::Bilingual why{"Not saved: %1 contains a scenario. Choose another file name.",
+                              "未保存：%1 是场景文件，请换一个文件名。"};
+    if (existing == FileKind::lesson)
+        why = {"Not saved: %1 contains a lesson. Choose another file name.",
+               "未保存：%1 是课程文件，请换一个文件名。"};
+    if (existing == FileKind::trace)
+        why = {"Not saved: %1 contains a trace. Choose another file name.",
+               "未保存：%1 是轨迹文件，请换一个文件名。"};
+    return std::unexpected(toQt(why, language).arg(path));
+}
+
+SaveResult saveFile(const QString& path, QByteArrayView bytes, FileKind kind,
+                    std::string_view language) {
+    if (SaveResult allowed = checkReplaceable(path, kind, language); !allowed) return allowed;
+    sim::WholeFile file(fromQt(path));
+    file.write(std::as_bytes(std::span(bytes.data(), static_cast<std::size_t>(bytes.size()))));
+    const auto finished = file.finish();
+    if (finished) return {};
+    return std::unexpected(
+        toQt({"Not saved: %1", "未保存：%1"}, language).arg(toQt(finished.error())));
+}
+
+SaveResult saveImage(const QString& path, const QImage& image, std::string_view language) {
+    QBuffer encoded;
+    const QByteArray format = QFileInfo(path).suffix().toLower().toUtf8();
+    if (format.isEmpty() || !encoded.open(QIODevice::WriteOnly) ||
+        !image.save(&encoded, format.constData()))
+        return std::unexpected(
+            toQt({"Not saved: the extension of %1 is not a supported image format. Use .png.",
+                  "未保存：不支持 %1 的图片格式，请使用 .png。"},
+                 language)
+                .arg(path));
+    return saveFile(path, encoded.data(), FileKind::output, language);
+}
+
+}  // namespace brokerscope::gui
