@@ -6,6 +6,7 @@
 #include "gui/canvas/canvas.h"
 #include "gui/canvas/painter.h"
 #include "gui/engine/text.h"
+#include "gui/engine/truncated.h"
 #include "gui/home/start_page.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/lesson/teacher_window.h"
@@ -17,6 +18,7 @@
 #include "gui/panels/serve_bar.h"
 #include "gui/panels/top_bar.h"
 #include "gui/panels/verdict_panel.h"
+#include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 #include "sim/lesson/lint/sight.h"
 
@@ -42,6 +44,22 @@ namespace {
 
 constexpr int side_width = 40 * grid;
 constexpr int bottom_height = 36 * grid;
+
+/// A banner that stays visible for as long as a truncated trace is open.
+QLabel* truncationBanner(Workspace& workspace, QWidget* parent) {
+    QLabel* banner = plainLabel(parent);
+    banner->setObjectName(u"truncated"_s);
+    banner->setWordWrap(true);
+    banner->setMargin(2 * grid);
+    banner->hide();
+    const auto refresh = [banner, &workspace] {
+        banner->setText(workspace.say(truncated_notice));
+        banner->setVisible(workspace.isOpen() && isTruncated(workspace.recording()));
+    };
+    for (const auto signal : {&Workspace::branchesChanged, &Workspace::languageChanged})
+        QObject::connect(&workspace, signal, banner, refresh);
+    return banner;
+}
 
 QFrame* hairline(QWidget* parent) {
     auto* line = new QFrame(parent);
@@ -155,6 +173,7 @@ void MainWindow::layOut() {
     auto* upper_rows = new QVBoxLayout(upper);
     upper_rows->setContentsMargins(0, 0, 0, 0);
     upper_rows->setSpacing(0);
+    upper_rows->addWidget(truncationBanner(workspace_, upper));
     upper_rows->addWidget(across_, 1);
     upper_rows->addWidget(lesson_);
     upper_rows->addWidget(hairline(upper));

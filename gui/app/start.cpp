@@ -7,6 +7,7 @@
 #include "gui/app/ui_dump.h"
 #include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
+#include "gui/engine/truncated.h"
 #include "gui/panels/dialogs.h"
 
 #include <QApplication>
@@ -81,6 +82,7 @@ void Start::openFile() {
     openTrace(window_.workspace(), options_.what, [this] {
         Workspace& workspace = window_.workspace();
         window_.revealAll();
+        if (!showsResults(workspace)) return;
         const trace::EventId first = firstViolation(workspace.recording().report());
         if (options_.at.isEmpty() && first != trace::no_event) workspace.playback()->seek(first);
     });

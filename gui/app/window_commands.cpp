@@ -2,6 +2,7 @@
 
 #include "gui/app/main_window.h"
 #include "gui/app/script.h"
+#include "gui/engine/truncated.h"
 #include "gui/export/export_dialog.h"
 #include "gui/export/film_dialog.h"
 #include "gui/lesson/lesson_panel.h"
@@ -228,7 +229,8 @@ void MainWindow::addFileCommands() {
         [save_as] { save_as(false); }, {.enabled = [this] { return open(); }});
     add(file, u"webPage"_s, {"Save as a web page…", "保存为网页…"},
         {Qt::CTRL | Qt::SHIFT | Qt::Key_E}, [save_as] { save_as(true); },
-        {.enabled = [this] { return open(); }});
+        // The page would present a truncated trace as a complete run.
+        {.enabled = [this] { return open() && !isTruncated(workspace_.recording()); }});
     add(file, u"film"_s, {"Film a stretch…", "录制一段影片…"}, {},
         [this] {
             auto* dialog = new FilmDialog(workspace_, *world_, openTitle(), this);

@@ -1,5 +1,6 @@
 #include "gui/models/verdict_model.h"
 
+#include "gui/engine/truncated.h"
 #include "sim/tell/scene/timeline.h"
 
 #include <algorithm>
@@ -52,13 +53,14 @@ VerdictModel::~VerdictModel() = default;
 
 QString VerdictModel::sentence() const {
     if (!workspace_.isOpen() || !workspace_.revealsAll()) return {};
+    if (isTruncated(workspace_.recording())) return workspace_.say(truncated_notice);
     return workspace_.say(wordsOf(workspace_.recording().report().verdict));
 }
 
 void VerdictModel::reset() {
     beginResetModel();
     rows_.clear();
-    if (workspace_.isOpen() && workspace_.revealsAll()) {
+    if (showsResults(workspace_)) {
         const sim::Report& report = workspace_.recording().report();
         for (const sim::CheckRow& check : report.checks) addCheck(check);
         for (const sim::FigureRow& figure : report.figures) {

@@ -1,5 +1,6 @@
 #include "gui/panels/promises_page.h"
 
+#include "gui/engine/truncated.h"
 #include "gui/widgets/format.h"
 #include "gui/widgets/style.h"
 #include "sim/judge/guarantee/promises.h"
@@ -134,7 +135,7 @@ QString PromisesPage::promises() const {
 
 QString PromisesPage::price() const {
     // A run's figures tell how it went on: only once they may be seen.
-    if (!workspace_.revealsAll()) return {};
+    if (!showsResults(workspace_)) return {};
     const auto& metrics = workspace_.recording().report().metrics;
     const auto time = [&](const char* name) {
         const auto at = metrics.find(name);

@@ -2,6 +2,7 @@
 
 #include "gui/canvas/painter.h"
 #include "gui/engine/text.h"
+#include "gui/engine/truncated.h"
 #include "gui/panels/commands.h"
 #include "gui/widgets/icons.h"
 #include "gui/widgets/style.h"
@@ -248,7 +249,7 @@ void TimelinePanel::collectMarks() {
                               .word = std::move(word),
                               .branch = current});
     }
-    if (workspace_.revealsAll() && !seen.violations) seen.violations = violations(current);
+    if (showsResults(workspace_) && !seen.violations) seen.violations = violations(current);
 }
 
 /// Checks that do not hold, at what shows it.

@@ -1,6 +1,7 @@
 #include "gui/panels/verdict_panel.h"
 
 #include "gui/engine/text.h"
+#include "gui/engine/truncated.h"
 #include "gui/models/verdict_model.h"
 #include "gui/panels/story_html.h"
 #include "gui/widgets/style.h"
@@ -113,8 +114,11 @@ void VerdictPanel::showVerdict() {
     pages_->setCurrentIndex(open ? 1 : 0);
     reveal_->setVisible(workspace_.isOpen());
     sentence_->setText(open ? model_->sentence() : QString());
-    if (open && (!explanation_ || explained_in_ != workspace_.language())) explain(check_);
-    if (!open) {
+    if (showsResults(workspace_)) {
+        if (!explanation_ || explained_in_ != workspace_.language()) explain(check_);
+    } else {
+        if (job_ != 0) workspace_.engine().cancel(job_);
+        job_ = 0;
         explanation_.reset();
         check_.clear();
         story_->clear();
@@ -132,7 +136,7 @@ void VerdictPanel::press(const QModelIndex& index) {
 }
 
 void VerdictPanel::explain(const std::string& check) {
-    if (!workspace_.isOpen() || !workspace_.revealsAll()) return;
+    if (!showsResults(workspace_)) return;
     if (job_ != 0) workspace_.engine().cancel(job_);
     check_ = check;
     explained_in_ = workspace_.language();

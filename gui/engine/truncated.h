@@ -1,0 +1,24 @@
+#pragma once
+// A truncated or damaged trace file can be viewed up to the damage, but the GUI draws no conclusion
+// from it: no verdict, explanation, violation marks or metrics of the whole run.
+
+#include "gui/engine/workspace.h"
+#include "sim/judge/trace/trace_file.h"
+
+namespace brokerscope::gui {
+
+inline bool isTruncated(const sim::Recording& recording) {
+    return recording.file() != nullptr && recording.file()->damage.has_value();
+}
+
+/// Whether anything from the open run's report may be shown now.
+inline bool showsResults(const Workspace& workspace) {
+    return workspace.isOpen() && workspace.revealsAll() && !isTruncated(workspace.recording());
+}
+
+inline constexpr sim::scene::Bilingual truncated_notice{
+    "This trace file is truncated or damaged. Only its first part is shown, and there is no "
+    "verdict.",
+    "轨迹文件不完整或已损坏：只显示开头部分，不给出结论。"};
+
+}  // namespace brokerscope::gui
