@@ -5,6 +5,7 @@
 #include "gui/app/opener.h"
 #include "gui/canvas/canvas.h"
 #include "gui/canvas/painter.h"
+#include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
 #include "gui/engine/truncated.h"
 #include "gui/home/start_page.h"
@@ -233,7 +234,8 @@ void MainWindow::retranslate() {
         world_->setTitles(lesson_->titleOf(false), lesson_->titleOf(true));
     const QString title = openTitle();
     if (lesson_->active()) top_->setTitle(title);
-    setWindowTitle(title.isEmpty() ? u"Brokerscope"_s : title + u" — Brokerscope"_s);
+    setWindowTitle(title.isEmpty() ? u"Brokerscope"_s
+                                   : literalWindowTitle(title) + u" — Brokerscope"_s);
     commands_.refresh();
 }
 

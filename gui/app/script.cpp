@@ -3,6 +3,7 @@
 #include "gui/app/main_window.h"
 #include "gui/app/options.h"
 #include "gui/app/ui_dump.h"
+#include "gui/engine/literal_text.h"
 #include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
 #include "gui/lesson/lesson_panel.h"
@@ -233,7 +234,9 @@ QString Script::choose(const QString& entry) {
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     if (menu == nullptr) return u"no menu is open"_s;
     for (QAction* action : menu->actions()) {
-        if (action->objectName() != entry && action->text() != entry) continue;
+        if (action->objectName() != entry && action->text() != entry &&
+            action->text() != literalMenuText(entry))
+            continue;
         if (!action->isEnabled()) return u"%1 cannot be chosen"_s.arg(entry);
         input_.click(*menu, menu->actionGeometry(action).center());
         return {};

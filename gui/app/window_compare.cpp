@@ -1,6 +1,7 @@
 // Two runs side by side in the window.
 
 #include "gui/app/main_window.h"
+#include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/comparison.h"
@@ -57,7 +58,7 @@ void MainWindow::compare() {
     menu->setObjectName(u"compareMenu"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const auto entry = [&](const QString& text, const QString& id, auto choose) {
-        QAction* action = menu->addAction(text);
+        QAction* action = menu->addAction(literalMenuText(text));
         action->setObjectName(id);
         connect(action, &QAction::triggered, this, choose);
     };

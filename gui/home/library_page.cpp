@@ -2,6 +2,7 @@
 
 #include "gui/widgets/card_button.h"
 #include "gui/widgets/choice_box.h"
+#include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
@@ -225,7 +226,7 @@ void LibraryPage::fill() {
             if (!group.empty()) ++row;
             group = card.group;
             column = 0;
-            auto* name = new QLabel(groupName(group, workspace_.language()), page);
+            auto* name = plainLabel(page, groupName(group, workspace_.language()));
             name->setObjectName(QStringLiteral("heading"));
             name->setContentsMargins(0, row == 0 ? 0 : 2 * grid, 0, 0);
             cells->addWidget(name, row++, 0, 1, columns_);

@@ -4,6 +4,7 @@
 #include "gui/home/lesson_row.h"
 #include "gui/home/library_page.h"
 #include "gui/widgets/card_button.h"
+#include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 
 #include <QApplication>
@@ -250,7 +251,7 @@ QWidget* StartPage::makeCourse() {
     connect(back, &QToolButton::clicked, this, &StartPage::showStartPage);
     top->addWidget(back);
     const QString name = toQt(library_.course.title.in(language));
-    auto* title = new QLabel(name.isEmpty() ? workspace_.say({"Course", "课程"}) : name, inside);
+    auto* title = plainLabel(inside, name.isEmpty() ? workspace_.say({"Course", "课程"}) : name);
     title->setObjectName(QStringLiteral("heading"));
     top->addWidget(title);
     top->addStretch();

@@ -29,6 +29,7 @@ AnswerButton::AnswerButton(int number, bool several, QWidget* parent)
 void AnswerButton::setLook(Look look) {
     look_ = std::move(look);
     setText(look_.text);
+    setShortcut({});  // setText takes an `&` in the answer as a mnemonic
     setAccessibleName(QStringLiteral("%1: %2").arg(number_).arg(look_.text));
     setAccessibleDescription(look_.spoken);
     setEnabled(!look_.told);

@@ -45,7 +45,7 @@ void GlossaryPage::refresh() {
                           toQt(term.id).contains(wanted, Qt::CaseInsensitive);
         if (!fits) continue;
         html += QStringLiteral("<p><a name=\"%1\"></a><b>%2</b><br>%3</p>")
-                    .arg(toQt(term.id), name.toHtmlEscaped(), text.toHtmlEscaped());
+                    .arg(toQt(term.id).toHtmlEscaped(), name.toHtmlEscaped(), text.toHtmlEscaped());
     }
     page_->setHtml(html);
 }

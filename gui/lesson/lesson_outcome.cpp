@@ -1,5 +1,6 @@
 // The parts of a lesson's view that are told afterwards: outcome, figures, verdicts, the end.
 
+#include "gui/engine/literal_text.h"
 #include "gui/lesson/answer_button.h"
 #include "gui/lesson/lesson_view.h"
 #include "gui/lesson/setting_boxes.h"
@@ -41,7 +42,8 @@ QString entityName(const QString& entity, const Workspace& workspace) {
 QString pointedAt(const Screen& screen, const Workspace& workspace) {
     const bool nodes =
         !screen.right_points.empty() && screen.right_points.front().starts_with("node:");
-    return entityName(toQt(nodes ? sim::node_under(screen.pointed) : screen.pointed), workspace);
+    return entityName(toQt(nodes ? sim::node_under(screen.pointed) : screen.pointed), workspace)
+        .toHtmlEscaped();
 }
 
 QString coloured(const QString& text, QColor colour) {
@@ -57,7 +59,7 @@ QString rightOf(const Screen& screen, const Workspace& workspace) {
     for (const std::string& point : screen.right_points) {
         if (point.starts_with("record:") && !right.isEmpty()) break;
         right += (right.isEmpty() ? QString() : QStringLiteral(", ")) +
-                 entityName(toQt(point), workspace);
+                 entityName(toQt(point), workspace).toHtmlEscaped();
     }
     return right;
 }
@@ -71,10 +73,12 @@ QString LessonView::tableOf(const Screen& screen) const {
                         .arg(cell.arg(say({"before", "原来"})), cell.arg(say({"now", "现在"})));
     for (const sim::lesson::FigureRow& row : screen.figures) {
         if (row.line != screen.figures.front().line) break;
-        lines += QStringLiteral("<tr><td>%1</td><td>&nbsp;&nbsp;%2</td>%3%4%5</tr>")
-                     .arg(toQt(row.line).toHtmlEscaped(), toQt(row.name).toHtmlEscaped(),
-                          cell.arg(toQt(row.first)), cell.arg(toQt(row.second)),
-                          cell.arg(QStringLiteral("<b>%1</b>").arg(toQt(row.factor))));
+        lines +=
+            QStringLiteral("<tr><td>%1</td><td>&nbsp;&nbsp;%2</td>%3%4%5</tr>")
+                .arg(toQt(row.line).toHtmlEscaped(), toQt(row.name).toHtmlEscaped(),
+                     cell.arg(toQt(row.first).toHtmlEscaped()),
+                     cell.arg(toQt(row.second).toHtmlEscaped()),
+                     cell.arg(QStringLiteral("<b>%1</b>").arg(toQt(row.factor).toHtmlEscaped())));
     }
     return QStringLiteral("<table cellpadding=0>%1</table>").arg(lines);
 }
@@ -97,7 +101,7 @@ void LessonView::showOutcome(const Screen& screen) {
         text = say({"You said %1.", "你答 %1。"}).arg(*screen.number);
     if (screen.phase == Phase::going && !screen.pointed.empty())
         text = say({"You pointed at %1.", "你点了 %1。"})
-                   .arg(entityName(toQt(screen.pointed), workspace_));
+                   .arg(entityName(toQt(screen.pointed), workspace_).toHtmlEscaped());
     const QString right = screen.phase == Phase::told ? rightOf(screen, workspace_) : QString();
     if (!right.isEmpty() && !screen.right) text = say({"It is %1.", "是 %1。"}).arg(right);
     if (screen.phase == Phase::told && screen.right) {
@@ -133,8 +137,8 @@ void LessonView::showOutcome(const Screen& screen) {
     const QString cell = QStringLiteral("<td align=right>&nbsp;&nbsp;%1</td>");
     for (const sim::lesson::FigureRow& row : screen.figures) {
         names += cell.arg(toQt(row.name).toHtmlEscaped());
-        first += cell.arg(toQt(row.first));
-        second += cell.arg(QStringLiteral("<b>%1</b>").arg(toQt(row.second)));
+        first += cell.arg(toQt(row.first).toHtmlEscaped());
+        second += cell.arg(QStringLiteral("<b>%1</b>").arg(toQt(row.second).toHtmlEscaped()));
     }
     QString table;
     if (!screen.figures.empty())
@@ -266,7 +270,7 @@ void LessonView::showButtons(const Screen& screen, const LessonNote& note) {
     set(course_, say({"Course", "课程目录"}), over);
     set(practise_, say({"Again, with other numbers", "换一组数据再练"}), over);
     set(next_, say({"Next lesson", "下一课"}), over && !note.next_title.isEmpty());
-    next_->setToolTip(note.next_title);
+    next_->setToolTip(literalToolTip(note.next_title));
     Bilingual on{"Go on", "继续"};
     if (screen.phase == Phase::going) on = {"Skip ahead", "跳到下一处"};
     if (screen.being_judged) on = {"Show the result", "看结果"};

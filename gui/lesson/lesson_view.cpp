@@ -263,10 +263,10 @@ QString LessonView::html(const Runs& runs) const {
     QString text;
     for (const sim::lesson::TextRun& run : runs) {
         const QString words = toQt(run.text).toHtmlEscaped();
-        text += run.term.empty()
-                    ? words
-                    : QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a>")
-                          .arg(toQt(run.term), accentOf(workspace_.theme()).name(), words);
+        text += run.term.empty() ? words
+                                 : QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a>")
+                                       .arg(toQt(run.term).toHtmlEscaped(),
+                                            accentOf(workspace_.theme()).name(), words);
     }
     return text;
 }

@@ -2,6 +2,7 @@
 
 #include "gui/engine/text.h"
 #include "gui/widgets/choice_box.h"
+#include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 
 #include <QGridLayout>
@@ -70,7 +71,7 @@ void SettingBoxes::show(const std::vector<sim::lesson::SettingChoice>& settings,
         names_.clear();
         boxes_.clear();
         for (const sim::lesson::SettingChoice& setting : settings) {
-            auto* name = new QLabel(settingName(setting.path), this);
+            auto* name = plainLabel(this, settingName(setting.path));
             auto* box = new ChoiceBox(this);
             box->setObjectName(u"set:"_s + name->text().section(u' ', -1));
             box->setAccessibleName(name->text());

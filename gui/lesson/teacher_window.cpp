@@ -1,6 +1,7 @@
 #include "gui/lesson/teacher_window.h"
 
 #include "gui/lesson/lesson_panel.h"
+#include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 
 #include <QFormLayout>
@@ -166,7 +167,7 @@ void TeacherWindow::askForHands(const PageStep* step, std::size_t number) {
         connect(box, &QSpinBox::valueChanged, this,
                 [this, number, i](int hands) { lesson_.countHands(number, i, hands); });
         hands_rows_->addRow(box,
-                            new QLabel(QStringLiteral("%1  %2").arg(i + 1).arg(answer), hands_));
+                            plainLabel(hands_, QStringLiteral("%1  %2").arg(i + 1).arg(answer)));
     }
 }
 

@@ -1,5 +1,6 @@
 #include "gui/models/events_model.h"
 
+#include "gui/engine/literal_text.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/tell/scene/timeline.h"
 #include "sim/tell/scene/visible.h"
@@ -103,7 +104,7 @@ QVariant EventsModel::data(const QModelIndex& index, int role) const {
     const trace::NameTable& names = workspace_.recording().names();
     switch (role) {
         case event_id_role: return QVariant::fromValue<qulonglong>(event.id.value);
-        case Qt::ToolTipRole: return toQt(sim::format_event(event, names));
+        case Qt::ToolTipRole: return literalToolTip(toQt(sim::format_event(event, names)));
         case Qt::DisplayRole: break;
         default: return {};
     }

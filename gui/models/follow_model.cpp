@@ -1,5 +1,6 @@
 #include "gui/models/follow_model.h"
 
+#include "gui/engine/literal_text.h"
 #include "sim/tell/scene/event_sentence.h"
 #include "sim/tell/scene/timeline.h"
 
@@ -76,7 +77,7 @@ QVariant FollowModel::data(const QModelIndex& index, int role) const {
     const Row& row = life_[static_cast<std::size_t>(index.row())];
     switch (role) {
         case event_id_role: return QVariant::fromValue<qulonglong>(row.event.value);
-        case Qt::ToolTipRole: return row.text;
+        case Qt::ToolTipRole: return literalToolTip(row.text);
         case Qt::DisplayRole: break;
         default: return {};
     }

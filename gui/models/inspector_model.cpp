@@ -1,5 +1,7 @@
 #include "gui/models/inspector_model.h"
 
+#include "gui/engine/literal_text.h"
+
 #include <utility>
 
 namespace brokerscope::gui {
@@ -98,7 +100,7 @@ QVariant InspectorModel::data(const QModelIndex& index, int role) const {
             if (fact.event == trace::no_event) return {};
             return QVariant::fromValue<qulonglong>(fact.event.value);
         case entity_role: return toQt(fact.entity);
-        case Qt::ToolTipRole: return fact.value;
+        case Qt::ToolTipRole: return literalToolTip(fact.value);
         case Qt::DisplayRole: return index.column() == 0 ? fact.name : fact.value;
         default: return {};
     }

@@ -1,5 +1,6 @@
 #include "gui/panels/acting.h"
 
+#include "gui/engine/literal_text.h"
 #include "gui/engine/save_file.h"
 #include "gui/panels/drag_bin.h"
 #include "gui/widgets/plain_label.h"
@@ -66,7 +67,7 @@ QWidgetAction* refused(QMenu& menu, const QString& title, const QString& why_not
     auto* action = new QWidgetAction(&menu);
     action->setDefaultWidget(inside);
     action->setText(title);
-    action->setToolTip(why_not);
+    action->setToolTip(literalToolTip(why_not));
     action->setEnabled(false);
     return action;
 }
@@ -252,24 +253,24 @@ void Acting::addToMenu(QMenu& menu, const std::string& entity, const Act& act) {
         menu.addAction(entry);
         return;
     }
-    title.replace(u'&', QStringLiteral("&&"));  // of a program's name, and no accelerator
+    title = literalMenuText(title);
     const QString key = act.key == 0 ? QString() : QStringLiteral("\t") + QLatin1Char(act.key);
     const auto add = [&](QMenu& to, const QString& text, const QString& object,
                          const std::string& choice) {
         QAction* entry = to.addAction(text);
         entry->setObjectName(object);
-        entry->setToolTip(say(act.meaning));
+        entry->setToolTip(literalToolTip(say(act.meaning)));
         connect(entry, &QAction::triggered, this,
                 [this, entity, id = act.id, choice] { this->act(entity, id, choice); });
     };
     if (act.choices.size() == 1) return add(menu, title + key, name, act.choices.front().id);
     QMenu* ways = menu.addMenu(title);
     ways->menuAction()->setObjectName(name);
-    ways->menuAction()->setToolTip(say(act.meaning));
+    ways->menuAction()->setToolTip(literalToolTip(say(act.meaning)));
     ways->setToolTipsVisible(true);
     for (const ActChoice& choice : act.choices) {
         const bool first = &choice == &act.choices.front();
-        add(*ways, say(choice.title) + (first ? key : QString()),
+        add(*ways, literalMenuText(say(choice.title)) + (first ? key : QString()),
             name + QLatin1Char('/') + toQt(choice.id), choice.id);
     }
 }
@@ -285,7 +286,7 @@ void Acting::addSettings(QMenu& menu, const std::string& entity) {
     list->menuAction()->setObjectName(QStringLiteral("settings"));
     for (const sim::OtherSetting& one : offered) {
         const QString title = say(one.title);
-        QAction* entry = list->addAction(title);
+        QAction* entry = list->addAction(literalMenuText(title));
         entry->setObjectName(QStringLiteral("setting:") + toQt(one.id));
         connect(entry, &QAction::triggered, this,
                 [this, title, sets = one.sets] { Q_EMIT settingsWanted(sets, title); });

@@ -189,7 +189,7 @@ QString BytesPanel::table() const {
                             "校验和不包含它们。"}));
     for (const BatchCopy& copy : copies_)
         text += u"<th align='left'>%1&nbsp;&nbsp;</th>"_s.arg(
-            workspace_.say(titleOf(copy.where)).arg(toQt(copy.node)));
+            workspace_.say(titleOf(copy.where)).arg(toQt(copy.node).toHtmlEscaped()));
     text += u"<td></td></tr>"_s;
     const std::vector<BatchField> fields = sim::fields_of(copies_.front().bytes);
     for (std::size_t i = 0; i + 1 < fields.size(); ++i) {

@@ -56,11 +56,10 @@ public:
     void metrics(const std::vector<sim::MetricMove>& moves) {
         text_ += u"<table cellspacing='0' cellpadding='2'>"_s;
         for (const sim::MetricMove& move : moves)
-            text_ += u"<tr><td>%1</td><td><code>%2</code></td><td>%3 → %4 → %5</td></tr>"_s
-                         .arg(toQt(move.node).toHtmlEscaped(), toQt(move.name))
-                         .arg(move.before)
-                         .arg(move.highest)
-                         .arg(move.after);
+            text_ += u"<tr><td>%1</td><td><code>%2</code></td><td>%3 → %4 → %5</td></tr>"_s.arg(
+                toQt(move.node).toHtmlEscaped(), toQt(move.name).toHtmlEscaped(),
+                QString::number(move.before), QString::number(move.highest),
+                QString::number(move.after));
         text_ += u"</table>"_s;
     }
     QString text() const { return text_; }
