@@ -46,7 +46,7 @@ QLabel#refused { color: {quiet}; }
 QLabel#quiet, QLabel#rate { color: {quiet}; font-size: {small}px; }
 QLabel#clock { font-size: {title}px; font-weight: bold; }
 QLabel#pass { color: {good}; font-weight: bold; }
-QLabel#fail { color: {violation}; font-weight: bold; }
+QLabel#fail, QLabel#truncated { color: {violation}; font-weight: bold; }
 
 QPushButton, QToolButton { background: transparent; border: 1px solid transparent;
     border-radius: 4px; padding: 5px 12px; }
