@@ -6,7 +6,7 @@ s/^\./\\\&./
 1i\
 .TH BROKERSCOPE-GUI 1 "" "" "Brokerscope"\
 .SH NAME\
-brokerscope\\-gui \\- the window of Brokerscope\
+brokerscope\\-gui \\- graphical interface for the Brokerscope message queue simulator\
 .SH DESCRIPTION\
 .nf
 $a\

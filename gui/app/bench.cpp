@@ -35,8 +35,7 @@ public:
     }
     void tell(const char* what) {
         std::printf(
-            "%s: %zu, median %.2f ms, p95 %.2f ms, most %.2f ms; "
-            "of the processor %.2f, %.2f, %.2f ms\n",
+            "%s: %zu, median %.2f ms, p95 %.2f ms, max %.2f ms; CPU time %.2f, %.2f, %.2f ms\n",
             what, taken_.size(), part(taken_, 0.5), part(taken_, 0.95), part(taken_, 1),
             part(worked_, 0.5), part(worked_, 0.95), part(worked_, 1));
     }
@@ -56,7 +55,7 @@ private:
 
 void bench(MainWindow& window, int frames) {
     if (!window.workspace().isOpen()) {
-        std::printf("first screen: %.0f ms of the processor since the start\n",
+        std::printf("home screen: %.0f ms of CPU time since startup\n",
                     processorMs(CLOCK_PROCESS_CPUTIME_ID));
         return;
     }

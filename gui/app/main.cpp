@@ -50,7 +50,7 @@ int main(int argc, char** argv) {
     QApplication::setApplicationName(QStringLiteral("brokerscope"));
     QApplication::setDesktopFileName(QStringLiteral("brokerscope"));  // its name and icon there
     QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
-    if (!loadFonts()) std::fputs("brokerscope-gui: a bundled font could not be read\n", stderr);
+    if (!loadFonts()) std::fputs("brokerscope-gui: could not load a bundled font\n", stderr);
     installAccessibleCanvas();
 
     Workspace workspace;

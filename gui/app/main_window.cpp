@@ -224,8 +224,8 @@ void MainWindow::retranslate() {
         bottom_->setTabText(bottom_always, workspace_.say({"Differences", "差异"}));
     world_->stage().setAccessibleName(workspace_.say({"Stage", "舞台"}));
     world_->logs().setAccessibleName(workspace_.say({"Logs", "日志"}));
-    world_->spaceTime().setAccessibleName(workspace_.say({"Space and time", "时空图"}));
-    world_->load().setAccessibleName(workspace_.say({"Arrivals and lag", "到达与积压"}));
+    world_->spaceTime().setAccessibleName(workspace_.say({"Space-time diagram", "时空图"}));
+    world_->load().setAccessibleName(workspace_.say({"Throughput and lag", "到达与积压"}));
     world_->disk().setAccessibleName(workspace_.say({"Disk", "磁盘"}));
     timeline_->canvas().setAccessibleName(workspace_.say({"Timeline", "时间线"}));
     if (comparison_->comparing())
@@ -345,7 +345,7 @@ void MainWindow::escape() {
         comparison_->stop();
     else if (workspace_.presenter() && lesson_->active())
         // A remote has this key: no menus in front of a class.
-        say(workspace_.say({"P or F5 leaves this layout", "按 P 或 F5 退出演示布局"}));
+        say(workspace_.say({"Press P or F5 to exit presenter mode", "按 P 或 F5 退出演示布局"}));
     else if (workspace_.presenter())
         workspace_.setPresenter(false);
     else if (bottom_->isVisible())
@@ -375,8 +375,9 @@ void MainWindow::setBlank(bool blank) {
 }
 
 void MainWindow::openFile() {
-    auto* dialog = new QFileDialog(this, workspace_.say({"Open a scenario file", "打开场景文件"}),
-                                   QString(), u"*.yaml *.yml *.trace"_s);
+    auto* dialog =
+        new QFileDialog(this, workspace_.say({"Open scenario or trace", "打开场景或轨迹文件"}),
+                        QString(), u"*.yaml *.yml *.trace"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {

@@ -31,7 +31,7 @@ QString whyNotOpen(const QString& name) {
     if (isTraceFile(name)) return {};
     const auto path = sim::find_scenario(fromQt(name));
     if (!path) return toQt(path.error());
-    return QFile::exists(toQt(*path)) ? QString() : u"there is no file %1"_s.arg(toQt(*path));
+    return QFile::exists(toQt(*path)) ? QString() : u"%1: no such file"_s.arg(toQt(*path));
 }
 
 void openTrace(Workspace& workspace, const QString& path, std::function<void()> done) {

@@ -13,30 +13,30 @@ namespace {
 using namespace Qt::StringLiterals;
 
 const char* const about =
-    "The window of Brokerscope: a message queue in a world where everything can be seen.\n"
-    "SCENARIO is the id of a scenario of the library, a scenario file or a recorded trace; without "
-    "it the window opens at the doors.";
+    "The GUI of Brokerscope, a Kafka-compatible message queue in a deterministic "
+    "simulator.\nWithout SCENARIO or FILE, it opens the home screen.";
 
 void addOptions(QCommandLineParser& parser) {
     parser.setApplicationDescription(QString::fromUtf8(about));
-    parser.addPositionalArgument(u"SCENARIO"_s, u"What is opened."_s, u"[SCENARIO|FILE]"_s);
+    parser.addPositionalArgument(u"SCENARIO"_s,
+                                 u"A scenario ID, a scenario file or a trace file to open."_s,
+                                 u"[SCENARIO|FILE]"_s);
     parser.addOptions({
         {u"variant"_s, u"Open this variant of the scenario."_s, u"V"_s},
-        {u"lesson"_s, u"Begin this lesson: its id, or a file with one in it."_s, u"ID|FILE"_s},
-        {u"course"_s,
-         u"Lessons of your own before the library's: a folder, a course file, a lesson."_s,
+        {u"lesson"_s, u"Start a lesson, given by its ID or its file."_s, u"ID|FILE"_s},
+        {u"course"_s, u"Add custom lessons from a folder, a course file or a lesson file."_s,
          u"PATH"_s},
-        {u"at"_s, u"Stand at this moment: 3.2s, or #1234 for an event."_s, u"TIME"_s},
-        {u"lang"_s, u"en or zh."_s, u"LANGUAGE"_s},
-        {u"theme"_s, u"light, dark or projector."_s, u"THEME"_s},
-        {u"presenter"_s, u"In the layout for a class."_s},
-        {u"size"_s, u"Of the window, such as 1280x720."_s, u"WxH"_s},
-        {u"script"_s, u"Do what the lines of FILE say, then end."_s, u"FILE"_s},
-        {u"ui-dump"_s, u"Write what is on the window as JSON to FILE, then end."_s, u"FILE"_s},
-        {u"shot"_s, u"Write a picture of the window to FILE, then end."_s, u"FILE"_s},
-        {u"scale"_s, u"Of that picture: 2 is for fine screens."_s, u"FACTOR"_s, u"1"_s},
-        {u"bench-frames"_s, u"Play N frames, jump and step about, print what it took, then end."_s,
-         u"N"_s},
+        {u"at"_s, u"Start at a time (3.2s) or an event (#1234)."_s, u"TIME"_s},
+        {u"lang"_s, u"Set the language: en or zh."_s, u"LANGUAGE"_s},
+        {u"theme"_s, u"Set the theme: light, dark or projector."_s, u"THEME"_s},
+        {u"presenter"_s, u"Start in presenter mode."_s},
+        {u"size"_s, u"Set the window size, such as 1280x720."_s, u"WxH"_s},
+        {u"script"_s, u"Run the GUI script in FILE, then exit."_s, u"FILE"_s},
+        {u"ui-dump"_s, u"Write the window's contents to FILE as JSON, then exit."_s, u"FILE"_s},
+        {u"shot"_s, u"Save a screenshot to FILE, then exit."_s, u"FILE"_s},
+        {u"scale"_s, u"Scale the screenshot (2 for high-DPI screens)."_s, u"FACTOR"_s, u"1"_s},
+        {u"bench-frames"_s,
+         u"Measure N frames, then seeks and steps; print the timings and exit."_s, u"N"_s},
     });
 }
 
@@ -46,20 +46,20 @@ QString fault(const QCommandLineParser& parser) {
         const QString value = parser.value(option);
         return value.isEmpty() || allowed.contains(value)
                    ? QString()
-                   : u"--%1 is one of %2, not %3"_s.arg(option, allowed.join(u", "_s), value);
+                   : u"--%1 must be one of %2, not %3"_s.arg(option, allowed.join(u", "_s), value);
     };
     if (const QString why = oneOf(u"lang"_s, {u"en"_s, u"zh"_s}); !why.isEmpty()) return why;
     if (const QString why = oneOf(u"theme"_s, {u"light"_s, u"dark"_s, u"projector"_s});
         !why.isEmpty())
         return why;
     if (parser.isSet(u"size"_s) && !parseSize(parser.value(u"size"_s)))
-        return u"--size is width x height in pixels, such as 1280x720"_s;
+        return u"--size must be WIDTHxHEIGHT in pixels, from 320x240 to 8192x8192"_s;
     bool number = true;
     if (parser.isSet(u"bench-frames"_s) && parser.value(u"bench-frames"_s).toInt(&number) < 1)
-        return u"--bench-frames is a number from 1"_s;
+        return u"--bench-frames must be a whole number, 1 or more"_s;
     if (const double scale = parser.value(u"scale"_s).toDouble(&number);
         !number || scale < 0.5 || scale > 8)
-        return u"--scale is a number from 0.5 to 8"_s;
+        return u"--scale must be a number from 0.5 to 8"_s;
     const QFileInfo script(parser.value(u"script"_s));
     for (const QString& output : {u"shot"_s, u"ui-dump"_s})
         if (script.isFile() && script == QFileInfo(parser.value(output)))

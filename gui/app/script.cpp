@@ -95,7 +95,7 @@ QString Script::step(const QString& line) {
     else if (verb == u"expect"_s || verb == u"refuse"_s || verb == u"shot"_s || verb == u"dump"_s)
         why = looking(verb, rest);
     else if (verb == u"key"_s)
-        why = input_.key(rest) ? QString() : u"there is no key %1"_s.arg(rest);
+        why = input_.key(rest) ? QString() : u"unknown key: %1"_s.arg(rest);
     else if (verb == u"type"_s)
         input_.type(rest);
     else if (verb == u"choose"_s)
@@ -213,12 +213,12 @@ QString Script::menu(const QString& target, const QString& act) {
     settle();
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     if (menu == nullptr) return u"%1 has no menu"_s.arg(target);
-    QString why = u"the menu of %1 has no %2"_s.arg(target, act);
+    QString why = u"the menu of %1 has no item %2"_s.arg(target, act);
     const QString id = u"act:"_s + act;
     for (QAction* action : menu->findChildren<QAction*>()) {
         if (action->objectName() != id && action->objectName() != act) continue;
         if (!action->isEnabled())
-            why = u"%1 cannot be done: %2"_s.arg(act, action->toolTip());
+            why = u"%1 is not available: %2"_s.arg(act, action->toolTip());
         else if (action->menu() != nullptr && !action->menu()->actions().isEmpty())
             action = action->menu()->actions().front();
         if (!action->isEnabled()) break;
@@ -237,11 +237,11 @@ QString Script::choose(const QString& entry) {
         if (action->objectName() != entry && action->text() != entry &&
             action->text() != literalMenuText(entry))
             continue;
-        if (!action->isEnabled()) return u"%1 cannot be chosen"_s.arg(entry);
+        if (!action->isEnabled()) return u"%1 is disabled"_s.arg(entry);
         input_.click(*menu, menu->actionGeometry(action).center());
         return {};
     }
-    return u"the menu has no %1"_s.arg(entry);
+    return u"the menu has no item %1"_s.arg(entry);
 }
 
 QString Script::drag(const QString& target, const QString& to) {
@@ -270,9 +270,11 @@ QString Script::going(const QString& verb, const QString& rest) {
         window_.openLesson(rest);
     } else if (verb == u"seek"_s) {
         const std::optional<Place> place = parsePlace(rest);
-        if (!place || !goTo(workspace, *place)) return u"there is no place %1"_s.arg(rest);
+        if (!place || !goTo(workspace, *place))
+            return u"cannot seek to %1; use a time such as 3.2s or +10ms, or an event such as #1234"_s
+                .arg(rest);
     } else if (verb == u"step"_s) {
-        if (!workspace.isOpen()) return u"nothing is open"_s;
+        if (!workspace.isOpen()) return u"no scenario is open"_s;
         const int steps = rest.isEmpty() ? 1 : rest.toInt();
         for (int i = 0; i < std::abs(steps); ++i)
             if (steps > 0)
@@ -280,19 +282,20 @@ QString Script::going(const QString& verb, const QString& rest) {
             else
                 workspace.playback()->stepBack();
     } else if (verb == u"answer"_s) {
-        if (!window_.lesson().chooseAnswer(rest.toInt())) return u"no such answer is asked for"_s;
+        if (!window_.lesson().chooseAnswer(rest.toInt()))
+            return u"no open question has an answer with this number"_s;
     } else if (verb == u"resize"_s) {
         const std::optional<QSize> size = parseSize(rest);
-        if (!size) return u"a size is such as 1280x720"_s;
+        if (!size) return u"resize needs a size such as 1280x720"_s;
         window_.resize(*size);
     } else if (verb == u"language"_s) {
         workspace.setLanguage(fromQt(rest));
     } else if (verb == u"theme"_s) {
         workspace.setTheme(fromQt(rest));
     } else if (verb == u"save"_s) {
-        if (!window_.acting().save(rest)) return u"%1 could not be written"_s.arg(rest);
+        if (!window_.acting().save(rest)) return u"could not save %1"_s.arg(rest);
     } else {
-        return u"there is no command %1"_s.arg(verb);
+        return u"unknown command: %1"_s.arg(verb);
     }
     return {};
 }
@@ -313,15 +316,16 @@ QString Script::waiting(const QString& what) {
         const bool paused = until([this] {
             return !window_.workspace().isOpen() || !window_.workspace().playback()->playing();
         });
-        return paused ? QString() : u"it still plays"_s;
+        return paused ? QString() : u"timed out waiting for playback to pause"_s;
     }
     if (what.startsWith(u"state "_s)) {
         const QString text = what.mid(6).trimmed();
-        return until([&] { return onScreen(text); }) ? QString() : u"\"%1\" never came"_s.arg(text);
+        return until([&] { return onScreen(text); }) ? QString()
+                                                     : u"timed out waiting for \"%1\""_s.arg(text);
     }
     const std::optional<Place> span = parsePlace(what);
     if (!span || span->kind == Place::Kind::event || span->span.ns < 0)
-        return u"wait for idle, paused, state TEXT or a time such as 2.5s"_s;
+        return u"wait needs idle, paused, state TEXT or a duration such as 2.5s"_s;
     frames(static_cast<double>(span->span.ns) / 1e9);
     return {};
 }

@@ -93,7 +93,7 @@ void Start::standAt() {
     stood_ = true;
     const std::optional<Place> place = parsePlace(options_.at);
     if (!place || !goTo(window_.workspace(), *place))
-        failure_ = u"--at is a time such as 3.2s or an event such as #1234"_s;
+        failure_ = u"--at must be a time such as 3.2s or an event such as #1234"_s;
 }
 
 QString Start::runHeadless() {
@@ -102,7 +102,8 @@ QString Start::runHeadless() {
     if (!failure_.isEmpty()) return failure_;
     if (!options_.script.isEmpty()) {
         QFile file(options_.script);
-        if (!file.open(QIODevice::ReadOnly)) return u"%1 cannot be read"_s.arg(options_.script);
+        if (!file.open(QIODevice::ReadOnly))
+            return u"cannot read the script %1"_s.arg(options_.script);
         why = script.run(QString::fromUtf8(file.readAll()), options_.script);
     }
     if (why.isEmpty() && options_.bench > 0) bench(window_, options_.bench);

@@ -50,39 +50,39 @@ void MainWindow::addRunCommands() {
         if (!lesson_->press(LessonKey::space)) workspace_.playback()->toggle();
     };
     add(run, u"play"_s, {"Play or pause", "播放或暂停"}, {Qt::Key_Space}, toggle, any);
-    add(run, u"on"_s, {"One event on", "前进一个事件"}, {Qt::Key_Right},
+    add(run, u"on"_s, {"Step forward", "前进一个事件"}, {Qt::Key_Right},
         moving(&Playback::stepForward), before_end);
-    add(run, u"back"_s, {"One event back", "后退一个事件"}, {Qt::Key_Left},
-        moving(&Playback::stepBack), behind_start);
-    add(run, u"start"_s, {"To the start", "回到开头"}, {Qt::Key_Home}, moving(&Playback::toStart),
+    add(run, u"back"_s, {"Step back", "后退一个事件"}, {Qt::Key_Left}, moving(&Playback::stepBack),
         behind_start);
-    add(run, u"end"_s, {"To the end", "到结尾"}, {Qt::Key_End}, moving(&Playback::toEnd),
+    add(run, u"start"_s, {"Go to start", "回到开头"}, {Qt::Key_Home}, moving(&Playback::toStart),
+        behind_start);
+    add(run, u"end"_s, {"Go to end", "到结尾"}, {Qt::Key_End}, moving(&Playback::toEnd),
         before_end);
     const auto go_to = [this] {
         auto* dialog = new GoToDialog(workspace_, this);
         connect(dialog, &GoToDialog::thingWanted, world_, &WorldPanel::goTo);
         dialog->open();
     };
-    add(run, u"goto"_s, {"Go to a time, an event or a thing…", "前往时间、事件或对象…"},
-        {Qt::Key_G}, go_to, any);
-    add(run, u"nextOf"_s, {"Next event of the selection", "选中项的下一个事件"},
+    add(run, u"goto"_s, {"Go to time, event or object…", "前往时间、事件或对象…"}, {Qt::Key_G},
+        go_to, any);
+    add(run, u"nextOf"_s, {"Next event for selection", "选中项的下一个事件"},
         {Qt::SHIFT | Qt::Key_Right}, of_selection(&Playback::nextOf), selected);
-    add(run, u"previousOf"_s, {"Previous event of the selection", "选中项的上一个事件"},
+    add(run, u"previousOf"_s, {"Previous event for selection", "选中项的上一个事件"},
         {Qt::SHIFT | Qt::Key_Left}, of_selection(&Playback::previousOf), selected);
-    add(run, u"cause"_s, {"To the cause", "到原因"}, {Qt::CTRL | Qt::Key_Left},
+    add(run, u"cause"_s, {"Go to cause", "到原因"}, {Qt::CTRL | Qt::Key_Left},
         moving(&Playback::toCause), behind_start);
-    add(run, u"effect"_s, {"To the effect", "到结果"}, {Qt::CTRL | Qt::Key_Right},
+    add(run, u"effect"_s, {"Go to effect", "到结果"}, {Qt::CTRL | Qt::Key_Right},
         moving(&Playback::toEffect), before_end);
     const auto follow = [this] {
         workspace_.follow(workspace_.recordOf(workspace_.selected()));
         showSide(Side::follow);
     };
-    add(run, u"serve"_s, {"Let real clients in", "让真实客户端接入"}, {Qt::CTRL | Qt::Key_K},
+    add(run, u"serve"_s, {"Serve real clients", "让真实客户端接入"}, {Qt::CTRL | Qt::Key_K},
         [this] { serve_->toggle(); },
         {.enabled = [this] { return serve_->serving() || (open() && !lesson_->active()); },
          .checked = [this] { return serve_->serving(); },
          .line_before = true});
-    add(run, u"follow"_s, {"Follow the selected record", "跟踪选中的消息"}, {Qt::Key_F}, follow,
+    add(run, u"follow"_s, {"Follow selected record", "跟踪选中的消息"}, {Qt::Key_F}, follow,
         record);
 }
 
@@ -93,18 +93,17 @@ void MainWindow::addPaceCommands() {
         [this] { workspace_.playback()->slower(); }, {.enabled = is_open, .line_before = true});
     add(run, u"faster"_s, {"Faster", "加快"}, {Qt::Key_BracketRight},
         [this] { workspace_.playback()->faster(); }, {.enabled = is_open});
-    add(run, u"pace"_s, {"Ordinary pace", "默认速度"}, {Qt::Key_Backslash},
+    add(run, u"pace"_s, {"Normal speed", "默认速度"}, {Qt::Key_Backslash},
         [this] { workspace_.playback()->defaultSpeed(); }, {.enabled = is_open});
     const auto express = [this] {
         workspace_.playback()->setExpress(!workspace_.playback()->express());
     };
-    add(run, u"express"_s, {"Express", "快进"}, {Qt::Key_E}, express,
+    add(run, u"express"_s, {"Fast-forward", "快进"}, {Qt::Key_E}, express,
         {.enabled = is_open,
          .checked = [this] { return open() && workspace_.playback()->express(); }});
-    add(CommandGroup::act, u"undo"_s, {"Undo the last act", "撤销上一个操作"},
-        {Qt::CTRL | Qt::Key_Z}, [this] { workspace_.undo(); },
-        {.enabled = [this] { return workspace_.canUndo(); }});
-    add(CommandGroup::act, u"redo"_s, {"Redo it", "重做"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_Z},
+    add(CommandGroup::act, u"undo"_s, {"Undo", "撤销上一个操作"}, {Qt::CTRL | Qt::Key_Z},
+        [this] { workspace_.undo(); }, {.enabled = [this] { return workspace_.canUndo(); }});
+    add(CommandGroup::act, u"redo"_s, {"Redo", "重做"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_Z},
         [this] { workspace_.redo(); }, {.enabled = [this] { return workspace_.canRedo(); }});
 }
 
@@ -120,13 +119,12 @@ void MainWindow::addViewCommands() {
     shows(u"viewBoth"_s, {"Stage and logs", "舞台和日志"}, Qt::Key_B, WorldPanel::Shows::both);
     shows(u"viewStage"_s, {"Stage only", "只看舞台"}, Qt::Key_C, WorldPanel::Shows::stage);
     shows(u"viewLogs"_s, {"Logs only", "只看日志"}, Qt::Key_L, WorldPanel::Shows::logs);
-    shows(u"viewSpaceTime"_s, {"Space and time", "时空图"}, Qt::Key_S,
+    shows(u"viewSpaceTime"_s, {"Space-time diagram", "时空图"}, Qt::Key_S,
           WorldPanel::Shows::space_time);
-    shows(u"viewLoad"_s, {"Arrivals, service and lag", "到达、处理与积压"}, Qt::Key_M,
+    shows(u"viewLoad"_s, {"Throughput and lag", "到达、处理与积压"}, Qt::Key_M,
           WorldPanel::Shows::load);
-    shows(u"viewDisk"_s, {"A broker's disk", "Broker 的磁盘"}, Qt::Key_D, WorldPanel::Shows::disk);
-    add(view, u"findOnDisk"_s,
-        {"Find an offset or a time on the disk…", "在磁盘上查找偏移量或时间…"},
+    shows(u"viewDisk"_s, {"Broker disk", "Broker 的磁盘"}, Qt::Key_D, WorldPanel::Shows::disk);
+    add(view, u"findOnDisk"_s, {"Find offset or timestamp on disk…", "在磁盘上查找偏移量或时间…"},
         {Qt::CTRL | Qt::Key_F}, [this] { world_->askWhatToFind(); },
         {.enabled = [this] { return open() && world_->shows() == WorldPanel::Shows::disk; }});
     const auto side = [&](const QString& id, sim::scene::Bilingual name, Qt::Key key, Side which) {
@@ -137,7 +135,7 @@ void MainWindow::addViewCommands() {
              .line_before = which == Side::inspector});
     };
     side(u"viewInspector"_s, {"Inspector", "检查"}, Qt::Key_I, Side::inspector);
-    side(u"viewFollow"_s, {"Life of a record", "消息的经历"}, Qt::Key_F, Side::follow);
+    side(u"viewFollow"_s, {"Record history", "消息的经历"}, Qt::Key_F, Side::follow);
     const auto bottom = [&](const QString& id, sim::scene::Bilingual name, Qt::Key key,
                             Bottom which) {
         add(view, id, name, {QKeySequence(Qt::Key_V, key)},
@@ -146,8 +144,7 @@ void MainWindow::addViewCommands() {
     };
     bottom(u"viewEvents"_s, {"Events", "事件"}, Qt::Key_E, Bottom::events);
     bottom(u"viewVerdict"_s, {"Verdict", "结论"}, Qt::Key_V, Bottom::verdict);
-    bottom(u"viewBytes"_s, {"Bytes of the selected record", "选中消息的字节"}, Qt::Key_Y,
-           Bottom::bytes);
+    bottom(u"viewBytes"_s, {"Batch bytes", "选中消息的字节"}, Qt::Key_Y, Bottom::bytes);
     const auto promises = [this] {
         auto* page = new PromisesPage(workspace_, this);
         connect(page, &PromisesPage::scenarioWanted, this,
@@ -155,23 +152,23 @@ void MainWindow::addViewCommands() {
         page->show();
     };
     // During a lesson it would answer questions.
-    add(view, u"promises"_s, {"What these settings promise…", "这些配置能承诺什么…"},
+    add(view, u"promises"_s, {"Guarantees…", "这些配置能承诺什么…"},
         {QKeySequence(Qt::Key_V, Qt::Key_P)}, promises,
         {.enabled = [this] { return open() && (!lesson_->active() || workspace_.revealsAll()); }});
     const auto search = [this] {
         showBottom(Bottom::events);
         events_->search();
     };
-    add(view, u"filter"_s, {"Filter the events", "筛选事件"}, {Qt::Key_Slash}, search,
+    add(view, u"filter"_s, {"Filter events", "筛选事件"}, {Qt::Key_Slash}, search,
         {.enabled = is_open});
-    add(view, u"reveal"_s, {"Show everything", "全部显示"}, {Qt::CTRL | Qt::Key_R},
+    add(view, u"reveal"_s, {"Reveal results", "全部显示"}, {Qt::CTRL | Qt::Key_R},
         [this] { revealAll(); },
         {.enabled = [this] { return open() && !workspace_.revealsAll(); }, .line_before = true});
 }
 
 void MainWindow::addLookCommands() {
     const auto view = CommandGroup::view;
-    add(view, u"presenter"_s, {"Presenter's layout", "演示布局"}, {Qt::Key_P},
+    add(view, u"presenter"_s, {"Presenter mode", "演示布局"}, {Qt::Key_P},
         [this] { workspace_.setPresenter(!workspace_.presenter()); },
         {.checked = [this] { return workspace_.presenter(); }});
     add(view, u"present"_s, {"Present from here", "从这里开始演示"}, {Qt::Key_F5},
@@ -185,9 +182,8 @@ void MainWindow::addLookCommands() {
     add(view, u"fullscreen"_s, {"Full screen", "全屏"}, {Qt::Key_F11},
         [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); },
         {.checked = [this] { return isFullScreen(); }});
-    add(view, u"blank"_s, {"Black until a key is pressed", "黑屏，按任意键恢复"},
-        {Qt::Key_B, Qt::Key_Period}, [this] { setBlank(true); },
-        {.enabled = [this] { return open(); }});
+    add(view, u"blank"_s, {"Black screen", "黑屏，按任意键恢复"}, {Qt::Key_B, Qt::Key_Period},
+        [this] { setBlank(true); }, {.enabled = [this] { return open(); }});
     const auto theme = [&](const QString& id, sim::scene::Bilingual name,
                            const std::string& which) {
         add(view, id, name, {}, [this, which] { workspace_.setTheme(which); },
@@ -200,18 +196,17 @@ void MainWindow::addLookCommands() {
     add(view, u"language"_s, {"中文", "English"}, {Qt::CTRL | Qt::Key_L},
         [this] { workspace_.setLanguage(workspace_.language() == "zh" ? "en" : "zh"); },
         {.line_before = true});
-    add(view, u"reducedMotion"_s, {"Reduced motion", "减少动画"}, {},
+    add(view, u"reducedMotion"_s, {"Reduce motion", "减少动画"}, {},
         [this] { workspace_.setReducedMotion(!workspace_.reducedMotion()); },
         {.checked = [this] { return workspace_.reducedMotion(); }});
-    add(view, u"escape"_s, {"Leave", "离开"}, {Qt::Key_Escape}, [this] { escape(); });
+    add(view, u"escape"_s, {"Close panel or mode", "离开"}, {Qt::Key_Escape}, [this] { escape(); });
 }
 
 void MainWindow::addFileCommands() {
     const auto file = CommandGroup::file;
     const auto help = CommandGroup::help;
-    add(file, u"doors"_s, {"Course and library", "课程与场景库"}, {Qt::ALT | Qt::Key_Home},
-        [this] { showStartPage(); });
-    add(file, u"open"_s, {"Open a scenario file…", "打开场景文件…"}, {Qt::CTRL | Qt::Key_O},
+    add(file, u"doors"_s, {"Home", "首页"}, {Qt::ALT | Qt::Key_Home}, [this] { showStartPage(); });
+    add(file, u"open"_s, {"Open…", "打开场景或轨迹文件…"}, {Qt::CTRL | Qt::Key_O},
         [this] { openFile(); });
     const auto save_as = [this](bool web_page) {
         auto* dialog =
@@ -225,13 +220,13 @@ void MainWindow::addFileCommands() {
         });
         dialog->open();
     };
-    add(file, u"export"_s, {"Export a picture…", "导出图片…"}, {Qt::CTRL | Qt::Key_E},
+    add(file, u"export"_s, {"Export image…", "导出图片…"}, {Qt::CTRL | Qt::Key_E},
         [save_as] { save_as(false); }, {.enabled = [this] { return open(); }});
-    add(file, u"webPage"_s, {"Save as a web page…", "保存为网页…"},
-        {Qt::CTRL | Qt::SHIFT | Qt::Key_E}, [save_as] { save_as(true); },
+    add(file, u"webPage"_s, {"Export web page…", "保存为网页…"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_E},
+        [save_as] { save_as(true); },
         // The page would present a truncated trace as a complete run.
         {.enabled = [this] { return open() && !isTruncated(workspace_.recording()); }});
-    add(file, u"film"_s, {"Film a stretch…", "录制一段影片…"}, {},
+    add(file, u"film"_s, {"Export video…", "录制一段影片…"}, {},
         [this] {
             auto* dialog = new FilmDialog(workspace_, *world_, openTitle(), this);
             connect(dialog, &FilmDialog::written, this, [this](const QString& path) {
@@ -240,7 +235,7 @@ void MainWindow::addFileCommands() {
             dialog->open();
         },
         {.enabled = [this] { return open(); }});
-    add(help, u"palette"_s, {"All commands…", "所有命令…"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_P},
+    add(help, u"palette"_s, {"Command palette…", "所有命令…"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_P},
         [this] { (new CommandPalette(workspace_, commands_, this))->open(); });
     add(help, u"help"_s, {"Help", "帮助"}, {Qt::Key_Question, Qt::Key_F1},
         [this] { (new HelpPage(workspace_, commands_, this))->open(); });

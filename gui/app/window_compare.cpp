@@ -68,7 +68,7 @@ void MainWindow::compare() {
             entry(text, u"variant:"_s + toQt(name),
                   [this, name] { comparison_->withVariant(fromQt(opened_name_), name); });
     };
-    variant(workspace_.say({"the story itself", "原场景"}), {});
+    variant(workspace_.say({"Base scenario", "原场景"}), {});
     for (const scenario::VariantInfo& each : scenario.variants) {
         const std::string& title = each.title.in(workspace_.language());
         variant(toQt(title.empty() ? each.name : title), each.name);

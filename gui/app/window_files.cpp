@@ -35,7 +35,7 @@ void MainWindow::addOwnCommands() {
     const auto file = CommandGroup::file;
     const auto choose = [this] {
         auto* dialog =
-            new QFileDialog(this, workspace_.say({"A folder of lessons", "选择课程文件夹"}));
+            new QFileDialog(this, workspace_.say({"Choose a folder of lessons", "选择课程文件夹"}));
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->setFileMode(QFileDialog::Directory);
         connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& folder) {
@@ -45,18 +45,20 @@ void MainWindow::addOwnCommands() {
         });
         dialog->open();
     };
-    add(file, u"ownLessons"_s, {"Lessons of your own…", "自己的课…"}, {}, choose);
+    add(file, u"ownLessons"_s, {"Add custom lessons…", "自己的课…"}, {}, choose);
     const auto leave_out = [this] {
         workspace_.settings().set(own_key, QString());
         useLessonsOf({});
         showCourse();
     };
-    add(file, u"noOwnLessons"_s, {"Only the library's lessons", "只用自带的课"}, {}, leave_out,
+    add(file, u"noOwnLessons"_s, {"Hide custom lessons", "只用自带的课"}, {}, leave_out,
         {.enabled = [this] { return !lesson_->own().isEmpty(); }});
     const auto hand_in = [this] {
-        auto* dialog = new QFileDialog(
-            this, workspace_.say({"Save your answers under your name", "用你的名字保存答案"}),
-            QString(), u"*.json"_s);
+        auto* dialog =
+            new QFileDialog(this,
+                            workspace_.say({"Save your answers (use your name as the file name)",
+                                            "用你的名字保存答案"}),
+                            QString(), u"*.json"_s);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->setAcceptMode(QFileDialog::AcceptSave);
         dialog->setDefaultSuffix(u"json"_s);
@@ -64,7 +66,7 @@ void MainWindow::addOwnCommands() {
         dialog->open();
     };
     add(file, u"saveAnswers"_s, {"Save your answers…", "保存你的答案…"}, {}, hand_in);
-    add(CommandGroup::run, u"beginLesson"_s, {"Begin its lesson", "开始这一课"}, {},
+    add(CommandGroup::run, u"beginLesson"_s, {"Start lesson", "开始这一课"}, {},
         [this] { openLesson(lesson_here_); },
         {.enabled = [this] { return open() && !lesson_->active() && !lesson_here_.isEmpty(); },
          .line_before = true});
@@ -72,13 +74,14 @@ void MainWindow::addOwnCommands() {
         const std::string stop =
             sim::lesson::stop_here(workspace_.recording(), workspace_.playback()->position().event);
         if (stop.empty())
-            return say(workspace_.say({"A lesson cannot stop at this event. Try the next one.",
-                                       "课程不能停在这个事件上，试试下一个。"}));
+            return say(
+                workspace_.say({"A lesson step cannot stop at this event. Try the next event.",
+                                "课程不能停在这个事件上，试试下一个。"}));
         QApplication::clipboard()->setText(toQt(stop));
         say(workspace_.say({"Copied: %1", "已复制：%1"}).arg(toQt(stop)));
     };
     add(CommandGroup::run, u"stopHere"_s,
-        {"Copy this place as a lesson's stop", "把这里复制为课程的停点"},
+        {"Copy position for a lesson step", "把这里复制为课程的停点"},
         {Qt::CTRL | Qt::SHIFT | Qt::Key_C}, copy, {.enabled = [this] { return open(); }});
 }
 

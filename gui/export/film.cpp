@@ -77,8 +77,10 @@ void Film::drawOne() {
         next_.stop();
         folder_.removeRecursively();
         rest();
-        Q_EMIT failed(
-            workspace_.say({"%1 cannot be written.", "无法写入 %1。"}).arg(folder_.path()));
+        Q_EMIT failed(workspace_
+                          .say({"Could not write the frames to %1. Check the free disk space.",
+                                "无法写入 %1。"})
+                          .arg(folder_.path()));
         return;
     }
     Q_EMIT drawn(frames_);

@@ -29,7 +29,7 @@ LessonFinder::LessonFinder(const Workspace& workspace, const sim::lesson::Librar
     column_->setContentsMargins(0, 0, 0, 0);
     column_->setSpacing(grid);
     auto* question =
-        wrapped(workspace_.say({"What do you want to understand?", "你想弄懂什么？"}), {}, this);
+        wrapped(workspace_.say({"What do you want to learn?", "你想弄懂什么？"}), {}, this);
     question->setProperty("kind", QStringLiteral("lead"));
     question->setAlignment(Qt::AlignHCenter);
     column_->addWidget(question);
@@ -37,8 +37,9 @@ LessonFinder::LessonFinder(const Workspace& workspace, const sim::lesson::Librar
     asked_->setProperty("kind", QStringLiteral("ask"));
     asked_->setClearButtonEnabled(true);
     asked_->setAccessibleName(question->text());
-    asked_->setPlaceholderText(workspace_.say(
-        {"Ask in your own words: why did it come twice?", "用自己的话问：消息为什么重复？"}));
+    asked_->setPlaceholderText(
+        workspace_.say({"Ask a question, such as: why did a message arrive twice?",
+                        "用自己的话问：消息为什么重复？"}));
     column_->addWidget(asked_);
     connect(asked_, &QLineEdit::textChanged, this, &LessonFinder::find);
     connect(asked_, &QLineEdit::returnPressed, this, [this] {
@@ -77,7 +78,7 @@ void LessonFinder::find() {
     }
     if (lessons.empty())
         rows->addWidget(
-            wrapped(workspace_.say({"No lesson has these words.", "没有包含这些词的课。"}),
+            wrapped(workspace_.say({"No lessons match your search.", "没有包含这些词的课。"}),
                     QStringLiteral("quiet"), found_));
     column_->addWidget(found_);
     found_->show();

@@ -51,13 +51,13 @@ QVBoxLayout* wordsOf(const Lesson& lesson, const QString& title, bool next,
 CardButton* lessonRow(const Lesson& lesson, LessonSign::State state, bool next,
                       const Workspace& workspace) {
     auto* row = new CardButton(QStringLiteral("lesson-") + toQt(lesson.id),
-                               next ? QStringLiteral("next") : QStringLiteral("row"));
+                               next ? QStringLiteral("up next") : QStringLiteral("row"));
     const QString title = toQt(lesson.title.in(workspace.language()));
     QString spoken = title + QStringLiteral(", ") + minutesOf(lesson, workspace);
     if (state == LessonSign::State::finished)
-        spoken += workspace.say({", finished", "，已完成"});
+        spoken += workspace.say({", completed", "，已完成"});
     else if (state == LessonSign::State::begun)
-        spoken += workspace.say({", begun", "，已开始"});
+        spoken += workspace.say({", in progress", "，已开始"});
     row->setAccessibleName(spoken);
     row->setAccessibleDescription(toQt(lesson.question.in(workspace.language())));
     auto* cells = new QHBoxLayout(row);
@@ -67,7 +67,7 @@ CardButton* lessonRow(const Lesson& lesson, LessonSign::State state, bool next,
     cells->addWidget(new LessonSign(state, next, workspace.theme(), row));
     cells->addLayout(wordsOf(lesson, title, next, workspace, row), 1);
     if (next) {
-        auto* word = new QLabel(workspace.say({"next", "接下来"}), row);
+        auto* word = new QLabel(workspace.say({"up next", "接下来"}), row);
         word->setObjectName(QStringLiteral("title"));
         word->setAttribute(Qt::WA_TransparentForMouseEvents);
         cells->addWidget(word);

@@ -104,7 +104,7 @@ LibraryPage::LibraryPage(Workspace& workspace, const sim::lesson::Glossary& glos
     top->setSpacing(2 * grid);
     auto* back = new QToolButton(this);
     back->setObjectName(QStringLiteral("doors-back"));
-    back->setText(QStringLiteral("← ") + workspace_.say({"Doors", "首页"}));
+    back->setText(QStringLiteral("← ") + workspace_.say({"Home", "首页"}));
     connect(back, &QToolButton::clicked, this, &LibraryPage::backWanted);
     auto* title = new QLabel(workspace_.say({"Library", "场景库"}), this);
     title->setObjectName(QStringLiteral("heading"));
@@ -116,7 +116,7 @@ LibraryPage::LibraryPage(Workspace& workspace, const sim::lesson::Glossary& glos
     search_->setMinimumWidth(30 * grid);
     concepts_ = new ChoiceBox(this);
     concepts_->setObjectName(QStringLiteral("library-concepts"));
-    concepts_->setAccessibleName(workspace_.say({"What it teaches", "涉及的概念"}));
+    concepts_->setAccessibleName(workspace_.say({"Filter by concept", "涉及的概念"}));
     concepts_->addItem(workspace_.say({"All concepts", "所有概念"}), QString());
     paused_ = new QCheckBox(workspace_.say({"Start paused", "打开后先暂停"}), this);
     paused_->setObjectName(QStringLiteral("library-paused"));
@@ -238,7 +238,7 @@ void LibraryPage::fill() {
     }
     if (group.empty())
         cells->addWidget(
-            wrapped(workspace_.say({"Nothing here has these words.", "没有包含这些词的场景。"}),
+            wrapped(workspace_.say({"No scenarios match your search.", "没有包含这些词的场景。"}),
                     QStringLiteral("quiet"), page),
             0, 0, 1, columns_);
     cells->setRowStretch(row + 1, 1);

@@ -129,15 +129,15 @@ QWidget* StartPage::makeCourseDoor() {
     auto* column = doorColumn(door);
     column->addWidget(styled(wrapped(workspace_.say({"Course", "课程"}), {}, door), "big"));
     column->addWidget(styled(
-        wrapped(workspace_.say({"Short lessons on one path. Each asks you what will happen, then "
-                                "shows it.",
-                                "一条由短课组成的路。每课先问你会发生什么，再演示给你看。"}),
+        wrapped(workspace_.say(
+                    {"A series of short lessons. Predict what will happen, then watch it happen.",
+                     "一条由短课组成的路。每课先问你会发生什么，再演示给你看。"}),
                 {}, door),
         "lead"));
     const std::vector<const Lesson*> lessons = inOrder(library_);
     const auto done = std::ranges::count_if(
         lessons, [&](const Lesson* lesson) { return progress_.finished(lesson->id); });
-    column->addWidget(wrapped(workspace_.say({"%1 of %2 lessons finished", "已完成 %1 / %2 课"})
+    column->addWidget(wrapped(workspace_.say({"%1 of %2 lessons completed", "已完成 %1 / %2 课"})
                                   .arg(done)
                                   .arg(lessons.size()),
                               QStringLiteral("quiet"), door));
@@ -146,18 +146,18 @@ QWidget* StartPage::makeCourseDoor() {
     if (next != nullptr) {
         const bool begun = stateOf(*next, progress_) == LessonSign::State::begun;
         const bool again = progress_.finished(next->id);
-        column->addWidget(
-            wrapped(again   ? workspace_.say({"All finished. Once more?", "全部学完，再来一遍？"})
-                    : begun ? workspace_.say({"Where you were", "上次学到"})
-                    : done == 0 ? workspace_.say({"The first lesson", "第一课"})
-                                : workspace_.say({"The next lesson", "下一课"}),
-                    QStringLiteral("quiet"), door));
+        column->addWidget(wrapped(
+            again       ? workspace_.say({"Course completed. Start again?", "全部学完，再来一遍？"})
+            : begun     ? workspace_.say({"In progress", "上次学到"})
+            : done == 0 ? workspace_.say({"First lesson", "第一课"})
+                        : workspace_.say({"Next lesson", "下一课"}),
+            QStringLiteral("quiet"), door));
         const QString title = toQt(next->title.in(workspace_.language()));
         auto* name = wrapped(title + QStringLiteral("  ·  ") + minutesOf(*next, workspace_),
                              QStringLiteral("heading"), door);
         column->addWidget(name);
         auto* go = new QPushButton(
-            begun ? workspace_.say({"Go on", "继续"}) : workspace_.say({"Begin", "开始"}), door);
+            begun ? workspace_.say({"Continue", "继续"}) : workspace_.say({"Start", "开始"}), door);
         go->setObjectName(QStringLiteral("next-lesson"));
         go->setProperty("kind", QStringLiteral("go"));
         go->setAutoDefault(true);
@@ -166,7 +166,7 @@ QWidget* StartPage::makeCourseDoor() {
                 [this, id = toQt(next->id)] { Q_EMIT lessonWanted(id); });
         column->addWidget(go);
     }
-    auto* path = new QPushButton(workspace_.say({"The whole path", "整条学习路径"}), door);
+    auto* path = new QPushButton(workspace_.say({"All lessons", "整条学习路径"}), door);
     path->setObjectName(QStringLiteral("door-course"));
     path->setProperty("kind", QStringLiteral("path"));
     path->setAutoDefault(true);
@@ -180,15 +180,14 @@ QWidget* StartPage::makeLibraryDoor() {
     auto* column = doorColumn(door);
     column->addWidget(styled(wrapped(workspace_.say({"Library", "场景库"}), {}, door), "big"));
     column->addWidget(styled(
-        wrapped(
-            workspace_.say({"Clusters that run, stumble and recover. Open one, stop it anywhere, "
-                            "break it your way, compare.",
-                            "正在运行、出错和恢复的集群。打开一个，随时停下，用自己的方式"
-                            "弄坏它，再作比较。"}),
-            {}, door),
+        wrapped(workspace_.say({"Ready-made failure scenarios. Open one, pause it anywhere, inject "
+                                "your own faults and compare runs.",
+                                "正在运行、出错和恢复的集群。打开一个，随时停下，用自己的方式"
+                                "弄坏它，再作比较。"}),
+                {}, door),
         "lead"));
     column->addStretch();
-    auto* open = new QPushButton(workspace_.say({"Look around", "进去看看"}), door);
+    auto* open = new QPushButton(workspace_.say({"Browse scenarios", "进去看看"}), door);
     open->setObjectName(QStringLiteral("door-library"));
     open->setProperty("kind", QStringLiteral("look"));
     open->setAutoDefault(true);
@@ -212,7 +211,7 @@ QWidget* StartPage::makeStartPage() {
         auto* back = new QToolButton(inside);
         back->setObjectName(QStringLiteral("world-back"));
         back->setText(QStringLiteral("← ") +
-                      workspace_.say({"Back to what is open", "返回当前场景"}));
+                      workspace_.say({"Back to the open scenario", "返回当前场景"}));
         connect(back, &QToolButton::clicked, this, &StartPage::worldWanted);
         column->addWidget(back, 0, Qt::AlignLeft);
     }
@@ -247,7 +246,7 @@ QWidget* StartPage::makeCourse() {
     auto* top = new QHBoxLayout;
     auto* back = new QToolButton(inside);
     back->setObjectName(QStringLiteral("doors-back"));
-    back->setText(QStringLiteral("← ") + workspace_.say({"Doors", "首页"}));
+    back->setText(QStringLiteral("← ") + workspace_.say({"Home", "首页"}));
     connect(back, &QToolButton::clicked, this, &StartPage::showStartPage);
     top->addWidget(back);
     const QString name = toQt(library_.course.title.in(language));

@@ -31,7 +31,7 @@ GlossaryPage::GlossaryPage(Workspace& workspace, const sim::lesson::Glossary& gl
 
 void GlossaryPage::refresh() {
     setWindowTitle(workspace_.say(Bilingual{"Glossary", "术语表"}));
-    wanted_->setPlaceholderText(workspace_.say(Bilingual{"Find a word", "查找术语"}));
+    wanted_->setPlaceholderText(workspace_.say(Bilingual{"Search terms", "查找术语"}));
     wanted_->setAccessibleName(wanted_->placeholderText());
     page_->setAccessibleName(windowTitle());
     const QString wanted = wanted_->text().trimmed();

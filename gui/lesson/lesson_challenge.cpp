@@ -88,20 +88,20 @@ sim::scenario::Text LessonPanel::refusal(std::string_view act, std::string_view 
     const lesson::Try* challenge = player_ ? player_->challenge() : nullptr;
     if (challenge == nullptr || player_->phase() != Phase::trying) return {};
     if (std::ranges::find(challenge->allowed, act) == challenge->allowed.end())
-        return {{{"en", "Not in this challenge."}, {"zh", "本次挑战不允许。"}}};
+        return {{{"en", "Not allowed in this challenge."}, {"zh", "本次挑战不允许。"}}};
     const Playback* playback = workspace_.playback();
     if (playback != nullptr && !lesson::may_strike(*challenge, entity, playback->view())) {
         const std::string there = fmt::format("{}", fmt::join(challenge->on, ", "));
-        return {{{"en", fmt::format("In this challenge only at {}.", there)},
+        return {{{"en", fmt::format("This challenge allows actions only on {}.", there)},
                  {"zh", fmt::format("本次挑战只允许作用于 {}。", there)}}};
     }
     if (playback == nullptr || player_->acts_done(playback->time()) < challenge->acts_max)
         return {};
     if (challenge->acts_max == 1)
-        return {{{"en", "Your one act is done. Ctrl+Z takes it back."},
+        return {{{"en", "You have used your one action. Press Ctrl+Z to undo it."},
                  {"zh", "唯一的一次操作已经用掉。按 Ctrl+Z 撤销。"}}};
     return {
-        {{"en", fmt::format("All {} acts are done. Ctrl+Z takes the last one back.",
+        {{"en", fmt::format("You have used all {} actions. Press Ctrl+Z to undo the last one.",
                             challenge->acts_max)},
          {"zh", fmt::format("{} 次操作已经用完。按 Ctrl+Z 撤销最后一次。", challenge->acts_max)}}};
 }

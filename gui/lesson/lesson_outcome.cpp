@@ -87,33 +87,36 @@ QString LessonView::tableOf(const Screen& screen) const {
 QString LessonView::pointing(const Screen& screen, const QString& right) const {
     const QString pointed = pointedAt(screen, workspace_);
     if (!screen.right.value_or(false))
-        return say({"You pointed at %1; it is %2.", "你点了 %1，实际是 %2。"}).arg(pointed, right);
-    if (screen.right_points.size() > 1)
-        return say({"You pointed at %1; right are %2.", "你点了 %1，对的有 %2。"})
+        return say({"You chose %1. The correct answer is %2.", "你点了 %1，实际是 %2。"})
             .arg(pointed, right);
-    return say({"You pointed at %1.", "你点了 %1。"}).arg(pointed);
+    if (screen.right_points.size() > 1)
+        return say({"You chose %1. The correct answers are %2.", "你点了 %1，对的有 %2。"})
+            .arg(pointed, right);
+    return say({"You chose %1.", "你点了 %1。"}).arg(pointed);
 }
 
 void LessonView::showOutcome(const Screen& screen) {
     const sim::scene::Theme& theme = workspace_.theme();
     QString text;
     if (screen.phase == Phase::going && screen.number)
-        text = say({"You said %1.", "你答 %1。"}).arg(*screen.number);
+        text = say({"You answered %1.", "你答 %1。"}).arg(*screen.number);
     if (screen.phase == Phase::going && !screen.pointed.empty())
-        text = say({"You pointed at %1.", "你点了 %1。"})
+        text = say({"You chose %1.", "你点了 %1。"})
                    .arg(entityName(toQt(screen.pointed), workspace_).toHtmlEscaped());
     const QString right = screen.phase == Phase::told ? rightOf(screen, workspace_) : QString();
-    if (!right.isEmpty() && !screen.right) text = say({"It is %1.", "是 %1。"}).arg(right);
+    if (!right.isEmpty() && !screen.right)
+        text = say({"The correct answer is %1.", "是 %1。"}).arg(right);
     if (screen.phase == Phase::told && screen.right) {
-        text = *screen.right
-                   ? coloured(say({"✓ As you said.", "✓ 你说对了。"}), colourOf(theme.good))
-                   : coloured(screen.moved ? say({"✗ It went otherwise.", "✗ 结果并非如此。"})
-                                           : say({"✗ Not quite.", "✗ 不太对。"}),
-                              colourOf(theme.violation));
+        text =
+            *screen.right
+                ? coloured(say({"✓ Correct.", "✓ 你说对了。"}), colourOf(theme.good))
+                : coloured(say({"✗ Not quite.", screen.moved ? "✗ 结果并非如此。" : "✗ 不太对。"}),
+                           colourOf(theme.violation));
         if (screen.number && !right.isEmpty())
-            text += QStringLiteral(" ") + say({"You said %1; it is %2.", "你答 %1，实际是 %2。"})
-                                              .arg(*screen.number)
-                                              .arg(right);
+            text += QStringLiteral(" ") +
+                    say({"You answered %1. The correct answer is %2.", "你答 %1，实际是 %2。"})
+                        .arg(*screen.number)
+                        .arg(right);
         if (!screen.pointed.empty() && !right.isEmpty())
             text += QStringLiteral(" ") + pointing(screen, right);
         for (const sim::lesson::AnswerRow& row : screen.answers)
@@ -131,7 +134,7 @@ void LessonView::showOutcome(const Screen& screen) {
         return;
     }
     // A column a figure: two rows of values, however many figures there are.
-    QString names = QStringLiteral("<tr><td>%1</td>").arg(say({"in the end", "最终"}));
+    QString names = QStringLiteral("<tr><td>%1</td>").arg(say({"final result", "最终"}));
     QString first = QStringLiteral("<tr><td>%1</td>").arg(say({"left", "左"}));
     QString second = QStringLiteral("<tr><td>%1</td>").arg(say({"right", "右"}));
     const QString cell = QStringLiteral("<td align=right>&nbsp;&nbsp;%1</td>");
@@ -165,24 +168,26 @@ QString LessonView::judgedText(const Screen& screen) const {
     };
     for (const sim::lesson::ActUse& act : judged.acts) {
         if (act.vacuous)
-            text += QStringLiteral("<br>") + say({"It touched nothing, and does not count: %1.",
-                                                  "没有影响任何东西，不算数：%1。"})
-                                                 .arg(wordOf(act.word));
+            text +=
+                QStringLiteral("<br>") + say({"This action had no effect and does not count: %1.",
+                                              "没有影响任何东西，不算数：%1。"})
+                                             .arg(wordOf(act.word));
         if (!act.allowed)
             text += QStringLiteral("<br>") +
                     say({"Not allowed here: %1.", "这里不允许：%1。"}).arg(wordOf(act.word));
     }
     if (std::ranges::any_of(judged.acts, &sim::lesson::ActUse::is_undone))
         text += QStringLiteral("<br>") +
-                (judged.shown_at
-                     ? say({"The picture shows the moment before all is brought back to work.",
-                            "画面停在一切恢复工作之前的那一刻。"})
-                     : say({"At the end all is brought back to work: the picture shows it then.",
-                            "结束时一切都会恢复工作，画面显示的是那一刻。"}));
+                (judged.shown_at ? say({"The view shows the moment before the cluster recovers.",
+                                        "画面停在一切恢复工作之前的那一刻。"})
+                                 : say({"All faults end when the run ends, so the view shows the "
+                                        "recovered cluster.",
+                                        "结束时一切都会恢复工作，画面显示的是那一刻。"}));
     if (judged.used > judged.acts_max)
-        text += QStringLiteral("<br>") + say({"Too many acts: %1 of %2.", "操作过多：%1 / %2。"})
-                                             .arg(judged.used)
-                                             .arg(judged.acts_max);
+        text += QStringLiteral("<br>") +
+                say({"Too many actions: you used %1, and the limit is %2.", "操作过多：%1 / %2。"})
+                    .arg(judged.used)
+                    .arg(judged.acts_max);
     return text;
 }
 
@@ -201,16 +206,15 @@ void LessonView::showChallenge(const Screen& screen, const LessonNote& note) {
     if (!screen.choices.empty())
         allowed += (allowed.isEmpty() ? QString() : QStringLiteral(" · ")) +
                    say({"change a setting", "更改一项配置"});
-    QString text = say({"Allowed, at most %1 in all: %2", "最多 %1 个操作：%2"})
+    QString text = say({"Allowed actions (at most %1): %2", "最多 %1 个操作：%2"})
                        .arg(screen.acts_max)
                        .arg(allowed);
     if (screen.attempts == 0 && screen.phase == Phase::trying && !screen.allowed.empty())
-        text +=
-            QStringLiteral("<br>") +
-            say({"Click on the line of time to go to the right moment, then right-click a thing. ← "
-                 "and → go event by event; with Shift, by those of the thing that you clicked.",
-                 "点击时间线，跳到合适的时刻，再右键点击对象。← 和 → 逐个事件移动；按住 Shift "
-                 "只走所点对象的事件。"});
+        text += QStringLiteral("<br>") +
+                say({"Click the timeline to pick a moment, then right-click an object. ← and → "
+                     "step one event; hold Shift to step through the selected object's events.",
+                     "点击时间线，跳到合适的时刻，再右键点击对象。← 和 → 逐个事件移动；按住 Shift "
+                     "只走所点对象的事件。"});
     const QString judged = judgedText(screen);
     if (!judged.isEmpty()) text += QStringLiteral("<br>") + judged;
     if (exploring)
@@ -237,7 +241,7 @@ void LessonView::showEnd(const Screen& screen) {
         return words.toHtmlEscaped();
     };
     section(left, {"Settings:", "配置："}, joined(screen.settings));
-    section(left, {"Logs say:", "日志会写："}, joined(screen.says));
+    section(left, {"Log messages:", "日志会写："}, joined(screen.says));
     section(right, {"≈ Simplified here:", "≈ 这里的简化："}, html(screen.simplified));
     setText(outcome_, left);
     setText(side_, right);
@@ -251,29 +255,29 @@ void LessonView::showButtons(const Screen& screen, const LessonNote& note) {
         button->setAccessibleName(text);
         button->setVisible(visible);
     };
-    set(return_, say({"Back to the lesson", "回到课程"}), screen.yours);
+    set(return_, say({"Back to lesson", "回到课程"}), screen.yours);
     if (screen.stop_missing)
         setText(outcome_,
-                coloured(say({"What the lesson waits for does not happen in your version.",
+                coloured(say({"After your change, the event this step waits for no longer happens.",
                               "按你的改动，这一课要等的事件不会发生。"}),
                          accentOf(workspace_.theme())));
     const bool trying = screen.tries && screen.phase == Phase::trying;
-    set(again_, say({"From the beginning", "从头再试"}), trying);
+    set(again_, say({"Start over", "从头再试"}), trying);
     again_->setEnabled(screen.attempts > 0);
-    set(leave_, say({"Leave it", "跳过"}), trying);
-    set(stop_, say({"Stop searching", "停止搜索"}), exploring);
+    set(leave_, say({"Skip", "跳过"}), trying);
+    set(stop_, say({"Stop search", "停止搜索"}), exploring);
     set(hint_, say({"Hint (%1)", "提示（%1）"}).arg(screen.hints_left),
         screen.hints_left > 0 && (screen.phase == Phase::asking || screen.phase == Phase::trying));
     set(impossible_, say({"It cannot be done", "这做不到"}),
         screen.may_say_impossible && !exploring);
     set(back_, say({"Back", "返回"}), screen.can_go_back);
     set(course_, say({"Course", "课程目录"}), over);
-    set(practise_, say({"Again, with other numbers", "换一组数据再练"}), over);
+    set(practise_, say({"Practice with new numbers", "换一组数据再练"}), over);
     set(next_, say({"Next lesson", "下一课"}), over && !note.next_title.isEmpty());
     next_->setToolTip(literalToolTip(note.next_title));
-    Bilingual on{"Go on", "继续"};
-    if (screen.phase == Phase::going) on = {"Skip ahead", "跳到下一处"};
-    if (screen.being_judged) on = {"Show the result", "看结果"};
+    Bilingual on{"Next", "继续"};
+    if (screen.phase == Phase::going) on = {"Jump ahead", "跳到下一处"};
+    if (screen.being_judged) on = {"Show result", "看结果"};
     // Greyed while an answer or an act is waited for, so that it never moves.
     set(go_on_, say(on), !over && !screen.yours && !submit_->isVisibleTo(this));
     go_on_->setEnabled(screen.can_go_on && (!trying || screen.being_judged));

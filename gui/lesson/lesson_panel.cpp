@@ -588,7 +588,7 @@ QString LessonPanel::titleOf(bool second) const {
     const std::string& variant = second ? target.variant_beside : target.variant;
     // The story, where the lesson began with it. One that began with a variant has not shown it.
     if (variant.empty() && player_->lesson().variant.empty())
-        return workspace_.say({"As before", "原来的情形"});
+        return workspace_.say({"Original run", "原来的情形"});
     return toQt(lesson::title_of(player_->prepared(), variant, workspace_.language()));
 }
 

@@ -20,7 +20,7 @@ namespace {
 
 /// "412 of 1320: crash a node at 6.12 s"
 QString words(const lesson::Exploration& so_far, const std::string& language) {
-    const sim::scene::Bilingual tried{"{} of {} ways tried: {}", "已尝试 {} / {} 种：{}"};
+    const sim::scene::Bilingual tried{"Tried {} of {} options: {}", "已尝试 {} / {} 种：{}"};
     const sim::scene::Bilingual at{" at {}", "，{}"};
     std::string text = fmt::format(fmt::runtime(tried.in(language)), so_far.runs, so_far.planned,
                                    lesson::act_words(so_far.trying, language));

@@ -370,7 +370,7 @@ void LessonView::show(const LessonNote& note) {
     show(nothing, note);
     screen_.reset();
     setText(place_, {});
-    setText(caption_, note.preparing ? say({"Preparing the lesson …", "正在准备课程……"})
+    setText(caption_, note.preparing ? say({"Preparing the lesson…", "正在准备课程……"})
                                      : note.error.toHtmlEscaped());
     go_on_->hide();
     back_->hide();
@@ -388,13 +388,13 @@ void LessonView::fill() {
     const Screen& screen = *screen_;
     const LessonNote& note = note_;
     const QString where = screen.phase == Phase::finished
-                              ? say({"the end", "结束"})
+                              ? say({"End", "结束"})
                               : QStringLiteral("%1 / %2").arg(screen.step + 1).arg(screen.steps);
-    setText(place_, note.practising ? say({"practice · ", "练习 · "}) + where : where);
+    setText(place_, note.practising ? say({"Practice · ", "练习 · "}) + where : where);
     QString caption = html(screen.caption);
     if (screen.phase == Phase::going && screen.question.empty())
         caption = QStringLiteral("<span style=\"color:%1\">%2</span>")
-                      .arg(colourOf(workspace_.theme().quiet).name(), say({"▶ Watch …", "▶ 看……"}));
+                      .arg(colourOf(workspace_.theme().quiet).name(), say({"▶ Watch…", "▶ 看……"}));
     setText(caption_, caption);
     showQuestion(screen);
     showAnswers(screen);
@@ -410,10 +410,10 @@ void LessonView::showQuestion(const Screen& screen) {
     if (screen.kind == QuestionKind::point && screen.phase == Phase::asking)
         question += QStringLiteral("<br><span style=\"font-weight:normal;color:%1\">%2</span>")
                         .arg(accentOf(workspace_.theme()).name(),
-                             say({"Click it in the picture.", "请在图中点击。"}));
+                             say({"Click your answer in the diagram.", "请在图中点击。"}));
     if (screen.kind == QuestionKind::several && screen.phase == Phase::asking)
         question += QStringLiteral("<br><span style=\"font-weight:normal\">%1</span>")
-                        .arg(say({"Tick all that are right.", "可多选。"}));
+                        .arg(say({"Select all that apply.", "可多选。"}));
     setText(question_, question);
     QString hints;
     if (screen.phase != Phase::told)  // then they have done their work
@@ -455,10 +455,10 @@ void LessonView::showAnswers(const Screen& screen) {
         const sim::lesson::AnswerRow& row = screen.answers[i];
         QString spoken;
         if (row.chosen) spoken = say({"your choice", "你的选择"});
-        if (told) spoken += row.right ? say({" right", " 正确"}) : say({" not so", " 不对"});
+        if (told) spoken += row.right ? say({" correct", " 正确"}) : say({" incorrect", " 不对"});
         QString text = toQt(sim::lesson::plain(row.text));
         if (told && i < note_.hands.size() && note_.hands[i] > 0)
-            text += say({"   · %1 hands", "   · %1 人"}).arg(note_.hands[i]);
+            text += say({"   · votes: %1", "   · %1 人"}).arg(note_.hands[i]);
         answer_buttons_[i]->setLook({.text = text,
                                      .chosen = row.chosen,
                                      .told = told,
@@ -474,12 +474,12 @@ void LessonView::showAnswers(const Screen& screen) {
     const bool number = screen.kind == QuestionKind::number && !screen.question.empty();
     number_->setVisible(number && open);
     for (QPushButton* one : steps_) one->setVisible(number && open);
-    steps_[0]->setAccessibleName(say({"One less", "减一"}));
-    steps_[1]->setAccessibleName(say({"One more", "加一"}));
+    steps_[0]->setAccessibleName(say({"Decrease", "减一"}));
+    steps_[1]->setAccessibleName(say({"Increase", "加一"}));
     number_->setAccessibleName(toQt(sim::lesson::plain(screen.question)));
     if (screen.step != step_) number_->forget();
     submit_->setVisible(open && (number || several));
-    submit_->setText(say({"This is my answer", "提交答案"}));
+    submit_->setText(say({"Submit", "提交答案"}));
     allowSubmit();
 }
 

@@ -75,13 +75,12 @@ void TeacherWindow::hideEvent(QHideEvent* event) {
 }
 
 void TeacherWindow::refresh() {
-    setWindowTitle(say({"For the teacher", "教师窗口"}));
+    setWindowTitle(say({"Teacher window", "教师窗口"}));
     if (!isVisible()) return;
     const sim::lesson::LessonPlayer* player = lesson_.player();
     if (player == nullptr) {
         askForHands(nullptr, 0);
-        text_->setHtml(
-            say({"The notes appear with the next lesson.", "打开课程后，这里会有备注。"}));
+        text_->setHtml(say({"Start a lesson to see its notes.", "打开课程后，这里会有备注。"}));
         return;
     }
     if (prepared_ != player->shared().get() || language_ != workspace_.language()) {
@@ -102,8 +101,7 @@ void TeacherWindow::refresh() {
                              textOf(next.question.empty() ? next.text : next.question));
         }
     } else {
-        html +=
-            say({"the end", "结束"}) + QStringLiteral("</p><p>%1</p>").arg(textOf(page_->takeaway));
+        html += say({"End", "结束"}) + QStringLiteral("</p><p>%1</p>").arg(textOf(page_->takeaway));
         html += countedHands();
     }
     if (!page_->notes.empty())
@@ -129,12 +127,13 @@ QString TeacherWindow::told(const PageStep& step) const {
                             answer.right ? QStringLiteral("</b>") + why : why);
     }
     if (!answers.isEmpty()) html += QStringLiteral("<ol>%1</ol>").arg(answers);
-    if (step.number) html += part(say({"Right:", "正确答案："}), QString::number(*step.number));
+    if (step.number)
+        html += part(say({"Correct answer:", "正确答案："}), QString::number(*step.number));
     QString points;
     for (const std::string& point : step.points)
         points += (points.isEmpty() ? QString() : QStringLiteral(", ")) +
                   toQt(point).section(QLatin1Char(':'), 1).toHtmlEscaped();
-    html += part(say({"Right:", "正确答案："}), points);
+    html += part(say({"Correct answer:", "正确答案："}), points);
     html += part(say({"Outcome:", "结果："}), textOf(step.reveal));
     QString hints;
     for (const sim::lesson::Runs& hint : step.hints)
@@ -149,8 +148,9 @@ void TeacherWindow::askForHands(const PageStep* step, std::size_t number) {
     const bool asks = step != nullptr && hasAnswers(*step);
     hands_title_->setVisible(asks);
     hands_->setVisible(asks);
-    hands_title_->setText(say({"Hands for each answer; the class sees them with the outcome:",
-                               "每个答案的举手人数，揭晓时全班可见："}));
+    hands_title_->setText(
+        say({"Enter the votes for each answer. The class sees them with the result.",
+             "每个答案的举手人数，揭晓时全班可见："}));
     if (!asks || asked_ == number) return;
     asked_ = number;
     while (hands_rows_->rowCount() > 0) hands_rows_->removeRow(0);
@@ -186,7 +186,7 @@ QString TeacherWindow::countedHands() const {
         if (all > 0)
             rows += QStringLiteral("<li>%1<br><b>%2</b></li>")
                         .arg(textOf(step.question),
-                             say({"%1 of %2 hands were right", "%2 人举手，%1 人答对"})
+                             say({"%1 of %2 votes were correct", "%2 人举手，%1 人答对"})
                                  .arg(right)
                                  .arg(all));
     }

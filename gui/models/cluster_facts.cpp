@@ -76,7 +76,7 @@ std::vector<Fact> factsOfGroup(Workspace& workspace, const sim::GroupView& group
     rows.add({"Rebalances", "重平衡次数"}, group.rebalances);
     const bool whole = client == trace::Name{};
     if (whole) {
-        rows.add({"Commits refused", "被拒绝的提交"}, group.rejected);
+        rows.add({"Rejected commits", "被拒绝的提交"}, group.rejected);
         Fact& members = rows.add({"Members", "成员"}, QString::number(group.members.size()));
         for (const sim::MemberView& member : group.members)
             rows.under(members, rows.name(member.client), rows.name(member.member),
@@ -90,7 +90,7 @@ std::vector<Fact> factsOfGroup(Workspace& workspace, const sim::GroupView& group
             rows.under(row, rows.say({"Committed", "已提交"}),
                        QString::number(owned.committed->value), {});
         if (whole && owned.assigned != trace::Name{})
-            rows.under(row, rows.say({"Read by", "由谁读取"}), rows.name(owned.assigned),
+            rows.under(row, rows.say({"Assigned to", "由谁读取"}), rows.name(owned.assigned),
                        rows.idOf(owned.assigned));
         rows.push(std::move(row));
     }
@@ -106,14 +106,14 @@ std::vector<Fact> factsOfController(Workspace& workspace) {
     const auto list = [](QStringList ids) {
         return QStringLiteral("[") + ids.join(QStringLiteral(", ")) + QStringLiteral("]");
     };
-    rows.add({"Brokers alive", "可用的 broker"}, list(alive));
-    rows.add({"Brokers fenced", "已隔离的 broker"}, list(fenced));
-    Fact leaders{rows.say({"Leaders it chose", "选出的 leader"}), {}, {}, trace::no_event, {}};
+    rows.add({"Active brokers", "可用的 broker"}, list(alive));
+    rows.add({"Fenced brokers", "已隔离的 broker"}, list(fenced));
+    Fact leaders{rows.say({"Partition leaders", "选出的 leader"}), {}, {}, trace::no_event, {}};
     for (const sim::PartitionView& partition : rows.view().partitions()) {
         // Kafka's own topics are no part of the story.
         if (fromQt(rows.name(partition.partition.topic)).starts_with("__")) continue;
         const QString leader = partition.leader == core::no_broker
-                                   ? rows.say({"nobody", "无"})
+                                   ? rows.say({"none", "无"})
                                    : toQt(fmt::format("broker-{}, epoch {}", partition.leader.value,
                                                       partition.epoch.value));
         leaders.parts.push_back(rows.partition(partition.partition, leader));
@@ -131,7 +131,7 @@ std::vector<Fact> factsOfDisks(Workspace& workspace, trace::Name broker) {
         Fact& row = rows.add({"Disk", "磁盘"}, toQt(sign.title(language)),
                              sign.id(fromQt(rows.name(broker))));
         rows.under(row, rows.say({"Since", "自"}), toQt(sim::scene::clock_text(sign.since)), {});
-        rows.under(row, rows.say({"What it means", "后果"}), toQt(sign.meaning(language)), {});
+        rows.under(row, rows.say({"Effect", "后果"}), toQt(sign.meaning(language)), {});
     }
     return rows.take();
 }

@@ -121,9 +121,9 @@ QVariant EventsModel::headerData(int section, Qt::Orientation orientation, int r
     if (role != Qt::DisplayRole || orientation != Qt::Horizontal) return {};
     switch (section) {
         case time_column: return workspace_.say({"Time", "时间"});
-        case node_column: return workspace_.say({"Where", "位置"});
-        case kind_column: return workspace_.say({"Kind", "类型"});
-        case text_column: return workspace_.say({"What happened", "发生了什么"});
+        case node_column: return workspace_.say({"Node", "位置"});
+        case kind_column: return workspace_.say({"Type", "类型"});
+        case text_column: return workspace_.say({"Description", "发生了什么"});
         default: return {};
     }
 }

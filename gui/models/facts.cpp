@@ -62,7 +62,7 @@ private:
     QString time(core::Instant at) const { return toQt(scene::clock_text(at)); }
     QString yes(bool is) const { return is ? say({"yes", "是"}) : say({"no", "否"}); }
     QString broker(core::BrokerId id) const {
-        return id == core::no_broker ? say({"nobody", "无"})
+        return id == core::no_broker ? say({"none", "无"})
                                      : toQt(fmt::format("broker-{}", id.value));
     }
     QString brokers(const trace::BrokerList& list) const {
@@ -138,7 +138,7 @@ void Finder::addCauses(std::size_t place) {
     std::sort(from.begin(), from.end());
     from.erase(std::unique(from.begin(), from.end()), from.end());
     if (from.empty()) return;
-    Fact& causes = add({"It came of", "起因"}, {});
+    Fact& causes = add({"Caused by", "起因"}, {});
     for (const sim::Place cause : from) addEvent(causes, cause);
 }
 
@@ -159,11 +159,11 @@ void Finder::node(const EntityRef& ref) {
     if (node == nullptr) return;
     add({"State", "状态"}, say(wordOf(node->state)));
     if (node->since.ns >= 0) add({"Since", "自"}, time(node->since));
-    add({"Process number", "第几个进程"}, node->incarnation);
+    add({"Incarnation", "第几个进程"}, node->incarnation);
     if (node->power_lost) add({"Power", "电源"}, say({"lost", "断电"}));
-    if (node->gave_up) add({"Application", "应用"}, say({"stopped itself", "自行停止"}));
+    if (node->gave_up) add({"Application", "应用"}, say({"exited", "自行停止"}));
     if (node->registered) {
-        add({"Broker id", "broker 编号"}, node->broker.value);
+        add({"Broker ID", "broker 编号"}, node->broker.value);
         add({"Fenced", "被隔离"}, yes(node->fenced));
     }
     if (std::ranges::find(story_.cluster.controllers, names_.text(ref.node),
@@ -171,7 +171,7 @@ void Finder::node(const EntityRef& ref) {
         std::ranges::move(factsOfController(workspace_), std::back_inserter(found_.parts));
     for (const sim::ParkedView& kept : view_.parked())
         if (kept.broker == ref.node)
-            add({"Request that waits", "等待中的请求"},
+            add({"Waiting request", "等待中的请求"},
                 QStringLiteral("%1, %2").arg(name(kept.client), toQt(core::to_string(kept.api))),
                 nodeId(names_.text(kept.client)));
     std::ranges::move(factsOfDisks(workspace_, ref.node), std::back_inserter(found_.parts));
@@ -200,7 +200,7 @@ void Finder::node(const EntityRef& ref) {
 }
 
 void Finder::configuration(std::string_view node) {
-    Fact set{say({"Set for it", "配置"}), {}, {}, trace::no_event, {}};
+    Fact set{say({"Configuration", "配置"}), {}, {}, trace::no_event, {}};
     const auto take = [&](const scenario::Settings& settings) {
         for (const auto& [key, value] : settings)
             set.parts.push_back({toQt(key), toQt(value), {}, trace::no_event, {}});
@@ -220,22 +220,22 @@ void Finder::producer(trace::Name node) {
     for (const sim::ProducerView& producer : view_.producers()) {
         if (producer.node != node) continue;
         if (producer.producer_id != core::no_producer_id)
-            add({"Producer id, epoch", "producer id 与 epoch"},
+            add({"Producer ID, epoch", "producer id 与 epoch"},
                 toQt(fmt::format("{}, {}", producer.producer_id.value,
                                  producer.producer_epoch.value)));
         add({"Records sent", "已发送消息"}, producer.sent);
         add({"Acknowledged", "已确认"}, producer.acked);
         add({"Failed", "失败"}, producer.failed);
-        add({"Fate unknown", "结果未知"}, producer.unknown);
-        add({"Refused at once", "立即拒绝"}, producer.refused);
-        add({"Tries again", "重试"}, producer.retries);
-        add({"Alarms", "报警"}, producer.alarms);
-        Fact& open = add({"Batches it holds", "持有的批次"},
+        add({"Outcome unknown", "结果未知"}, producer.unknown);
+        add({"Rejected by send()", "立即拒绝"}, producer.refused);
+        add({"Retries", "重试"}, producer.retries);
+        add({"Alerts", "报警"}, producer.alarms);
+        Fact& open = add({"Pending batches", "持有的批次"},
                          static_cast<std::int64_t>(producer.batches.size()));
         for (const sim::ProducerBatchView& batch : producer.batches)
             open.parts.push_back(
                 {say({"batch %1", "批次 %1"}).arg(batch.batch.value),
-                 say({"%1, %2 records, try %3%4", "%1，%2 条消息，第 %3 次%4"})
+                 say({"%1, %2 records, attempt %3%4", "%1，%2 条消息，第 %3 次%4"})
                      .arg(partition(batch.partition))
                      .arg(batch.count)
                      .arg(batch.attempt)
@@ -258,7 +258,7 @@ void Finder::application(trace::Name node) {
     }
     for (const sim::TableView& table : view_.tables())
         if (table.node == node)
-            add({"Rows in its table", "数据库行数"}, number(table.written - table.undone)).name +=
+            add({"Rows in table", "数据库行数"}, number(table.written - table.undone)).name +=
                 QStringLiteral(" ") + name(table.table);
     constexpr std::size_t calls_shown = 12;
     std::vector<std::size_t> calls;
@@ -268,7 +268,7 @@ void Finder::application(trace::Name node) {
         if (event.node == node && isCall(event)) calls.push_back(place - 1);
     }
     if (calls.empty()) return;
-    Fact last{say({"What its program did last", "程序最近做的事"}), {}, {}, trace::no_event, {}};
+    Fact last{say({"Recent application activity", "程序最近做的事"}), {}, {}, trace::no_event, {}};
     for (const std::size_t place : calls) addEvent(last, place);
     found_.parts.push_back(std::move(last));
 }
@@ -289,7 +289,7 @@ void Finder::consumer(trace::Name node) {
         part({"Processing failed", "处理失败"}, number(consumed.failures));
         QStringList work;
         for (const core::Offset offset : consumed.in_work) work << number(offset.value);
-        part({"In work", "处理中"},
+        part({"In progress", "处理中"},
              work.isEmpty() ? QStringLiteral("—") : work.join(QStringLiteral(", ")));
         for (const sim::EffectRange& effect : consumed.effects)
             row.parts.push_back({name(effect.effect),
@@ -309,15 +309,15 @@ void Finder::link(const EntityRef& ref) {
     const auto between = [&](trace::Name a, trace::Name b) {
         return (a == ref.node && b == ref.other) || (a == ref.other && b == ref.node);
     };
-    addNode({"One end", "一端"}, ref.node);
-    addNode({"Other end", "另一端"}, ref.other);
+    addNode({"Endpoint A", "一端"}, ref.node);
+    addNode({"Endpoint B", "另一端"}, ref.other);
     scenario::Latency latency = story_.cluster.network.latency;
     for (const scenario::Link& link : story_.cluster.network.links) {
         const trace::Name* a = names_.find(link.a);
         const trace::Name* b = names_.find(link.b);
         if (a != nullptr && b != nullptr && between(*a, *b)) latency = link.latency;
     }
-    add({"Latency, each way", "单向时延"}, toQt(scenario::to_string(latency)));
+    add({"One-way latency", "单向时延"}, toQt(scenario::to_string(latency)));
     Fact& open = add({"Connections", "连接"}, {});
     for (const sim::ConnectionView& connection : view_.connections()) {
         if (!between(connection.from, connection.to)) continue;
@@ -328,7 +328,7 @@ void Finder::link(const EntityRef& ref) {
                               {}});
     }
     open.value = number(static_cast<std::int64_t>(open.parts.size()));
-    Fact& flying = add({"On their way", "在途报文"}, {});
+    Fact& flying = add({"Messages in flight", "在途报文"}, {});
     for (const sim::MessageView& message : view_.in_flight()) {
         if (!between(message.message.from, message.message.to)) continue;
         flying.parts.push_back({toQt(fmt::format("{} {}", core::to_string(message.message.api),
@@ -361,28 +361,28 @@ void Finder::message(const EntityRef& ref) {
     else if (flight->end == sim::FlightEnd::lost && ended)
         add({"Lost", "丢失"}, time(flight->ended), {}, flight->end_event);
     else
-        add({"State", "状态"}, say({"on its way", "在途"}));
+        add({"State", "状态"}, say({"in flight", "在途"}));
     if (const sim::MessageView* flying = view_.message(ref.message);
         flying != nullptr && flying->held_by >= 0)
-        add({"Held back by fault", "被故障扣留"}, flying->held_by);
-    add({"Version", "版本"}, fact->version);
-    add({"Correlation id", "correlation id"}, fact->correlation_id);
+        add({"Held by fault", "被故障扣留"}, flying->held_by);
+    add({"API version", "版本"}, fact->version);
+    add({"Correlation ID", "correlation id"}, fact->correlation_id);
     add({"Size", "大小"}, say({"%1 bytes", "%1 字节"}).arg(fact->bytes));
-    add({"Number", "编号"}, ref.message.value);
+    add({"Message number", "编号"}, ref.message.value);
     carried(*sent);
     addCauses(*sent);
 }
 
 /// Batches in a Produce request, answers in a response: what it was made of.
 void Finder::carried(std::size_t sent) {
-    Fact load{say({"Carries", "载有"}), {}, {}, trace::no_event, {}};
+    Fact load{say({"Contents", "载有"}), {}, {}, trace::no_event, {}};
     const scene::Teller teller{names_, index_, workspace_.language()};
     for (const sim::InEdge& edge : index_.in_edges(static_cast<sim::Place>(sent))) {
         if (edge.from == sim::no_place) continue;
         const trace::Event source = playback_.reader().at(edge.from);
         if (const auto* batch = std::get_if<trace::BatchSent>(&source.payload)) {
             load.parts.push_back({toQt(scene::records_of(batch->content, 0, batch->count, teller)),
-                                  say({"%1, try %2, %3 bytes", "%1，第 %2 次，%3 字节"})
+                                  say({"%1, attempt %2, %3 bytes", "%1，第 %2 次，%3 字节"})
                                       .arg(partition(batch->partition))
                                       .arg(batch->attempt)
                                       .arg(batch->bytes),
@@ -427,7 +427,7 @@ void Finder::partition(const EntityRef& ref) {
     replicas.value = number(static_cast<std::int64_t>(replicas.parts.size()));
     for (const scenario::Topic& topic : story_.cluster.topics) {
         if (topic.name != names_.text(ref.partition.topic) || topic.config.empty()) continue;
-        Fact& set = add({"Set for the topic", "topic 配置"}, {});
+        Fact& set = add({"Topic configuration", "topic 配置"}, {});
         for (const auto& [key, value] : topic.config)
             set.parts.push_back({toQt(key), toQt(value), {}, trace::no_event, {}});
     }
@@ -436,14 +436,13 @@ void Finder::partition(const EntityRef& ref) {
 void Finder::replica(const sim::ReplicaView& replica) {
     add({"Role", "角色"}, toQt(sim::name_of(replica.role)));
     add({"Leader epoch", "leader epoch"}, replica.epoch.value);
-    if (replica.role == sim::ReplicaRole::follower)
-        addBroker({"It follows", "跟随"}, replica.leader);
+    if (replica.role == sim::ReplicaRole::follower) addBroker({"Leader", "跟随"}, replica.leader);
     if (replica.role == sim::ReplicaRole::leader)
-        add({"ISR it acts by", "所依据的 ISR"}, brokers(replica.isr));
-    add({"Log start", "日志起点"}, replica.log_start.value);
-    add({"Log end (LEO)", "日志末端（LEO）"}, replica.log_end.value);
+        add({"Leader's view of the ISR", "所依据的 ISR"}, brokers(replica.isr));
+    add({"Log start offset", "日志起点"}, replica.log_start.value);
+    add({"Log end offset (LEO)", "日志末端（LEO）"}, replica.log_end.value);
     add({"High watermark (HW)", "高水位（HW）"}, replica.hw.value);
-    add({"Safe from a power loss below", "断电不丢的部分止于"}, replica.synced.value);
+    add({"Synced to disk below offset", "断电不丢的部分止于"}, replica.synced.value);
     add({"Batches", "批次"}, static_cast<std::int64_t>(replica.log.size()));
     add({"Bytes", "字节"}, replica.log.bytes());
 }
@@ -474,9 +473,8 @@ void Finder::record(const EntityRef& ref) {
     add({"Replica", "副本"}, toQt(partition_text) + QStringLiteral(" @ ") + name(replica->node),
         replicaId(partition_text, names_.text(replica->node)));
     add({"Committed", "已提交"}, yes(ref.offset < view_.committed_end(*replica)));
-    add({"Safe from a power loss", "断电不丢"}, yes(ref.offset < replica->synced));
-    if (replica->log.is_damaged(ref.offset))
-        add({"Damaged on the disk", "磁盘上已损坏"}, yes(true));
+    add({"Synced to disk", "断电不丢"}, yes(ref.offset < replica->synced));
+    if (replica->log.is_damaged(ref.offset)) add({"Corrupt on disk", "磁盘上已损坏"}, yes(true));
     if (known && index_.is_tombstone(*known)) add({"Tombstone", "墓碑消息"}, yes(true));
     if (batch.control) add({"Control record", "控制消息"}, yes(true));
     Fact& whole =
@@ -487,9 +485,9 @@ void Finder::record(const EntityRef& ref) {
     part({"Records", "消息数"}, number(batch.count));
     part({"Leader epoch", "leader epoch"}, number(batch.epoch.value));
     part({"Bytes", "字节"}, number(batch.bytes));
-    part({"Hash of the content", "内容哈希"}, toQt(fmt::format("{:016x}", batch.content.value)));
+    part({"Content hash", "内容哈希"}, toQt(fmt::format("{:016x}", batch.content.value)));
     if (!known) return;
-    Fact& life = add({"What happened to it", "它的经历"}, {});
+    Fact& life = add({"History", "它的经历"}, {});
     for (const sim::Place place : index_.life_of(*known))
         if (place < playback_.place()) addEvent(life, place);
     life.value = number(static_cast<std::int64_t>(life.parts.size()));
@@ -521,7 +519,7 @@ void Finder::effect(const EntityRef& ref) {
         for (const sim::EffectRange& range : consumed.effects)
             if (consumed.node == ref.node && range.effect == ref.what)
                 times += range.to - range.from;
-    add({"Happened so often", "发生次数"}, times);
+    add({"Occurrences", "发生次数"}, times);
     consumer(ref.node);
 }
 
@@ -539,8 +537,8 @@ void Finder::event(const EntityRef& ref) {
     const scene::Teller teller{names_, index_, workspace_.language()};
     found_.name = toQt(scene::sentence_of(happened, teller));
     add({"Time", "时间"}, time(happened.time), {}, happened.id);
-    if (!names_.text(happened.node).empty()) addNode({"Where", "位置"}, happened.node);
-    add({"Kind", "类型"}, toQt(trace::kind_of(happened.payload)));
+    if (!names_.text(happened.node).empty()) addNode({"Node", "位置"}, happened.node);
+    add({"Type", "类型"}, toQt(trace::kind_of(happened.payload)));
     const sim::KindSchema& schema = sim::schema(happened.payload.index());
     sim::PackedFields words{};
     sim::to_words(happened.payload, words);

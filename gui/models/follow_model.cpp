@@ -93,8 +93,8 @@ QVariant FollowModel::headerData(int section, Qt::Orientation orientation, int r
     if (role != Qt::DisplayRole || orientation != Qt::Horizontal) return {};
     switch (section) {
         case time_column: return workspace_.say({"Time", "时间"});
-        case node_column: return workspace_.say({"Where", "位置"});
-        case text_column: return workspace_.say({"What happened to it", "它的经历"});
+        case node_column: return workspace_.say({"Node", "位置"});
+        case text_column: return workspace_.say({"History", "它的经历"});
         default: return {};
     }
 }

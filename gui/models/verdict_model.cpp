@@ -14,17 +14,18 @@ namespace {
 Bilingual wordsOf(sim::RunVerdict verdict) {
     switch (verdict) {
         case sim::RunVerdict::as_expected:
-            return {"It came as the scenario expects.", "结果与场景的预期一致。"};
+            return {"The run met the scenario's expectations.", "结果与场景的预期一致。"};
         case sim::RunVerdict::not_as_expected:
-            return {"It came otherwise than the scenario expects.", "结果与场景的预期不符。"};
+            return {"The run did not meet the scenario's expectations.", "结果与场景的预期不符。"};
         case sim::RunVerdict::vacuous:
-            return {"It came as expected, but a fault touched nothing: this proves nothing.",
-                    "结果与预期一致，但有故障没产生任何影响：这次运行什么也证明不了。"};
+            return {
+                "The expectations were met, but a fault had no effect, so this run proves nothing.",
+                "结果与预期一致，但有故障没产生任何影响：这次运行什么也证明不了。"};
         case sim::RunVerdict::invariant_broken:
-            return {"An invariant broke that must never break.",
+            return {"An invariant was violated. This must never happen.",
                     "一条绝不能被破坏的不变量被破坏了。"};
         case sim::RunVerdict::incomplete:
-            return {"The run was stopped before its end.", "运行在结束之前被停止。"};
+            return {"The run was stopped before it finished.", "运行在结束之前被停止。"};
     }
     return {};
 }
@@ -87,8 +88,8 @@ void VerdictModel::reset() {
             row.name = workspace_.say({"fault %1: %2", "故障 %1：%2"})
                            .arg(fault.fault)
                            .arg(toQt(fault.action));
-            row.expected = workspace_.say({"touches something", "应产生影响"});
-            row.found = workspace_.say({"nothing", "没有影响"});
+            row.expected = workspace_.say({"has an effect", "应产生影响"});
+            row.found = workspace_.say({"no effect", "没有影响"});
             row.holds = false;
             rows_.push_back(std::move(row));
         }
@@ -106,7 +107,7 @@ void VerdictModel::addCheck(const sim::CheckRow& check) {
     row.check = check.name;
     row.name = toQt(check.scope ? check.name + " (" + *check.scope + ")" : check.name);
     row.expected = check.expected ? toQt(scenario::to_string(*check.expected))
-                                  : workspace_.say({"nothing said", "未说明"});
+                                  : workspace_.say({"not specified", "未说明"});
     row.found = QString::number(check.found);
     row.holds = check.holds;
     for (const auto& seen : check.witnesses) {
@@ -124,9 +125,9 @@ void VerdictModel::addInvariant(const sim::InvariantRow& invariant) {
     Row row;
     row.check = invariant.name;
     row.name = toQt(invariant.name);
-    row.expected = invariant.allowed ? workspace_.say({"may break", "允许被破坏"})
-                                     : workspace_.say({"never breaks", "绝不被破坏"});
-    row.found = workspace_.say({"broken %1 times", "被破坏 %1 次"}).arg(invariant.broken);
+    row.expected = invariant.allowed ? workspace_.say({"may be violated", "允许被破坏"})
+                                     : workspace_.say({"never violated", "绝不被破坏"});
+    row.found = workspace_.say({"violated ×%1", "被破坏 %1 次"}).arg(invariant.broken);
     row.holds = invariant.allowed;
     if (invariant.first) row.event = invariant.first->event;
     rows_.push_back(std::move(row));
@@ -163,8 +164,8 @@ QVariant VerdictModel::data(const QModelIndex& index, int role) const {
         case expected_column: return row.expected;
         case found_column: return row.found;
         case holds_column:
-            return row.holds ? workspace_.say({"✓ holds", "✓ 成立"})
-                             : workspace_.say({"✗ fails", "✗ 不成立"});
+            return row.holds ? workspace_.say({"✓ passed", "✓ 成立"})
+                             : workspace_.say({"✗ failed", "✗ 不成立"});
         case witness_column: return row.witness;
         default: return {};
     }
@@ -176,8 +177,8 @@ QVariant VerdictModel::headerData(int section, Qt::Orientation orientation, int 
         case name_column: return workspace_.say({"Check", "检查"});
         case expected_column: return workspace_.say({"Expected", "预期"});
         case found_column: return workspace_.say({"Found", "实际"});
-        case holds_column: return workspace_.say({"Holds", "结论"});
-        case witness_column: return workspace_.say({"Seen at", "见于"});
+        case holds_column: return workspace_.say({"Result", "结论"});
+        case witness_column: return workspace_.say({"Records", "相关消息"});
         default: return {};
     }
 }

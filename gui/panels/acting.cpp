@@ -100,9 +100,8 @@ std::vector<Act> Acting::actsOn(std::string_view entity) const {
         sim::acts_on(entity, playback->view(), recording.scenario(), recording.edits());
     for (Act& act : acts) {
         if (recording.was_served() && !workspace_.actsElsewhere())
-            act.why_not = {
-                {{"en", "Real programs cannot answer another past: act while it is live."},
-                 {"zh", "真实程序无法回应另一种过去：请在实时状态下操作。"}}};
+            act.why_not = {{{"en", "A run with real clients can be changed only while it is live."},
+                            {"zh", "真实程序无法回应另一种过去：请在实时状态下操作。"}}};
         else if (act.legal() && refusal_)
             act.why_not = refusal_(scenario::name_of(act.choices.front().action), entity);
     }
@@ -121,14 +120,15 @@ void Acting::perform(const Act& act, const ActChoice& choice) {
 void Acting::performLive(const ActChoice& choice) {
     const QString what = std::exchange(doing_, {});
     if (sim::is_on_one_message(choice.action)) {
-        Q_EMIT told(workspace_.say({"It has arrived meanwhile. Act on a broker or a program",
-                                    "它已经送达了。请对 broker 或程序操作"}),
+        Q_EMIT told(workspace_.say(
+                        {"This message has already arrived. Choose a broker or a client instead.",
+                         "它已经送达了。请对 broker 或程序操作"}),
                     {});
         return;
     }
     workspace_.act(choice.action, choice.end);
-    Q_EMIT told(what, workspace_.say(
-                          {"Done to the cluster that programs use", "已作用于程序正在使用的集群"}));
+    Q_EMIT told(what,
+                workspace_.say({"Applied to the live cluster", "已作用于程序正在使用的集群"}));
 }
 
 void Acting::onActed(int branch) {
@@ -143,8 +143,10 @@ void Acting::onActed(int branch) {
             std::get<scenario::AtInstant>(made.recording->edits().back().trigger).at;
         if (workspace_.playback()->time() < at) workspace_.playback()->seek(at);
     }
-    const QString from = workspace_.say({"%1, from %2. Undo: Ctrl+Z", "%1，始于 %2。撤销：Ctrl+Z"})
-                             .arg(toQt(made.name), seconds(made.from));
+    const QString from =
+        workspace_
+            .say({"Branch %1 starts at %2. Press Ctrl+Z to undo.", "%1，始于 %2。撤销：Ctrl+Z"})
+            .arg(toQt(made.name), seconds(made.from));
     Q_EMIT told(what, from);
 }
 
@@ -177,12 +179,13 @@ bool Acting::actByKey(char key) {
     const std::vector<Act> acts = actsOn(entity);
     const Act* act = sim::act_for_key(acts, key);
     if (act == nullptr || (entity.empty() && !act->legal())) {
-        Q_EMIT told(entity.empty()
-                        ? workspace_.say({"Choose a thing first: click it, or walk to it with Tab",
-                                          "请先选中一样东西：点击它，或用 Tab 走到它"})
-                        : workspace_.say({"This cannot be done to %1", "不能对 %1 这样做"})
-                              .arg(nameOf(entity)),
-                    {});
+        Q_EMIT told(
+            entity.empty()
+                ? workspace_.say({"Select an object first: click it, or press Tab to reach it",
+                                  "请先选中一样东西：点击它，或用 Tab 走到它"})
+                : workspace_.say({"This action does not apply to %1", "不能对 %1 这样做"})
+                      .arg(nameOf(entity)),
+            {});
         return false;
     }
     if (!act->legal()) {
@@ -209,13 +212,13 @@ void Acting::addCommands(Commands& commands, const std::function<bool()>& in_sig
                       .run = [this, key] { actByKey(static_cast<char>(key)); },
                       .enabled = in_sight});
     };
-    on_key("actCrash", {"Crash the selection", "让选中项宕机"}, Qt::Key_K);
-    on_key("actCut", {"Cut it off", "切断它"}, Qt::Key_C);
-    on_key("actDelay", {"Delay or slow it", "延迟或减慢它"}, Qt::Key_D);
-    on_key("actLose", {"Lose it", "丢失它"}, Qt::Key_X);
-    on_key("actBack", {"Bring it back", "恢复它"}, Qt::Key_U);
+    on_key("actCrash", {"Crash node", "让选中项宕机"}, Qt::Key_K);
+    on_key("actCut", {"Isolate node or cut link", "切断它"}, Qt::Key_C);
+    on_key("actDelay", {"Delay message or slow link", "延迟或减慢它"}, Qt::Key_D);
+    on_key("actLose", {"Drop message", "丢失它"}, Qt::Key_X);
+    on_key("actBack", {"Recover", "恢复它"}, Qt::Key_U);
     commands.add({.id = QStringLiteral("actMenu"),
-                  .name = {"All that can be done to it…", "可以对它做的一切…"},
+                  .name = {"All actions for selection…", "可以对它做的一切…"},
                   .keys = {QKeySequence(Qt::SHIFT | Qt::Key_Return)},
                   .group = CommandGroup::act,
                   .run =
@@ -237,7 +240,7 @@ void Acting::addCommands(Commands& commands, const std::function<bool()>& in_sig
                   .enabled = in_sight,
                   .line_before = true});
     commands.add({.id = QStringLiteral("saveScenario"),
-                  .name = {"Save the run…", "保存这次运行…"},
+                  .name = {"Save run…", "保存这次运行…"},
                   .keys = {QKeySequence(Qt::CTRL | Qt::Key_S)},
                   .group = CommandGroup::file,
                   .run = [this] { askWhereToSave(); },
@@ -281,8 +284,7 @@ void Acting::addSettings(QMenu& menu, const std::string& entity) {
     if (!may_compare_ || !may_compare_()) return;
     const auto offered = sim::other_settings(entity, workspace_.recording());
     if (offered.empty()) return;
-    QMenu* list =
-        menu.addMenu(workspace_.say({"Compare: from the beginning with", "对比：从头开始，换成"}));
+    QMenu* list = menu.addMenu(workspace_.say({"Rerun and compare with", "对比：从头开始，换成"}));
     list->menuAction()->setObjectName(QStringLiteral("settings"));
     for (const sim::OtherSetting& one : offered) {
         const QString title = say(one.title);
@@ -319,7 +321,7 @@ QMenu* Acting::makeMenu(const std::string& entity) {
     const auto reason = [](const Act& act) { return act.why_not.by_language; };
     if (acts.size() > 1 && !acts.front().legal() &&
         std::ranges::count(acts, reason(acts.front()), reason) == std::ssize(acts)) {
-        menu->addAction(refused(*menu, workspace_.say({"Nothing can be done now", "现在不能操作"}),
+        menu->addAction(refused(*menu, workspace_.say({"No actions available", "现在不能操作"}),
                                 say(acts.front().why_not)));
         return menu;
     }
@@ -338,7 +340,7 @@ QMenu* Acting::makeMenu(const std::string& entity) {
     }
     if (forbids)
         menu->addAction(
-            refused(*menu, workspace_.say({"Everything else", "其他操作"}), say(forbidden)));
+            refused(*menu, workspace_.say({"Other actions", "其他操作"}), say(forbidden)));
     return menu;
 }
 
@@ -388,7 +390,7 @@ void Acting::startDrag(Canvas& canvas, const QString& entity, QPointF from) {
             QLineF(place(flying->message.from), place(flying->message.to)).length();
         if (length > drag_least) line_ = length;
     }
-    bin_ = new DragBin(canvas, workspace_.theme(), workspace_.say({"lose it", "丢失"}), from);
+    bin_ = new DragBin(canvas, workspace_.theme(), workspace_.say({"Drop", "丢失"}), from);
 }
 
 core::Duration Acting::delayAt(QPointF place) const {
@@ -456,7 +458,7 @@ void Acting::askWhereToSave() {
     const QString name =
         toQt(workspace_.branches().front().name) + QStringLiteral("-yours.") + suffix;
     auto* dialog =
-        new QFileDialog(&window_, workspace_.say({"Save the run", "保存这次运行"}), {},
+        new QFileDialog(&window_, workspace_.say({"Save run", "保存这次运行"}), {},
                         was_served ? workspace_.say({"Recordings (*.trace)", "录制文件 (*.trace)"})
                                    : workspace_.say({"Scenarios (*.yaml)", "场景 (*.yaml)"}));
     dialog->setObjectName(QStringLiteral("saveScenarioAs"));

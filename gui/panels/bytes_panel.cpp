@@ -25,18 +25,20 @@ struct Meaning {
 };
 constexpr std::array<Meaning, 14> meanings{{
     {"baseOffset", {"offset of the first record", "第一条消息的偏移量"}},
-    {"batchLength", {"bytes behind this field", "此字段之后的字节数"}},
-    {"partitionLeaderEpoch", {"whose term it was written in", "写入时 Leader 的 epoch"}},
-    {"magic", {"version of the format", "格式版本"}},
-    {"crc", {"checksum of all that follows", "其后全部字节的校验和"}},
-    {"attributes", {"compression, flags", "压缩方式与标志"}},
-    {"lastOffsetDelta", {"offset of the last record, from the first", "最后一条的偏移量差"}},
-    {"baseTimestamp", {"time of the first record", "第一条消息的时间"}},
-    {"maxTimestamp", {"latest time in it", "其中最晚的时间"}},
-    {"producerId", {"who sent it; -1: nobody counts", "发送者编号，-1 表示不编号"}},
-    {"producerEpoch", {"which life of that producer", "该生产者的第几代"}},
-    {"baseSequence", {"its number: a repeat is recognised by it", "批次序号，用来识别重复"}},
-    {"recordsCount", {"records in it", "消息条数"}},
+    {"batchLength", {"number of bytes after this field", "此字段之后的字节数"}},
+    {"partitionLeaderEpoch",
+     {"leader epoch when the batch was appended", "写入时 Leader 的 epoch"}},
+    {"magic", {"record format version", "格式版本"}},
+    {"crc", {"checksum of the rest of the batch", "其后全部字节的校验和"}},
+    {"attributes", {"compression codec and flags", "压缩方式与标志"}},
+    {"lastOffsetDelta", {"last offset minus baseOffset", "最后一条的偏移量差"}},
+    {"baseTimestamp", {"timestamp of the first record", "第一条消息的时间"}},
+    {"maxTimestamp", {"largest timestamp in the batch", "其中最晚的时间"}},
+    {"producerId", {"producer ID; -1 without idempotence", "发送者编号，-1 表示不编号"}},
+    {"producerEpoch", {"epoch of the producer ID", "该生产者的第几代"}},
+    {"baseSequence",
+     {"first sequence number, used to detect duplicates", "批次序号，用来识别重复"}},
+    {"recordsCount", {"number of records", "消息条数"}},
     {"records", {"keys, values, headers", "键、值和消息头"}},
 }};
 
@@ -72,9 +74,9 @@ QString dump(core::BytesView bytes) {
 
 Bilingual titleOf(BatchCopy::Where where) {
     switch (where) {
-        case BatchCopy::Where::request: return {"as %1 sent it", "%1 发出时"};
-        case BatchCopy::Where::segment: return {"in the segment of %1", "%1 的段文件中"};
-        case BatchCopy::Where::response: return {"as %1 got it", "%1 收到时"};
+        case BatchCopy::Where::request: return {"sent by %1", "%1 发出时"};
+        case BatchCopy::Where::segment: return {"stored on %1", "%1 的段文件中"};
+        case BatchCopy::Where::response: return {"received by %1", "%1 收到时"};
     }
     return {};
 }
@@ -153,12 +155,13 @@ void BytesPanel::tell() {
     if (!copies_.empty()) return page_->setHtml(table());
     page_->setHtml(u"<p style='color:%1'>%2</p>"_s.arg(
         colourOf(workspace_.theme().quiet).name(),
-        workspace_.say(
-            asked_ && job_ != 0 ? Bilingual{"Reading the bytes …", "正在读取字节……"}
-            : asked_ ? Bilingual{"A trace holds no bytes, and a new run has no such batch.",
-                                 "轨迹文件不含字节，而重新运行后没有这个批次。"}
-                     : Bilingual{"Click a record in a log: the bytes of its batch stand here.",
-                                 "点击日志中的一条消息，它所在批次的字节会显示在这里。"})));
+        workspace_.say(asked_ && job_ != 0 ? Bilingual{"Reading the batch…", "正在读取字节……"}
+                       : asked_
+                           ? Bilingual{"Trace files do not store batch bytes, and rerunning the "
+                                       "scenario did not produce this batch.",
+                                       "轨迹文件不含字节，而重新运行后没有这个批次。"}
+                           : Bilingual{"Click a record in a log to see the bytes of its batch.",
+                                       "点击日志中的一条消息，它所在批次的字节会显示在这里。"})));
 }
 
 QString BytesPanel::table() const {
@@ -178,15 +181,16 @@ QString BytesPanel::table() const {
     QString text =
         u"<p>%1</p><table cellspacing='0' cellpadding='3'><tr><td></td>"_s.arg(workspace_.say(
             anew != copies_.end()
-                ? Bilingual{"The topic wants another codec than the producer chose "
-                            "(compression.type): the leader compressed the records anew. "
-                            "<b>Marked</b> fields differ.",
+                ? Bilingual{"The topic's compression.type differs from the producer's, so the "
+                            "leader recompressed the records. The <b>highlighted</b> fields "
+                            "changed.",
                             "Topic 要求的压缩方式（compression.type）与生产者所用的不同：leader "
                             "重新压缩了消息。<b>标出</b>的字段有变化。"}
-                : Bilingual{"One format from the producer to the reader. The leader stamps only "
-                            "the <b>marked</b> fields; the checksum does not cover them.",
-                            "从生产者到消费者，始终是同一种格式。Leader 只填写<b>标出</b>的字段，"
-                            "校验和不包含它们。"}));
+                : Bilingual{
+                      "The batch keeps one format from producer to consumer. The leader sets only "
+                      "the <b>highlighted</b> fields, which the checksum does not cover.",
+                      "从生产者到消费者，始终是同一种格式。Leader 只填写<b>标出</b>的字段，"
+                      "校验和不包含它们。"}));
     for (const BatchCopy& copy : copies_)
         text += u"<th align='left'>%1&nbsp;&nbsp;</th>"_s.arg(
             workspace_.say(titleOf(copy.where)).arg(toQt(copy.node).toHtmlEscaped()));
@@ -211,9 +215,10 @@ QString BytesPanel::table() const {
                                                 dump(records));
     };
     if (anew == copies_.end()) {
-        add_records({"records: %1 bytes, the same everywhere", "records：%1 字节，处处相同"}, sent);
+        add_records({"records: %1 bytes, identical everywhere", "records：%1 字节，处处相同"},
+                    sent);
     } else {
-        add_records({"records: %1 bytes as they were sent", "records：发送时 %1 字节"}, sent);
+        add_records({"records: %1 bytes as sent", "records：发送时 %1 字节"}, sent);
         add_records({"records: %1 bytes in the log", "records：日志中 %1 字节"}, records_of(*anew));
     }
     return text;

@@ -8,7 +8,7 @@ sim::scene::Bilingual wordsOf(CommandGroup group) {
     switch (group) {
         case CommandGroup::file: return {"File", "文件"};
         case CommandGroup::run: return {"Run", "运行"};
-        case CommandGroup::act: return {"Act", "操作"};
+        case CommandGroup::act: return {"Actions", "操作"};
         case CommandGroup::view: return {"View", "视图"};
         case CommandGroup::help: return {"Help", "帮助"};
     }

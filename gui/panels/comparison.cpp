@@ -44,7 +44,8 @@ void Comparison::withSettings(const std::vector<std::string>& sets, const QStrin
             if (made && made->complaint().empty()) return use(made, title);
             Q_EMIT workspace_.failed(
                 made ? toQt(made->complaint())
-                     : workspace_.say({"This setting is refused here.", "这里不能这样设置。"}));
+                     : workspace_.say(
+                           {"This setting is not valid for this scenario.", "这里不能这样设置。"}));
         });
 }
 
@@ -65,7 +66,7 @@ void Comparison::use(RecordingPtr second, QString title) {
 
 QString Comparison::titleOf(const sim::Recording& recording) const {
     const scenario::Scenario& scenario = recording.scenario();
-    if (scenario.variant.empty()) return workspace_.say({"the story itself", "原场景"});
+    if (scenario.variant.empty()) return workspace_.say({"Base scenario", "原场景"});
     for (const scenario::VariantInfo& variant : scenario.variants)
         if (variant.name == scenario.variant) {
             const std::string& title = variant.title.in(workspace_.language());

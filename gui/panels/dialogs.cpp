@@ -45,33 +45,35 @@ struct SignRow {
 };
 constexpr SignRow signs[] = {
     {{"filled dot with a letter", "带字母的实心点"},
-     {"a request: P Produce, F Fetch, M Metadata, H Heartbeat and others",
+     {"a request: P is Produce, F is Fetch, M is Metadata, H is Heartbeat, and so on",
       "请求：P 为 Produce，F 为 Fetch，M 为 Metadata，H 为 Heartbeat 等"}},
     {{"hollow dot with + or −", "带 + 或 − 的空心点"},
-     {"a response, good or with an error", "响应：成功或出错"}},
-    {{"such a dot at a broker's name", "Broker 名字旁的实心点"},
-     {"a request that is kept there until it can be answered", "请求留在那里，等到能回复为止"}},
-    {{"solid edge of a record", "消息的实线边"},
+     {"a response: success or error", "响应：成功或出错"}},
+    {{"filled dot next to a broker's name", "Broker 名字旁的实心点"},
+     {"a request waiting in the broker (purgatory) for its response",
+      "请求留在那里，等到能回复为止"}},
+    {{"record with a solid border", "消息的实线边"},
      {"committed: below the high watermark (HW)", "已提交的消息：低于高水位（HW）"}},
-    {{"dashed edge", "虚线边"}, {"above the high watermark", "高于高水位"}},
-    {{"thick base line", "粗底线"}, {"synced to disk", "已刷到磁盘"}},
+    {{"record with a dashed border", "虚线边"}, {"above the high watermark", "高于高水位"}},
+    {{"thick bottom border", "粗底线"}, {"synced to disk", "已刷到磁盘"}},
     {{"dotted line between records", "消息之间的点线"},
      {"records that compaction removed", "被日志压实删除的消息"}},
-    {{"struck circle on a record", "消息上的斜线圆圈"},
-     {"a tombstone: it has no value, and deletes its key", "墓碑消息：没有值，用来删除它的键"}},
-    {{"a cross", "叉"}, {"the record that lay there is deleted", "这里的消息已被删除"}},
-    {{"cracked edge of a record", "消息边缘的裂纹"},
-     {"the disk has something else there than was written", "磁盘上的内容与写入的不同"}},
-    {{"grey with hatching", "灰色斜线"}, {"down", "已停机"}},
-    {{"drum at a broker's name", "Broker 名字旁的圆柱"},
-     {"its disk: filled, it is full; II, it hangs; ×, it has failed; a zigzag, it is slow",
+    {{"crossed-out circle on a record", "消息上的斜线圆圈"},
+     {"a tombstone: a record with a null value that deletes its key",
+      "墓碑消息：没有值，用来删除它的键"}},
+    {{"× in place of a record", "叉"}, {"a deleted record", "这里的消息已被删除"}},
+    {{"record with a cracked border", "消息边缘的裂纹"},
+     {"the record is corrupt on disk", "磁盘上的内容与写入的不同"}},
+    {{"gray hatching", "灰色斜线"}, {"the node is down", "已停机"}},
+    {{"cylinder next to a broker's name", "Broker 名字旁的圆柱"},
+     {"a disk fault: full (filled), stalled (II), failed (×) or slow (zigzag)",
       "它的磁盘：涂满为已满，II 为卡住，× 为故障，折线为变慢"}},
-    {{"orange with hatching, on a disk", "磁盘图中的橙色斜线"},
-     {"only in memory: a power loss takes it", "只在内存中：断电即丢失"}},
-    {{"triangle over the files of a disk", "磁盘文件上方的三角"},
-     {"where the device reads or writes", "设备正在读写的位置"}},
-    {{"II", "II"}, {"paused", "暂停中"}},
-    {{"× on a link", "连线上的 ×"}, {"lost there", "在那里丢失"}},
+    {{"orange hatching in the disk view", "磁盘图中的橙色斜线"},
+     {"only in the page cache: at risk in a power loss", "只在内存中：断电即丢失"}},
+    {{"triangle above the files in the disk view", "磁盘文件上方的三角"},
+     {"where the disk is reading or writing", "设备正在读写的位置"}},
+    {{"II", "II"}, {"the node is paused", "暂停中"}},
+    {{"× on a link", "连线上的 ×"}, {"a message was lost here", "在那里丢失"}},
 };
 
 }  // namespace
@@ -82,9 +84,9 @@ CommandPalette::CommandPalette(Workspace& workspace, Commands& commands, QWidget
       words_(new QLineEdit(this)),
       found_(new QListWidget(this)) {
     QVBoxLayout* rows = rowsOf(*this, u"commandPalette"_s);
-    setWindowTitle(workspace.say({"All commands", "所有命令"}));
+    setWindowTitle(workspace.say({"Command palette", "所有命令"}));
     words_->setObjectName(u"commandWords"_s);
-    words_->setPlaceholderText(workspace.say({"What do you want to do?", "想做什么？"}));
+    words_->setPlaceholderText(workspace.say({"Search commands", "想做什么？"}));
     words_->setAccessibleName(words_->placeholderText());
     found_->setObjectName(u"commandList"_s);
     found_->setAccessibleName(windowTitle());
@@ -159,9 +161,10 @@ HelpPage::HelpPage(Workspace& workspace, const Commands& commands, QWidget* pare
 QString HelpPage::text(const Workspace& workspace, const Commands& commands) const {
     const auto say = [&](const Bilingual& words) { return workspace.say(words).toHtmlEscaped(); };
     QString page = u"<h2>%1</h2><p>%2</p>"_s.arg(
-        say({"A message queue where everything can be seen", "一个什么都看得见的消息队列"}),
-        say({"Play, or go event by event. Click anything: its values stand at the right. Right "
-             "click anything to act on it; what was there before is kept as another branch.",
+        say({"Using Brokerscope", "Brokerscope 使用说明"}),
+        say({"Play the run, or step through it one event at a time. Click an object to see its "
+             "details in the Inspector. Right-click it to inject a fault. Each action creates a "
+             "branch, and the original run is kept.",
              "播放，或逐个事件前进。点击任意对象，右侧显示它的数值；右键点击可对它执行操作，"
              "原来的走向会保留为另一条分支。"}));
     for (const CommandGroup group : {CommandGroup::run, CommandGroup::act, CommandGroup::view,
@@ -180,8 +183,8 @@ QString HelpPage::text(const Workspace& workspace, const Commands& commands) con
     for (const SignRow& row : signs)
         legend += u"<tr><td><b>%1</b>&nbsp;&nbsp;&nbsp;</td><td>%2</td></tr>"_s.arg(
             say(row.sign), say(row.meaning));
-    page += u"<h3>%1</h3><table cellpadding='2'>%2</table>"_s.arg(
-        say({"Signs in the pictures", "图中的记号"}), legend);
+    page += u"<h3>%1</h3><table cellpadding='2'>%2</table>"_s.arg(say({"Symbols", "图中的记号"}),
+                                                                  legend);
     return page;
 }
 
@@ -249,11 +252,11 @@ void GoToDialog::go() {
         }
     const std::optional<Place> place = parsePlace(place_->text());
     if (!place || !goTo(workspace_, *place)) {
-        complaint_->setText(workspace_.say(
-            {"Write a time such as 3.2s, a distance such as +10ms, an event such as #1234, or the "
-             "name of a partition, a broker or a program.",
-             "请输入时间（如 3.2s）、间隔（如 +10ms）、事件（如 "
-             "#1234），或者分区、Broker、程序的名称。"}));
+        complaint_->setText(
+            workspace_.say({"Enter a time (3.2s), a relative time (+10ms), an event (#1234), or "
+                            "the name of a partition, broker or client.",
+                            "请输入时间（如 3.2s）、间隔（如 +10ms）、事件（如 "
+                            "#1234），或者分区、Broker、程序的名称。"}));
         complaint_->show();
         return;
     }

@@ -59,12 +59,14 @@ void DifferencesPanel::refresh() {
     const auto first = comparison_.firstDifference();
     sentence_->setText(
         rows.empty()
-            ? workspace_.say({"No record's fate differs so far.", "到目前为止没有消息的结局不同。"})
-            : workspace_.say({"Records whose fate differs: %1", "结局不同的消息：%1 条"})
+            ? workspace_.say(
+                  {"No record has a different outcome so far.", "到目前为止没有消息的结局不同。"})
+            : workspace_.say({"Records with a different outcome: %1", "结局不同的消息：%1 条"})
                   .arg(rows.size()));
     first_->setVisible(first.has_value());
     if (first)
-        first_->setText(workspace_.say({"they part at %1", "从 %1 起不同"}).arg(timeText(*first)));
+        first_->setText(
+            workspace_.say({"runs diverge at %1", "从 %1 起不同"}).arg(timeText(*first)));
     table_->setAccessibleName(workspace_.say({"Differences", "差异"}));
     table_->setHorizontalHeaderLabels(
         {workspace_.say({"Record", "消息"}), comparison_.firstTitle(), comparison_.secondTitle()});
@@ -77,7 +79,7 @@ void DifferencesPanel::refresh() {
             table_->setItem(row, column, new QTableWidgetItem(cells[column]));
     }
     const QString wide = workspace_.say(
-        {"2 copies in the log, charge ×2, refund ×2", "日志中 2 份，charge ×2，refund ×2"});
+        {"2 times in the log, charge ×2, refund ×2", "日志中 2 份，charge ×2，refund ×2"});
     fitTable(*table_, {u"billing/1000"_s, wide});
 }
 
@@ -88,7 +90,7 @@ QString DifferencesPanel::textOf(const sim::Fate& fate) const {
     else if (fate.copies == 1)
         text = workspace_.say({"once in the log", "日志中 1 份"});
     else
-        text = workspace_.say({"%1 copies in the log", "日志中 %1 份"}).arg(fate.copies);
+        text = workspace_.say({"%1 times in the log", "日志中 %1 份"}).arg(fate.copies);
     for (const auto& [effect, times] : fate.effects)
         text += workspace_.say({", ", "，"}) + toQt(effect) + u" ×%1"_s.arg(times);
     return text;

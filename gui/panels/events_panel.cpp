@@ -75,9 +75,9 @@ void EventsPanel::retranslate() {
     filter_->setPlaceholderText(
         workspace_.say({"Filter: m7, shop/7, broker-2, kind:fetch, error:NOT_LEADER, or any word",
                         "筛选：m7、shop/7、broker-2、kind:fetch、error:NOT_LEADER，或任意文字"}));
-    filter_->setAccessibleName(workspace_.say({"Filter of the events", "事件筛选"}));
-    all_->setText(workspace_.say({"Idle traffic too", "包括空闲流量"}));
-    table_->setAccessibleName(workspace_.say({"Events up to now", "到目前为止的事件"}));
+    filter_->setAccessibleName(workspace_.say({"Event filter", "事件筛选"}));
+    all_->setText(workspace_.say({"Show idle traffic", "包括空闲流量"}));
+    table_->setAccessibleName(workspace_.say({"Events so far", "到目前为止的事件"}));
     retheme();
     followCursor();
 }

@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr Bilingual nothing_inspected{
-    "Click a thing on the stage or in the logs: its values stand here.",
+    "Click an object on the stage or in the logs to see its details.",
     "点击舞台或日志中的任何东西，它的数值会显示在这里。"};
 constexpr std::size_t visited_max = 64;
 
@@ -107,11 +107,11 @@ InspectorPanel::InspectorPanel(Workspace& workspace, QWidget* parent)
 
 void InspectorPanel::retranslate() {
     hint_->setText(workspace_.say(nothing_inspected));
-    back_->setToolTip(workspace_.say({"What was selected before", "上一个选中项"}));
-    forward_->setToolTip(workspace_.say({"What was selected after", "下一个选中项"}));
+    back_->setToolTip(workspace_.say({"Previous selection", "上一个选中项"}));
+    forward_->setToolTip(workspace_.say({"Next selection", "下一个选中项"}));
     life_->setText(workspace_.say({"Follow", "跟踪"}));
     for (QToolButton* button : {back_, forward_}) button->setAccessibleName(button->toolTip());
-    tree_->setAccessibleName(workspace_.say({"Values", "数值"}));
+    tree_->setAccessibleName(workspace_.say({"Details", "数值"}));
     showTitle();
 }
 

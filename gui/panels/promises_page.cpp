@@ -29,25 +29,27 @@ struct Row {
 };
 constexpr std::array<Row, 9> rows{{
     {Check::lost_acked,
-     {"What was acknowledged is never lost", "已确认的消息不会丢失"},
+     {"No acknowledged record is lost", "已确认的消息不会丢失"},
      "loss-acks1-crash"},
     {Check::lost_unheard,
-     {"Nothing gets lost without somebody hearing of it", "消息丢失时总有人知道"},
+     {"No record is lost silently", "消息丢失时总有人知道"},
      "loss-unhandled-failure"},
     {Check::lost_delivery,
-     {"A reader gets everything that is committed", "消费者能读到所有已提交的消息"},
+     {"Consumers receive every committed record", "消费者能读到所有已提交的消息"},
      "repl-unclean-election"},
     {Check::dup_log, {"No record is written twice", "没有消息会写入两次"}, "dup-lost-response"},
-    {Check::dup_effect, {"No effect happens twice", "没有业务效果会生效两次"}, "dup-lost-response"},
-    {Check::lost_effect, {"Every effect happens", "每个业务效果都会生效"}, "loss-acks0"},
+    {Check::dup_effect,
+     {"No side effect happens twice", "没有业务效果会生效两次"},
+     "dup-lost-response"},
+    {Check::lost_effect, {"No side effect is missed", "每个业务效果都会生效"}, "loss-acks0"},
     {Check::order_log,
-     {"Records lie in the order in which they were sent", "消息按发送顺序写入"},
+     {"Records are stored in send order", "消息按发送顺序写入"},
      "order-retry-inflight"},
     {Check::order_key,
-     {"Records of one key are processed in order", "同一个键的消息按顺序处理"},
+     {"Records with the same key are processed in order", "同一个键的消息按顺序处理"},
      "order-consumer-workers"},
     {Check::order_global,
-     {"All records are processed in one order", "所有消息按同一个顺序处理"},
+     {"All records are processed in one global order", "所有消息按同一个顺序处理"},
      "order-global-triple"},
 }};
 
@@ -85,7 +87,7 @@ PromisesPage::PromisesPage(Workspace& workspace, QWidget* parent)
 
 void PromisesPage::refresh() {
     if (!workspace_.isOpen()) return;
-    setWindowTitle(workspace_.say({"What these settings promise", "这些配置能承诺什么"}));
+    setWindowTitle(workspace_.say({"Guarantees of this configuration", "这些配置能承诺什么"}));
     page_->setAccessibleName(windowTitle());
     page_->setHtml(u"<h2>%1</h2>"_s.arg(windowTitle()) + settings() + promises() + price());
 }
@@ -103,7 +105,7 @@ QString PromisesPage::settings() const {
                 toQt(valueOf(client.producer->config, "enable.idempotence", "true"))));
     for (const scenario::Topic& topic : story.cluster.topics)
         add(workspace_
-                .say({"%1: %2 copies, min.insync.replicas=%3",
+                .say({"%1: replication.factor=%2, min.insync.replicas=%3",
                       "%1：%2 个副本，min.insync.replicas=%3"})
                 .arg(toQt(topic.name))
                 .arg(topic.replication_factor)
@@ -124,11 +126,11 @@ QString PromisesPage::promises() const {
             u"<tr><td><b style='color:%1'>%2</b></td><td><b>%3</b></td><td>%4</td>"
             u"<td><a href='scenario:%5' style='color:%6'>%7</a></td></tr>"_s.arg(
                 colourOf(given ? theme.good : theme.violation).name(),
-                given ? workspace_.say({"✓ promised", "✓ 保证"})
-                      : workspace_.say({"✗ not promised", "✗ 不保证"}),
+                given ? workspace_.say({"✓ guaranteed", "✓ 保证"})
+                      : workspace_.say({"✗ not guaranteed", "✗ 不保证"}),
                 workspace_.say(row.promise),
                 toQt(sim::in_words(promise->second, language)).toHtmlEscaped(), toQt(row.broken_in),
-                accentOf(theme).name(), workspace_.say({"see it break", "看它如何被打破"}));
+                accentOf(theme).name(), workspace_.say({"see it fail", "看它如何被打破"}));
     }
     return text + u"</table>"_s;
 }
@@ -143,8 +145,7 @@ QString PromisesPage::price() const {
     };
     return u"<p>%1</p>"_s.arg(
         workspace_
-            .say({"The price in this run: a send() took %1 in the middle, %2 at the 99th "
-                  "percentile.",
+            .say({"Produce latency in this run: %1 at the median and %2 at the 99th percentile.",
                   "这次运行的代价：send() 的中位耗时为 %1，99 分位为 %2。"})
             .arg(time("produce.latency.p50_ns"), time("produce.latency.p99_ns")));
 }

@@ -94,10 +94,10 @@ void ServeBar::refresh() {
     const bool is_up = !state.bootstrap.isEmpty();
     for (QPushButton* button : {copy_, follow_}) button->setEnabled(is_up);
     where_->setText(is_up ? u"bootstrap.servers=%1"_s.arg(state.bootstrap)
-                          : workspace_.say({"The cluster starts …", "集群正在启动……"}));
+                          : workspace_.say({"Starting the cluster…", "集群正在启动……"}));
     QString who = state.programs.isEmpty()
-                      ? workspace_.say({"Nobody is connected", "没有客户端连接"})
-                      : workspace_.say({"There: %1", "已连接：%1"})
+                      ? workspace_.say({"No clients connected", "没有客户端连接"})
+                      : workspace_.say({"Connected: %1", "已连接：%1"})
                             .arg(state.programs.join(workspace_.say({", ", "、"})));
     if (!state.notes.isEmpty()) who += u" · "_s + state.notes.last();
     who_->setText(who);
@@ -109,9 +109,9 @@ void ServeBar::retranslate() {
     copy_->setText(workspace_.say({"Copy", "复制"}));
     copy_->setAccessibleName(workspace_.say({"Copy bootstrap.servers", "复制 bootstrap.servers"}));
     follow_->setText(workspace_.say({"Live", "实时"}));
-    follow_->setToolTip(workspace_.say({"Show what programs do, as it happens, and act on it",
-                                        "实时显示程序的行为，并可对集群操作"}));
-    end_->setText(workspace_.say({"End", "结束"}));
+    follow_->setToolTip(workspace_.say(
+        {"Watch clients in real time and inject faults", "实时显示程序的行为，并可对集群操作"}));
+    end_->setText(workspace_.say({"Stop", "结束"}));
     refresh();
 }
 

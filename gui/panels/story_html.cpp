@@ -82,16 +82,16 @@ QString storyHtml(const sim::Explanation& explanation, const sim::scene::Theme& 
         html.sentences(explanation.why);
     }
     if (!explanation.prevention.empty()) {
-        html.heading({"What would have prevented it", "怎样可以避免"});
+        html.heading({"How to prevent it", "怎样可以避免"});
         html.sentences(explanation.prevention);
     }
     if (!explanation.logs.empty() || !explanation.logs_note.empty()) {
-        html.heading({"What the logs of a real cluster show", "真实集群的日志会显示什么"});
+        html.heading({"What a real cluster would log", "真实集群的日志会显示什么"});
         html.logs(explanation.logs);
         html.sentences(explanation.logs_note);
     }
     if (!explanation.metrics.empty()) {
-        html.heading({"What its metrics show: at the start, at the highest, at the end",
+        html.heading({"What its metrics would show (start → peak → end)",
                       "指标会显示什么：开始时、最高时、结束时"});
         html.metrics(explanation.metrics);
     }

@@ -176,7 +176,7 @@ void TimelinePanel::showPace() {
     const Playback& playback = *workspace_.playback();
     QString pace =
         workspace_.say({"1 hop = %1 s", "1 跳 = %1 秒"}).arg(playback.hopSeconds(), 0, 'g', 3);
-    if (playback.express()) pace = workspace_.say({"express", "快进"});
+    if (playback.express()) pace = workspace_.say({"fast-forward", "快进"});
     if (playback.playing() && playback.skipping()) pace += u"  ▶▶"_s;
     if (playback.playing() && playback.inSlowMotion()) pace += u"  ×⅓"_s;
     rate_->setText(pace);

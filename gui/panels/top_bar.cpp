@@ -122,7 +122,7 @@ void TopBar::retranslate() {
         menus[i]->menu()->setAccessibleName(menus[i]->text());
     }
     language_->setText(workspace_.language() == "zh" ? u"EN"_s : u"中文"_s);
-    begin_->setText(workspace_.say({"Begin its lesson", "开始这一课"}));
+    begin_->setText(workspace_.say({"Start lesson", "开始这一课"}));
     present_->setToolButtonStyle(Qt::ToolButtonIconOnly);
     variant_->setAccessibleName(workspace_.say({"Variant", "变体"}));
     showOpen();
@@ -146,7 +146,7 @@ void TopBar::showOpen() {
     }
     const scenario::Scenario& scenario = workspace_.recording().scenario();
     title_->setText(toQt(scenario.title.in(workspace_.language())));
-    variant_->addItem(workspace_.say({"the story itself", "原场景"}), QString());
+    variant_->addItem(workspace_.say({"Base scenario", "原场景"}), QString());
     const auto title_of = [&](const scenario::VariantInfo& variant) {
         const std::string& title = variant.title.in(workspace_.language());
         return toQt(title.empty() ? variant.name : title);

@@ -92,15 +92,15 @@ VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
 
 void VerdictPanel::retranslate() {
     closed_->setText(
-        workspace_.say({"The verdict is told at the end of the run.", "运行结束时给出结论。"}));
-    reveal_->setText(workspace_.say({"Show everything now", "现在就全部显示"}));
-    table_->setAccessibleName(workspace_.say({"Expected and found", "预期与实际"}));
+        workspace_.say({"The verdict appears at the end of the run.", "运行结束时给出结论。"}));
+    reveal_->setText(workspace_.say({"Reveal results", "现在就全部显示"}));
+    table_->setAccessibleName(workspace_.say({"Check results", "预期与实际"}));
     story_->setAccessibleName(workspace_.say({"Explanation", "解释"}));
     showVerdict();
 }
 
 void VerdictPanel::retheme() {
-    fitTable(*table_, {u"dup-delivery (billing)"_s, u"nothing said"_s, u"10000"_s, u"✓ holds"_s});
+    fitTable(*table_, {u"dup-delivery (billing)"_s, u"not specified"_s, u"10000"_s, u"✓ passed"_s});
     tell();
 }
 

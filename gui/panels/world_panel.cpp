@@ -337,15 +337,15 @@ void WorldPanel::askWhatToFind() {
     auto* dialog = new QInputDialog(this);
     dialog->setObjectName(QStringLiteral("findDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(workspace_.say({"Find in the log", "在日志中查找"}));
-    dialog->setLabelText(workspace_.say({"An offset such as 4711, or a time such as 3.2s:",
-                                         "偏移量（如 4711）或时间（如 3.2s）："}));
+    dialog->setWindowTitle(workspace_.say({"Find in log", "在日志中查找"}));
+    dialog->setLabelText(workspace_.say(
+        {"Offset (such as 4711) or time (such as 3.2s):", "偏移量（如 4711）或时间（如 3.2s）："}));
     dialog->setOkButtonText(workspace_.say({"Find", "查找"}));
     dialog->setCancelButtonText(workspace_.say({"Cancel", "取消"}));
     connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString& what) {
         if (!findOnDisk(fromQt(what.trimmed())))
             Q_EMIT workspace_.failed(
-                workspace_.say({"It is an offset such as 4711, or a time such as 3.2s.",
+                workspace_.say({"Enter an offset such as 4711 or a time such as 3.2s.",
                                 "请输入偏移量（如 4711）或时间（如 3.2s）。"}));
     });
     dialog->open();

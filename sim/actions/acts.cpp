@@ -66,10 +66,11 @@ Situation::Situation(const ClusterView& view_now, const scenario::Scenario& from
                      std::span<const scenario::Fault> edits_so_far)
     : view(view_now), scenario(from), edits(edits_so_far) {
     if (view.phase() == trace::Phase::boot)
-        closed = words("The cluster is still starting: acts begin with the story.",
-                       "集群仍在启动：场景开始后才能操作。");
+        closed =
+            words("The cluster is still starting. Actions are available once the scenario starts.",
+                  "集群仍在启动：场景开始后才能操作。");
     else if (view.phase() != trace::Phase::story)
-        closed = words("The story is over: what was promised is only coming to its end.",
+        closed = words("The scenario is over. The cluster is only finishing pending work.",
                        "场景已经演完：只等没做完的收尾。");
 }
 
@@ -169,9 +170,9 @@ Act Situation::end_of(const ActiveFault& active) const {
     Act act;
     act.id = "end:" + active.name;
     act.key = 'U';
-    act.title = words("End: " + what, "结束：" + what);
-    act.meaning =
-        words("What it cut, kept or slowed goes on from here.", "被切断、扣住或变慢的从此恢复。");
+    act.title = words("End fault: " + what, "结束：" + what);
+    act.meaning = words("Everything this fault blocked, held or slowed resumes now.",
+                        "被切断、扣住或变慢的从此恢复。");
     act.choices.push_back({"now", words("now", "现在"), {scenario::Heal{active.name}}, {}});
     act.why_not = closed;
     return act;
@@ -184,7 +185,7 @@ void Situation::add(std::vector<Act>& acts, Act act, Text why_not) const {
 }
 
 void Situation::add_spans(Act& act, const Action& action) const {
-    act.choices.push_back({"open", words("until it is undone", "直到撤销"), action, {}});
+    act.choices.push_back({"open", words("until ended manually", "直到撤销"), action, {}});
     for (const std::int64_t span : {2, 10, 60})
         act.choices.push_back({fmt::format("for-{}s", span),
                                words(fmt::format("for {} s", span), fmt::format("{} 秒", span)),
@@ -200,7 +201,7 @@ std::vector<Act> acts_on_ground(const Situation& now) {
     all.id = "heal-all";
     all.key = 'U';
     all.title = words("End all faults", "结束所有故障");
-    all.meaning = words("Nodes start, networks heal, what is held goes on.",
+    all.meaning = words("Nodes restart, links recover and held messages are released.",
                         "节点启动，网络恢复，扣住的消息继续。");
     all.choices.push_back({"now", words("now", "现在"), {scenario::Heal{}}, {}});
     now.add(acts, std::move(all),

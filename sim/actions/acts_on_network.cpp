@@ -35,10 +35,12 @@ void add_one_way(const Situation& now, const std::string& from, const std::strin
                  const Text& why_not, std::vector<Act>& acts) {
     Act act;
     act.id = fmt::format("one-way:{}", from);
-    act.title = words(fmt::format("Let nothing through from {} to {}", from, to),
+    act.title = words(fmt::format("Block traffic from {} to {}", from, to),
                       fmt::format("阻断从 {} 到 {} 的方向", from, to));
-    act.meaning = words(fmt::format("{} still hears {}, but not the other way round.", from, to),
-                        fmt::format("{} 仍能收到 {} 的报文，反过来则不行。", from, to));
+    act.meaning =
+        words(fmt::format("{} still receives messages from {}, but the other direction is blocked.",
+                          from, to),
+              fmt::format("{} 仍能收到 {} 的报文，反过来则不行。", from, to));
     now.add_spans(act, {scenario::OneWay{node_ref(from), node_ref(to)}});
     now.add(acts, std::move(act), why_not);
 }
@@ -50,13 +52,14 @@ void add_slow(const Situation& now, const std::string& a, const std::string& b, 
     slow.key = 'D';
     slow.title = words(fmt::format("Slow the link {} – {}", a, b),
                        fmt::format("减慢 {} 与 {} 之间的连接", a, b));
-    slow.meaning = words("What is sent from now on takes longer.", "此后发送的报文需要更长时间。");
+    slow.meaning =
+        words("Messages sent from now on take longer to arrive.", "此后发送的报文需要更长时间。");
     const core::Duration usual = usual_latency(now.scenario);
     for (const std::int64_t factor : {10, 100}) {
         const core::Duration latency{std::max<std::int64_t>(usual.ns, 1'000) * factor};
         slow.choices.push_back(
             {fmt::format("times-{}", factor),
-             words(fmt::format("{} times: {}", factor, scenario::to_string(latency)),
+             words(fmt::format("{}× latency: {}", factor, scenario::to_string(latency)),
                    fmt::format("{} 倍：{}", factor, scenario::to_string(latency))),
              {scenario::Slow{node_ref(a), node_ref(b), scenario::Latency::constant(latency),
                              std::nullopt}},
@@ -121,15 +124,15 @@ void add_lose(const Situation& now, std::int64_t number, const What& what, const
     Act lose;
     lose.id = "lose";
     lose.key = 'X';
-    lose.title = words("Lose " + what.en, "丢失" + what.zh);
-    lose.meaning = words("Its connection breaks here, and all that is on its way on it is lost.",
+    lose.title = words("Drop " + what.en, "丢失" + what.zh);
+    lose.meaning = words("The connection breaks, and every message in flight on it is lost.",
                          "它所在的连接在此处断开，连接上正在传输的一切都会丢失。");
     lose.choices.push_back({"reset",
-                            words("both ends notice", "两端都会察觉"),
+                            words("with a connection reset", "两端都会察觉"),
                             lose_message(number, scenario::Notice::reset),
                             {}});
     lose.choices.push_back({"silence",
-                            words("nobody notices", "没有人察觉"),
+                            words("silently", "没有人察觉"),
                             lose_message(number, scenario::Notice::silence),
                             {}});
     now.add(acts, std::move(lose), gone);
@@ -141,8 +144,9 @@ void add_keep(const Situation& now, std::int64_t number, const What& what, const
     delay.id = "delay";
     delay.key = 'D';
     delay.title = words("Delay " + what.en, "延迟" + what.zh);
-    delay.meaning = words("It arrives later; those behind it on its connection wait for it.",
-                          "它会晚到；同一连接上排在后面的报文要等它。");
+    delay.meaning =
+        words("The message arrives late. Later messages on the same connection wait for it.",
+              "它会晚到；同一连接上排在后面的报文要等它。");
     const core::Duration hop{std::max<std::int64_t>(usual_latency(now.scenario).ns, 1'000)};
     const auto by = [&](std::string id, core::Duration span) {
         const std::string text = scenario::to_string(span);
@@ -157,7 +161,8 @@ void add_keep(const Situation& now, std::int64_t number, const What& what, const
     Act hold;
     hold.id = "hold";
     hold.title = words("Hold " + what.en, "扣住" + what.zh);
-    hold.meaning = words("It waits where it is until it is let go.", "它停在原处，直到被放行。");
+    hold.meaning =
+        words("The message stays in the network until it is released.", "它停在原处，直到被放行。");
     now.add_spans(hold, hold_message(number));
     now.add(acts, std::move(hold), why_not);
 }
@@ -170,11 +175,12 @@ void add_answer(const Situation& now, const trace::Message& message, const What&
     Act answer;
     answer.id = "answer";
     answer.title = is_request
-                       ? words("Answer " + what.en + " with an error", "用错误回复" + what.zh)
+                       ? words("Reject " + what.en + " with an error", "用错误回复" + what.zh)
                        : words("Turn " + what.en + " into an error", "把" + what.zh + "改为错误");
-    answer.meaning = is_request ? words("Its receiver never handles it.", "接收方不会处理它。")
-                                : words("What was done stays done; only the answer differs.",
-                                        "已经做的不会撤销，只是响应不同。");
+    answer.meaning = is_request
+                         ? words("The receiver never processes the request.", "接收方不会处理它。")
+                         : words("The request was processed. Only the response changes.",
+                                 "已经做的不会撤销，只是响应不同。");
     for (const core::ErrorCode error : errors) {
         const std::string name(core::to_string(error));
         answer.choices.push_back(
@@ -182,7 +188,7 @@ void add_answer(const Situation& now, const trace::Message& message, const What&
     }
     now.add(acts, std::move(answer),
             asks_for_no_answer(now, message)
-                ? words("Its sender asked for no answer (acks=0).", "发送方不要响应（acks=0）。")
+                ? words("The producer expects no response (acks=0).", "发送方不要响应（acks=0）。")
                 : Text{});
 }
 
@@ -193,15 +199,16 @@ std::vector<Act> acts_on_link(const Situation& now, std::string_view one, std::s
     const std::string a(one), b(other);
     Text why_not;
     if (now.connections(a, b) == 0)
-        why_not = words("There is no connection between them now.", "它们之间现在没有连接。");
+        why_not = words("These nodes have no open connection.", "它们之间现在没有连接。");
     else if (is_cut(now, a, b))
-        why_not = words("It is cut already.", "它已被切断。");
+        why_not = words("This link is already cut.", "它已被切断。");
     std::vector<Act> acts;
     Act cut;
     cut.id = "cut";
     cut.key = 'C';
-    cut.title = words(fmt::format("Cut {} from {}", a, b), fmt::format("切断 {} 与 {}", a, b));
-    cut.meaning = words("Silence both ways, not loss: what was sent waits.",
+    cut.title =
+        words(fmt::format("Cut the link {} – {}", a, b), fmt::format("切断 {} 与 {}", a, b));
+    cut.meaning = words("Traffic is blocked in both directions. Messages wait; they are not lost.",
                         "双向沉默而不是丢失：已发送的会等待。");
     now.add_spans(cut, {scenario::Cut{node_ref(a), node_ref(b)}});
     now.add(acts, std::move(cut), why_not);
@@ -227,12 +234,13 @@ std::vector<Act> acts_on_message(const Situation& now, std::int64_t number) {
         zh = fmt::format("这个 {} {}", api, is_request ? "请求" : "响应");
     }
     Text gone;
-    if (flying == nullptr) gone = words("It is not on its way any more.", "它已经不在路上了。");
+    if (flying == nullptr)
+        gone = words("This message is no longer in flight.", "它已经不在路上了。");
     std::vector<Act> acts;
     add_lose(now, number, {en, zh}, gone, acts);
     Text kept = gone;
     if (flying != nullptr && flying->held_by >= 0)
-        kept = words("A fault keeps it back already.", "已有故障将它扣住。");
+        kept = words("A fault is already holding this message.", "已有故障将它扣住。");
     add_keep(now, number, {en, zh}, kept, acts);
     if (flying == nullptr) return acts;
     add_answer(now, flying->message, {en, zh}, acts);

@@ -107,7 +107,8 @@ private:
         });
         if (!client.consumer->group().empty())
             add(client.family + ".instances",
-                {{{"en", "one more " + client.family}, {"zh", "再加一个 " + client.family}}},
+                {{{"en", "one more instance of " + client.family},
+                  {"zh", "再加一个 " + client.family}}},
                 {fmt::format("{}.instances={}", path, instances + 1)});
         for (const Offer& offer : of_consumers)
             others(offer, client.consumer->config, path + ".consumer", client.family);
