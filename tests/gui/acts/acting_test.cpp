@@ -64,7 +64,7 @@ TEST_F(ActingTest, a_message_dragged_off_the_picture_is_lost_there) {
     EXPECT_EQ(lost->end, sim::FlightEnd::lost);
     EXPECT_EQ(lost->ended, moment + core::nanoseconds(1));
     EXPECT_EQ(workspace.playback()->time(), lost->ended) << "it is seen at once";
-    lines({"expect what-if 1", "expect Lose this Produce response", "expect Ctrl+Z"});
+    lines({"expect what-if 1", "expect Drop this Produce response", "expect Ctrl+Z"});
     EXPECT_EQ(hash_when_replayed(), workspace.recording().hash());
 
     EXPECT_EQ(branch(0).recording->hash(), untouched);
@@ -170,14 +170,14 @@ TEST_F(ActingTest, every_kind_of_thing_has_acts_that_replay) {
 }
 
 TEST_F(ActingTest, keys_act_on_the_selection_and_say_why_not) {
-    lines({"open dup-lost-response", "seek 5ms", "key K", "expect Choose a thing first"});
+    lines({"open dup-lost-response", "seek 5ms", "key K", "expect Select an object first"});
     EXPECT_EQ(branches(), 1u);
-    lines({"click node:broker-1", "key U", "expect broker-1 runs already."});
+    lines({"click node:broker-1", "key U", "expect broker-1 is already running."});
     EXPECT_EQ(branches(), 1u);
     lines({"key K", "expect Crash broker-1"});
     ASSERT_EQ(branches(), 2u);
     EXPECT_EQ(branch(1).act, "crash");
-    lines({"key K", "expect broker-1 is down already.", "key U"});
+    lines({"key K", "expect broker-1 is already down.", "key U"});
     ASSERT_EQ(branches(), 3u);
     EXPECT_EQ(branch(2).act, "start");
     EXPECT_EQ(branch(2).parent, 1);
@@ -190,7 +190,7 @@ TEST_F(ActingTest, a_menu_gives_the_reason_of_what_cannot_be_done) {
     const auto* start = menu->findChild<QAction*>(QStringLiteral("act:start"));
     ASSERT_NE(start, nullptr);
     EXPECT_FALSE(start->isEnabled());
-    EXPECT_EQ(start->toolTip(), QStringLiteral("broker-1 runs already."));
+    EXPECT_EQ(start->toolTip(), QStringLiteral("broker-1 is already running."));
     EXPECT_EQ(window.acting().makeMenu("time"), nullptr);
 }
 

@@ -103,7 +103,7 @@ TEST_F(DoorsTest, the_course_names_lessons_by_their_titles_alone) {
 }
 
 TEST_F(DoorsTest, a_question_in_ones_own_words_finds_its_lesson) {
-    lines({"expect What do you want to understand?", "type why did it come twice", "wait idle",
+    lines({"expect What do you want to learn?", "type why did it come twice", "wait idle",
            "expect Why did it come twice?"});
     EXPECT_TRUE(named("found-once-or-twice")->isVisible());
     EXPECT_FALSE(named("door-library")->isVisible()) << "the answers have the room";

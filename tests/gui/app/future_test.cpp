@@ -116,7 +116,7 @@ TEST_F(LessonFuture, what_is_right_is_nowhere_before_the_choice) {
                     EXPECT_FALSE(before.contains(sentence))
                         << lesson << ": " << qPrintable(sentence);
                 }
-            EXPECT_FALSE(before.contains(u"not so"_s)) << lesson;
+            EXPECT_FALSE(before.contains(u"incorrect"_s)) << lesson;
         }
     }
     EXPECT_GE(questions, 5);

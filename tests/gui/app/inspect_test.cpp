@@ -45,7 +45,7 @@ protected:
         Rows rows = click(id);
         EXPECT_EQ(rows["State"], sim::name_of(node.state)) << id;
         if (node.registered) {
-            EXPECT_EQ(rows["Broker id"], fmt::format("{}", node.broker.value));
+            EXPECT_EQ(rows["Broker ID"], fmt::format("{}", node.broker.value));
             EXPECT_EQ(rows["Fenced"], node.fenced ? "yes" : "no");
         }
         for (const sim::ProducerView& producer : view().producers())
@@ -65,16 +65,16 @@ protected:
         std::set<std::int32_t> alive;
         for (const sim::NodeView& node : view().nodes())
             if (node.registered && !node.fenced) alive.insert(node.broker.value);
-        EXPECT_EQ(rows["Brokers alive"], fmt::format("[{}]", fmt::join(alive, ", ")));
+        EXPECT_EQ(rows["Active brokers"], fmt::format("[{}]", fmt::join(alive, ", ")));
         for (const sim::PartitionView& partition : view().partitions()) {
             if (name(partition.partition.topic).starts_with("__")) continue;
             const std::string leader =
                 partition.leader == core::no_broker
-                    ? "nobody"
+                    ? "none"
                     : fmt::format("broker-{}, epoch {}", partition.leader.value,
                                   partition.epoch.value);
             EXPECT_EQ(
-                rows["Leaders it chose / " + gui::textOf(partition.partition, view().names())],
+                rows["Partition leaders / " + gui::textOf(partition.partition, view().names())],
                 leader);
         }
     }
@@ -82,7 +82,7 @@ protected:
         const sim::ReplicaView& replica = *view().replica(ref(id).partition, ref(id).node);
         Rows rows = click(id);
         EXPECT_EQ(rows["Role"], sim::name_of(replica.role));
-        EXPECT_EQ(rows["Log end (LEO)"], fmt::format("{}", replica.log_end.value));
+        EXPECT_EQ(rows["Log end offset (LEO)"], fmt::format("{}", replica.log_end.value));
         EXPECT_EQ(rows["High watermark (HW)"], fmt::format("{}", replica.hw.value));
     }
     void record_is_true(const std::string& id) {
@@ -91,16 +91,16 @@ protected:
         Rows rows = click(id);
         EXPECT_EQ(rows["Offset"], fmt::format("{}", record.offset.value));
         EXPECT_EQ(rows["Committed"], record.offset < replica.hw ? "yes" : "no");
-        EXPECT_EQ(rows["Safe from a power loss"], record.offset < replica.synced ? "yes" : "no");
+        EXPECT_EQ(rows["Synced to disk"], record.offset < replica.synced ? "yes" : "no");
     }
     void message_is_true(const std::string& id) {
         const sim::MessageView* message = view().message(ref(id).message);
         if (message == nullptr) return;  // lost a moment ago
         Rows rows = click(id);
-        EXPECT_EQ(rows["State"], "on its way");
+        EXPECT_EQ(rows["State"], "in flight");
         EXPECT_EQ(rows["From"], name(message->message.from));
         EXPECT_EQ(rows["To"], name(message->message.to));
-        EXPECT_EQ(rows["Correlation id"], fmt::format("{}", message->message.correlation_id));
+        EXPECT_EQ(rows["Correlation ID"], fmt::format("{}", message->message.correlation_id));
     }
     void link_is_true(const std::string& id) {
         const gui::EntityRef link = ref(id);
@@ -110,9 +110,9 @@ protected:
                 return ends == std::set{link.node, link.other};
             });
         Rows rows = click(id);
-        EXPECT_EQ(rows["One end"], name(link.node));
-        EXPECT_EQ(rows["Other end"], name(link.other));
-        EXPECT_EQ(rows["On their way"], fmt::format("{}", flying));
+        EXPECT_EQ(rows["Endpoint A"], name(link.node));
+        EXPECT_EQ(rows["Endpoint B"], name(link.other));
+        EXPECT_EQ(rows["Messages in flight"], fmt::format("{}", flying));
     }
     void group_is_true(const std::string& id) {
         const sim::GroupView& group = *view().group(ref(id).what);
@@ -123,7 +123,7 @@ protected:
         const sim::scene::Moment moment = workspace.playback()->moment();
         for (const sim::GroupPartitionView& owned : group.partitions) {
             const std::string row = gui::textOf(owned.partition, view().names());
-            EXPECT_EQ(rows[row + " / Read by"], name(owned.assigned));
+            EXPECT_EQ(rows[row + " / Assigned to"], name(owned.assigned));
             EXPECT_EQ(rows[row + " / Committed"],
                       owned.committed ? fmt::format("{}", owned.committed->value) : "");
             const auto lag = sim::scene::lag_of(moment, owned);

@@ -311,11 +311,11 @@ TEST_F(LessonKeys, buttons_keep_their_places) {
 TEST_F(LessonKeys, titles_over_two_pictures_are_in_the_language_of_the_window) {
     lines({"lesson once-or-twice", "wait idle"});
     while (window.lesson().beside() == nullptr) press("PgDown");
-    lines({"expect As before", "language zh", "refuse As before", "expect 原来的情形"});
+    lines({"expect Original run", "language zh", "refuse Original run", "expect 原来的情形"});
     window.lesson().close();
     lines({"language en", "open dup-lost-response", "wait idle", "key Ctrl+D",
-           "choose With an idempotent producer", "wait idle", "expect the story itself",
-           "language zh", "refuse With an idempotent producer", "refuse the story itself"});
+           "choose With an idempotent producer", "wait idle", "expect Base scenario", "language zh",
+           "refuse With an idempotent producer", "refuse Base scenario"});
 }
 
 TEST_F(LessonKeys, a_remote_leads_a_class_through_every_lesson) {

@@ -50,7 +50,7 @@ TEST(Story, keyboard_alone_plays_breaks_judges_and_exports) {
 TEST(Story, a_click_inspects_and_f_follows) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle", "seek 15ms", "click node:broker-1",
-              "expect Broker id", "click record:orders/0@broker-1#0", "key F",
+              "expect Broker ID", "click record:orders/0@broker-1#0", "key F",
               "expect charge happens"});
     EXPECT_EQ(it.workspace.followed(), "shop/1");
     EXPECT_FALSE(it.workspace.lit().empty());
@@ -89,7 +89,7 @@ TEST(Story, a_challenge_refuses_a_second_act_at_once_and_speaks_to_people) {
         it.line(QStringLiteral("key PgDown"));
     it.lines({"seek 111ms", "menu node:broker-3 pause/for-2s", "wait idle"});
     const QString why = it.script.step(QStringLiteral("menu node:broker-2 crash"));
-    EXPECT_TRUE(why.contains(QStringLiteral("Your one act is done"))) << qPrintable(why);
+    EXPECT_TRUE(why.contains(QStringLiteral("You have used your one action"))) << qPrintable(why);
     it.lines({"key Return", "expect Goal reached", "expect Longest wait for an answer: 2.01 s"});
 }
 
@@ -156,12 +156,12 @@ TEST(Story, the_teacher_has_a_window_from_the_first_step_on) {
     it.lines({"lesson once-or-twice", "wait idle", "key Ctrl+N", "expect Usual wrong idea"});
     for (int i = 0; i < 40 && it.window.lesson().state() != gui::LessonState::choice; ++i)
         it.line(QStringLiteral("key PgDown"));
-    it.lines({"click widget:hands1", "key Ctrl+A", "type 12", "refuse 12 hands", "key PgDown",
-              "wait paused", "expect 12 hands"});
+    it.lines({"click widget:hands1", "key Ctrl+A", "type 12", "refuse votes: 12", "key PgDown",
+              "wait paused", "expect votes: 12"});
     it.lines({"key Ctrl+N"});
     for (int i = 0; i < 60 && it.window.lesson().state() != gui::LessonState::finished; ++i)
         it.line(QStringLiteral("key PgDown"));
-    it.lines({"refuse Usual wrong idea", "key Ctrl+N", "expect 12 of 12 hands were right"});
+    it.lines({"refuse Usual wrong idea", "key Ctrl+N", "expect 12 of 12 votes were correct"});
 }
 
 TEST(Story, it_cannot_be_done_is_proved_and_the_search_can_be_stopped) {
@@ -236,7 +236,7 @@ TEST(Story, what_an_unclean_election_cut_off_is_named_and_its_life_tells_it) {
 TEST(Story, a_comparison_lists_exactly_the_records_whose_fate_differs) {
     ScriptedWindow it;
     it.lines({"open loss-acks1-crash", "wait idle", "key End", "click button:compare",
-              "choose variant:acks-all", "wait idle", "expect they part at"});
+              "choose variant:acks-all", "wait idle", "expect runs diverge at"});
     const auto* differences = it.window.findChild<QTableWidget*>(QStringLiteral("differences"));
     ASSERT_NE(differences, nullptr);
     // The one that acks=1 loses; all others end alike.
@@ -291,8 +291,8 @@ TEST(Story, two_runs_side_by_side_on_one_clock) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle", "click button:compare",
               "choose variant:idempotence", "wait idle", "seek 15ms", "refuse shop/3", "key End",
-              "expect 2 copies in the log, charge ×2", "expect once in the log, charge ×1",
-              "key Escape", "refuse 2 copies in the log"});
+              "expect 2 times in the log, charge ×2", "expect once in the log, charge ×1",
+              "key Escape", "refuse 2 times in the log"});
 }
 
 TEST(Story, the_palette_runs_what_is_typed) {
@@ -305,7 +305,7 @@ TEST(Story, the_palette_runs_what_is_typed) {
 TEST(Story, a_place_is_gone_to_and_a_wrong_one_is_told) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle", "key G", "type soon", "key Return",
-              "expect Write a time such as", "click widget:place", "key Ctrl+A", "type 250ms",
+              "expect Enter a time (3.2s)", "click widget:place", "key Ctrl+A", "type 250ms",
               "key Return"});
     EXPECT_EQ(it.workspace.playback()->time(), core::Instant{250'000'000});
 }

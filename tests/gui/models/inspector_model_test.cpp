@@ -62,10 +62,10 @@ TEST_F(InspectorModelTest, values_are_those_of_the_view_at_the_cursor) {
     for (int i = 0; i < 60 && playback().stepForward(); ++i) {
         const sim::ReplicaView* replica = playback().view().replica(ref->partition, ref->node);
         ASSERT_NE(replica, nullptr);
-        EXPECT_EQ(valueOf("Log end (LEO)"), std::to_string(replica->log_end.value));
+        EXPECT_EQ(valueOf("Log end offset (LEO)"), std::to_string(replica->log_end.value));
         EXPECT_EQ(valueOf("High watermark (HW)"), std::to_string(replica->hw.value));
-        changes += valueOf("Log end (LEO)") != last ? 1 : 0;
-        last = valueOf("Log end (LEO)");
+        changes += valueOf("Log end offset (LEO)") != last ? 1 : 0;
+        last = valueOf("Log end offset (LEO)");
     }
     EXPECT_GT(changes, 2);
 }
@@ -73,7 +73,7 @@ TEST_F(InspectorModelTest, values_are_those_of_the_view_at_the_cursor) {
 TEST_F(InspectorModelTest, a_message_does_not_tell_how_its_way_ends) {
     const std::string message = flying(core::ApiKey::produce);
     workspace_.select(message);
-    EXPECT_EQ(valueOf("State"), "on its way");
+    EXPECT_EQ(valueOf("State"), "in flight");
     EXPECT_EQ(valueOf("Arrived"), "(no such row)");
     playback().toEnd();
     EXPECT_NE(valueOf("Arrived"), "(no such row)");

@@ -155,7 +155,7 @@ TEST(Acts, a_message_on_its_way_is_lost_from_a_recording) {
     const std::string entity = "message:" + std::to_string(answer->message.value);
     const Act* lose = looking.find(entity, "lose");
     ASSERT_TRUE(lose != nullptr && lose->legal());
-    EXPECT_EQ(lose->title.in("en"), "Lose this Produce response");
+    EXPECT_EQ(lose->title.in("en"), "Drop this Produce response");
     const auto branch = Recording::act(*looking.recording, moment, lose->choices[0].action);
     const Flight* lost = branch->flights().find(answer->message);
     ASSERT_NE(lost, nullptr);
@@ -168,7 +168,8 @@ TEST(Acts, a_message_on_its_way_is_lost_from_a_recording) {
 
     looking.seek(answer->ended);
     EXPECT_FALSE(looking.find(entity, "lose")->legal());
-    EXPECT_EQ(looking.find(entity, "lose")->why_not.in("en"), "It is not on its way any more.");
+    EXPECT_EQ(looking.find(entity, "lose")->why_not.in("en"),
+              "This message is no longer in flight.");
 }
 
 TEST(Acts, keys_take_what_is_legal_first) {
@@ -187,7 +188,7 @@ TEST(Acts, keys_take_what_is_legal_first) {
     down.seek(moment + core::nanoseconds(1));
     const std::vector<Act> crashed = down.acts("node:broker-2");
     EXPECT_TRUE(act_for_key(crashed, 'U')->legal());
-    EXPECT_EQ(act_for_key(crashed, 'K')->why_not.in("en"), "broker-2 is down already.");
+    EXPECT_EQ(act_for_key(crashed, 'K')->why_not.in("en"), "broker-2 is already down.");
     EXPECT_EQ(act_for_key(crashed, 'K')->why_not.in("zh"), "broker-2 已经停止运行。");
 }
 
