@@ -8,6 +8,7 @@ namespace brokerscope::gui {
 namespace {
 
 QByteArray contentOf(const QString& path) {
+    if (path.isEmpty()) return {};
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }

@@ -268,7 +268,7 @@ void Finder::application(trace::Name node) {
         if (event.node == node && isCall(event)) calls.push_back(place - 1);
     }
     if (calls.empty()) return;
-    Fact last{say({"Recent application activity", "程序最近做的事"}), {}, {}, trace::no_event, {}};
+    Fact last{say({"Recent activity", "程序最近做的事"}), {}, {}, trace::no_event, {}};
     for (const std::size_t place : calls) addEvent(last, place);
     found_.parts.push_back(std::move(last));
 }
@@ -438,11 +438,11 @@ void Finder::replica(const sim::ReplicaView& replica) {
     add({"Leader epoch", "leader epoch"}, replica.epoch.value);
     if (replica.role == sim::ReplicaRole::follower) addBroker({"Leader", "跟随"}, replica.leader);
     if (replica.role == sim::ReplicaRole::leader)
-        add({"Leader's view of the ISR", "所依据的 ISR"}, brokers(replica.isr));
+        add({"ISR (leader's view)", "所依据的 ISR"}, brokers(replica.isr));
     add({"Log start offset", "日志起点"}, replica.log_start.value);
     add({"Log end offset (LEO)", "日志末端（LEO）"}, replica.log_end.value);
     add({"High watermark (HW)", "高水位（HW）"}, replica.hw.value);
-    add({"Synced to disk below offset", "断电不丢的部分止于"}, replica.synced.value);
+    add({"Synced below offset", "断电不丢的部分止于"}, replica.synced.value);
     add({"Batches", "批次"}, static_cast<std::int64_t>(replica.log.size()));
     add({"Bytes", "字节"}, replica.log.bytes());
 }

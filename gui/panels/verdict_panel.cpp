@@ -100,7 +100,8 @@ void VerdictPanel::retranslate() {
 }
 
 void VerdictPanel::retheme() {
-    fitTable(*table_, {u"dup-delivery (billing)"_s, u"not specified"_s, u"10000"_s, u"✓ passed"_s});
+    fitTable(*table_,
+             {u"dup-delivery (billing)"_s, u"may be violated"_s, u"violated ×10"_s, u"✓ passed"_s});
     tell();
 }
 
