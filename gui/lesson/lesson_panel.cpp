@@ -26,12 +26,16 @@ constexpr double slow_pace = 1.0 / 3;
 
 QString progressFile() { return settingsFolder() + QStringLiteral("/progress.json"); }
 
-/// Renames the progress file to an unused name. Returns that name, or nothing on failure.
-QString moveProgressAside() {
-    QString backup = progressFile() + QStringLiteral(".bak");
-    for (int number = 2; QFile::exists(backup); ++number)
-        backup = progressFile() + QStringLiteral(".bak%1").arg(number);
-    return QFile::rename(progressFile(), backup) ? backup : QString();
+/// Renames the file to `PATH.N.bak` if it cannot be read. Returns false if that fails.
+bool backUpUnreadableProgress(const std::string& path) {
+    QFile file(toQt(path));
+    if (!file.exists()) return true;
+    if (file.open(QIODevice::ReadOnly) && lesson::Progress::from_json(file.readAll().toStdString()))
+        return true;
+    for (int number = 1;; ++number)
+        if (const QString backup = toQt(fmt::format("{}.{}.bak", path, number));
+            !QFile::exists(backup))
+            return file.rename(backup);
 }
 
 Position positionOf(const lesson::Stop& stop) { return {stop.event, stop.time}; }
@@ -51,12 +55,9 @@ LessonPanel::LessonPanel(Workspace& workspace, QWidget* parent)
     : QWidget(parent), workspace_(workspace) {
     setObjectName(QStringLiteral("lesson"));
     QFile file(progressFile());
-    progress_unreadable_ = file.exists();
     if (file.open(QIODevice::ReadOnly))
-        if (auto kept = lesson::Progress::from_json(file.readAll().toStdString())) {
+        if (auto kept = lesson::Progress::from_json(file.readAll().toStdString()))
             progress_ = std::move(*kept);
-            progress_unreadable_ = false;
-        }
 
     view_ = new LessonView(workspace_, library().glossary, this);
     auto* column = new QVBoxLayout(this);
@@ -154,24 +155,23 @@ void LessonPanel::saveProgress() {
             this, [this, message] { Q_EMIT failed(message); }, Qt::QueuedConnection);
     };
     QDir().mkpath(settingsFolder());
-    // A file that is damaged or comes from a newer version may still hold a student's answers.
-    if (progress_unreadable_) {
-        const QString backup = moveProgressAside();
-        if (!backup.isEmpty())
-            report(workspace_
-                       .say({"Your saved progress could not be read. The file was kept as %1.",
-                             "无法读取已保存的进度，原文件保留为 %1。"})
-                       .arg(backup));
-        progress_unreadable_ = QFile::exists(progressFile());
-    }
-    const bool saved = !progress_unreadable_ && saveFile(progressFile(), progress_.to_json(),
-                                                         FileKind::output, workspace_.language());
+    const QString path = progressFile();
+    const bool existed = QFile::exists(path);
+    // A damaged file may still hold a student's answers.
+    const bool replaceable = backUpUnreadableProgress(fromQt(path));
+    if (existed && !QFile::exists(path))
+        report(workspace_
+                   .say({"Your saved progress could not be read. It was kept as a .bak file in %1.",
+                         "无法读取已保存的进度，原文件已作为 .bak 文件保留在 %1。"})
+                   .arg(settingsFolder()));
+    const bool saved =
+        replaceable && saveFile(path, progress_.to_json(), FileKind::output, workspace_.language());
     if (!saved && !progress_failure_shown_)
         report(workspace_
                    .say({"Your progress could not be saved to %1. Check its permissions and the "
                          "free disk space.",
                          "无法把进度保存到 %1，请检查权限和磁盘空间。"})
-                   .arg(progressFile()));
+                   .arg(path));
     progress_failure_shown_ = !saved;
 }
 

@@ -158,7 +158,6 @@ private:
     Workspace& workspace_;
     std::unique_ptr<lesson::Library> library_;
     lesson::Progress progress_;
-    bool progress_unreadable_ = false;  ///< the file exists but could not be loaded
     bool progress_failure_shown_ = false;
     std::unique_ptr<lesson::LessonPlayer> player_;
     LessonView* view_ = nullptr;

@@ -181,7 +181,7 @@ TEST(SavingProgress, an_unreadable_file_is_kept) {
     writeTo(folder.filePath(u"progress.json"_s), "{\"lessons\": ");
     tests::ScriptedWindow it;
     it.lines({"lesson once-or-twice", "expect could not be read"});
-    EXPECT_EQ(contentOf(folder.filePath(u"progress.json.bak"_s)), "{\"lessons\": ");
+    EXPECT_EQ(contentOf(folder.filePath(u"progress.json.1.bak"_s)), "{\"lessons\": ");
     EXPECT_FALSE(contentOf(folder.filePath(u"progress.json"_s)).isEmpty());
 }
 
