@@ -40,7 +40,7 @@ TopBar::TopBar(Workspace& workspace, Commands& commands, QWidget* parent)
     title_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     variant_->setObjectName(u"variant"_s);
     variant_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    variant_->setMaximumWidth(28 * grid);
+    variant_->setMaximumWidth(24 * grid);
     menus_->setNativeMenuBar(false);
     menus_->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Preferred);
 

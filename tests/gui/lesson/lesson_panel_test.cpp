@@ -211,7 +211,7 @@ TEST_F(LessonPanelTest, a_finished_lesson_is_practised_with_other_numbers) {
     ASSERT_NE(panel.player(), nullptr);
     EXPECT_NE(panel.player()->prepared().runs.front()->scenario().seed, seed);
     to_question();
-    EXPECT_TRUE(text("lessonPlace").startsWith(QStringLiteral("practice")));
+    EXPECT_TRUE(text("lessonPlace").startsWith(QStringLiteral("Practice")));
     panel.press(LessonKey::next);
     arrive();
     EXPECT_EQ(panel.progress().to_json(), noted) << "practice leaves no marks";
