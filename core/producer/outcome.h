@@ -15,6 +15,8 @@ constexpr bool certainly_not_written(ErrorCode error, bool waits) {
         case ErrorCode::message_too_large:
         case ErrorCode::record_list_too_large:
         case ErrorCode::invalid_topic:
+        case ErrorCode::topic_authorization_failed:
+        case ErrorCode::cluster_authorization_failed:
         case ErrorCode::not_enough_replicas:
         case ErrorCode::invalid_required_acks:
         case ErrorCode::invalid_timestamp:
