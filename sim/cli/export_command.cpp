@@ -146,7 +146,11 @@ int export_sqlite(const ExportOptions& options) {
     complain_of_deviation(*what, run);
     TraceReader reader = run.recorder().reader();
     database.add_events(reader);
-    (void)out.write(database.finish());
+    const auto built = database.write_to([&](core::BytesView bytes) { return out.write(bytes); });
+    if (!built) {
+        complain("brokerscope: " + built.error());
+        return database.ran_out_of_memory() ? exit_bad_input : exit_not_as_expected;
+    }
     return out.finish();
 }
 

@@ -36,6 +36,10 @@ void TraceIndexBuilder::build() {
     ids_.reserve(size);
     index_.nodes_.reserve(size);
     index_.first_edge_.reserve(size + 1);
+    senders_.reserve(size);
+    // Estimates: growing by doubling would double the peak memory, and unused pages cost nothing.
+    index_.edges_.reserve(2 * size + size / 2);
+    index_.touches_.reserve(size + size / 4);
     for (place_ = 0; place_ < size; ++place_) {
         const trace::Event& event = reader_.at(place_);
         ids_.push_back(event.id);
