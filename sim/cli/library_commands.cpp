@@ -107,10 +107,7 @@ int show(const Common& common, const ScenarioChoice& choice) {
         print(yaml);
         return exit_ok;
     }
-    scenario::Diagnostics diagnostics({choice.name});
-    const auto document = scenario::parse_document(yaml, 0, diagnostics);
-    ASSERT(document.has_value(), "what we write can be read");
-    print(json_text(json_of(*document)));
+    print(json_text(json_of(scenario::parse_written_document(yaml))));
     return exit_ok;
 }
 

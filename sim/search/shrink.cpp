@@ -152,11 +152,9 @@ std::expected<Shrunk, std::string> shrink(scenario::Scenario scenario,
     scenario.summary = {};
     scenario.teaches.clear();
     scenario.source.clear();
-    scenario::Diagnostics diagnostics({"a smaller one"});
-    auto document = scenario::parse_document(to_yaml(scenario), 0, diagnostics);
-    ASSERT(document.has_value(), "what the writer wrote is read");
-    shrinker.run(*document, *goal);
-    return Shrunk{.found = goal->name, .text = to_text(*document), .runs = shrinker.runs()};
+    scenario::Node document = scenario::parse_written_document(to_yaml(scenario));
+    shrinker.run(document, *goal);
+    return Shrunk{.found = goal->name, .text = to_text(document), .runs = shrinker.runs()};
 }
 
 }  // namespace brokerscope::sim
