@@ -3,6 +3,7 @@
 #include "gui/engine/save_file.h"
 #include "gui/lesson/glossary_page.h"
 #include "sim/lesson/play/practice.h"
+#include "sim/lesson/play/progress_file.h"
 #include "sim/session/library.h"
 
 #include <QDir>
@@ -25,18 +26,6 @@ namespace {
 constexpr double slow_pace = 1.0 / 3;
 
 QString progressFile() { return settingsFolder() + QStringLiteral("/progress.json"); }
-
-/// Renames the file to `PATH.N.bak` if it cannot be read. Returns false if that fails.
-bool backUpUnreadableProgress(const std::string& path) {
-    QFile file(toQt(path));
-    if (!file.exists()) return true;
-    if (file.open(QIODevice::ReadOnly) && lesson::Progress::from_json(file.readAll().toStdString()))
-        return true;
-    for (int number = 1;; ++number)
-        if (const QString backup = toQt(fmt::format("{}.{}.bak", path, number));
-            !QFile::exists(backup))
-            return file.rename(backup);
-}
 
 Position positionOf(const lesson::Stop& stop) { return {stop.event, stop.time}; }
 
@@ -158,7 +147,7 @@ void LessonPanel::saveProgress() {
     const QString path = progressFile();
     const bool existed = QFile::exists(path);
     // A damaged file may still hold a student's answers.
-    const bool replaceable = backUpUnreadableProgress(fromQt(path));
+    const bool replaceable = lesson::back_up_unreadable_progress(fromQt(path));
     if (existed && !QFile::exists(path))
         report(workspace_
                    .say({"Your saved progress could not be read. It was kept as a .bak file in %1.",
