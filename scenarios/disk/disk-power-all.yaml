@@ -151,7 +151,7 @@ lesson:
       hints:
         - {en: "Wait until there are orders without a line, and stop there.", zh: 等出现没有横线的订单时停下。}
         - {en: "Nobody who has them may keep the power: cut it for all three at the same moment.", zh: 有这些订单的都不能有电：在同一刻切断三个。}
-        - {en: "Chance may bring a page to a disk in time. In the menu, choose “all unsynced pages are lost”.", zh: 有的页可能碰巧已落盘。请在菜单里选“未同步的页全部丢失”。}
+        - {en: "Chance may bring a page to a disk in time. In the menu, choose “lose all unsynced pages”.", zh: 有的页可能碰巧已落盘。请在菜单里选“未同步的页全部丢失”。}
       solution:
         - {at: 1500ms, do: {power-loss: broker-1}}
         - {at: 1500ms, do: {power-loss: broker-2}}

@@ -230,7 +230,7 @@ lesson:
       hints:
         - {en: "Look who leads after the first crash, and who copies from it.", zh: 看第一次宕机之后，谁是 Leader，谁从它复制。}
         - {en: "What only the leader has dies with it. So keep order 4 from being copied.", zh: 只有 Leader 有的，会随它一起丢掉。所以别让订单 4 复制出去。}
-        - {en: "Lose broker-2's answer to broker-3 that carries order 4 (nobody notices), and crash broker-2 when the shop has its success.", zh: 弄丢 broker-2 把订单 4 带给 broker-3 的响应，shop 得知成功后，让 broker-2 宕机。}
+        - {en: "Lose broker-2's answer to broker-3 that carries order 4 (silently), and crash broker-2 when the shop has its success.", zh: 弄丢 broker-2 把订单 4 带给 broker-3 的响应，shop 得知成功后，让 broker-2 宕机。}
       solution:
         - after: {record.appended: {record: shop/4, node: broker-2}}
           do: {lose: {api: Fetch, kind: response, from: broker-2, to: broker-3}}

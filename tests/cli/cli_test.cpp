@@ -134,8 +134,8 @@ TEST_F(CommandLine, two_files_with_one_lesson_are_told_apart) {
         const Output output = run(command + " first.yaml second.yaml");
         EXPECT_EQ(output.exit, 2);
         EXPECT_EQ(output.text,
-                  "second.yaml: lesson \"first\" is also in first.yaml: give one of them another "
-                  "id\n");
+                  "second.yaml: lesson \"first\" is also defined in first.yaml. Give one of them a "
+                  "different id.\n");
     }
 }
 

@@ -39,7 +39,7 @@ TEST_F(SavedFiles, run_under_any_name_and_from_standard_input) {
     EXPECT_EQ(run("run - --all-variants < good.yml").exit, 0);
     EXPECT_EQ(run("run utf16.yaml").exit, 0) << run("run utf16.yaml").text;
     says("run gone.yaml", 2, "brokerscope: gone.yaml: there is no such file");
-    says("run ./", 2, "brokerscope: ./: a folder: name a file in it");
+    says("run ./", 2, "brokerscope: ./: this is a directory, not a scenario file");
 }
 
 TEST_F(SavedFiles, name_the_cause_of_a_mistake) {

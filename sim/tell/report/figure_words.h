@@ -1,6 +1,6 @@
 #pragma once
-// What checks, counts and metrics are called where a person reads them: `dup-effect` is "effects
-// twice". Lessons, challenges and the table of a report say the same.
+// What checks, counts and metrics are called where a person reads them: `dup-effect` is
+// "duplicate effects". Lessons, challenges and the table of a report say the same.
 
 #include <string>
 #include <string_view>

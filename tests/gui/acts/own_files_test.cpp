@@ -77,7 +77,7 @@ TEST_F(OwnFiles, a_saved_file_is_read_again_and_stands_at_the_same_step) {
     ASSERT_NE(player(), nullptr);
     lines({"wait paused", "key PgDown"});
     ASSERT_EQ(player()->step(), 1u);
-    replace("Where will it go on?", "Where does it begin?");
+    replace("Where will it resume?", "Where does it begin?");
     const auto asks_anew = [&] {
         return player() != nullptr &&
                player()->lesson().steps[1].question()->text.in("en").front().text.contains(

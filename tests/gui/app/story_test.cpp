@@ -51,7 +51,7 @@ TEST(Story, a_click_inspects_and_f_follows) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle", "seek 15ms", "click node:broker-1",
               "expect Broker ID", "click record:orders/0@broker-1#0", "key F",
-              "expect charge happens"});
+              "expect side effect charge"});
     EXPECT_EQ(it.workspace.followed(), "shop/1");
     EXPECT_FALSE(it.workspace.lit().empty());
 }
@@ -90,7 +90,7 @@ TEST(Story, a_challenge_refuses_a_second_act_at_once_and_speaks_to_people) {
     it.lines({"seek 111ms", "menu node:broker-3 pause/for-2s", "wait idle"});
     const QString why = it.script.step(QStringLiteral("menu node:broker-2 crash"));
     EXPECT_TRUE(why.contains(QStringLiteral("You have used your one action"))) << qPrintable(why);
-    it.lines({"key Return", "expect Goal reached", "expect Longest wait for an answer: 2.01 s"});
+    it.lines({"key Return", "expect Goal reached", "expect Longest wait for a response: 2.01 s"});
 }
 
 TEST(Story, a_challenge_is_left_at_once_and_takes_its_tries_along) {
@@ -180,7 +180,7 @@ TEST(Story, it_cannot_be_done_is_proved_and_the_search_can_be_stopped) {
     it.window.findChild<QAbstractButton*>(QStringLiteral("stopExploring"))->click();
     it.lines({"wait idle", "refuse were tried"});
     EXPECT_TRUE(button->isVisible());
-    it.lines({"click button:impossible", "wait idle", "expect ways to act were tried"});
+    it.lines({"click button:impossible", "wait idle", "expect options were tried"});
 }
 
 TEST(Story, a_row_of_the_verdict_goes_to_where_it_went_wrong) {

@@ -183,7 +183,7 @@ TEST_F(Programs, are_promised_no_more_than_the_settings_of_their_own_topic_allow
     wait(core::seconds(40));
     const CheckRow lost = judged("lost-acked");
     EXPECT_EQ(lost.found, 1);
-    EXPECT_EQ(lost.promise.because, "min.insync.replicas of 1");
+    EXPECT_EQ(lost.promise.because, "min.insync.replicas is 1");
 }
 
 TEST_F(Programs, may_let_topics_grow_and_go) {

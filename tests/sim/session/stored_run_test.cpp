@@ -89,7 +89,8 @@ TEST(StoredRun, an_act_in_it_says_if_it_is_another_run_by_then) {
     EXPECT_EQ(Recording::act(*same, moment, crash)->notice(), "");
     const auto other =
         Recording::of(stored("dup-lost-response", core::Instant::never(), nullptr, 2));
-    EXPECT_THAT(Recording::act(*other, moment, crash)->notice(), HasSubstr("not the stored one"));
+    EXPECT_THAT(Recording::act(*other, moment, crash)->notice(),
+                HasSubstr("differs from the recorded run"));
 }
 
 }  // namespace
