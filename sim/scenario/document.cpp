@@ -43,7 +43,7 @@ constexpr std::size_t node_bytes = 8;
 /// The first bytes of a trace file (sim/judge/trace/trace_file.h).
 constexpr std::string_view trace_magic = "brktrace";
 
-enum class Limits : std::uint8_t { of_a_file, none };
+enum class Limits : std::uint8_t { of_a_file, of_a_stored_file, none };
 
 /// Collects yaml-cpp's events; never looks at what they mean.
 class TreeBuilder final : public YAML::EventHandler {
@@ -146,7 +146,7 @@ public:
     /// The finished tree; nothing if something was wrong with it.
     std::optional<Node> finish() {
         if (failed_ || nodes_.empty()) return std::nullopt;
-        if (limits_ == Limits::of_a_file && nodes_.front().expanded_bytes > expanded_bytes_max) {
+        if (limits_ != Limits::none && nodes_.front().expanded_bytes > expanded_bytes_max) {
             fail(nodes_.front().place,
                  fmt::format(
                      "the document exceeds the limit of {} MiB when its anchors are expanded",
@@ -198,7 +198,7 @@ private:
     void check_source(std::size_t index, const YAML::Mark& mark) {
         RawNode& node = nodes_[index];
         const std::size_t start = scalar_start(text_, static_cast<std::size_t>(mark.pos));
-        if (is_unclosed_quote(text_, start, node.entry_column))
+        if (limits_ == Limits::of_a_file && is_unclosed_quote(text_, start, node.entry_column))
             fail(place_at(start), std::string(unclosed_quote_message));
         else if (node.scalar.contains(' '))
             node.folds = find_folds(text_, start, node.scalar);
@@ -327,6 +327,32 @@ bool is_text(const DecodedText& decoded, std::int32_t source, Diagnostics& diagn
     return false;
 }
 
+std::optional<Node> parse_file(std::string_view bytes, std::int32_t source,
+                               Diagnostics& diagnostics, bool may_be_empty, Limits limits) {
+    if (bytes.starts_with(trace_magic)) {
+        diagnostics.add({1, 1, source},
+                        "this is a recording or trace, not a scenario; the commands that accept "
+                        "one are trace, explain, replay, export and gui");
+        return std::nullopt;
+    }
+    if (bytes.size() > document_bytes_max) {
+        diagnostics.add({1, 1, source}, fmt::format("the file exceeds the limit of {} MiB",
+                                                    document_bytes_max >> 20));
+        return std::nullopt;
+    }
+    const DecodedText decoded = decode_text(bytes);
+    if (!is_text(decoded, source, diagnostics)) return std::nullopt;
+    const std::string_view text = decoded.text;
+    TreeBuilder builder(text, source, diagnostics, limits);
+    if (!run_parser(text, builder)) return std::nullopt;
+    if (builder.documents() == 0) {
+        if (may_be_empty) return Node{Node::Kind::null, true, {1, 1, source}, {}, {}, {}};
+        diagnostics.add({1, 1, source}, "the file is empty");
+        return std::nullopt;
+    }
+    return builder.finish();
+}
+
 }  // namespace
 
 const Node* Node::find(std::string_view key) const {
@@ -352,28 +378,11 @@ void Node::remove(std::string_view key) {
 
 std::optional<Node> parse_document(std::string_view bytes, std::int32_t source,
                                    Diagnostics& diagnostics, bool may_be_empty) {
-    if (bytes.starts_with(trace_magic)) {
-        diagnostics.add({1, 1, source},
-                        "this is a recording or trace, not a scenario; the commands that accept "
-                        "one are trace, explain, replay, export and gui");
-        return std::nullopt;
-    }
-    if (bytes.size() > document_bytes_max) {
-        diagnostics.add({1, 1, source}, fmt::format("the file exceeds the limit of {} MiB",
-                                                    document_bytes_max >> 20));
-        return std::nullopt;
-    }
-    const DecodedText decoded = decode_text(bytes);
-    if (!is_text(decoded, source, diagnostics)) return std::nullopt;
-    const std::string_view text = decoded.text;
-    TreeBuilder builder(text, source, diagnostics, Limits::of_a_file);
-    if (!run_parser(text, builder)) return std::nullopt;
-    if (builder.documents() == 0) {
-        if (may_be_empty) return Node{Node::Kind::null, true, {1, 1, source}, {}, {}, {}};
-        diagnostics.add({1, 1, source}, "the file is empty");
-        return std::nullopt;
-    }
-    return builder.finish();
+    return parse_file(bytes, source, diagnostics, may_be_empty, Limits::of_a_file);
+}
+
+std::optional<Node> parse_stored_document(std::string_view bytes, Diagnostics& diagnostics) {
+    return parse_file(bytes, 0, diagnostics, false, Limits::of_a_stored_file);
 }
 
 Node parse_written_document(std::string_view yaml) {

@@ -51,6 +51,9 @@ inline constexpr std::size_t nesting_max = 64;
 std::optional<Node> parse_document(std::string_view bytes, std::int32_t source,
                                    Diagnostics& diagnostics, bool may_be_empty = false);
 
+/// Like `parse_document`, but an unclosed quote takes the rest of the text as its value.
+std::optional<Node> parse_stored_document(std::string_view bytes, Diagnostics& diagnostics);
+
 /// The document in text that `to_yaml` wrote. The size and depth limits of a file do not apply:
 /// with defaults filled in and anchors expanded, the text can exceed them although the file did
 /// not.

@@ -92,7 +92,8 @@ public:
 
     std::expected<Scenario, Diagnostics> load(std::string_view text) {
         std::optional<Scenario> wanted;
-        auto document = parse_document(text, 0, diagnostics_);
+        auto document = options_.is_from_trace ? parse_stored_document(text, diagnostics_)
+                                               : parse_document(text, 0, diagnostics_);
         if (document && document->find("course") != nullptr && document->find("modules") != nullptr)
             diagnostics_.add(
                 document->place,

@@ -18,6 +18,9 @@ struct LoadOptions {
     std::string variant;            ///< empty: the story itself
     std::vector<std::string> sets;  ///< `PATH=VALUE`, applied in order after the variant's
     std::optional<std::uint64_t> seed;
+    /// The text comes from a trace. Release 0.1.0 ran files with an unclosed quote, and its traces
+    /// must still open, with the meaning that they had.
+    bool is_from_trace = false;
 };
 
 /// The scenario in `text`, which came from `file` (named in messages). The story and every variant

@@ -221,6 +221,7 @@ namespace {
 scenario::LoadOptions load_options(const TraceHeader& header,
                                    const std::optional<std::string>& variant) {
     scenario::LoadOptions options{variant.value_or(header.variant), {}, header.seed};
+    options.is_from_trace = true;
     for (const auto& [name, value] : header.more)
         if (name == "set") options.sets.push_back(value);
     return options;

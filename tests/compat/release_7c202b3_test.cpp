@@ -74,6 +74,11 @@ TEST(ReleasedFiles, the_recording_of_kcat_replays) {
     EXPECT_THAT(replay.text, HasSubstr("df92e3e22fd6c853"));
 }
 
+TEST(ReleasedFiles, a_trace_of_a_scenario_with_an_unclosed_quote_still_replays) {
+    const Output replay = run_on_samples("replay unclosed-quote.trace");
+    EXPECT_EQ(replay.exit, 0) << replay.text;
+}
+
 TEST(ReleasedFiles, a_sweep_file_merges_with_its_counts) {
     const Output merged = run_on_samples("merge sweep.json --json");
     ASSERT_EQ(merged.exit, 0) << merged.text;
