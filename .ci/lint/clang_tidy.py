@@ -26,7 +26,7 @@ from typing import NamedTuple
 
 from changes import Change, LintError
 
-CLANG_TIDY = "clang-tidy-19"
+CLANG_TIDY = "clang-tidy-22"
 BATCH_SIZE = 40
 GATHER = Path(__file__).resolve().parents[2] / ".cmake/gather.awk"
 DIAGNOSTIC = re.compile(r"^(.+?):(\d+):(\d+): (?:warning|error): (.*) \[([^\]]+)\]$", re.MULTILINE)

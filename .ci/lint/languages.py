@@ -33,7 +33,8 @@ def without_tests(paths: list[str]) -> list[str]:
 
 def python(paths: list[str]) -> Iterator[Command]:
     tools = install("python", HERE / "requirements.txt", "lint-python") / "bin"
-    yield [tools / "ruff", "check", "--quiet", "--no-cache", "--config", ROOT / ".ruff.toml", *paths]
+    config = ROOT / ".ruff.toml"
+    yield [tools / "ruff", "check", "--quiet", "--no-cache", "--config", config, *paths]
     if sources := without_tests(paths):
         cache = f"--cache-dir={TOOLS / 'mypy-cache'}"
         yield [tools / "mypy", "--strict", "--no-error-summary", cache, *sources]
