@@ -83,7 +83,7 @@ void TeacherWindow::refresh() {
         text_->setHtml(say({"Start a lesson to see its notes.", "打开课程后，这里会有备注。"}));
         return;
     }
-    if (prepared_ != player->shared().get() || language_ != workspace_.language()) {
+    if (!page_ || prepared_ != player->shared().get() || language_ != workspace_.language()) {
         prepared_ = player->shared().get();
         language_ = workspace_.language();
         page_ = sim::lesson::page_of(player->prepared(), lesson_.library().glossary, language_);

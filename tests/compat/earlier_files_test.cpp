@@ -76,7 +76,8 @@ TEST_P(EarlierTrace, opens_whole_with_its_hash) {
     ASSERT_TRUE(trace.has_value()) << trace.error();
     EXPECT_FALSE(trace->damage.has_value()) << trace->damage->reason;
     const OrderedJson was = report();
-    EXPECT_EQ(fmt::format("{:016x}", trace->store->hash().value), was["trace_hash"]);
+    EXPECT_EQ(fmt::format("{:016x}", trace->store->hash().value),
+              was["trace_hash"].get<std::string>());
     EXPECT_EQ(trace->store->hash().events, was["events"]);
     EXPECT_GT(trace->store->size(), 500u);
 }

@@ -14,7 +14,7 @@ namespace {
 using nlohmann::json;
 using testing::HasSubstr;
 
-const std::string samples = BROKERSCOPE_SOURCE_DIR "/tests/compat/7c202b3/";
+constexpr const char* samples = BROKERSCOPE_SOURCE_DIR "/tests/compat/7c202b3/";
 
 Output run_on_samples(const std::string& arguments) { return run_brokerscope(arguments, samples); }
 
@@ -82,7 +82,7 @@ TEST(ReleasedFiles, a_trace_of_a_scenario_with_an_unclosed_quote_still_replays) 
 TEST(ReleasedFiles, a_sweep_file_merges_with_its_counts) {
     const Output merged = run_on_samples("merge sweep.json --json");
     ASSERT_EQ(merged.exit, 0) << merged.text;
-    json released = json::parse(std::ifstream(samples + "sweep.json"));
+    json released = json::parse(std::ifstream(std::string(samples) + "sweep.json"));
     released.erase("product");
     expect_all_values_kept(released, json::parse(merged.text));
 }
@@ -91,7 +91,7 @@ TEST(ReleasedFiles, every_lesson_id_is_still_in_the_course) {
     std::set<std::string> today;
     for (const json& lesson : json::parse(run_on_samples("lesson list --json").text))
         today.insert(lesson["id"].get<std::string>());
-    std::ifstream released(samples + "lesson-ids.txt");
+    std::ifstream released(std::string(samples) + "lesson-ids.txt");
     std::size_t count = 0;
     for (std::string id; released >> id; ++count) EXPECT_TRUE(today.contains(id)) << id;
     EXPECT_GT(count, 50u);

@@ -13,7 +13,7 @@
 namespace brokerscope::test {
 namespace {
 
-const std::filesystem::path project_root = BROKERSCOPE_SOURCE_DIR;
+std::filesystem::path project_root() { return BROKERSCOPE_SOURCE_DIR; }
 
 /// The lines of a Markdown page that are outside code blocks.
 std::vector<std::string> prose_of(const std::filesystem::path& page) {
@@ -48,8 +48,8 @@ std::set<std::string> anchors_of(const std::filesystem::path& page) {
 }
 
 TEST(Docs, every_link_leads_to_a_file_and_a_heading) {
-    std::vector<std::filesystem::path> all{project_root / "README.md"};
-    for (const auto& entry : std::filesystem::directory_iterator(project_root / "docs"))
+    std::vector<std::filesystem::path> all{project_root() / "README.md"};
+    for (const auto& entry : std::filesystem::directory_iterator(project_root() / "docs"))
         if (entry.path().extension() == ".md") all.push_back(entry.path());
     const std::regex link(R"(\]\(([^)#:]*)(?:#([^)]+))?\))");
     int links = 0;
@@ -81,7 +81,7 @@ TEST(Docs, kafka_terms_are_headings_on_the_right_page) {
         {"page-cache", "disk-model.md"},
     };
     for (const auto& [term, page] : lookups)
-        EXPECT_THAT(anchors_of(project_root / "docs" / page),
+        EXPECT_THAT(anchors_of(project_root() / "docs" / page),
                     testing::Contains(testing::HasSubstr(term)))
             << page;
 }
