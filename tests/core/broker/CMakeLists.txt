@@ -5,8 +5,9 @@ brokerscope_test(core/broker/stories
     LABEL story)
 brokerscope_test(core/broker
     SOURCES administration_test.cpp broker_chaos_test.cpp group_chaos_test.cpp quota_manager_test.cpp replication_test.cpp
-    DEPENDS core/broker core/quorum core/client core/protocol core/record sim/judge/check sim/world/node)
+    DEPENDS core/broker core/controller core/client core/protocol core/record
+            sim/judge/invariant sim/world/node)
 brokerscope_test(core/broker/bench
     SOURCES large_group_test.cpp
-    DEPENDS core/broker core/consumer core/quorum core/client core/protocol core/record sim/world/node
+    DEPENDS core/broker core/consumer core/controller core/client core/protocol core/record sim/world/node
     LABEL bench)

@@ -1,7 +1,7 @@
 brokerscope_test(core/client
     SOURCES network_client_test.cpp
-    DEPENDS core/controller core/client sim/world/node)
+    DEPENDS core/client sim/world/node)
 brokerscope_test(core/client/brokers
     SOURCES clients_and_brokers_test.cpp
-    DEPENDS core/broker core/consumer core/producer core/quorum sim/world/node
+    DEPENDS core/broker core/consumer core/producer core/controller sim/world/node
     LIBRARIES fmt::fmt)
