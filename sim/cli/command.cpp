@@ -63,12 +63,6 @@ std::optional<std::string> read_scenario(const std::string& path) {
         return text;
     }
     std::error_code error;
-    if (is_trace_file(path)) {
-        report_problem(fmt::format(
-            "{} is a trace, not a scenario. Use it with trace, explain, replay, export or gui.",
-            path));
-        return std::nullopt;
-    }
     auto text = read_beginning(path);
     if (text) return text;
     const char* why =

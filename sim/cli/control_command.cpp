@@ -112,10 +112,7 @@ std::vector<std::string> request_lines(std::string argument) {
 }
 
 int missing_response(const ControlFlags& options) {
-    if (was_interrupted()) {
-        complain("brokerscope: interrupted");
-        return exit_interrupted;
-    }
+    if (was_interrupted()) return exit_interrupted;
     complain(fmt::format("brokerscope: {}: the server closed the connection before it responded",
                          core::printable(options.socket)));
     return exit_not_as_expected;

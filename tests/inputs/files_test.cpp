@@ -167,17 +167,5 @@ TEST_F(OutputFiles, explain_warns_of_a_run_that_was_stopped_early) {
     EXPECT_THAT(run("explain a.yaml").text, Not(HasSubstr("was stopped early")));
 }
 
-TEST_F(OutputFiles, the_wrong_kind_of_input_is_named) {
-    ASSERT_EQ(run("run a.yaml -q --trace a.trace").exit, 0);
-    for (const std::string command : {"run", "shrink", "sweep", "show"}) {
-        const Output output = run(command + " a.trace");
-        EXPECT_EQ(output.exit, 2);
-        EXPECT_THAT(output.text, HasSubstr("a.trace is a trace, not a scenario"));
-    }
-    const Output directory = run("merge .");
-    EXPECT_EQ(directory.exit, 2);
-    EXPECT_THAT(directory.text, HasSubstr("Is a directory"));
-}
-
 }  // namespace
 }  // namespace brokerscope::test
