@@ -271,8 +271,7 @@ QString Script::going(const QString& verb, const QString& rest) {
     } else if (verb == u"seek"_s) {
         const std::optional<Place> place = parsePlace(rest);
         if (!place || !goTo(workspace, *place))
-            return u"cannot seek to %1; use a time such as 3.2s or +10ms, or an event such as #1234"_s
-                .arg(rest);
+            return u"cannot seek to %1; use a time (3.2s, +10ms) or an event (#1234)"_s.arg(rest);
     } else if (verb == u"step"_s) {
         if (!workspace.isOpen()) return u"no scenario is open"_s;
         const int steps = rest.isEmpty() ? 1 : rest.toInt();

@@ -432,6 +432,20 @@ Reason first_copies_first(const Scenario& scenario) {
     return reason;
 }
 
+void add_order_guarantees(Promises& promises, const Facts& facts, const Scenario& scenario) {
+    promises[check_name(Check::order_log)] =
+        facts.log_order.promise(because::idempotent_or_one_in_flight);
+    Promise keys = both(facts.log_order, facts.one_worker, because::one_worker_per_key);
+    Promise whole = both(facts.log_order, one_of_everything(scenario), because::single_path);
+    const Reason together = keys_stay_together(scenario);
+    if (keys.given && !together.holds()) keys = together.promise("");
+    const Reason first_copies = first_copies_first(scenario);
+    for (auto [check, order] : {std::pair{Check::order_key, keys}, {Check::order_global, whole}}) {
+        if (order.given && !first_copies.holds()) order = first_copies.promise("");
+        promises[check_name(check)] = order;
+    }
+}
+
 }  // namespace
 
 bool has_endless_fault(const std::vector<scenario::Fault>& faults) {
@@ -564,17 +578,7 @@ Promises promises_of(const Scenario& scenario) {
     promises[check_name(Check::dup_effect)] =
         both(facts.one_copy, facts.told_first, because::commits_before_processing);
     promises[check_name(Check::dup_log)] = facts.one_copy.promise("enable.idempotence");
-    promises[check_name(Check::order_log)] =
-        facts.log_order.promise(because::idempotent_or_one_in_flight);
-    Promise keys = both(facts.log_order, facts.one_worker, because::one_worker_per_key);
-    Promise whole = both(facts.log_order, one_of_everything(scenario), because::single_path);
-    const Reason together = keys_stay_together(scenario);
-    if (keys.given && !together.holds()) keys = together.promise("");
-    const Reason first_copies = first_copies_first(scenario);
-    for (auto [check, order] : {std::pair{Check::order_key, keys}, {Check::order_global, whole}}) {
-        if (order.given && !first_copies.holds()) order = first_copies.promise("");
-        promises[check_name(check)] = order;
-    }
+    add_order_guarantees(promises, facts, scenario);
     // Who has not heard of the change may go on where it was in the old topic.
     Reason settled = same_topics;
     settled.unless(scenario.settle == scenario::Settle::all && !scenario.until,
