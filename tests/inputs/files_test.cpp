@@ -167,5 +167,11 @@ TEST_F(OutputFiles, explain_warns_of_a_run_that_was_stopped_early) {
     EXPECT_THAT(run("explain a.yaml").text, Not(HasSubstr("was stopped early")));
 }
 
+TEST_F(OutputFiles, a_directory_given_as_a_file_is_named) {
+    const Output directory = run("merge .");
+    EXPECT_EQ(directory.exit, 2);
+    EXPECT_THAT(directory.text, HasSubstr("Is a directory"));
+}
+
 }  // namespace
 }  // namespace brokerscope::test
