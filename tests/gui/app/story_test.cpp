@@ -397,7 +397,7 @@ TEST(Story, a_lesson_hides_the_side_and_shows_its_own_title) {
     ScriptedWindow it;
     it.lines({"lesson once-or-twice", "wait idle", "wait paused"});
     EXPECT_TRUE(it.window.lesson().active());
-    it.lines({"expect The answer that got lost", "refuse Written, answer lost"});
+    it.lines({"expect The answer that got lost", "refuse Lost response, duplicate"});
 }
 
 }  // namespace brokerscope::tests
