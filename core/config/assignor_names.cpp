@@ -28,7 +28,7 @@ ConfigResult parse_assignors(std::string_view key, std::span<const AssignorName>
                 fmt::format("{}: expected a list of {}, found \"{}\"", key, names, one));
         }
         if (std::ranges::find(parsed, assignor->name) != parsed.end())
-            return std::unexpected(fmt::format("{}: \"{}\" stands twice", key, one));
+            return std::unexpected(fmt::format("{}: \"{}\" is listed twice", key, one));
         parsed.emplace_back(assignor->name);
         if (comma == std::string_view::npos) break;
         text.remove_prefix(comma + 1);

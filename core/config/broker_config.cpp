@@ -42,7 +42,7 @@ ConfigResult read_log_dirs(BrokerConfig& config, const ConfigKey& key, std::stri
         for (const std::string& other : paths)
             if (lies_in(path, other) || lies_in(other, path))
                 return std::unexpected(
-                    fmt::format("{}: {} and {} are one directory, or one lies in the other",
+                    fmt::format("{}: {} and {} are the same directory, or one contains the other",
                                 key.name, other, path));
         paths.emplace_back(path);
     }

@@ -23,7 +23,7 @@ public:
         if (file_ == nullptr) return;
         const std::int64_t whole = file_->size - file_->size % entry_bytes_;
         bytes_ = file_->read(0, whole);
-        if (whole != file_->size) fault(whole, "the last entry is not whole");
+        if (whole != file_->size) fault(whole, "the last entry is truncated");
     }
 
 protected:
@@ -61,11 +61,10 @@ public:
     void meet(const BatchView& batch, std::int64_t position) {
         while (goes_on() && entry_position() <= position) {
             if (entry_position() != position) {
-                fault(
-                    fmt::format("byte {} of the log, where it points, is not the start of a batch",
-                                entry_position()));
+                fault(fmt::format("the entry points to byte {}, which is not the start of a batch",
+                                  entry_position()));
             } else if (entry_offset() != batch.last_offset()) {
-                fault(fmt::format("it names offset {}, the batch at byte {} ends at {}",
+                fault(fmt::format("the entry has offset {}, but the batch at byte {} ends at {}",
                                   entry_offset().value, position, batch.last_offset().value));
             } else {
                 next();
@@ -76,7 +75,7 @@ public:
     std::optional<StoredFault> verdict(std::int64_t log_size) {
         if (has_entry())
             fault(
-                fmt::format("byte {} of the log, where it points, is not the start of a batch: "
+                fmt::format("the entry points to byte {}, which is not the start of a batch: "
                             "the log has {} bytes",
                             entry_position(), log_size));
         return found();
@@ -96,19 +95,18 @@ public:
     void meet(const BatchView& batch) {
         if (!goes_on() || entry_offset() > batch.last_offset()) return;
         if (entry_offset() != batch.last_offset())
-            return fault(fmt::format("offset {}, which it names, is not the last of a batch",
+            return fault(fmt::format("the entry's offset {} is not the last offset of a batch",
                                      entry_offset().value));
         if (entry_time() != batch.max_timestamp())
-            return fault(fmt::format("it says that offset {} has the time {}, the batch says {}",
-                                     entry_offset().value, entry_time().value,
-                                     batch.max_timestamp().value));
+            return fault(
+                fmt::format("the entry gives offset {} the timestamp {}, but the batch has {}",
+                            entry_offset().value, entry_time().value, batch.max_timestamp().value));
         next();
     }
     /// What is wrong with it, once all batches were met.
     std::optional<StoredFault> verdict() {
         if (has_entry())
-            fault(
-                fmt::format("offset {}, which it names, is not in the log", entry_offset().value));
+            fault(fmt::format("the entry's offset {} is not in the log", entry_offset().value));
         return found();
     }
 
@@ -180,7 +178,7 @@ std::vector<StoredFault> Inspection::run() {
     for (const std::string_view suffix : segment_suffixes)
         for (const Named& index : named(suffix))
             if (!std::ranges::binary_search(segments, index.base, {}, &Named::base))
-                faults_.push_back({index.file->name, 0, "it has no segment"});
+                faults_.push_back({index.file->name, 0, "the index has no segment"});
     return std::move(faults_);
 }
 
@@ -194,7 +192,7 @@ const StoredFile* Inspection::find(Offset base, std::string_view suffix) const {
 void Inspection::judge_segment(const Named& segment, bool is_last) {
     const StoredFile& file = *segment.file;
     if (next_ && segment.base != *next_)
-        return fault(file, 0, fmt::format("the segment before ends at offset {}", next_->value));
+        return fault(file, 0, fmt::format("the previous segment ends at offset {}", next_->value));
     next_ = segment.base;
     const StoredFile* own = nullptr;
     const StoredFile* own_times = nullptr;
@@ -248,10 +246,10 @@ std::int64_t Inspection::judge_from(const StoredFile& file, std::int64_t positio
 std::optional<std::string> Inspection::judge(const BatchView& batch) {
     if (const auto good = batch.check(); !good) return std::string(to_string(good.error().reason));
     if (batch.base_offset() < *next_)
-        return fmt::format("the batch begins at offset {}, before {}, where the one before ends",
+        return fmt::format("the batch starts at offset {}, but the previous batch ends at {}",
                            batch.base_offset().value, next_->value);
     if (batch.leader_epoch() < epoch_)
-        return fmt::format("the batch is of leader epoch {}, behind one of {}",
+        return fmt::format("the batch has leader epoch {}, but an earlier batch has {}",
                            batch.leader_epoch().value, epoch_.value);
     next_ = batch.next_offset();
     epoch_ = batch.leader_epoch();

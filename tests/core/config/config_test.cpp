@@ -193,7 +193,7 @@ TEST(Config, assignors_go_by_name_or_class) {
               "partition.assignment.strategy: expected a list of RangeAssignor, "
               "RoundRobinAssignor, StickyAssignor, CooperativeStickyAssignor, found \"fair\"");
     EXPECT_EQ(consumer.apply("partition.assignment.strategy", "range,RangeAssignor").error(),
-              "partition.assignment.strategy: \"RangeAssignor\" stands twice");
+              "partition.assignment.strategy: \"RangeAssignor\" is listed twice");
 }
 
 TEST(Config, a_reset_may_go_back_for_some_time) {

@@ -72,9 +72,10 @@ TEST_F(StoredLog, a_changed_byte_of_a_batch_is_found) {
 TEST_F(StoredLog, offsets_that_overlap_are_found) {
     write_two_segments();
     flip(first_log, 3 * batch_bytes() + 6);  // base offset 3 becomes 4099: outside the checksum
-    EXPECT_THAT(faults(),
-                ElementsAre(testing::HasSubstr("it names offset 3"),
-                            "00000000000000000004.log@0: the segment before ends at offset 4100"));
+    EXPECT_THAT(
+        faults(),
+        ElementsAre(testing::HasSubstr("the entry has offset 3"),
+                    "00000000000000000004.log@0: the previous segment ends at offset 4100"));
     flip(first_log, 3 * batch_bytes() + 6);
     content(first_log).write(3 * batch_bytes(), Bytes(8));
     EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("begins at offset 0, before 3")));
@@ -96,7 +97,7 @@ TEST_F(StoredLog, an_index_entry_that_points_elsewhere_is_found) {
     EXPECT_THAT(faults({.judges_index = false}), IsEmpty());
     flip(first_index, 8 + 7);
     flip(first_index, 8 + 3);  // its offset
-    EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("it names offset 18")));
+    EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("the entry has offset 18")));
 }
 
 TEST_F(StoredLog, an_index_entry_behind_the_end_is_found) {
@@ -104,7 +105,7 @@ TEST_F(StoredLog, an_index_entry_behind_the_end_is_found) {
     content(first_index).write(content(first_index).size(), Bytes(8, std::byte{1}));
     EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("the log has ")));
     content(first_index).truncate(content(first_index).size() - 3);
-    EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("the last entry is not whole")));
+    EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("the last entry is truncated")));
 }
 
 TEST_F(StoredLog, names_and_files_that_do_not_fit_are_found) {
@@ -112,9 +113,9 @@ TEST_F(StoredLog, names_and_files_that_do_not_fit_are_found) {
     log.reset();
     ASSERT_TRUE(machine.disk.rename(second_log, "orders-0/00000000000000000005.log"));
     EXPECT_THAT(faults(),
-                ElementsAre("00000000000000000005.log@0: the segment before ends at offset 4",
-                            "00000000000000000004.index@0: it has no segment",
-                            "00000000000000000004.timeindex@0: it has no segment"));
+                ElementsAre("00000000000000000005.log@0: the previous segment ends at offset 4",
+                            "00000000000000000004.index@0: the index has no segment",
+                            "00000000000000000004.timeindex@0: the index has no segment"));
 }
 
 TEST_F(StoredLog, a_time_index_that_says_something_else_than_the_batches_is_found) {
@@ -124,7 +125,7 @@ TEST_F(StoredLog, a_time_index_that_says_something_else_than_the_batches_is_foun
     content(first_times).write(7, Bytes(1, std::byte{1}));
     EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("has the time 769, the batch says 1000")));
     content(first_times).write(8, Bytes(4, std::byte{1}));
-    EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("which it names, is not in the log")));
+    EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("is not in the log")));
 }
 
 TEST_F(StoredLog, a_torn_end_is_what_a_killed_process_may_leave) {
