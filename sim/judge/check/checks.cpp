@@ -26,7 +26,9 @@ Evidence::Evidence(const Judgement& judgement)
             if (!entry.record) return;
             Copies& copies =
                 copies_[entry.record.client][static_cast<std::size_t>(entry.record.n - 1)];
-            if (copies.count++ == 0) copies.first = entry.offset;
+            if (copies.count++ > 0) return;
+            copies.first = entry.offset;
+            copies.first_partition = partition;
         });
     let_go_ = readings_of(judgement.let_go);
     const auto note = [this](core::Offset, RecordSlot record) {

@@ -15,7 +15,7 @@ void judge_copies(const Evidence& evidence, CheckResults& results) {
         evidence.for_each_entry(partition, [&](const LogEntry& entry) {
             if (!entry.record || evidence.copies(entry.record).count < 2) return;
             const core::Offset first = evidence.copies(entry.record).first;
-            if (entry.offset == first) return;
+            if (evidence.copies(entry.record).is_first(partition, entry.offset)) return;
             results[check_name(Check::dup_log)].add(evidence.partition_name(partition),
                                                     {.records = {entry.record},
                                                      .partition = partition,

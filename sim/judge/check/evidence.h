@@ -25,6 +25,12 @@ struct LogEntry {
 struct Copies {
     std::int32_t count = 0;
     core::Offset first{-1};
+    PartitionIndex first_partition = core::FlatMap::none;
+
+    /// Duplicates of one record can have the same offset in different partitions.
+    bool is_first(PartitionIndex partition, core::Offset offset) const {
+        return partition == first_partition && offset == first;
+    }
 };
 
 /// A mark for each business record.

@@ -101,7 +101,7 @@ void for_each_first_copy(const Evidence& evidence, PartitionIndex partition, aut
         for (std::int32_t i = 0; i < reading.count; ++i) {
             const RecordSlot record = evidence.history.record_in(*batch, i);
             const core::Offset offset = reading.offset + i;
-            if (record && evidence.copies(record).first == offset)
+            if (record && evidence.copies(record).is_first(partition, offset))
                 visit(Session{state.client, state.life},
                       Standing{record, 0, partition, offset, reading.event});
         }
