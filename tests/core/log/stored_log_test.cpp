@@ -78,13 +78,16 @@ TEST_F(StoredLog, offsets_that_overlap_are_found) {
                     "00000000000000000004.log@0: the previous segment ends at offset 4100"));
     flip(first_log, 3 * batch_bytes() + 6);
     content(first_log).write(3 * batch_bytes(), Bytes(8));
-    EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("begins at offset 0, before 3")));
+    EXPECT_THAT(
+        faults(),
+        ElementsAre(testing::HasSubstr("starts at offset 0, but the previous batch ends at 3")));
 }
 
 TEST_F(StoredLog, a_leader_epoch_that_falls_is_found) {
     write_two_segments();
     flip(second_log, 15);  // epoch 0 becomes 16, before one of 1
-    EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("of leader epoch 1, behind one of 16")));
+    EXPECT_THAT(faults(),
+                ElementsAre(testing::HasSubstr("leader epoch 1, but an earlier batch has 16")));
 }
 
 TEST_F(StoredLog, an_index_entry_that_points_elsewhere_is_found) {
@@ -123,7 +126,8 @@ TEST_F(StoredLog, a_time_index_that_says_something_else_than_the_batches_is_foun
     ASSERT_TRUE(log->roll());
     ASSERT_EQ(content(first_times).size(), 12);
     content(first_times).write(7, Bytes(1, std::byte{1}));
-    EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("has the time 769, the batch says 1000")));
+    EXPECT_THAT(faults(),
+                ElementsAre(testing::HasSubstr("the timestamp 769, but the batch has 1000")));
     content(first_times).write(8, Bytes(4, std::byte{1}));
     EXPECT_THAT(faults(), ElementsAre(testing::HasSubstr("is not in the log")));
 }

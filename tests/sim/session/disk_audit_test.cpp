@@ -84,7 +84,7 @@ TEST(DiskAudit, an_index_entry_that_points_elsewhere_breaks_I_log) {
     const auto run = play([](World& world) { flip(world, follower(world), index_file, 7); });
     ASSERT_EQ(run->invariants().broken(Invariant::log), 1);
     EXPECT_NE(run->invariants().breaks().front().what.find(
-                  "file 00000000000000000000.index, byte 0: byte "),
+                  "file 00000000000000000000.index, byte 0: the entry points to byte "),
               std::string::npos);
 }
 
