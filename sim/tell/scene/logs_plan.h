@@ -88,8 +88,8 @@ struct LogsPlan {
     /// Is there a place of records that compaction removed?
     bool has_compacted() const {
         return std::ranges::any_of(replicas, [&](const ReplicaRow& row) {
-            return std::ranges::any_of(row.replica->log.gaps(), [&](const ReplicaLog::Gap& gap) {
-                return gap.to > std::max(first, row.replica->log_start) && gap.from < last();
+            return std::ranges::any_of(row.replica->log.gaps(), [&](const ReplicaLog::Gap& hole) {
+                return hole.to > std::max(first, row.replica->log_start) && hole.from < last();
             });
         });
     }
@@ -97,7 +97,7 @@ struct LogsPlan {
     bool has_damaged() const {
         return std::ranges::any_of(replicas, [&](const ReplicaRow& row) {
             const auto& damaged = row.replica->log.damaged();
-            return std::ranges::any_of(damaged, [&](core::Offset base) { return shows(base); });
+            return std::ranges::any_of(damaged, [&](core::Offset at) { return shows(at); });
         });
     }
     /// Somebody reads for a group.

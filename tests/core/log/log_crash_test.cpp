@@ -117,8 +117,8 @@ protected:
     }
 
     /// What a log may go through, drawn anew in the same way each time.
-    bool drawn_life(std::uint64_t seed) {
-        RandomStream random(seed);
+    bool drawn_life(std::uint64_t life_seed) {
+        RandomStream random(life_seed);
         std::int32_t epoch = ever.empty() ? 0 : ever.back().epoch.value + 1;
         if (!open()) return false;
         const auto some_offset = [&] {
