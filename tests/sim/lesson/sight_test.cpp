@@ -117,8 +117,8 @@ INSTANTIATE_TEST_SUITE_P(
                            true, "effect:charge@billing-1"},
                     Hidden{"who-reads-what", "basics/group-basics.yaml", 2, false,
                            "mark:reader:.*"}),
-    [](const auto& info) {
-        std::string name = info.param.lesson;
+    [](const auto& test) {
+        std::string name = test.param.lesson;
         std::ranges::replace(name, '-', '_');
         return name;
     });
