@@ -3,6 +3,7 @@
 foreach(room scenario events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest
         judge/trace judge/view judge/check judge/guarantee judge/invariant judge/metrics judge/verdict
+        judge/cause
         tell/report tell/explain tell/scene tell/export
         run session actions inspect serve search
         lesson/model lesson/challenge lesson/play lesson/publish lesson/lint

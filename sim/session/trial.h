@@ -1,6 +1,7 @@
 #pragma once
 // The same run with other settings, to see what they would have changed.
 
+#include "sim/judge/cause/lab.h"
 #include "sim/session/recording.h"
 
 #include <functional>
@@ -9,6 +10,11 @@
 #include <vector>
 
 namespace brokerscope::sim {
+
+/// How to rerun a recording, with its edits as faults; nothing if real programs took part.
+/// `go_on` is asked during every rerun, from the thread that runs it; false interrupts them.
+std::optional<cause::Reruns> reruns_of(const Recording& recording,
+                                       std::function<bool()> go_on = {});
 
 /// Runs the recording's scenario, with its edits and its seed, under `settings` (`PATH=VALUE`) and
 /// returns the report; nothing if they are refused or change nothing, if real programs took part,

@@ -1,0 +1,52 @@
+#pragma once
+// Which faults a harm needed, found by rerunning without them.
+
+#include "sim/judge/cause/lab.h"
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+namespace brokerscope::sim::cause {
+
+struct FaultRole {
+    enum class Role : std::uint8_t {
+        needed,       ///< without it the harm is gone
+        contributes,  ///< without it the harm is smaller
+        redundant,    ///< it causes the harm, but without it other faults do too
+        mitigates,    ///< without it the harm is larger
+        irrelevant,   ///< the harm occurs without it
+        idle,         ///< it never fired
+        untested,     ///< the budget ran out, or the rerun did not finish
+    };
+    std::int32_t fault = 0;  ///< as in `FaultRow` and in events
+    Role role = Role::untested;
+    std::optional<std::int64_t> without;  ///< `value_of` the harm in the rerun without this fault
+};
+
+struct NeededFaults {
+    /// False if nothing was learned: no rerun fit the budget, or the run could not be reproduced.
+    bool tested = false;
+    std::vector<FaultRole> faults;  ///< every fault, in order
+    /// The main cause: a set of faults that alone produces at least half of the harm, and from
+    /// which none can be dropped. Empty (if `tested`): no fault is needed; the configuration and
+    /// the workload cause the harm.
+    std::vector<std::int32_t> sufficient;
+    bool is_minimal = true;  ///< false: the budget ran out, so `sufficient` may be too large
+    /// Another such set, without any fault that the two do not both need; empty if none was found.
+    std::vector<std::int32_t> alternative;
+    std::optional<std::int64_t> without_any;  ///< `value_of` the harm in the rerun without faults
+    /// For a check: the violation of the original run to tell. If possible it is one that also
+    /// occurs with only the `sufficient` faults.
+    std::optional<CheckRow::Seen> example;
+};
+
+NeededFaults find_needed_faults(Lab& lab, const Harm& harm);
+
+/// `scenario` with these faults disabled in place, so the others keep their numbers, their names
+/// and their random draws.
+scenario::Scenario without_faults(scenario::Scenario scenario,
+                                  std::span<const std::int32_t> faults);
+
+}  // namespace brokerscope::sim::cause

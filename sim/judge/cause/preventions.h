@@ -1,0 +1,65 @@
+#pragma once
+// What would have prevented a harm, found by rerunning with each candidate change.
+
+#include "sim/judge/cause/changes.h"
+#include "sim/judge/cause/lab.h"
+#include "sim/judge/cause/needed_faults.h"
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+namespace brokerscope::sim::cause {
+
+/// Something that a change made noticeably worse.
+struct Cost {
+    enum class Kind : std::uint8_t {
+        ack_latency,         ///< nanoseconds from send() to the acknowledgment
+        end_to_end_latency,  ///< nanoseconds from send() to the consumer
+        failed_sends,        ///< records that failed or have an unknown outcome
+        unavailability,      ///< nanoseconds, for the partition that was unavailable longest
+    };
+    Kind kind = Kind::ack_latency;
+    std::string metric;  ///< such as `produce.latency.p50`; empty for failed sends
+    std::int64_t before = 0, after = 0;
+};
+
+/// Another harm that a change introduced or increased. `harm.amount` is its size in the rerun.
+struct SideEffect {
+    Harm harm;
+    std::int64_t before = 0;
+};
+
+/// One change that was tried.
+struct Attempt {
+    enum class Result : std::uint8_t {
+        prevents,       ///< the harm is gone, although the needed faults still had an effect
+        avoids_fault,   ///< the harm is gone, but `missed_faults` no longer had an effect
+        avoids_work,    ///< the harm is gone, but records were no longer sent or consumed
+        reduces,        ///< at most half of the harm is left
+        does_not_help,  ///< more than half is left
+    };
+    Change change;
+    Result result = Result::does_not_help;
+    std::int64_t value = 0;  ///< `value_of` the harm in the rerun
+    /// The changed configuration guarantees the check. False: it only helped in this run.
+    bool guaranteed = false;
+    std::string reason;  ///< for a check: why it is guaranteed or not (`Promise::because`)
+    std::vector<std::int32_t> missed_faults;
+    std::vector<Cost> costs;
+    std::vector<SideEffect> side_effects;
+};
+
+struct Preventions {
+    /// The attempts that prevent the harm, best first: without side effects, guaranteed, few
+    /// settings, cheap. None contains a better one.
+    std::vector<Attempt> fixes;
+    std::vector<Attempt> others;  ///< all other results, in the order of `Result`
+    std::vector<Change> untried;  ///< candidates that the budget did not cover
+};
+
+/// `variants` are the other forms of the same scenario file, loaded.
+Preventions find_preventions(Lab& lab, const Harm& harm, const NeededFaults& needed,
+                             std::span<const scenario::Scenario> variants = {});
+
+}  // namespace brokerscope::sim::cause
