@@ -1,6 +1,7 @@
 #pragma once
 // An ordinary scenario, drawn from a seed: what a person might write in an afternoon. One to five
-// brokers, a few topics, clients with the settings that people set, up to three faults.
+// brokers, a few topics, clients with the settings that people set, up to three incidents of one
+// or more faults each.
 //
 // It expects nothing. So its verdict rests on the invariants and on what its configuration promises
 // (docs/checks.md): whatever is found is a mistake of the core, or of the table of promises.

@@ -107,7 +107,12 @@ SweptScenario swept(scenario::Scenario scenario, std::string name, std::string r
 
 SweptScenario swept_ordinary(std::string replay) {
     SweptScenario swept{.name = "random", .replay = std::move(replay)};
-    swept.content = content_of(ordinary_scenario(1));
+    // The content identifies the generator, so that results of different ones are never added up.
+    // One scenario would not do: most changes to the generator leave it as it is.
+    constexpr std::uint64_t sample_size = 500;
+    std::string sample;
+    for (std::uint64_t seed = 1; seed <= sample_size; ++seed) sample += ordinary_scenario(seed);
+    swept.content = content_of(sample);
     // The largest that are drawn take a hundredth of it.
     swept.inputs_max = 20'000'000;
     swept.with_seed = [](std::uint64_t seed) -> std::expected<scenario::Scenario, std::string> {
