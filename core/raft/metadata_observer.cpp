@@ -30,7 +30,7 @@ public:
     void start() {
         ASSERT(log_ == nullptr, "an observer starts once");
         auto log = MetadataLog::open(env_);
-        if (!log) return give_up();
+        if (!is_ok(log)) return give_up();
         log_ = std::move(*log);
         next_.arm(Duration{});
     }
@@ -49,6 +49,15 @@ public:
 private:
     using Partition = FetchResponse::PartitionData;
 
+    /// Reports a full or failed disk. The caller then gives up.
+    template <class Value>
+    bool is_ok(const std::expected<Value, LogError>& result) {
+        if (result) return true;
+        if (result.error() == LogError::full || result.error() == LogError::io)
+            env_.tracer().emit(trace::LogDirFailed{.halts = true});
+        return false;
+    }
+
     /// The copy or its content is unusable: a broker cannot live without metadata.
     void give_up() {
         stopped_ = true;
@@ -60,7 +69,7 @@ private:
         if (stopped_) return;
         if (ready_) return fetch();
         const auto done = log_->recover_step();
-        if (!done) return give_up();
+        if (!is_ok(done)) return give_up();
         if (!*done) return next_.arm(Duration{});
         ready_ = true;
         epoch_ = log_->last_epoch();
@@ -128,12 +137,12 @@ private:
                               Offset{partition.diverging_epoch.end_offset}};
         const Offset to = log_->truncation_point(theirs);
         if (to < high_watermark_) return false;
-        return log_->truncate_to(to).has_value();
+        return is_ok(log_->truncate_to(to));
     }
 
     bool take(const Partition& partition) {
         if (partition.records && !partition.records->empty())
-            if (!log_->append_fetched(partition.records->view())) return false;
+            if (!is_ok(log_->append_fetched(partition.records->view()))) return false;
         const Offset told{partition.high_watermark};
         high_watermark_ = std::max(high_watermark_, std::min(told, log_->log_end_offset()));
         return apply();
@@ -148,7 +157,7 @@ private:
                                              consistent = image_.apply(record, delta);
                                              return consistent;
                                          });
-        if (!read || !consistent) return false;
+        if (!is_ok(read) || !consistent) return false;
         applied_ = high_watermark_ - 1;
         if (!delta.empty()) on_change_(image_, delta);
         return true;

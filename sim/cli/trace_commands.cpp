@@ -155,9 +155,12 @@ int replay(const Common& common, const std::string& path) {
     exit_immediately_on_interruption();
     const auto stored = read_intact_trace(path);
     if (!stored) return stored.error();
-    if (!stored->is_by_this_product()) name_product(*stored);
     const auto outcome = sim::replay(*stored, [] { return !was_interrupted(); });
     if (!outcome) return exit_interrupted;
+    if (!stored->is_by_this_product() && !outcome->is_exact) name_product(*stored);
+    if (outcome->skips_audit)
+        report_problem(
+            "the final audit is not compared: the recorded one could not read a partition");
     if (common.json)
         print(in_json(*outcome));
     else if (outcome->difference || !common.quiet)

@@ -3,6 +3,7 @@
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/trace/trace_difference.h"
 #include "sim/run/run.h"
+#include "sim/session/release_0_1_0.h"
 
 #include <fmt/format.h>
 
@@ -46,6 +47,37 @@ bool run_as_far(Run& run, core::Instant until, const std::function<bool()>& go_o
     return true;
 }
 
+/// 0.1.0 did not name the node that a fault drew, nor report a failed metadata log directory.
+StoredSchema comparable_schema(const LoadedTrace& stored) {
+    StoredSchema schema = stored.schema;
+    if (!is_by_release_0_1_0(stored.header)) return schema;
+    std::erase_if(schema.kinds, [](const StoredKind& kind) {
+        return kind.name == trace::LogDirFailed::kind_name;
+    });
+    for (StoredKind& kind : schema.kinds)
+        if (kind.name == trace::FaultFired::kind_name)
+            std::erase_if(kind.fields,
+                          [](const StoredField& field) { return field.name == "target"; });
+    return schema;
+}
+
+/// The audit of 0.1.0 gave up on a partition whose log start had moved. Is the first difference
+/// in such an audit?
+bool is_in_abandoned_audit(const LoadedTrace& stored, TraceReader& recorded,
+                           const TraceDifference& difference) {
+    if (!is_by_release_0_1_0(stored.header) || !difference.recorded) return false;
+    bool gave_up = false;
+    for (std::size_t place = recorded.size(); place-- > 0;) {
+        const trace::Event& event = recorded.at(place);
+        if (const auto* ended = std::get_if<trace::AuditEnded>(&event.payload))
+            gave_up = gave_up || ended->leader == core::no_broker;
+        const auto* next = std::get_if<trace::RunPhase>(&event.payload);
+        if (next != nullptr && next->phase == trace::Phase::audit)
+            return gave_up && place < *difference.recorded;
+    }
+    return false;
+}
+
 }  // namespace
 
 std::optional<Replay> replay(const StoredRun& stored, const std::function<bool()>& go_on) {
@@ -60,27 +92,33 @@ std::optional<Replay> replay(const StoredRun& stored, const std::function<bool()
     if (!run_as_far(run, end, go_on)) return std::nullopt;
     run.recorder().finish();
     TraceReader now(run.recorder().store());
-    if (result.is_exact) {
+    const bool is_equal = !stored.trace.damage && run.recorder().event_count() == hash.events &&
+                          run.recorder().hash() == hash.value;
+    if (result.is_exact || is_equal) {
+        result.is_exact = true;
         result.compared = run.recorder().event_count();
         result.hash = run.recorder().hash();
-        if (result.compared == hash.events && result.hash == hash.value) return result;
+        if (is_equal) return result;
         if (!result.is_partial) result.difference = first_difference(recorded, now);
         if (result.difference) return result;
         result.is_exact = false;  // it is in what was folded: how often somebody asked for nothing
     }
-    const TraceComparison comparison =
-        compare(recorded, stored.trace.schema, now, {.recorded_is_partial = result.is_partial});
+    const TraceComparison comparison = compare(recorded, comparable_schema(stored.trace), now,
+                                               {.recorded_is_partial = result.is_partial});
     result.compared = comparison.same;
-    if (comparison.difference) result.difference = in_words(recorded, now, *comparison.difference);
+    if (!comparison.difference) return result;
+    result.skips_audit = is_in_abandoned_audit(stored.trace, recorded, *comparison.difference);
+    if (!result.skips_audit) result.difference = in_words(recorded, now, *comparison.difference);
     return result;
 }
 
 std::optional<Replay::Difference> deviation(const LoadedTrace& stored, TraceReader& again,
                                             core::Instant until) {
     TraceReader recorded(*stored.store);
-    const TraceComparison comparison =
-        compare(recorded, stored.schema, again, {.recorded_is_partial = true, .until = until});
-    if (!comparison.difference) return std::nullopt;
+    const TraceComparison comparison = compare(recorded, comparable_schema(stored), again,
+                                               {.recorded_is_partial = true, .until = until});
+    if (!comparison.difference || is_in_abandoned_audit(stored, recorded, *comparison.difference))
+        return std::nullopt;
     return in_words(recorded, again, *comparison.difference);
 }
 

@@ -1,8 +1,9 @@
 #pragma once
 // A stored run, run again: does it still come out the same?
 //
-// Trace hashes are compared only between equal products. Any other run is compared by what both
-// products can tell (sim/judge/trace/trace_difference.h).
+// An equal trace hash means an equal run, whichever version recorded it. If the hash of another
+// version differs, the runs are compared by what both versions report
+// (sim/judge/trace/trace_difference.h).
 
 #include "sim/session/stored_run.h"
 
@@ -25,6 +26,7 @@ struct Replay {
     std::uint64_t compared = 0;  ///< events that are the same
     std::uint64_t hash = 0;      ///< of those, if exact
     std::optional<Difference> difference;
+    bool skips_audit = false;  ///< the recorded audit gave up on a partition that is read today
 };
 
 /// Runs `stored` again as far as it goes. Nothing if `go_on`, which is asked now and then, said no.

@@ -1,7 +1,7 @@
 #include "sim/judge/view/faults_view.h"
 
+#include "sim/judge/view/fault_target.h"
 #include "sim/judge/view/nodes_named.h"
-#include "sim/scenario/forms.h"
 
 #include <algorithm>
 #include <string>
@@ -10,28 +10,12 @@ namespace brokerscope::sim {
 
 namespace {
 
-/// `visit` for each node or role of a target: `leader(orders/0), follower(orders/0, 2)`.
-template <class Visit>
-void each_named(std::string_view target, const Visit& visit) {
-    int depth = 0;
-    std::size_t begin = 0;
-    for (std::size_t at = 0; at <= target.size(); ++at) {
-        const char sign = at < target.size() ? target[at] : ',';
-        depth += sign == '(' ? 1 : sign == ')' ? -1 : 0;
-        if (sign != ',' || depth > 0) continue;
-        visit(target.substr(begin, at - begin));
-        begin = at + 2;  // behind the blank
-    }
-}
-
 std::vector<trace::Name> holders_of_roles(std::string_view target, const ClusterView& view) {
     std::vector<trace::Name> holders;
     if (!target.contains('(')) return holders;
-    each_named(target, [&](std::string_view name) {
-        std::string why;
-        const auto ref = scenario::parse_node(name, why);
-        if (ref) std::ranges::copy(holders_of(*ref, view), std::back_inserter(holders));
-    });
+    for (const scenario::NodeRefs& side : sides_of(target))
+        for (const scenario::NodeRef& ref : side)
+            std::ranges::copy(holders_of(ref, view), std::back_inserter(holders));
     return holders;
 }
 

@@ -1,6 +1,7 @@
 #include "sim/judge/view/nodes_named.h"
 
 #include "core/base/assert.h"
+#include "sim/judge/view/fault_target.h"
 
 namespace brokerscope::sim {
 
@@ -95,7 +96,7 @@ std::vector<std::string> nodes_named(const NodeRef& ref, const scenario::Scenari
 std::vector<std::string> nodes_hit(const FaultView& fault, const scenario::NodeRefs& refs,
                                    const scenario::Scenario& scenario, const ClusterView& view) {
     std::vector<std::string> ids;
-    for (const NodeRef& ref : refs)
+    for (const NodeRef& ref : as_drawn(refs, view.names().text(fault.target)))
         if (!is_role(ref))
             for (std::string& id : nodes_named(ref, scenario, view)) ids.push_back(std::move(id));
     for (const trace::Name holder : fault.by_role) ids.emplace_back(view.names().text(holder));

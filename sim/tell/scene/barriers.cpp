@@ -1,5 +1,6 @@
 #include "sim/tell/scene/barriers.h"
 
+#include "sim/judge/view/fault_target.h"
 #include "sim/judge/view/nodes_named.h"
 #include "sim/tell/scene/lasting_faults.h"
 
@@ -40,12 +41,16 @@ Barriers::Barriers(const Moment& moment) {
     };
     for (const LastingFault& fault : lasting_faults(moment)) {
         const auto& what = fault.action->what;
+        const auto side = [&](const NodeRefs& refs, std::size_t number) {
+            return resolve(as_drawn(refs, moment.view.names().text(fault.seen->target), number),
+                           moment);
+        };
         if (const auto* cut = std::get_if<scenario::Cut>(&what)) {
-            add(resolve(cut->a, moment), resolve(cut->b, moment), Barrier::cut, true);
+            add(side(cut->a, 0), side(cut->b, 1), Barrier::cut, true);
         } else if (const auto* slow = std::get_if<scenario::Slow>(&what)) {
-            add(resolve(slow->a, moment), resolve(slow->b, moment), Barrier::slow, true);
+            add(side(slow->a, 0), side(slow->b, 1), Barrier::slow, true);
         } else if (const auto* one_way = std::get_if<scenario::OneWay>(&what)) {
-            add(resolve(one_way->from, moment), resolve(one_way->to, moment), Barrier::cut, false);
+            add(side(one_way->from, 0), side(one_way->to, 1), Barrier::cut, false);
         } else if (const auto* isolate = std::get_if<scenario::Isolate>(&what)) {
             for (std::string& node :
                  nodes_hit(*fault.seen, isolate->node, moment.scenario, moment.view))
@@ -53,8 +58,7 @@ Barriers::Barriers(const Moment& moment) {
         } else if (const auto* split = std::get_if<scenario::PartitionNetwork>(&what)) {
             for (std::size_t i = 0; i < split->sides.size(); ++i)
                 for (std::size_t j = i + 1; j < split->sides.size(); ++j)
-                    add(resolve(split->sides[i], moment), resolve(split->sides[j], moment),
-                        Barrier::cut, true);
+                    add(side(split->sides[i], i), side(split->sides[j], j), Barrier::cut, true);
         }
     }
 }

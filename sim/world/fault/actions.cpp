@@ -57,6 +57,46 @@ std::string target_of(const scenario::SetQuota& set) {
 }
 std::string target_of(const scenario::SendMore& more) { return more.client; }
 
+/// The lists of nodes in an action, in the order in which `act` resolves them.
+template <class What>
+std::vector<scenario::NodeRefs> node_lists_of(const What& what) {
+    if constexpr (requires { what.node; })
+        return {what.node};
+    else if constexpr (requires { what.a; })
+        return {what.a, what.b};
+    else if constexpr (std::is_same_v<What, scenario::OneWay>)
+        return {what.from, what.to};
+    else if constexpr (requires { what.sides; })
+        return what.sides;
+    else if constexpr (std::is_same_v<What, scenario::Elect>)
+        return {what.leader};
+    else
+        return {};
+}
+
+/// The target with each `any(...)` replaced by its node; nothing if the action has none. `random`
+/// is a copy of the fault's stream, so the action then draws the same nodes.
+std::optional<std::string> drawn_target(const scenario::Action& action, const Roles& roles,
+                                        const trace::NameTable& names, core::RandomStream random) {
+    auto lists = std::visit([](const auto& what) { return node_lists_of(what); }, action.what);
+    bool has_drawn = false;
+    std::vector<std::string> sides;
+    for (scenario::NodeRefs& refs : lists) {
+        for (scenario::NodeRef& ref : refs) {
+            if (ref.kind != scenario::NodeRef::Kind::any) continue;
+            const std::vector<trace::Name> drawn = roles.resolve({ref}, &random);
+            if (drawn.empty()) continue;
+            ref = {.name = std::string(names.text(drawn.front()))};
+            has_drawn = true;
+        }
+        sides.push_back(written(refs));
+    }
+    if (!has_drawn) return std::nullopt;
+    if (const auto* elect = std::get_if<scenario::Elect>(&action.what))
+        return fmt::format("{}, {}", target_of(*elect), sides.front());
+    return fmt::format("{}", fmt::join(sides, " | "));
+}
+
 }  // namespace
 
 std::vector<trace::Name> Injector::Impl::nodes_of(const scenario::NodeRefs& refs, Armed& armed) {
@@ -84,7 +124,9 @@ Verdict Injector::Impl::fire(Armed& armed, trace::EventId cause, const Hand* han
     while (const auto* one_of = std::get_if<scenario::OneOf>(&action->what))
         action = &one_of->actions[armed.random.below(one_of->actions.size())];
     const trace::Name word = world_.names().intern(scenario::name_of(*action));
-    const trace::Name target = world_.names().intern(written_target(*action, hand));
+    const auto drawn = drawn_target(*action, roles_, world_.names(), armed.random);
+    const trace::Name target =
+        world_.names().intern(drawn ? *drawn : written_target(*action, hand));
     auto effect = std::make_shared<FaultEffect>();
     effect->fault = armed.number;
     effect->fired = world_.emit(trace::FaultFired{armed.number, word, target}, cause);
