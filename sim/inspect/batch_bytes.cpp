@@ -3,6 +3,7 @@
 #include "core/protocol/fetch.h"
 #include "core/protocol/produce.h"
 #include "core/record/batch.h"
+#include "sim/judge/trace/batch_identity.h"
 #include "sim/run/disk_audit.h"
 #include "sim/run/run.h"
 
@@ -28,11 +29,48 @@ std::optional<Bytes> find_batch(BytesView batches, const Wanted& is_wanted) {
     return std::nullopt;
 }
 
+/// A client, and the content of a batch as that client sent it.
+struct Sender {
+    std::string client;
+    core::ContentHash content;
+};
+
+/// Another client may have sent equal bytes, so the log position decides.
+std::optional<Sender> sender_of(const Recording& recording, const BatchPlace& batch,
+                                trace::EventId until) {
+    TraceReader reader(recording.store());
+    const TraceIndex& index = recording.index();
+    const trace::NameTable& names = recording.names();
+    core::ContentHash identity = index.as_sent(batch.content);
+    for (std::size_t place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        if (event.id > until) break;
+        const auto* fact = std::get_if<trace::BatchAppended>(&event.payload);
+        if (fact != nullptr && fact->content == batch.content && fact->base_offset == batch.base &&
+            fact->partition.index == batch.partition.partition &&
+            names.text(fact->partition.topic) == batch.partition.topic &&
+            names.text(event.node) == batch.node)
+            identity = identity_of(index, event);
+    }
+    const std::optional<RecordId> record = index.record_at(identity, 0);
+    if (!record) return std::nullopt;
+    for (const Place place : index.life_of(*record)) {
+        const trace::Event& event = reader.at(place);
+        const auto* sent = std::get_if<trace::BatchSent>(&event.payload);
+        if (sent != nullptr && identity_of(index, event) == identity)
+            return Sender{std::string(names.text(event.node)), sent->content};
+    }
+    return std::nullopt;
+}
+
 /// Watches a run's frames for one batch.
 class Capture final : public trace::EventSink, public FrameTap {
 public:
     Capture(const Recording& recording, const BatchPlace& batch, trace::EventId until)
-        : recording_(recording), batch_(batch), until_(until) {
+        : recording_(recording),
+          batch_(batch),
+          sender_(sender_of(recording, batch, until)),
+          until_(until) {
         if (recording.file() == nullptr) return;
         // Today's run may number its events otherwise than the stored one.
         TraceReader reader(recording.store());
@@ -63,12 +101,13 @@ public:
 
 private:
     void read_request(const trace::Message& message, BytesView bytes) {
+        if (sender_ && recording_.names().text(message.from) != sender_->client) return;
         const auto request = core::decode_request<core::ProduceRequest>(
             core::SharedBytes(Bytes(bytes.begin(), bytes.end())));
         if (!request) return;
-        const TraceIndex& index = recording_.index();
+        const core::ContentHash content = sender_ ? sender_->content : batch_.content;
         const auto is_wanted = [&](const BatchView& one) {
-            return index.as_sent(core::content_hash(one)) == index.as_sent(batch_.content);
+            return core::content_hash(one) == content;
         };
         for (const auto& topic : request->body.topic_data)
             for (const auto& partition : topic.partition_data)
@@ -99,6 +138,7 @@ private:
 
     const Recording& recording_;
     const BatchPlace& batch_;
+    std::optional<Sender> sender_;
     trace::EventId until_;
     core::Instant until_time_ = core::Instant::never();
     trace::EventId last_{0};

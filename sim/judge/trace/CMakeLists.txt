@@ -1,5 +1,7 @@
 brokerscope_library(sim/judge/trace
     SOURCES
+        batch_identifier.cpp
+        batch_identity.cpp
         carriers.cpp
         causal_graph.cpp
         codec.cpp

@@ -93,7 +93,7 @@ void TraceIndexBuilder::touch(trace::ContentHash content, std::int64_t index, st
 }
 
 void TraceIndexBuilder::touch_appended(const Appended& appended) {
-    touch(appended.content, 0, appended.end - appended.base);
+    touch(appended.identity, 0, appended.end - appended.base);
 }
 
 std::uint64_t TraceIndexBuilder::key(std::uint64_t tag,
@@ -197,14 +197,15 @@ void TraceIndexBuilder::on(const trace::RecordSent& fact) {
 void TraceIndexBuilder::on(const trace::BatchSent& fact) {
     Batch& sent = batch(fact.batch);
     // A new epoch or sequence makes other bytes of the same records.
-    if (sent.tried == no_place || sent.content != fact.content) {
+    const bool is_new = sent.tried == no_place || sent.content != fact.content;
+    sent.id = identifier_.on_sent(*event_, fact, is_new ? BatchIdentifier::unknown : sent.id);
+    const trace::ContentHash identity = identifier_.identity(sent.id, fact.content);
+    if (is_new) {
         for (const RecordRun& run : sent.records.runs())
-            index_.by_content_.push_back({{event_->node, trace::RecordNumber{run.first}},
-                                          run.count,
-                                          run.index,
-                                          fact.content});
+            index_.by_content_.push_back(
+                {{event_->node, trace::RecordNumber{run.first}}, run.count, run.index, identity});
         for (const Origin& origin : sent.origins)
-            index_.touches_.push_back({fact.content, origin.index, origin.count, origin.place});
+            index_.touches_.push_back({identity, origin.index, origin.count, origin.place});
     }
     if (sent.tried == no_place) {
         std::size_t joined = 0;
@@ -217,7 +218,7 @@ void TraceIndexBuilder::on(const trace::BatchSent& fact) {
     sent.content = fact.content;
     sent.count = fact.count;
     sent.tried = place_;
-    touch(fact.content, 0, fact.count);
+    touch(identity, 0, fact.count);
     wait(key(request_tag, {event_->node.value, fact.to.value, word(fact.correlation_id)}));
 }
 
@@ -225,7 +226,7 @@ void TraceIndexBuilder::resolve_batch(trace::BatchNumber number) {
     const Batch& ended = batch(number);
     if (ended.tried == no_place) return;
     join(ended.tried, JoinKind::resolved);
-    touch(ended.content, 0, ended.count);
+    touch(identifier_.identity(ended.id, ended.content), 0, ended.count);
 }
 void TraceIndexBuilder::on(const trace::BatchRetried& fact) {
     resolve_batch(fact.batch);
@@ -390,10 +391,12 @@ void TraceIndexBuilder::on(const trace::IsrAdopted& fact) {
 
 void TraceIndexBuilder::on(const trace::BatchAppended& fact) {
     const trace::Name from = sender();
+    const BatchIdentifier::Id id = identifier_.on_appended(place_, *event_, fact);
+    const trace::ContentHash identity = identifier_.identity(id, fact.content);
     if (fact.role == trace::Role::follower) {
         if (const Replica* leader = find_replica(fact.partition, from)) {
             const Appended* original = holding(*leader, fact.base_offset);
-            if (original != nullptr && original->content == fact.content)
+            if (original != nullptr && original->identity == identity)
                 join(original->place, JoinKind::replicated);
         }
         wait(key(fetch_tag, {event_->node.value, from.value}));
@@ -401,18 +404,24 @@ void TraceIndexBuilder::on(const trace::BatchAppended& fact) {
     Replica& written = replica(fact.partition, event_->node);
     while (!written.log.empty() && written.log.back().end > fact.base_offset)
         written.log.pop_back();
-    written.log.push_back({fact.base_offset, fact.base_offset + fact.count, fact.content, place_});
+    written.log.push_back({fact.base_offset, fact.base_offset + fact.count, identity, place_, id});
     touch_appended(written.log.back());
 }
 
 void TraceIndexBuilder::on(const trace::BatchRecompressed& fact) {
-    index_.derive(fact.content, fact.stored);
-    touch(fact.content, 0, fact.count);
+    const BatchIdentifier::Id id = identifier_.on_recompressed(place_, *event_, fact);
+    if (id == BatchIdentifier::unknown) index_.derive(fact.content, fact.stored);
+    touch(identifier_.identity(id, fact.content), 0, fact.count);
 }
 
 void TraceIndexBuilder::on(const trace::RecordsCompacted& fact) {
-    if (fact.left != trace::ContentHash{}) index_.derive(fact.content, fact.left);
-    touch(fact.content, fact.from - fact.batch_offset, fact.to - fact.from);
+    const Appended* held = holding(replica(fact.partition, event_->node), fact.batch_offset);
+    const BatchIdentifier::Id id = identifier_.on_compacted(
+        *event_, fact, held != nullptr ? held->id : BatchIdentifier::unknown);
+    if (id == BatchIdentifier::unknown && fact.left != trace::ContentHash{})
+        index_.derive(fact.content, fact.left);
+    touch(identifier_.identity(id, fact.content), fact.from - fact.batch_offset,
+          fact.to - fact.from);
 }
 
 void TraceIndexBuilder::on(const trace::BatchDeduplicated& fact) {
@@ -513,16 +522,20 @@ void TraceIndexBuilder::on(const trace::LogDeleted& fact) {
 // Consumers and the audit.
 
 void TraceIndexBuilder::on(const trace::RecordPolled& fact) {
-    if (const Replica* from = source(fact.partition)) {
-        const Appended* batch = holding(*from, fact.offset);
-        if (batch != nullptr) join(batch->place, JoinKind::polled);
+    const trace::ContentHash identity =
+        identifier_.on_read(*event_, fact.partition, fact.batch_offset, fact.epoch, fact.content);
+    const Replica* from = source(fact.partition);
+    const Appended* batch = from != nullptr ? holding(*from, fact.offset) : nullptr;
+    // The log may have been truncated since the fetch, and the offset reused.
+    if (batch != nullptr && batch->identity == identity) {
+        join(batch->place, JoinKind::polled);
         const auto covering =
             std::ranges::lower_bound(from->marks, fact.offset + fact.count, {}, &Mark::hw);
         if (covering != from->marks.end()) join(covering->place, JoinKind::polled);
     }
     polled_[{event_->node, fact.partition}].push_back(
-        {fact.offset, fact.offset + fact.count, fact.batch_offset, fact.content, place_});
-    touch(fact.content, fact.index, fact.count);
+        {fact.offset, fact.offset + fact.count, fact.batch_offset, identity, place_});
+    touch(identity, fact.index, fact.count);
 }
 
 void TraceIndexBuilder::process(trace::Partition partition, core::Offset offset, bool ends) {
@@ -536,7 +549,7 @@ void TraceIndexBuilder::process(trace::Partition partition, core::Offset offset,
         if (offset < poll.from || poll.to <= offset) continue;
         if (std::holds_alternative<trace::RecordTaken>(event_->payload))
             join(poll.place, JoinKind::processed);
-        touch(poll.content, offset - poll.batch, 1);
+        touch(poll.identity, offset - poll.batch, 1);
         break;
     }
     if (std::holds_alternative<trace::RecordTaken>(event_->payload)) last_.set(taken, place_);
@@ -559,7 +572,8 @@ void TraceIndexBuilder::on(const trace::AuditRead& fact) {
             join(batch->place, JoinKind::audited);
             begin = batch->base;
         }
-    touch(fact.content, fact.base_offset - begin, fact.count);
+    touch(identifier_.on_read(*event_, fact.partition, begin, fact.epoch, fact.content),
+          fact.base_offset - begin, fact.count);
 }
 
 void TraceIndexBuilder::finish() {
@@ -569,9 +583,6 @@ void TraceIndexBuilder::finish() {
     const auto by_record = [](const TraceIndex::Span& a, const TraceIndex::Span& b) {
         return std::tie(a.record, a.content, a.index) < std::tie(b.record, b.content, b.index);
     };
-    // Two producers may have sent what became one and the same.
-    for (TraceIndex::Span& span : index_.by_content_) span.content = index_.as_sent(span.content);
-    for (TraceIndex::Touch& touch : index_.touches_) touch.content = index_.as_sent(touch.content);
     index_.by_record_ = index_.by_content_;
     std::ranges::sort(index_.by_content_, by_content);
     std::ranges::sort(index_.by_record_, by_record);

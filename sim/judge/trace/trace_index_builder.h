@@ -7,6 +7,7 @@
 
 #include "core/base/flat_map.h"
 #include "sim/events/batch_contents.h"
+#include "sim/judge/trace/batch_identifier.h"
 #include "sim/judge/trace/trace_index.h"
 
 #include <initializer_list>
@@ -18,7 +19,8 @@ namespace brokerscope::sim {
 
 class TraceIndexBuilder {
 public:
-    TraceIndexBuilder(TraceIndex& index, TraceReader& reader) : index_(index), reader_(reader) {}
+    TraceIndexBuilder(TraceIndex& index, TraceReader& reader)
+        : index_(index), reader_(reader), identifier_(index.as_sent_, reader) {}
     void build();
 
 private:
@@ -29,8 +31,9 @@ private:
     struct Appended {
         core::Offset base;
         core::Offset end;
-        trace::ContentHash content;
+        trace::ContentHash identity;
         Place place = no_place;
+        BatchIdentifier::Id id = BatchIdentifier::unknown;
     };
     struct Mark {
         core::Offset hw;
@@ -52,6 +55,7 @@ private:
         BatchContents records;
         std::vector<Origin> origins;
         trace::ContentHash content;
+        BatchIdentifier::Id id = BatchIdentifier::unknown;
         std::int32_t count = 0;    // as it was sent
         Place tried = no_place;    // its last batch.sent
         Place retried = no_place;  // its last batch.retried
@@ -65,7 +69,7 @@ private:
         core::Offset from;
         core::Offset to;
         core::Offset batch;
-        trace::ContentHash content;
+        trace::ContentHash identity;
         Place place = no_place;
     };
 
@@ -148,6 +152,7 @@ private:
 
     TraceIndex& index_;
     TraceReader& reader_;
+    BatchIdentifier identifier_;
     Place place_ = 0;
     const trace::Event* event_ = nullptr;
     std::vector<trace::EventId> ids_;

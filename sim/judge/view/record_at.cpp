@@ -1,5 +1,7 @@
 #include "sim/judge/view/record_at.h"
 
+#include "sim/judge/view/batch_records.h"
+
 namespace brokerscope::sim {
 
 std::optional<RecordId> record_at(const ReplicaView* replica, core::Offset offset,
@@ -8,14 +10,15 @@ std::optional<RecordId> record_at(const ReplicaView* replica, core::Offset offse
     const std::size_t place = replica->log.lower_bound(offset);
     if (place >= replica->log.size()) return std::nullopt;
     const LogBatch& batch = replica->log[place];
-    if (batch.control || offset < batch.base) return std::nullopt;
-    return index.record_at(batch.content, batch.base, offset);
+    if (offset < batch.base) return std::nullopt;
+    return record_in(index, replica->partition, batch, offset);
 }
 
 std::optional<RecordId> record_of(const EffectRange& range, core::Offset offset,
                                   const ReplicaView* replica, const TraceIndex& index) {
     if (!range.lost) return record_at(replica, offset, index);
-    return index.record_at(range.lost->content, range.lost->base, offset);
+    const trace::Partition partition = replica != nullptr ? replica->partition : trace::Partition{};
+    return record_in(index, partition, *range.lost, offset);
 }
 
 }  // namespace brokerscope::sim

@@ -1,5 +1,6 @@
 #include "sim/lesson/lint/sight.h"
 
+#include "sim/judge/view/batch_records.h"
 #include "sim/tell/scene/camera.h"
 #include "sim/tell/scene/stage.h"
 
@@ -146,7 +147,8 @@ private:
         for (std::size_t i = 0; i < one.log.size(); ++i) {
             const LogBatch& batch = one.log[i];
             for (std::int32_t n = 0; n < batch.count && !batch.control; ++n) {
-                const auto record = recording_.index().record_at(batch.content, n);
+                const auto record =
+                    record_in(recording_.index(), one.partition, batch, batch.base + n);
                 if (!record) continue;
                 const auto [at, fresh] = first.try_emplace(*record, batch.base + n);
                 if (fresh) continue;

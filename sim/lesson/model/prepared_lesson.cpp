@@ -1,6 +1,7 @@
 #include "sim/lesson/model/prepared_lesson.h"
 
 #include "sim/judge/metrics/compared_figures.h"
+#include "sim/judge/view/batch_records.h"
 #include "sim/judge/view/nodes_named.h"
 #include "sim/lesson/model/find_stop.h"
 #include "sim/scenario/load.h"
@@ -231,7 +232,8 @@ void record_cells(const scenario::RecordName& record, const Recording& recording
         for (std::size_t i = 0; i < replica.log.size(); ++i) {
             const LogBatch& batch = replica.log[i];
             for (std::int32_t index = 0; index < batch.count && !batch.control; ++index)
-                if (recording.index().record_at(batch.content, index) == wanted)
+                if (record_in(recording.index(), replica.partition, batch, batch.base + index) ==
+                    wanted)
                     ids.push_back(fmt::format(
                         "record:{}/{}@{}#{}", view.names().text(replica.partition.topic),
                         replica.partition.index, view.names().text(replica.node),

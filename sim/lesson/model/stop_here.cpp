@@ -1,5 +1,6 @@
 // A stop that is picked, not typed: the words that lead back to an event.
 
+#include "sim/judge/view/batch_records.h"
 #include "sim/lesson/model/find_stop.h"
 #include "sim/scenario/event_fields.h"
 #include "sim/scenario/writer.h"
@@ -24,7 +25,7 @@ std::optional<RecordId> record_at(const Cursor& cursor, trace::Partition partiti
         for (std::size_t i = 0; i < replica.log.size(); ++i) {
             const LogBatch& batch = replica.log[i];
             if (!batch.control && offset >= batch.base && offset < batch.end())
-                return cursor.recording.index().record_at(batch.content, batch.base, offset);
+                return record_in(cursor.recording.index(), partition, batch, offset);
         }
     }
     return std::nullopt;
@@ -81,7 +82,7 @@ private:
             if (field.type != FieldType::api && field.type != FieldType::word) return std::nullopt;
             return static_cast<std::int64_t>(value);
         } else if constexpr (std::is_same_v<T, trace::ContentHash>) {
-            content_ = value;
+            content_ = identity_of(cursor_.recording.index(), event_);
         } else if constexpr (std::is_same_v<T, trace::RecordNumber>) {
             number_ = value;
         } else if constexpr (std::is_same_v<T, core::Offset>) {

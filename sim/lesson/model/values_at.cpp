@@ -1,6 +1,7 @@
 // What a caption's values are at the cursor. Counts and checks are told by a history of the events
 // up to there, the logs read as the auditor would read them now.
 
+#include "sim/judge/view/batch_records.h"
 #include "sim/lesson/model/caption.h"
 #include "sim/lesson/model/figure_value.h"
 #include "sim/lesson/model/prepared_lesson.h"
@@ -126,7 +127,9 @@ std::optional<std::int64_t> offset_of(const scenario::RecordName& record, const 
         for (std::size_t i = 0; i < replica->log.size(); ++i) {
             const LogBatch& batch = replica->log[i];
             for (std::int32_t index = 0; index < batch.count && !batch.control; ++index)
-                if (cursor.recording.index().record_at(batch.content, index) == id && !first)
+                if (record_in(cursor.recording.index(), replica->partition, batch,
+                              batch.base + index) == id &&
+                    !first)
                     first = (batch.base + index).value;
         }
     }

@@ -23,8 +23,7 @@ struct ClientSentences : SentenceWriter {
     std::string operator()(const trace::BatchSent& fact) const {
         return say(
             {"{} sends {} to {} (batch {}, attempt {})", "{} 把 {} 发给 {}，批次 {}，第 {} 次"},
-            node(), records(fact.content, 0, fact.count), name(fact.to), fact.batch.value,
-            fact.attempt);
+            node(), records(0, fact.count), name(fact.to), fact.batch.value, fact.attempt);
     }
     std::string operator()(const trace::BatchRetried& fact) const {
         return say({"{} will retry batch {} after attempt {} failed: {}",
@@ -56,7 +55,7 @@ struct ClientSentences : SentenceWriter {
     }
     std::string operator()(const trace::RecordPolled& fact) const {
         return say({"{} polls {} at offset {} of {}", "{} poll 到 {}，offset {}（{}）"}, node(),
-                   records(fact.content, fact.index, fact.count), span(fact.offset, fact.count),
+                   records(fact.index, fact.count), span(fact.offset, fact.count),
                    in(fact.partition));
     }
     std::string operator()(const trace::PositionReset& fact) const {
@@ -90,6 +89,9 @@ struct ClientSentences : SentenceWriter {
                    span(fact.base_offset, fact.count), in(fact.partition));
     }
     std::string operator()(const trace::AuditEnded& fact) const {
+        if (fact.leader == core::no_broker)
+            return say({"the final audit could not read {}", "最终审计无法读取 {}"},
+                       in(fact.partition));
         return say({"the final audit of {} ends: log start offset {}, high watermark {}",
                     "最后 {} 可读的范围：offset {} 到 {}"},
                    in(fact.partition), fact.log_start_offset.value, fact.hw.value);

@@ -39,7 +39,7 @@ struct ClusterSentences : SentenceWriter {
                    broker(fact.leader), in(fact.partition), fact.epoch.value);
     }
     std::string operator()(const trace::BatchAppended& fact) const {
-        const std::string what = records(fact.content, 0, fact.count);
+        const std::string what = records(0, fact.count);
         const std::string at = span(fact.base_offset, fact.count);
         if (fact.role == trace::Role::leader)
             return say({"{} writes {} to {} at offset {}", "{} 把 {} 写入 {}，offset {}"}, node(),
@@ -200,8 +200,7 @@ struct ClusterSentences : SentenceWriter {
     std::string operator()(const trace::BatchRecompressed& fact) const {
         return say({"{} recompresses {} with the topic's codec, from {} to {} bytes",
                     "{} 按 topic 的设置重新压缩 {}：{} 字节变为 {} 字节"},
-                   node(), records(fact.content, 0, fact.count), fact.bytes_before,
-                   fact.bytes_after);
+                   node(), records(0, fact.count), fact.bytes_before, fact.bytes_after);
     }
     std::string operator()(const trace::SegmentRolled& fact) const {
         return say(

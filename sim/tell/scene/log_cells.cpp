@@ -1,5 +1,6 @@
 #include "sim/tell/scene/log_cells.h"
 
+#include "sim/judge/view/batch_records.h"
 #include "sim/tell/scene/disk_signs.h"
 #include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/text_metrics.h"
@@ -42,25 +43,24 @@ struct Cell {
     std::optional<RecordId> record;
 };
 
-std::vector<Cell> cells_between(const Moment& moment, const ReplicaLog& log, core::Offset from,
+std::vector<Cell> cells_between(const Moment& moment, const ReplicaView& replica, core::Offset from,
                                 core::Offset to) {
+    const ReplicaLog& log = replica.log;
     std::vector<Cell> found;
     for (std::size_t i = log.lower_bound(from); i < log.size() && log[i].base < to; ++i) {
         const LogBatch batch = log[i];
         for (core::Offset at = std::max(batch.base, from); at < std::min(batch.end(), to); ++at) {
             if (!log.holds(at)) continue;
-            found.push_back({at, batch,
-                             batch.control
-                                 ? std::nullopt
-                                 : moment.index.record_at(batch.content, batch.base, at)});
+            found.push_back({at, batch, record_in(moment.index, replica.partition, batch, at)});
         }
     }
     return found;
 }
 
 /// Records that lie at more than one offset, with how often.
-std::map<RecordId, int> copies_in(const Moment& moment, const ReplicaLog& log,
+std::map<RecordId, int> copies_in(const Moment& moment, const ReplicaView& replica,
                                   const LogsPlan& plan) {
+    const ReplicaLog& log = replica.log;
     std::map<RecordId, int> copies;
     const std::size_t low = log.lower_bound(plan.first);
     const std::size_t high = log.lower_bound(plan.last());
@@ -69,7 +69,9 @@ std::map<RecordId, int> copies_in(const Moment& moment, const ReplicaLog& log,
     for (std::size_t i = begin; i < end; ++i) {
         if (log[i].control) continue;
         for (std::int32_t n = 0; n < std::min(log[i].count, 64); ++n)
-            if (const auto record = moment.index.record_at(log[i].content, n)) ++copies[*record];
+            if (const auto record =
+                    record_in(moment.index, replica.partition, log[i], log[i].base + n))
+                ++copies[*record];
     }
     std::erase_if(copies, [](const auto& one) { return one.second < 2; });
     return copies;
@@ -89,10 +91,9 @@ public:
           committed_end_(moment.view.committed_end(*row.replica)) {}
 
     void paint() {
-        const std::map<RecordId, int> copies = copies_in(moment_, row_.replica->log, plan_);
+        const std::map<RecordId, int> copies = copies_in(moment_, *row_.replica, plan_);
         in_full_ = all_fit();
-        for (const Cell& cell :
-             cells_between(moment_, row_.replica->log, plan_.first, plan_.last())) {
+        for (const Cell& cell : cells_between(moment_, *row_.replica, plan_.first, plan_.last())) {
             const auto found = cell.record ? copies.find(*cell.record) : copies.end();
             paint(cell, found == copies.end() ? 1 : found->second);
         }
@@ -254,7 +255,8 @@ private:
                            {.colour = red, .width = line(), .dash = Dash::dotted});
                 TextStyle style{
                     .size = plan_.small, .strike = true, .align = Align::centre, .colour = red};
-                if (const auto record = moment_.index.record_at(batch.content, batch.base, at))
+                if (const auto record =
+                        record_in(moment_.index, row_.replica->partition, batch, at))
                     easel_.text(rect,
                                 label_of(*record, labels_, moment_.view.names(), style,
                                          rect.width - 2, false),
@@ -269,7 +271,7 @@ private:
     bool all_fit() const {
         const double room = rect_of(plan_.first).width - 2;
         return std::ranges::all_of(
-            cells_between(moment_, row_.replica->log, plan_.first, plan_.last()),
+            cells_between(moment_, *row_.replica, plan_.first, plan_.last()),
             [&](const Cell& cell) {
                 return !cell.record || text_width(to_string(*cell.record, moment_.view.names()),
                                                   {.size = plan_.small, .bold = true}) <= room;

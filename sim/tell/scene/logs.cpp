@@ -52,7 +52,7 @@ private:
     bool has_tombstone() const {
         return std::ranges::any_of(plan_.replicas, [&](const ReplicaRow& row) {
             return std::ranges::any_of(
-                cells_of(row.replica->log, plan_.first, plan_.last(), moment_.index),
+                cells_of(*row.replica, plan_.first, plan_.last(), moment_.index),
                 &LogCell::tombstone);
         });
     }

@@ -1,5 +1,6 @@
 #include "sim/tell/scene/record_label.h"
 
+#include "sim/judge/view/batch_records.h"
 #include "sim/scenario/utf8.h"
 
 #include <fmt/format.h>
@@ -45,8 +46,9 @@ std::string RecordLabels::of(std::string_view client, std::int64_t number) const
     return fmt::format("{}", number);
 }
 
-std::vector<LogCell> cells_of(const ReplicaLog& log, core::Offset from, core::Offset to,
+std::vector<LogCell> cells_of(const ReplicaView& replica, core::Offset from, core::Offset to,
                               const TraceIndex& index) {
+    const ReplicaLog& log = replica.log;
     std::vector<LogCell> cells;
     std::set<RecordId> seen;
     // What lies a little before the window is looked at too: a copy may stand there.
@@ -58,7 +60,7 @@ std::vector<LogCell> cells_of(const ReplicaLog& log, core::Offset from, core::Of
              at = at + 1) {
             if (!log.holds(at)) continue;
             LogCell cell{.offset = at, .control = batch.control};
-            if (!batch.control) cell.record = index.record_at(batch.content, batch.base, at);
+            cell.record = record_in(index, replica.partition, batch, at);
             if (cell.record) cell.again = !seen.insert(*cell.record).second;
             cell.tombstone = cell.record && index.is_tombstone(*cell.record);
             if (at >= from) cells.push_back(cell);

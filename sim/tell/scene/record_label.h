@@ -37,7 +37,7 @@ struct LogCell {
 };
 
 /// The cells [from, to) of a log; offsets that it does not hold are left out.
-std::vector<LogCell> cells_of(const ReplicaLog& log, core::Offset from, core::Offset to,
+std::vector<LogCell> cells_of(const ReplicaView& replica, core::Offset from, core::Offset to,
                               const TraceIndex& index);
 
 inline constexpr Bilingual tombstone_words{"tombstone: no value", "墓碑消息：没有值"};

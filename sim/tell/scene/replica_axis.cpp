@@ -51,7 +51,7 @@ void add_copies(const Moment& moment, const ReplicaView& replica,
     std::map<RecordId, core::Offset> first;
     std::vector<core::Offset> copies;
     for (const LogCell& cell :
-         cells_of(replica.log, std::max(replica.log_start, replica.log_end - looked_at),
+         cells_of(replica, std::max(replica.log_start, replica.log_end - looked_at),
                   replica.log_end, moment.index)) {
         if (!cell.record) continue;
         const auto [at, fresh] = first.try_emplace(*cell.record, cell.offset);

@@ -1,6 +1,7 @@
 #pragma once
 // What the sentences of all event families share. For event_sentence.cpp only.
 
+#include "sim/judge/trace/batch_identity.h"
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/event_sentence.h"
 
@@ -41,8 +42,9 @@ struct SentenceWriter {
         if (count <= 1) return std::to_string(from.value);
         return fmt::format("{}–{}", from.value, from.value + count - 1);
     }
-    std::string records(trace::ContentHash content, std::int32_t first, std::int32_t count) const {
-        std::string text = records_of(content, first, count, teller);
+    /// Records of the event's batch.
+    std::string records(std::int32_t first, std::int32_t count) const {
+        std::string text = records_of(identity_of(teller.index, event), first, count, teller);
         if (!text.empty()) return text;
         return count == 1 ? say({"1 record", "1 条消息"}) : say({"{} records", "{} 条消息"}, count);
     }

@@ -1,5 +1,6 @@
 #include "sim/tell/scene/space_time.h"
 
+#include "sim/judge/trace/batch_identity.h"
 #include "sim/tell/scene/easel.h"
 #include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/text_metrics.h"
@@ -234,7 +235,8 @@ private:
                 batch->to != sent.to)
                 continue;
             for (std::int32_t i = 0; i < std::min(batch->count, 3); ++i)
-                if (const auto record = moment_.index.record_at(batch->content, i))
+                if (const auto record =
+                        moment_.index.record_at(identity_of(moment_.index, *event), i))
                     text += " " + labels_.of(*record, moment_.view.names());
             if (batch->count > 3) text += fmt::format(" +{}", batch->count - 3);
             if (batch->attempt > 1)
@@ -253,7 +255,8 @@ private:
             if (const auto* batch = as<trace::BatchAppended>(*event);
                 batch != nullptr && event->node == sent.to)
                 for (std::int32_t i = 0; i < std::min(batch->count, 3); ++i)
-                    if (const auto record = moment_.index.record_at(batch->content, i))
+                    if (const auto record =
+                            moment_.index.record_at(identity_of(moment_.index, *event), i))
                         text += " " + labels_.of(*record, moment_.view.names());
         return text;
     }

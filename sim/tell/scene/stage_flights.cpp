@@ -128,7 +128,7 @@ std::vector<std::string> fetched(const StageParts& parts, const MessageView& mes
         if (from.value < 0) continue;
         const core::Offset to =
             end_when_sent(parts, leader, message.sent_event, follower == nullptr);
-        for (const LogCell& cell : cells_of(leader.log, from, to, parts.moment.index))
+        for (const LogCell& cell : cells_of(leader, from, to, parts.moment.index))
             labels.push_back(cell.record ? parts.labels.of(*cell.record, view.names()) : "");
     }
     return labels;

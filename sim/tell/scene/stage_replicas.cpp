@@ -105,7 +105,7 @@ std::string widest_of(const StageParts& parts, const std::vector<LogCell>& cells
 double widest_label(const StageParts& parts, const ReplicaView& replica) {
     double width = 0;
     for (const LogCell& cell :
-         cells_of(replica.log, replica.log_end - 12, replica.log_end, parts.moment.index))
+         cells_of(replica, replica.log_end - 12, replica.log_end, parts.moment.index))
         width = std::max(width, text_width(label_of(parts, cell), parts.bold(parts.small({}))));
     return width;
 }
@@ -425,7 +425,7 @@ std::vector<LogCell> cells_on(const StageParts& parts, const ReplicaView& replic
     for (std::size_t i = 0; i < axis.shown.size();) {
         std::size_t end = i + 1;
         while (end < axis.shown.size() && !axis.gap_before(end)) ++end;
-        for (LogCell& cell : cells_of(replica.log, std::max(axis.shown[i], replica.log_start),
+        for (LogCell& cell : cells_of(replica, std::max(axis.shown[i], replica.log_start),
                                       axis.shown[end - 1] + 1, parts.moment.index))
             cells.push_back(cell);
         i = end;
