@@ -10,6 +10,18 @@ namespace brokerscope::core {
 
 enum class Partitioner : std::uint8_t { built_in, round_robin };
 
+/// librdkafka's `partitioner` setting; `java` is the Java client's default partitioner.
+enum class KeyPartitioner : std::uint8_t {
+    java,
+    consistent,
+    consistent_random,
+    fnv1a,
+    fnv1a_random,
+    murmur2,
+    murmur2_random,
+    random,
+};
+
 /// Of so many batches in a row a leader remembers what it has.
 inline constexpr std::int32_t idempotent_in_flight_max = 5;
 
@@ -35,6 +47,8 @@ struct ProducerConfig {
     /// Which of these a person set: `resolve` may change the others.
     WasSet idempotence_was_set;
     WasSet delivery_timeout_was_set;
+
+    KeyPartitioner key_partitioner = KeyPartitioner::java;  ///< applies with `built_in`
 
     /// Sets one name. Errors: unknown, not modelled, not a value of its type, out of its range.
     ConfigResult apply(std::string_view name, std::string_view text);

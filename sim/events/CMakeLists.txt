@@ -1,3 +1,3 @@
 brokerscope_library(sim/events
-    SOURCES batch_contents.cpp log_file.cpp matcher.cpp record_index.cpp replication.cpp roles.cpp
+    SOURCES batch_contents.cpp log_file.cpp matcher.cpp produce_queues.cpp record_index.cpp replication.cpp roles.cpp
     DEPENDS sim/scenario core/trace core/base)

@@ -21,6 +21,9 @@ struct LoadOptions {
     /// The text comes from a trace. Release 0.1.0 ran files with an unclosed quote, and its traces
     /// must still open, with the meaning that they had.
     bool is_from_trace = false;
+    /// The text was run by release 0.1.0, where a declared topic ignored the brokers' defaults and
+    /// every client hashed keys with murmur2.
+    bool has_defaults_of_0_1_0 = false;
 };
 
 /// The scenario in `text`, which came from `file` (named in messages). The story and every variant

@@ -141,6 +141,8 @@ struct ConsumedView {
     std::int64_t tries = 0;               ///< of `failing`, one after the other
     std::vector<core::Offset> in_work;    ///< taken and not finished, ascending
     std::vector<EffectRange> effects;
+    /// Batches that it polled and the partition has lost. It may still process their records.
+    std::vector<LogBatch> lost_batches;
 };
 
 /// A client's request that a broker keeps until it can answer it: a Fetch until there are records,
