@@ -71,12 +71,38 @@ void Auditor::on_answer(const core::Answer<core::FetchResponse>& answer) {
     take(answer->responses.front().partitions.front());
 }
 
+/// A Fetch below the log start offset fails without saying where the log starts.
+void Auditor::find_log_start() {
+    constexpr std::int64_t earliest = -2;
+    const core::TopicPartition& partition = partitions_[at_];
+    const auto endpoint =
+        metadata_.endpoint(metadata_.leader(partition.topic, partition.partition).leader);
+    if (!endpoint) return try_again();
+    core::ListOffsetsRequest request{.replica_id = -1};
+    request.topics.push_back(
+        {.name = partition.topic,
+         .partitions = {{.partition_index = partition.partition, .timestamp = earliest}}});
+    asking_ = true;
+    network_.send<core::ListOffsetsRequest>(
+        *endpoint, std::move(request),
+        [this](const core::Answer<core::ListOffsetsResponse>& response) {
+            on_log_start(response);
+        });
+}
+
+void Auditor::on_log_start(const core::Answer<core::ListOffsetsResponse>& response) {
+    asking_ = false;
+    if (!response || response->topics.empty() || response->topics.front().partitions.empty())
+        return try_again();
+    const auto& found = response->topics.front().partitions.front();
+    if (found.error_code != core::ErrorCode::none || core::Offset{found.offset} <= position_)
+        return try_again();
+    position_ = log_start_ = core::Offset{found.offset};
+    read_on();
+}
+
 void Auditor::take(const core::FetchResponse::PartitionData& data) {
-    if (data.error_code == core::ErrorCode::offset_out_of_range &&
-        core::Offset{data.log_start_offset} > position_) {
-        position_ = log_start_ = core::Offset{data.log_start_offset};
-        return read_on();
-    }
+    if (data.error_code == core::ErrorCode::offset_out_of_range) return find_log_start();
     if (data.error_code != core::ErrorCode::none) return try_again();
     high_watermark_ = core::Offset{data.high_watermark};
     log_start_ = core::Offset{std::max<std::int64_t>(data.log_start_offset, 0)};

@@ -9,6 +9,7 @@
 #include "core/client/network_client.h"
 #include "core/env/env.h"
 #include "core/protocol/fetch.h"
+#include "core/protocol/list_offsets.h"
 #include "core/record/batch.h"
 #include "sim/world/app/committed_reader.h"
 
@@ -44,6 +45,8 @@ private:
 
     void read_on();
     void try_again();
+    void find_log_start();
+    void on_log_start(const core::Answer<core::ListOffsetsResponse>& response);
     void on_answer(const core::Answer<core::FetchResponse>& answer);
     void take(const core::FetchResponse::PartitionData& data);
     void report(core::BytesView batches);
