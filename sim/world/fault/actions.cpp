@@ -151,6 +151,7 @@ Verdict Injector::Impl::fire(Armed& armed, trace::EventId cause, const Hand* han
 void Injector::Impl::touch_message(FaultEffect& effect, const trace::Message& message, bool tell) {
     FaultRow& touched = row(effect.fault);
     ++touched.messages;
+    effect.links.emplace(message.from, message.to);
     touched.bytes += message.bytes;
     if (tell)
         world_.emit(trace::FaultTouched{effect.fault, trace::Touched::message, message.bytes,

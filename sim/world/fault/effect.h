@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -54,6 +55,8 @@ struct FaultEffect {
     std::optional<scenario::MessageFilter> filter;
     scenario::Action on_message;
     std::vector<core::trace::MessageId> held;
+    /// The sender and receiver of each message that it has affected.
+    std::set<std::pair<core::trace::Name, core::trace::Name>> links;
     std::vector<NodeId> down;
     std::vector<NodeId> paused;
     std::vector<DiskId> full;

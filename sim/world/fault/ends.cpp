@@ -157,6 +157,30 @@ bool Injector::Impl::has_lasting_effects() const {
     });
 }
 
+Impairments Injector::Impl::impairments() const {
+    Impairments found;
+    std::vector<trace::Name> servers = roles_.brokers();
+    servers.insert(servers.end(), roles_.controllers().begin(), roles_.controllers().end());
+    for (const scenario::Service& service : scenario_.services)
+        servers.push_back(world_.names().intern(service.id));
+    std::vector<trace::Name> all = servers;
+    all.insert(all.end(), roles_.clients().begin(), roles_.clients().end());
+    for (const std::shared_ptr<FaultEffect>& effect : effects_) {
+        if (!effect->active) continue;
+        for (const NodeId node : effect->nodes())
+            (world_.has_process(node) ? found.degraded : found.down)
+                .insert(world_.names().intern(world_.name(node)));
+        found.links.insert(effect->links.begin(), effect->links.end());
+        if (effect->coverage.kind == Coverage::Kind::nothing) continue;
+        for (const trace::Name server : servers)
+            for (const trace::Name other : all)
+                if (other != server && (effect->coverage.covers(server, other) ||
+                                        effect->coverage.covers(other, server)))
+                    found.links.emplace(server, other);
+    }
+    return found;
+}
+
 void Injector::Impl::forget_ended() {
     std::erase_if(effects_,
                   [](const std::shared_ptr<FaultEffect>& effect) { return !effect->active; });

@@ -18,6 +18,7 @@ bool Injector::matches(const scenario::EventMatch& match, const core::trace::Eve
 }
 bool Injector::has_timed_work() const { return impl_->has_timed_work(); }
 bool Injector::has_lasting_effects() const { return impl_->has_lasting_effects(); }
+Impairments Injector::impairments() const { return impl_->impairments(); }
 const std::vector<FaultRow>& Injector::ledger() const { return impl_->ledger(); }
 
 }  // namespace brokerscope::sim

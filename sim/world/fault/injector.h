@@ -8,6 +8,7 @@
 // when its input has ended, before anything it sent leaves.
 
 #include "sim/events/fault_row.h"
+#include "sim/events/impairments.h"
 #include "sim/events/record_index.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/node/world.h"
@@ -54,6 +55,8 @@ public:
     bool has_timed_work() const;
     /// Something is cut, held, paused or down that only the settling ends.
     bool has_lasting_effects() const;
+    /// The nodes and links that active faults affect now.
+    Impairments impairments() const;
 
     /// A row a fault, in file order, then the edits.
     const std::vector<FaultRow>& ledger() const;

@@ -34,6 +34,7 @@ public:
         return !agenda_.empty() || !waiting_for_step_.empty() || !restarting_.empty();
     }
     bool has_lasting_effects() const;
+    Impairments impairments() const;
     const std::vector<FaultRow>& ledger();
 
 private:
