@@ -1,6 +1,7 @@
 #include "gui/models/verdict_model.h"
 
 #include "gui/engine/truncated.h"
+#include "sim/tell/report/report_text.h"
 #include "sim/tell/scene/timeline.h"
 
 #include <algorithm>
@@ -26,6 +27,11 @@ Bilingual wordsOf(sim::RunVerdict verdict) {
                     "一条绝不能被破坏的不变量被破坏了。"};
         case sim::RunVerdict::incomplete:
             return {"The run was stopped before it finished.", "运行在结束之前被停止。"};
+        case sim::RunVerdict::inconclusive:
+            return {
+                "A check that the scenario asks for could not be judged, so this run does not "
+                "pass.",
+                "场景要求的某项检查无法判定，因此这次运行不算通过。"};
     }
     return {};
 }
@@ -100,9 +106,27 @@ void VerdictModel::reset() {
     endResetModel();
 }
 
+/// A check mark is only for a property that held, so that a loss never looks like a pass.
+void VerdictModel::describe(const sim::CheckRow& check, Row& row) const {
+    const QString why = toQt(sim::in_words(check.reason, workspace_.language()));
+    if (check.status == sim::Status::not_judged) {
+        row.result = workspace_.say({"? not judged", "? 无法判定"});
+        row.reason = workspace_.say({"Not judged, because %1.", "无法判定，因为%1。"}).arg(why);
+        return;
+    }
+    if (!why.isEmpty())
+        row.reason = workspace_.say({"Not guaranteed, because %1.", "不保证，因为%1。"}).arg(why);
+    if (!check.holds) return;
+    if (check.found > 0)
+        row.result = check.expected ? workspace_.say({"! as expected", "! 符合预期"})
+                                    : workspace_.say({"! allowed", "! 允许发生"});
+    else if (!why.isEmpty())
+        row.result = workspace_.say({"✓ held, not guaranteed", "✓ 成立，但不保证"});
+}
+
 void VerdictModel::addCheck(const sim::CheckRow& check) {
     // What nobody expected anything of and found nothing says nothing.
-    if (!check.is_asked || (!check.expected && check.found == 0)) return;
+    if (!check.is_asked || (!check.expected && check.status == sim::Status::held)) return;
     Row row;
     row.check = check.name;
     row.name = toQt(check.scope ? check.name + " (" + *check.scope + ")" : check.name);
@@ -110,6 +134,7 @@ void VerdictModel::addCheck(const sim::CheckRow& check) {
                                   : workspace_.say({"not specified", "未说明"});
     row.found = QString::number(check.found);
     row.holds = check.holds;
+    describe(check, row);
     for (const auto& seen : check.witnesses) {
         for (const std::string& record : seen.records) row.records.push_back(toQt(record));
         if (seen.event && row.event == trace::no_event) row.event = trace::EventId{*seen.event};
@@ -121,7 +146,7 @@ void VerdictModel::addCheck(const sim::CheckRow& check) {
 }
 
 void VerdictModel::addInvariant(const sim::InvariantRow& invariant) {
-    if (invariant.broken == 0) return;
+    if (invariant.broken == 0 && invariant.status != sim::Status::not_judged) return;
     Row row;
     row.check = invariant.name;
     row.name = toQt(invariant.name);
@@ -130,6 +155,15 @@ void VerdictModel::addInvariant(const sim::InvariantRow& invariant) {
     row.found = workspace_.say({"violated ×%1", "被破坏 %1 次"}).arg(invariant.broken);
     row.holds = invariant.allowed;
     if (invariant.first) row.event = invariant.first->event;
+    if (invariant.allowed) row.result = workspace_.say({"! as expected", "! 符合预期"});
+    if (invariant.status == sim::Status::not_judged) {
+        row.check.clear();
+        row.found.clear();
+        row.holds = true;
+        row.result = workspace_.say({"? not judged", "? 无法判定"});
+        row.reason = workspace_.say({"Not judged, because %1.", "无法判定，因为%1。"})
+                         .arg(toQt(sim::in_words(invariant.reason, workspace_.language())));
+    }
     rows_.push_back(std::move(row));
 }
 
@@ -156,6 +190,9 @@ QVariant VerdictModel::data(const QModelIndex& index, int role) const {
         case holds_role: return row.holds;
         case records_role: return row.records;
         case check_role: return toQt(row.check);
+        case Qt::ToolTipRole:
+            if (row.reason.isEmpty()) return {};
+            return QStringLiteral("<p>%1</p>").arg(row.reason.toHtmlEscaped());
         case Qt::DisplayRole: break;
         default: return {};
     }
@@ -164,9 +201,10 @@ QVariant VerdictModel::data(const QModelIndex& index, int role) const {
         case expected_column: return row.expected;
         case found_column: return row.found;
         case holds_column:
+            if (!row.result.isEmpty()) return row.result;
             return row.holds ? workspace_.say({"✓ passed", "✓ 成立"})
                              : workspace_.say({"✗ failed", "✗ 不成立"});
-        case witness_column: return row.witness;
+        case witness_column: return row.witness.isEmpty() ? row.reason : row.witness;
         default: return {};
     }
 }
@@ -178,7 +216,7 @@ QVariant VerdictModel::headerData(int section, Qt::Orientation orientation, int 
         case expected_column: return workspace_.say({"Expected", "预期"});
         case found_column: return workspace_.say({"Found", "实际"});
         case holds_column: return workspace_.say({"Result", "结论"});
-        case witness_column: return workspace_.say({"Records", "相关消息"});
+        case witness_column: return workspace_.say({"Details", "详情"});
         default: return {};
     }
 }

@@ -45,12 +45,15 @@ private:
         QString expected;
         QString found;
         bool holds = true;
+        QString result;  ///< if it is more than passed or failed
+        QString reason;
         QString witness;
         QStringList records;
         std::string check;
         trace::EventId event = trace::no_event;
     };
     void reset();
+    void describe(const sim::CheckRow& check, Row& row) const;
     void addCheck(const sim::CheckRow& check);
     void addInvariant(const sim::InvariantRow& invariant);
 

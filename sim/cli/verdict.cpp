@@ -11,6 +11,7 @@ int exit_code(const Report& report) {
         case RunVerdict::as_expected:
         case RunVerdict::incomplete: return exit_ok;
         case RunVerdict::not_as_expected:
+        case RunVerdict::inconclusive:
         case RunVerdict::vacuous: return exit_not_as_expected;
         case RunVerdict::invariant_broken: return exit_broken;
     }

@@ -114,9 +114,9 @@ bool has_marker(World& world, NodeId node) {
 
 }  // namespace
 
-std::vector<std::string> audit_disks(World& world, const scenario::Scenario& scenario,
-                                     const Invariants& invariants) {
-    std::vector<std::string> found;
+std::vector<DiskFinding> audit_replicas(World& world, const scenario::Scenario& scenario,
+                                        const Invariants& invariants) {
+    std::vector<DiskFinding> found;
     for (const scenario::Broker& broker : scenario.cluster.brokers) {
         const NodeId machine = world.node(broker.id);
         const bool stopped_well = has_marker(world, machine);
@@ -128,9 +128,40 @@ std::vector<std::string> audit_disks(World& world, const scenario::Scenario& sce
             if (!left) continue;
             for (const std::string& wrong :
                  judge(stored_files(world, machine, partition), *left, stopped_well))
-                found.push_back(fmt::format("on the disk of {}, {}, {}", broker.id,
-                                            to_string(partition), wrong));
+                found.push_back({{*topic, partition.partition},
+                                 *node,
+                                 fmt::format("on the disk of {}, {}, {}", broker.id,
+                                             to_string(partition), wrong)});
         }
+    }
+    return found;
+}
+
+std::vector<std::string> audit_disks(World& world, const scenario::Scenario& scenario,
+                                     const Invariants& invariants) {
+    std::vector<std::string> found;
+    for (DiskFinding& finding : audit_replicas(world, scenario, invariants))
+        found.push_back(std::move(finding.what));
+    return found;
+}
+
+std::vector<Unread> batches_on_disks(World& world, const scenario::Scenario& scenario,
+                                     const ClientHistory& history) {
+    std::vector<Unread> found;
+    for (PartitionIndex index = 0; index < history.partitions().size(); ++index) {
+        if (history.audit()[index].readable || history.is_deleted(index)) continue;
+        const trace::Partition partition = history.partitions()[index];
+        const core::TopicPartition name{std::string(world.names().text(partition.topic)),
+                                        partition.index};
+        const core::StoredLogRules rules{
+            .may_be_torn = true, .judges_index = false, .meet = [&](const core::BatchView& batch) {
+                if (!batch.is_control())
+                    found.push_back({partition, batch.base_offset(), batch.last_offset_delta() + 1,
+                                     core::content_hash(batch)});
+                return std::optional<std::string>{};
+            }};
+        for (const scenario::Broker& broker : scenario.cluster.brokers)
+            (void)core::inspect_stored_log(stored_files(world, world.node(broker.id), name), rules);
     }
     return found;
 }

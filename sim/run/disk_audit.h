@@ -23,6 +23,19 @@ namespace brokerscope::sim {
 std::vector<std::string> audit_disks(World& world, const scenario::Scenario& scenario,
                                      const Invariants& invariants);
 
+struct DiskFinding {
+    trace::Partition partition;
+    trace::Name node;
+    std::string what;
+};
+/// The same, each with the replica that it is about.
+std::vector<DiskFinding> audit_replicas(World& world, const scenario::Scenario& scenario,
+                                        const Invariants& invariants);
+
+/// For each partition that the audit could not read: the intact batches on any broker's disk.
+std::vector<Unread> batches_on_disks(World& world, const scenario::Scenario& scenario,
+                                     const ClientHistory& history);
+
 /// The files of a partition's log on a node; none if it has no such log.
 std::vector<core::StoredFile> stored_files(World& world, NodeId node,
                                            const core::TopicPartition& partition);

@@ -2,6 +2,8 @@
 
 #include "core/broker/broker.h"
 #include "core/controller/controller.h"
+#include "sim/judge/guarantee/allowances.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/run/disk_audit.h"
 #include "sim/run/process_of.h"
 #include "sim/world/app/auditor.h"
@@ -69,6 +71,8 @@ Run::Run(scenario::Scenario scenario, RunOptions options)
                                                        node, world_.names().intern(group));
                                            });
     set_rules();
+    if (!scenario_.cluster.fixes.has(core::Fix::kip_966))
+        observers_.invariants().expect_no_eligible_leader_replicas();
     // Any program may ask for one, by ElectLeaders or by a setting.
     if (scenario_.came.outside) observers_.invariants().allow_unclean_elections();
     for (const auto* faults : {&scenario_.faults, &options_.edits})
@@ -127,7 +131,8 @@ scenario::Scenario Run::whole_scenario() const {
 
 scenario::Scenario Run::judged_scenario() const {
     scenario::Scenario whole = whole_scenario();
-    whole.faults.insert(whole.faults.end(), acts_.begin(), acts_.end());
+    for (const auto* more : {&options_.edits, &live_edits_, &acts_})
+        whole.faults.insert(whole.faults.end(), more->begin(), more->end());
     return whole;
 }
 
@@ -216,15 +221,32 @@ void Run::begin_settling() {
     look_again();
 }
 
+/// Replicas must converge unless a fault still affects the brokers or the controller.
+void Run::judge_convergence(trace::EventId now) {
+    Invariants& invariants = observers_.invariants();
+    const auto is_server = [&](trace::Name node) {
+        const std::string_view name = world_.names().text(node);
+        return scenario_.client(name) == nullptr && scenario_.service(name) == nullptr;
+    };
+    std::optional<trace::Name> impaired;
+    for (const auto& [from, to] : impairments_.links)
+        if (is_server(from) && is_server(to)) impaired = from;
+    for (const auto* nodes : {&impairments_.degraded, &impairments_.down})
+        for (const trace::Name node : *nodes)
+            if (is_server(node)) impaired = node;
+    const bool had_time = scenario_.settle == scenario::Settle::all;
+    if (had_time && !impaired) return invariants.judge_convergence(now, world_.now());
+    if (!impaired && invariants.replicas_are_equal()) return;
+    invariants.leave_unjudged(
+        Invariant::conv,
+        {.because = std::string(had_time ? because::endless_fault : because::ends_unsettled),
+         .subject = impaired ? std::string(world_.names().text(*impaired)) : ""});
+}
+
 void Run::begin_audit() {
-    const bool had_time = phase_ == trace::Phase::settle &&
-                          scenario_.settle == scenario::Settle::all &&
-                          !has_endless_fault(scenario_.faults) &&
-                          !has_endless_fault(options_.edits) && !has_endless_fault(acts_);
     disks_.end();
-    const trace::EventId began = enter(trace::Phase::audit);
-    if (had_time && !observers_.invariants().replicas_are_equal())
-        observers_.invariants().add_unsettled(began, world_.now());
+    impairments_ = injector_->impairments();
+    judge_convergence(enter(trace::Phase::audit));
     for (const scenario::Broker& broker : scenario_.cluster.brokers)
         world_.call(world_.node(broker.id),
                     [](core::Handler& handler) { as<core::Broker>(handler).emit_digests(); });
@@ -260,8 +282,9 @@ std::vector<std::string> Run::groups_with_offsets() const {
 }
 
 void Run::judge_disks(trace::EventId ended) {
-    for (std::string& fault : audit_disks(world_, whole_scenario(), observers_.invariants()))
-        observers_.invariants().add_stored_fault(ended, world_.now(), std::move(fault));
+    for (DiskFinding& found : audit_replicas(world_, whole_scenario(), observers_.invariants()))
+        observers_.invariants().add_stored_fault(found.partition, found.node, ended, world_.now(),
+                                                 std::move(found.what));
     const auto* auditor = process_of<Auditor>(world_, world_.node("auditor"));
     if (auditor == nullptr) return;
     for (std::string& fault : committed_audit_->compare(auditor->committed()))
@@ -377,6 +400,7 @@ scenario::Fault Run::edit(scenario::Action action, scenario::End end) {
     fault.action = std::move(action);
     fault.end = std::move(end);
     do_edit(fault);
+    live_edits_.push_back(fault);
     return fault;
 }
 
@@ -400,10 +424,20 @@ MetricValues Run::figures() {
 Report Run::report() {
     if (has_ended()) run_others({});
     const scenario::Scenario whole = judged_scenario();
-    const Judgement judgement =
-        judgement_of(whole, world_.names(), observers_.history(), observers_.invariants());
-    return make_report(whole, {.history = observers_.history(),
-                               .invariants = observers_.invariants(),
+    const ClientHistory& history = observers_.history();
+    const Invariants& invariants = observers_.invariants();
+    const RunEnding ending{.settled = has_ended() && scenario_.settle != scenario::Settle::none,
+                           .impairments = impairments_,
+                           .writable = invariants.writable(),
+                           .losses = invariants.losses_without_leader()};
+    Judgement judgement = judgement_of(whole, world_.names(), history, invariants);
+    if (has_ended()) judgement.stored = batches_on_disks(world_, whole, history);
+    const Allowances allowances(whole, history, world_.names(), invariants.circumstances(), ending);
+    judgement.allow = [&](Check check, const std::string& scope, const Witness& witness) {
+        return allowances.of(check, scope, witness);
+    };
+    return make_report(whole, {.history = history,
+                               .invariants = invariants,
                                .names = world_.names(),
                                .checks = judge(judgement),
                                .metrics = figures(),
@@ -416,7 +450,8 @@ Report Run::report() {
                                .end = end_or_now(),
                                .reached_duration = reached_duration_,
                                .incomplete = !has_ended() || is_given_up_ ||
-                                             (expects_programs() && !scenario_.came.outside)});
+                                             (expects_programs() && !scenario_.came.outside),
+                               .allowances = &allowances});
 }
 
 }  // namespace brokerscope::sim

@@ -9,6 +9,7 @@
 // to rest; then an auditor reads every partition. The checks listen all the way and change nothing:
 // a run without them has the same trace.
 
+#include "sim/events/impairments.h"
 #include "sim/judge/verdict/report.h"
 #include "sim/run/boot.h"
 #include "sim/run/builder.h"
@@ -135,6 +136,7 @@ private:
     void begin_story();
     void begin_settling();
     void begin_audit();
+    void judge_convergence(trace::EventId now);
     std::vector<core::Endpoint> brokers_in_touch();
     std::vector<std::string> groups_with_offsets() const;
     void judge_disks(trace::EventId ended);
@@ -158,7 +160,9 @@ private:
     std::unique_ptr<Rest> rest_;
     std::unique_ptr<Guests> guests_;
     std::vector<StampedGuestInput> received_;
-    std::vector<scenario::Fault> acts_;  ///< that came from outside
+    std::vector<scenario::Fault> acts_;        ///< that came from outside
+    std::vector<scenario::Fault> live_edits_;  ///< made through `edit`
+    Impairments impairments_;                  ///< when the audit started
     std::unique_ptr<Edits> edits_;
     Boot boot_;
     std::optional<CommittedAudit> committed_audit_;  ///< while the auditor asks

@@ -143,6 +143,7 @@ RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed) {
     switch (report.verdict) {
         case RunVerdict::as_expected: break;
         case RunVerdict::vacuous: outcome.fate = Fate::idle_fault; break;
+        case RunVerdict::inconclusive:
         case RunVerdict::not_as_expected:
             outcome.fate = Fate::not_as_expected;
             explain_checks(report, outcome);

@@ -1,8 +1,10 @@
 # Whatever an ordinary scenario breaks without being allowed to is a false verdict: those that did
 # once, the smallest of each kind, and some hundred that are drawn anew from their seeds.
-brokerscope_test(verdicts SOURCES verdicts_test.cpp DEPENDS sim/run sim/tell/report sim/scenario
-            core/base
-                 LABEL scenario)
+brokerscope_test(verdicts
+    SOURCES own_facts_test.cpp reported_test.cpp verdicts_test.cpp
+    DEPENDS sim/run sim/tell/report sim/scenario core/base
+    LABEL scenario)
+add_dependencies(test_verdicts brokerscope)
 add_test(NAME verdicts.random COMMAND brokerscope sweep --random --seeds 1..300)
 set_tests_properties(verdicts.random PROPERTIES LABELS scenario TIMEOUT 300)
 foreach(first 1 100001 200001)

@@ -9,8 +9,17 @@
 namespace brokerscope::sim {
 
 void CheckResult::add(const std::string& scope, Witness witness, std::int64_t count) {
+    add(scope, std::move(witness), count, {});
+}
+
+void CheckResult::add(const std::string& scope, Witness witness, std::int64_t count,
+                      Allowance allowance) {
     found += count;
     if (!scope.empty()) by_scope[scope] += count;
+    witness.scope = scope;
+    Tally& tally = kinds[{scope, witness.consumer, witness.partition, std::move(allowance)}];
+    if (tally.count == 0) tally.first = witness;
+    tally.count += count;
     if (witnesses.size() < witnesses_max) witnesses.push_back(std::move(witness));
 }
 
@@ -18,8 +27,14 @@ RecordMarks::RecordMarks(const ClientHistory& history) {
     for (const ClientState& client : history.clients()) marks_.emplace_back(client.records.size());
 }
 
+void Evidence::for_each_in(const std::vector<std::vector<Reading>>& readings, auto&& visit) const {
+    for (PartitionIndex partition = 0; partition < readings.size(); ++partition)
+        for (const Reading& reading : readings[partition])
+            history.for_each_record(partition, reading, visit);
+}
+
 Evidence::Evidence(const Judgement& judgement)
-    : history(judgement.history), names(judgement.names) {
+    : history(judgement.history), names(judgement.names), allow_(judgement.allow) {
     for (const ClientState& client : history.clients()) copies_.emplace_back(client.records.size());
     for (PartitionIndex partition = 0; partition < history.partitions().size(); ++partition)
         for_each_entry(partition, [&](const LogEntry& entry) {
@@ -37,6 +52,43 @@ Evidence::Evidence(const Judgement& judgement)
     for_each_in(readings_of(judgement.held_back), note);
     for_each_in(let_go_, note);
     note_superseded(judgement.compacted);
+    note_hidden(judgement.stored);
+}
+
+void Evidence::note_hidden(const std::optional<std::vector<Unread>>& stored) {
+    disks_examined_ = stored.has_value();
+    hides_records_.resize(history.partitions().size());
+    if (!stored) {
+        for (const BatchState& batch : history.batches()) hides_records_[batch.partition] = true;
+        return;
+    }
+    const std::vector<std::vector<Reading>> readings = readings_of(*stored);
+    for (PartitionIndex partition = 0; partition < readings.size(); ++partition)
+        hides_records_[partition] = !readings[partition].empty();
+    for_each_in(readings, [this](core::Offset, RecordSlot record) { stored_.insert(record); });
+}
+
+bool Evidence::may_hide_records(PartitionIndex partition) const {
+    return !readable(partition) && hides_records_[partition] && !history.is_deleted(partition);
+}
+
+bool Evidence::may_be_hidden(RecordSlot record) const {
+    if (disks_examined_) return stored_.contains(record);
+    const PartitionIndex partition = history.state(record).partition;
+    return partition < hides_records_.size() && may_hide_records(partition);
+}
+
+void Evidence::add(CheckResults& results, Check check, const std::string& scope, Witness witness,
+                   std::int64_t count) const {
+    Allowance allowance = allow_ ? allow_(check, scope, witness) : Allowance{};
+    results[check_name(check)].add(scope, std::move(witness), count, std::move(allowance));
+}
+
+void Evidence::add_gap(CheckResults& results, std::initializer_list<Check> checks,
+                       const std::string& scope, PartitionIndex partition) const {
+    for (const Check check : checks)
+        results[check_name(check)].gaps.insert(
+            {scope, CheckResult::Gap::Why::unreadable_partition, partition_name(partition)});
 }
 
 /// Of a key in a log that is compacted only the last record has to stay, and not for ever if it is
@@ -67,10 +119,14 @@ void Evidence::note_superseded(const std::vector<Unread>& committed) {
 /// By partition.
 std::vector<std::vector<Reading>> Evidence::readings_of(const std::vector<Unread>& batches) const {
     std::vector<std::vector<Reading>> readings(history.partitions().size());
+    // A topic that was re-created has several entries with one name. The last is its current log.
+    std::map<trace::Partition, PartitionIndex> current;
+    for (PartitionIndex partition = 0; partition < readings.size(); ++partition)
+        current[history.partitions()[partition]] = partition;
     for (const Unread& batch : batches) {
-        const auto known = std::ranges::find(history.partitions(), batch.partition);
-        if (known == history.partitions().end()) continue;
-        const auto partition = static_cast<std::size_t>(known - history.partitions().begin());
+        const auto known = current.find(batch.partition);
+        if (known == current.end()) continue;
+        const PartitionIndex partition = known->second;
         readings[partition].push_back({.offset = batch.base_offset,
                                        .count = batch.count,
                                        .batch_offset = batch.base_offset,
@@ -78,12 +134,6 @@ std::vector<std::vector<Reading>> Evidence::readings_of(const std::vector<Unread
                                        .event = batch.event});
     }
     return readings;
-}
-
-void Evidence::for_each_in(const std::vector<std::vector<Reading>>& readings, auto&& visit) const {
-    for (PartitionIndex partition = 0; partition < readings.size(); ++partition)
-        for (const Reading& reading : readings[partition])
-            history.for_each_record(partition, reading, visit);
 }
 
 std::int64_t Evidence::count_entries(PartitionIndex partition, core::Offset from,
@@ -174,6 +224,17 @@ std::int64_t PolledRecords::times(PartitionIndex partition, core::Offset offset,
            place.begin;
 }
 
+bool PolledRecords::returned(PartitionIndex partition, core::Offset offset, RecordSlot record,
+                             trace::EventId event) const {
+    const Place& place = find(partition, offset);
+    for (auto polled = place.begin; polled != place.end && polled->event < event; ++polled) {
+        const auto index = static_cast<std::int32_t>(polled->index + (offset - polled->from));
+        const std::optional<BatchIndex> batch = polled->batch;
+        if ((batch ? history_.record_in(*batch, index) : RecordSlot{}) == record) return true;
+    }
+    return false;
+}
+
 bool has_overtaken_reader(const ClientHistory& history, const std::vector<Unread>& let_go) {
     return std::ranges::any_of(let_go, [&](const Unread& batch) {
         return std::ranges::any_of(history.scopes(), [&](const ScopeState& scope) {
@@ -195,6 +256,11 @@ CheckResults judge(const Judgement& judgement) {
     judge_order(evidence, scopes, results);
     judge_rows(evidence, judgement.tables, results);
     judge_reads(evidence, scopes, judgement.divergences, results);
+    for (PartitionIndex partition = 0; partition < evidence.history.partitions().size();
+         ++partition)
+        if (evidence.may_hide_records(partition))
+            evidence.add_gap(results, {Check::dup_log, Check::order_log, Check::failed_but_visible},
+                             evidence.partition_name(partition), partition);
     return results;
 }
 

@@ -10,29 +10,75 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace brokerscope::sim {
 
+/// Why Kafka allows a violation. Without a reason, the violation breaks a guarantee.
+struct Allowance {
+    std::string_view because;    ///< a constant of sim/judge/guarantee/because.h
+    std::string subject;         ///< the client, group, topic or partition that it is about
+    std::int32_t incident = -1;  ///< identifies the failures behind it, for whoever decided
+
+    explicit operator bool() const { return !because.empty(); }
+    friend auto operator<=>(const Allowance&, const Allowance&) = default;
+};
+
 struct Witness {
+    enum class Removed : std::uint8_t { no, by_retention, by_compaction };
+
     std::vector<RecordSlot> records;  ///< one, or the pair that stands the wrong way round
     PartitionIndex partition = core::FlatMap::none;
     std::vector<core::Offset> offsets;
     trace::EventId event = trace::no_event;  ///< the event that shows it
+    std::string consumer;                    ///< the group, or the consumer without one
+    /// For a pair or a duplicate: where the first of `offsets` is, and when it took effect.
+    PartitionIndex earlier_partition = core::FlatMap::none;
+    trace::EventId earlier_event = trace::no_event;
+    Removed removed = Removed::no;  ///< from the log, before the final audit
+    trace::Name table;              ///< of a dual write
+    std::string scope;              ///< set by `CheckResult::add`
 };
 
 struct CheckResult {
     static constexpr std::size_t witnesses_max = 16;
 
+    /// What the violations of one kind have in common.
+    struct Kind {
+        std::string scope;
+        std::string consumer;
+        PartitionIndex partition = core::FlatMap::none;
+        Allowance allowance;
+        friend auto operator<=>(const Kind&, const Kind&) = default;
+    };
+    struct Tally {
+        std::int64_t count = 0;
+        Witness first;
+    };
+    /// Why part of the run could not be examined. `found` is then a lower bound.
+    struct Gap {
+        enum class Why : std::uint8_t { unreadable_partition, no_consumer };
+        std::string scope;  ///< empty: all
+        Why why = Why::unreadable_partition;
+        std::string subject;  ///< the partition or the group
+        friend auto operator<=>(const Gap&, const Gap&) = default;
+    };
+
     std::int64_t found = 0;
     /// Where the check is counted per consumer, effect or partition; the sum is `found`.
     std::map<std::string, std::int64_t> by_scope;
     std::vector<Witness> witnesses;  ///< the first few
+    std::map<Kind, Tally> kinds;     ///< all violations
+    std::set<Gap> gaps;
 
     void add(const std::string& scope, Witness witness, std::int64_t count = 1);
+    void add(const std::string& scope, Witness witness, std::int64_t count, Allowance allowance);
 };
 
 /// By name, all of `check_names`.
@@ -87,6 +133,11 @@ struct Judgement {
     std::vector<Unread> let_go;           ///< likewise
     /// Committed batches of logs that were compacted: of a key only the last record has to stay.
     std::vector<Unread> compacted;
+    /// For partitions that the audit could not read: the batches on any broker's disk. Nothing if
+    /// the disks were not examined.
+    std::optional<std::vector<Unread>> stored;
+    /// Decides each violation, given its check and scope. If empty, none is allowed.
+    std::function<Allowance(Check, const std::string&, const Witness&)> allow;
 };
 
 CheckResults judge(const Judgement& judgement);

@@ -56,6 +56,17 @@ const Counts& ClientHistory::counts_of(trace::Name node) const {
     return found == counts_of_.end() ? nothing : found->second;
 }
 
+std::optional<core::ErrorCode> ClientHistory::stopped_by(trace::Name node) const {
+    const auto found = stopped_by_.find(node);
+    return found == stopped_by_.end() ? std::nullopt : std::optional(found->second);
+}
+
+bool ClientHistory::is_deleted(PartitionIndex at) const {
+    const auto current = partition_of_.find(partitions_[at]);
+    return current == partition_of_.end() || current->second != at ||
+           deleted_.contains(partitions_[at]);
+}
+
 std::optional<BatchIndex> ClientHistory::batch_at(PartitionIndex at, core::Offset base_offset,
                                                   trace::ContentHash content) const {
     const BatchIndex placed = by_place_.find(place_key(at, base_offset, content));
@@ -63,8 +74,14 @@ std::optional<BatchIndex> ClientHistory::batch_at(PartitionIndex at, core::Offse
     // The broker died before it could say whose bytes these are: any batch of this content and
     // partition, else any of this content.
     const BatchIndex latest = by_content_.find(content.value);
-    for (BatchIndex i = latest; i != core::FlatMap::none; i = batches_[i].same_content)
-        if (batches_[i].partition == at) return i;
+    std::optional<BatchIndex> elsewhere;  // acknowledged at another offset
+    for (BatchIndex i = latest; i != core::FlatMap::none; i = batches_[i].same_content) {
+        if (batches_[i].partition != at) continue;
+        const core::Offset acked_at = batches_[i].base_offset;
+        if (acked_at < core::Offset{0} || acked_at == base_offset) return i;
+        if (!elsewhere) elsewhere = i;
+    }
+    if (elsewhere) return elsewhere;
     if (latest == core::FlatMap::none) return std::nullopt;
     return latest;
 }
@@ -147,6 +164,8 @@ BatchState* ClientHistory::batch(trace::Name node, trace::BatchNumber number) {
 
 void ClientHistory::on(const trace::Event& event, const trace::NodeStarted&) {
     running_.insert(event.node);
+    if (stopped_by_.erase(event.node) > 0)
+        for (ScopeState& one : scopes_) one.stopped.erase(event.node);
     // A new life numbers its batches from 1 again; what the old one left open stays open.
     const auto known = client_of_.find(event.node);
     if (known == client_of_.end()) return;
@@ -331,6 +350,7 @@ void ClientHistory::on(const trace::Event& event, const trace::AlarmRaised& fact
 }
 
 void ClientHistory::on(const trace::Event& event, const trace::ApplicationStopped& fact) {
+    stopped_by_[event.node] = fact.error;
     if (const auto known = client_of_.find(event.node); known != client_of_.end()) {
         ClientState& client = clients_[known->second];
         client.sent_before_stop = std::ssize(client.records);
@@ -370,7 +390,7 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordPolled& fac
 
 void ClientHistory::on(const trace::Event& event, const trace::PositionReset& fact) {
     auto& progress = scope(event.node).partitions[partition(fact.partition)];
-    progress.resets.push_back({event.node, fact.from, fact.to, event.id});
+    progress.resets.push_back({event.node, fact.from, fact.to, event.id, fact.policy});
     progress.reader.reset(member(event.node), fact.to);
 }
 
@@ -385,8 +405,10 @@ ClientHistory::Desk& ClientHistory::desk(trace::Name node, trace::Partition name
 void ClientHistory::on(const trace::Event& event, const trace::RecordProcessed& fact) {
     Desk& at = desk(event.node, fact.partition);
     if (at.progress->reader.owner == event.node) at.progress->open.erase(fact.offset);
+    const bool is_filtered = std::exchange(filtering_, {}) == event.node;
     if (fact.failed) return;
-    at.scope->processed.push_back({fact.offset, at.partition, {}, event.id});
+    (is_filtered ? at.scope->filtered : at.scope->processed)
+        .push_back({fact.offset, at.partition, {}, event.id});
     ++counts_.processed;
     ++at.counts->processed;
 }
@@ -402,7 +424,8 @@ void ClientHistory::on(const trace::Event& event, const trace::PartitionAcquired
     auto& progress = scope(event.node).partitions[partition(fact.partition)];
     progress.reader.acquire(event.node);
     progress.open.clear();
-    progress.resets.push_back({event.node, progress.reader.position, core::Offset{-1}, event.id});
+    progress.resets.push_back(
+        {event.node, progress.reader.position, core::Offset{-1}, event.id, {}});
 }
 
 void ClientHistory::give_up(ScopeState::PartitionProgress& progress, trace::Name node) {

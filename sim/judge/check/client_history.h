@@ -130,6 +130,7 @@ struct PositionReset {
     core::Offset from;
     core::Offset to;
     trace::EventId event = trace::no_event;
+    trace::Name policy;  ///< as in the event: `committed`, `latest`, `seek` and so on
 };
 
 /// An offset that a group's coordinator stored.
@@ -165,8 +166,10 @@ struct ScopeState {
     trace::EventId coordinated_since;  ///< when its coordinator became one
     EffectLog effects;                 ///< named effects
     EffectLog processed;               ///< successes
-    std::set<trace::Name> stopped;     ///< members that ended themselves because of an error
-    bool met_damage = false;           ///< one of them at a batch whose checksum is wrong
+    /// Duplicates that an inbox filtered out. They are not in `processed`.
+    EffectLog filtered;
+    std::set<trace::Name> stopped;  ///< members that ended themselves because of an error
+    bool met_damage = false;        ///< one of them at a batch whose checksum is wrong
 };
 
 struct AuditedPartition {
@@ -192,6 +195,11 @@ public:
 
     /// Does its process run, by the last event?
     bool is_running(trace::Name node) const { return running_.contains(node); }
+
+    /// The error that made an application stop itself, if its latest process did.
+    std::optional<core::ErrorCode> stopped_by(trace::Name node) const;
+    /// Was this partition deleted with its topic?
+    bool is_deleted(PartitionIndex partition) const;
 
     const std::vector<ClientState>& clients() const { return clients_; }
     const std::vector<trace::Partition>& partitions() const { return partitions_; }
@@ -291,6 +299,7 @@ private:
     void on(const trace::Event&, const trace::PositionReset&);
     void on(const trace::Event&, const trace::RecordProcessed&);
     void on(const trace::Event&, const trace::RecordEffect&);
+    void on(const trace::Event& event, const trace::RecordRecognised&) { filtering_ = event.node; }
     void on(const trace::Event& event, const trace::NodeCrashed&) { leave(event); }
     void on(const trace::Event& event, const trace::NodeStopped&) { leave(event); }
     void on(const trace::Event&, const trace::GroupRebalanced&);
@@ -337,6 +346,8 @@ private:
     /// What a leader compressed anew and has not answered: by place, the content that it has there.
     std::map<std::uint64_t, trace::ContentHash> recompressed_;
     std::set<trace::Name> running_;
+    std::map<trace::Name, core::ErrorCode> stopped_by_;
+    trace::Name filtering_;  ///< its next `record.processed` is for a filtered duplicate
     std::map<trace::Name, Counts> counts_of_;
     std::map<RecordSlot, RecordSlot> origins_;
     std::vector<CalledEffect> called_effects_;

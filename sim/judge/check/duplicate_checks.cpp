@@ -3,6 +3,7 @@
 #include "sim/judge/check/evidence.h"
 
 #include <set>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -14,17 +15,19 @@ void judge_copies(const Evidence& evidence, CheckResults& results) {
          ++partition)
         evidence.for_each_entry(partition, [&](const LogEntry& entry) {
             if (!entry.record || evidence.copies(entry.record).count < 2) return;
-            const core::Offset first = evidence.copies(entry.record).first;
-            if (evidence.copies(entry.record).is_first(partition, entry.offset)) return;
-            results[check_name(Check::dup_log)].add(evidence.partition_name(partition),
-                                                    {.records = {entry.record},
-                                                     .partition = partition,
-                                                     .offsets = {first, entry.offset},
-                                                     .event = entry.event});
+            const Copies& copies = evidence.copies(entry.record);
+            if (copies.is_first(partition, entry.offset)) return;
+            evidence.add(results, Check::dup_log, evidence.partition_name(partition),
+                         {.records = {entry.record},
+                          .partition = partition,
+                          .offsets = {copies.first, entry.offset},
+                          .event = entry.event,
+                          .earlier_partition = copies.first_partition});
         });
 }
 
-/// Offsets that a scope polled more than once; each further time is one witness.
+/// Records that a scope polled again at the same offset; each further time is one witness. An
+/// offset that holds another record after a truncation does not count.
 void judge_polls(const Evidence& evidence, const Scope& scope, CheckResults& results) {
     if (scope.state == nullptr) return;
     for (const auto& [partition, progress] : scope.state->partitions) {
@@ -33,10 +36,13 @@ void judge_polls(const Evidence& evidence, const Scope& scope, CheckResults& res
                 const core::Offset offset = reading.offset + i;
                 if (scope.polled.times(partition, offset, reading.event) == 0) continue;
                 const RecordSlot record = evidence.history.record_at(partition, reading, offset);
-                results[check_name(Check::dup_delivery)].add(scope.name, {.records = {record},
-                                                                          .partition = partition,
-                                                                          .offsets = {offset},
-                                                                          .event = reading.event});
+                if (!scope.polled.returned(partition, offset, record, reading.event)) continue;
+                evidence.add(results, Check::dup_delivery, scope.name,
+                             {.records = {record},
+                              .partition = partition,
+                              .offsets = {offset},
+                              .event = reading.event,
+                              .consumer = scope.name});
             }
         }
     }
@@ -45,23 +51,32 @@ void judge_polls(const Evidence& evidence, const Scope& scope, CheckResults& res
 /// A record whose effect happened again in the same scope.
 void judge_effects(const Evidence& evidence, const Scope& scope, CheckResults& results) {
     RecordMarks done(evidence.history);
-    std::map<RecordSlot, core::Offset> first;  // of those that have it twice
+    std::map<RecordSlot, std::pair<Effect, Effect>> seen;  // the first and the latest effect
     scope.for_each_effect([&](RecordSlot record, const Effect&) {
-        if (!done.mark(record)) first.try_emplace(record, -1);
+        if (!done.mark(record)) seen.try_emplace(record);
     });
-    if (first.empty()) return;
+    if (seen.empty()) return;
     scope.for_each_effect([&](RecordSlot record, const Effect& effect) {
-        const auto at = first.find(record);
-        if (at == first.end()) return;
-        if (at->second < core::Offset{0}) {
-            at->second = effect.offset;
+        const auto at = seen.find(record);
+        if (at == seen.end()) return;
+        auto& [first, latest] = at->second;
+        const Effect previous = std::exchange(latest, effect);
+        if (first.event == trace::no_event) {
+            first = effect;
             return;
         }
-        results[check_name(Check::dup_effect)].add(scope.effect_name(),
-                                                   {.records = {record},
-                                                    .partition = effect.partition,
-                                                    .offsets = {at->second, effect.offset},
-                                                    .event = effect.event});
+        // An effect that repeats the previous one's offset is a redelivery, wherever the first was.
+        const bool is_redelivery =
+            previous.partition == effect.partition && previous.offset == effect.offset;
+        const Effect& earlier = is_redelivery ? previous : first;
+        evidence.add(results, Check::dup_effect, scope.effect_name(),
+                     {.records = {record},
+                      .partition = effect.partition,
+                      .offsets = {earlier.offset, effect.offset},
+                      .event = effect.event,
+                      .consumer = scope.name,
+                      .earlier_partition = earlier.partition,
+                      .earlier_event = previous.event});
     });
 }
 
@@ -70,9 +85,8 @@ void judge_calls(const Evidence& evidence, CheckResults& results) {
     std::set<std::pair<trace::Name, RecordSlot>> done;
     for (const CalledEffect& effect : evidence.history.called_effects()) {
         if (done.emplace(effect.effect, effect.record).second) continue;
-        results[check_name(Check::dup_effect)].add(
-            std::string(evidence.names.text(effect.effect)),
-            {.records = {effect.record}, .offsets = {}, .event = effect.event});
+        evidence.add(results, Check::dup_effect, std::string(evidence.names.text(effect.effect)),
+                     {.records = {effect.record}, .offsets = {}, .event = effect.event});
     }
 }
 

@@ -100,6 +100,17 @@ public:
         return partition < history.audit().size() && history.audit()[partition].readable;
     }
     std::string partition_name(PartitionIndex partition) const;
+    /// Could this partition still hold records, although the audit could not read it?
+    bool may_hide_records(PartitionIndex partition) const;
+    /// Could this record still be in a partition that the audit could not read?
+    bool may_be_hidden(RecordSlot record) const;
+
+    /// Counts a violation, with the decision whether it is allowed.
+    void add(CheckResults& results, Check check, const std::string& scope, Witness witness,
+             std::int64_t count = 1) const;
+    /// Notes that `checks` could not examine an unreadable partition.
+    void add_gap(CheckResults& results, std::initializer_list<Check> checks,
+                 const std::string& scope, PartitionIndex partition) const;
 
     /// Calls `visit(record, state)` for every business record, client by client.
     void for_each_record(auto&& visit) const {
@@ -112,6 +123,7 @@ public:
 
 private:
     void note_superseded(const std::vector<Unread>& committed);
+    void note_hidden(const std::optional<std::vector<Unread>>& stored);
     std::vector<std::vector<Reading>> readings_of(const std::vector<Unread>& batches) const;
     void for_each_in(const std::vector<std::vector<Reading>>& readings, auto&& visit) const;
 
@@ -119,6 +131,10 @@ private:
     std::vector<std::vector<Reading>> let_go_;  ///< by partition
     std::vector<std::vector<Deletion>> deletions_;
     std::set<RecordSlot> unread_;  ///< held back, or let go
+    bool disks_examined_ = false;
+    std::set<RecordSlot> stored_;      ///< on a disk, in an unreadable partition
+    std::vector<bool> hides_records_;  ///< by partition
+    decltype(Judgement::allow) allow_;
 };
 
 /// What a scope polled, by offset: the record to which an effect belongs.
@@ -131,6 +147,9 @@ public:
     /// How many of the scope's polls before `event` held this offset.
     std::int64_t times(PartitionIndex partition, core::Offset offset,
                        trace::EventId event = trace::no_event) const;
+    /// Did one of the scope's polls before `event` return this very record at this offset?
+    bool returned(PartitionIndex partition, core::Offset offset, RecordSlot record,
+                  trace::EventId event) const;
 
 private:
     /// Offsets that came in one poll. Two stretches have either the same offsets or none in common.

@@ -16,13 +16,13 @@ void judge_acked(const Evidence& evidence, CheckResults& results, Lost& lost) {
     evidence.for_each_record([&](RecordSlot record, const RecordState& state) {
         if (state.acked == trace::no_event || evidence.is_kept(record)) return;
         if (state.called) return;  // it was never to lie in a log
-        if (!evidence.readable(state.partition)) return;
+        if (evidence.history.is_deleted(state.partition)) return;
+        const std::string partition = evidence.partition_name(state.partition);
+        if (evidence.may_be_hidden(record))
+            return evidence.add_gap(results, {Check::lost_acked}, partition, state.partition);
         lost.insert(record);
-        results[check_name(Check::lost_acked)].add(evidence.partition_name(state.partition),
-                                                   {.records = {record},
-                                                    .partition = state.partition,
-                                                    .offsets = {},
-                                                    .event = state.acked});
+        evidence.add(results, Check::lost_acked, partition,
+                     {.records = {record}, .partition = state.partition, .event = state.acked});
     });
 }
 
@@ -33,17 +33,12 @@ void judge_unheard(const Evidence& evidence, CheckResults& results) {
         if (evidence.is_kept(record)) return;
         const ClientState& client = evidence.history.clients()[record.client];
         if (state.sends > 1 || state.alarmed || record.n <= client.sent_before_stop) return;
-        results[check_name(Check::lost_unheard)].add(
-            std::string(evidence.names.text(client.name)),
-            {.records = {record}, .offsets = {}, .event = state.sent});
+        const std::string producer(evidence.names.text(client.name));
+        if (evidence.may_be_hidden(record))
+            return evidence.add_gap(results, {Check::lost_unheard}, producer, state.partition);
+        evidence.add(results, Check::lost_unheard, producer,
+                     {.records = {record}, .event = state.sent});
     });
-}
-
-/// The records whose effect the scope has, whichever copies brought them.
-RecordMarks effects_of(const Evidence& evidence, const Scope& scope) {
-    RecordMarks done(evidence.history);
-    scope.for_each_effect([&](RecordSlot record, const Effect&) { done.mark(record); });
-    return done;
 }
 
 const ScopeState::PartitionProgress* progress_of(const Scope& scope, PartitionIndex partition) {
@@ -52,57 +47,141 @@ const ScopeState::PartitionProgress* progress_of(const Scope& scope, PartitionIn
     return at == scope.state->partitions.end() ? nullptr : &at->second;
 }
 
-/// Walks one partition's final log below and beyond the scope's position.
-void judge_partition(const Evidence& evidence, const Scope& scope, PartitionIndex partition,
-                     const RecordMarks& effects, CheckResults& results, Lost& lost) {
-    const auto* progress = progress_of(scope, partition);
-    const core::Offset position = progress == nullptr ? core::Offset{0} : progress->reader.position;
-    // Below it nobody will process anything any more.
-    const core::Offset settled =
-        progress != nullptr && scope.rule.is_group ? progress->reader.committed : position;
-    const bool stopped =
-        scope.state != nullptr && scope.state->stopped.size() >= scope.rule.members;
-    // Whom a person has sent home, and started no more, sees nothing.
-    const std::vector<trace::Name>& nodes = scope.rule.nodes;
-    const bool is_there = nodes.empty() || std::ranges::any_of(nodes, [&](trace::Name node) {
-                              return evidence.history.is_running(node);
-                          });
-    const bool is_owed =
-        is_there && !stopped && (scope.rule.begins_at_start || position >= core::Offset{0});
-    const auto judge_entry = [&](const LogEntry& entry) {
-        const auto add = [&](Check check, const std::string& counted_for) {
-            results[check_name(check)].add(counted_for, {.records = {entry.record},
-                                                         .partition = partition,
-                                                         .offsets = {entry.offset},
-                                                         .event = entry.event});
+/// Compares what one group or consumer polled and processed with the final logs. A record counts
+/// once, however many duplicates it has.
+class ConsumerLosses {
+public:
+    ConsumerLosses(const Evidence& evidence, const Scope& scope, CheckResults& results, Lost& lost)
+        : evidence_(evidence),
+          scope_(scope),
+          results_(results),
+          lost_(lost),
+          polled_(evidence.history),
+          effects_(evidence.history) {
+        const std::vector<trace::Name>& nodes = scope.rule.nodes;
+        const auto is_consuming = [&](trace::Name node) {
+            return evidence.history.is_running(node) && !evidence.history.stopped_by(node);
         };
-        if (entry.offset >= position) {
-            if (is_owed) add(Check::unseen, scope.name);
-            return;
-        }
-        if (scope.polled.times(partition, entry.offset) == 0) {
-            add(Check::lost_delivery, scope.name);
-            if (entry.record) lost.insert(entry.record);
-        }
-        if (entry.offset >= settled || !scope.rule.processes) return;
-        const RecordSlot record = evidence.history.origin(entry.record);
-        if (record && !effects.has(record)) {
-            add(Check::lost_effect, scope.effect_name());
-            lost.insert(record);
-        }
-    };
-    evidence.for_each_entry(partition, judge_entry);
-    if (progress == nullptr) return;
-    // What its log had let go before it came, it lost; what went before it began was never its own.
-    evidence.for_each_let_go(partition, [&](const LogEntry& entry) {
-        if (entry.offset < position && progress->passed_over(entry.offset)) judge_entry(entry);
-    });
-    for (const Evidence::Deletion& deletion : evidence.deletions(partition)) {
-        const bool knows_the_key = std::ranges::any_of(deletion.before, [&](core::Offset offset) {
-            return scope.polled.times(partition, offset) > 0;
-        });
-        if (knows_the_key && deletion.entry.offset < position) judge_entry(deletion.entry);
+        has_consumer_ = nodes.empty() ? scope.state == nullptr ||
+                                            scope.state->stopped.size() < scope.rule.members
+                                      : std::ranges::any_of(nodes, is_consuming);
+        if (scope.state != nullptr) mark_handled(*scope.state);
     }
+
+    void judge(PartitionIndex partition) {
+        if (evidence_.may_hide_records(partition)) {
+            evidence_.add_gap(results_, {Check::lost_delivery, Check::unseen, Check::poll_skip},
+                              scope_.name, partition);
+            if (scope_.rule.processes)
+                evidence_.add_gap(results_, {Check::lost_effect}, scope_.effect_name(), partition);
+        }
+        const auto* progress = progress_of(scope_, partition);
+        partition_ = partition;
+        position_ = progress == nullptr ? core::Offset{0} : progress->reader.position;
+        settled_ =
+            progress != nullptr && scope_.rule.is_group ? progress->reader.committed : position_;
+        evidence_.for_each_entry(partition, [&](const LogEntry& entry) {
+            if (entry.offset >= position_) return add_unseen(entry);
+            judge_passed(entry, Witness::Removed::no);
+        });
+        if (progress != nullptr) judge_removed(*progress);
+    }
+
+private:
+    void mark_handled(const ScopeState& state) {
+        for (const auto& [partition, progress] : state.partitions)
+            for (const Reading& reading : progress.polled)
+                evidence_.history.for_each_record(partition, reading,
+                                                  [&](core::Offset, RecordSlot record) {
+                                                      if (record) polled_.mark(record);
+                                                  });
+        scope_.for_each_effect([&](RecordSlot record, const Effect&) { effects_.mark(record); });
+        if (!scope_.rule.effect.empty()) return;
+        state.filtered.for_each([&](const Effect& effect) {
+            const RecordSlot record =
+                scope_.polled.at(effect.partition, effect.offset, effect.event);
+            if (record) effects_.mark(record);
+        });
+    }
+
+    void add(Check check, const std::string& scope, const LogEntry& entry,
+             Witness::Removed removed) {
+        evidence_.add(results_, check, scope,
+                      {.records = {entry.record},
+                       .partition = partition_,
+                       .offsets = {entry.offset},
+                       .event = entry.event,
+                       .consumer = scope_.name,
+                       .removed = removed});
+    }
+
+    void add_unseen(const LogEntry& entry) {
+        if (!scope_.rule.begins_at_start && position_ < core::Offset{0}) return;
+        if (has_consumer_) return add(Check::unseen, scope_.name, entry, Witness::Removed::no);
+        results_[check_name(Check::unseen)].gaps.insert(
+            {scope_.name, CheckResult::Gap::Why::no_consumer, scope_.name});
+    }
+
+    /// A record below the consumer's position.
+    void judge_passed(const LogEntry& entry, Witness::Removed removed) {
+        const bool was_skipped = entry.record ? polled_.mark(entry.record)
+                                              : scope_.polled.times(partition_, entry.offset) == 0;
+        if (was_skipped) {
+            add(Check::lost_delivery, scope_.name, entry, removed);
+            if (entry.record) lost_.insert(entry.record);
+        }
+        if (entry.offset >= settled_ || !scope_.rule.processes) return;
+        const RecordSlot record = evidence_.history.origin(entry.record);
+        if (!record || !effects_.mark(record)) return;
+        add(Check::lost_effect, scope_.effect_name(), entry,
+            was_skipped ? removed : Witness::Removed::no);
+        lost_.insert(record);
+    }
+
+    /// Records that retention or compaction removed count only if the consumer had started before
+    /// them.
+    void judge_removed(const ScopeState::PartitionProgress& progress) {
+        const auto was_polled = [&](core::Offset offset) {
+            return scope_.polled.times(partition_, offset) > 0;
+        };
+        evidence_.for_each_let_go(partition_, [&](const LogEntry& entry) {
+            if (entry.offset < position_ &&
+                (progress.passed_over(entry.offset) || was_polled(entry.offset)))
+                judge_passed(entry, Witness::Removed::by_retention);
+        });
+        for (const Evidence::Deletion& deletion : evidence_.deletions(partition_))
+            if (deletion.entry.offset < position_ &&
+                std::ranges::any_of(deletion.before, was_polled))
+                judge_passed(deletion.entry, Witness::Removed::by_compaction);
+    }
+
+    const Evidence& evidence_;
+    const Scope& scope_;
+    CheckResults& results_;
+    Lost& lost_;
+    RecordMarks polled_;   ///< or already counted as skipped
+    RecordMarks effects_;  ///< or already counted as lost
+    bool has_consumer_ = true;
+    PartitionIndex partition_ = 0;
+    core::Offset position_;
+    core::Offset settled_;  ///< nobody will process a record below it
+};
+
+void judge_silent(const Evidence& evidence, const std::vector<Scope>& scopes, const Lost& lost,
+                  CheckResults& results) {
+    for (const RecordSlot record : lost) {
+        const RecordState& state = evidence.history.state(record);
+        if (state.alarmed || state.failed || state.unknown) continue;
+        const auto has_stumbled = [&](const Scope& scope) {
+            return progress_of(scope, state.partition) != nullptr && scope.state->met_damage;
+        };
+        if (!evidence.is_kept(record) && std::ranges::any_of(scopes, has_stumbled)) continue;
+        evidence.add(results, Check::lost_silent, "",
+                     {.records = {record}, .partition = state.partition, .event = state.sent});
+    }
+    for (const Check source : {Check::lost_acked, Check::lost_delivery, Check::lost_effect})
+        for (const CheckResult::Gap& gap : results[check_name(source)].gaps)
+            results[check_name(Check::lost_silent)].gaps.insert({"", gap.why, gap.subject});
 }
 
 }  // namespace
@@ -113,25 +192,13 @@ void judge_loss(const Evidence& evidence, const std::vector<Scope>& scopes, Chec
     judge_unheard(evidence, results);
     const auto& partitions = evidence.history.partitions();
     for (const Scope& scope : scopes) {
-        const RecordMarks effects = effects_of(evidence, scope);
+        ConsumerLosses losses(evidence, scope, results, lost);
         const std::set<trace::Partition> assigned(scope.rule.assigned.begin(),
                                                   scope.rule.assigned.end());
         for (PartitionIndex partition = 0; partition < partitions.size(); ++partition)
-            if (assigned.contains(partitions[partition]))
-                judge_partition(evidence, scope, partition, effects, results, lost);
+            if (assigned.contains(partitions[partition])) losses.judge(partition);
     }
-    for (const RecordSlot record : lost) {
-        const RecordState& state = evidence.history.state(record);
-        if (state.alarmed || state.failed || state.unknown) continue;
-        const auto has_stumbled = [&](const Scope& scope) {
-            return progress_of(scope, state.partition) != nullptr && scope.state->met_damage;
-        };
-        if (!evidence.is_kept(record) && std::ranges::any_of(scopes, has_stumbled)) continue;
-        results[check_name(Check::lost_silent)].add("", {.records = {record},
-                                                         .partition = state.partition,
-                                                         .offsets = {},
-                                                         .event = state.sent});
-    }
+    judge_silent(evidence, scopes, lost, results);
 }
 
 }  // namespace brokerscope::sim

@@ -69,24 +69,68 @@ bool rank_by_sending(const Evidence& evidence, std::vector<Standing>& places) {
     return true;
 }
 
+/// Where pairs that are out of order are counted.
+struct PairCounter {
+    const Evidence& evidence;
+    CheckResults& results;
+    Check check;
+    std::string scope;
+    std::string consumer;
+
+    /// `count` pairs end at `late`; the one with `early` stands for them all.
+    void add(const Standing& early, const Standing& late, std::int64_t count) const {
+        evidence.add(results, check, scope,
+                     {.records = {early.record, late.record},
+                      .partition = late.partition,
+                      .offsets = {early.offset, late.offset},
+                      .event = late.event,
+                      .consumer = consumer,
+                      .earlier_partition = early.partition,
+                      .earlier_event = early.event},
+                     count);
+    }
+};
+
+/// The record with the highest rank so far, overall and in each partition.
+class Overtakers {
+public:
+    void add(const Standing& place) {
+        if (highest_ == nullptr || place.rank > highest_->rank) highest_ = &place;
+        const Standing*& in_partition = by_partition_[place.partition];
+        if (in_partition == nullptr || place.rank > in_partition->rank) in_partition = &place;
+    }
+    /// A record with a rank above `rank`, or null. One in the same partition comes first: Kafka
+    /// guarantees more there, so another partition must not hide it.
+    const Standing* above(std::int64_t rank, PartitionIndex partition) const {
+        const auto same = by_partition_.find(partition);
+        if (same != by_partition_.end() && same->second->rank > rank) return same->second;
+        return highest_ != nullptr && highest_->rank > rank ? highest_ : nullptr;
+    }
+
+private:
+    const Standing* highest_ = nullptr;
+    std::map<PartitionIndex, const Standing*> by_partition_;
+};
+
 /// Counts pairs of `places` that stand against their rank and adds them to a check.
-void add_inversions(const std::vector<Standing>& places, const std::string& scope,
-                    CheckResult& check) {
+void add_inversions(const std::vector<Standing>& places, const PairCounter& counter) {
     std::vector<std::int64_t> ranks;
     ranks.reserve(places.size());
     for (const Standing& place : places) ranks.push_back(place.rank);
-    const Inversions inversions = count_inversions(ranks, CheckResult::witnesses_max);
-    if (inversions.count == 0) return;
-    const auto examples = static_cast<std::int64_t>(inversions.examples.size());
-    for (const auto& [earlier, later] : inversions.examples) {
-        const Standing& second = places[later];
-        check.add(scope, {.records = {places[earlier].record, second.record},
-                          .partition = second.partition,
-                          .offsets = {places[earlier].offset, second.offset},
-                          .event = second.event});
+    if (count_inversions(ranks, 0).count == 0) return;
+    const auto lowest = static_cast<std::uint64_t>(std::ranges::min(ranks));
+    std::vector<std::uint64_t> heights;
+    heights.reserve(ranks.size());
+    for (const std::int64_t rank : ranks)
+        heights.push_back(static_cast<std::uint64_t>(rank) - lowest);
+    Standings earlier(heights);
+    Overtakers overtakers;
+    for (std::size_t i = 0; i < places.size(); ++i) {
+        if (const Standing* early = overtakers.above(places[i].rank, places[i].partition))
+            counter.add(*early, places[i], earlier.count_from(heights[i] + 1));
+        earlier.add(heights[i]);
+        overtakers.add(places[i]);
     }
-    check.found += inversions.count - examples;
-    check.by_scope[scope] += inversions.count - examples;
 }
 
 using Session = std::pair<ClientIndex, std::uint32_t>;
@@ -99,8 +143,9 @@ void for_each_first_copy(const Evidence& evidence, PartitionIndex partition, aut
         if (!batch || reading.control) continue;
         const BatchState& state = evidence.history.batches()[*batch];
         for (std::int32_t i = 0; i < reading.count; ++i) {
-            const RecordSlot record = evidence.history.record_in(*batch, i);
             const core::Offset offset = reading.offset + i;
+            const RecordSlot record = evidence.history.record_in(
+                *batch, static_cast<std::int32_t>(offset - reading.batch_offset));
             if (record && evidence.copies(record).is_first(partition, offset))
                 visit(Session{state.client, state.life},
                       Standing{record, 0, partition, offset, reading.event});
@@ -124,8 +169,8 @@ void judge_log(const Evidence& evidence, CheckResults& results) {
         });
         for (auto& [session, places] : sessions)
             if (rank_by_sending(evidence, places))
-                add_inversions(places, evidence.partition_name(partition),
-                               results[check_name(Check::order_log)]);
+                add_inversions(places, {evidence, results, Check::order_log,
+                                        evidence.partition_name(partition), ""});
     }
 }
 
@@ -138,65 +183,56 @@ void for_each_first_effect(const Evidence& evidence, const Scope& scope, auto&& 
     });
 }
 
-/// The pairs of one later effect: those before it that were sent after it was acknowledged.
-void add_pairs(const Evidence& evidence, const std::vector<Standing>& places, std::size_t late,
-               std::int64_t count, const std::string& scope, CheckResult& check) {
-    const trace::EventId acked = evidence.history.state(places[late].record).acked;
-    for (std::size_t early = 0; early < late; ++early) {
-        if (check.witnesses.size() == CheckResult::witnesses_max) break;
-        if (places[early].record.client == places[late].record.client) continue;
-        if (evidence.history.state(places[early].record).sent < acked) continue;
-        check.add(scope, {.records = {places[early].record, places[late].record},
-                          .partition = places[late].partition,
-                          .offsets = {places[early].offset, places[late].offset},
-                          .event = places[late].event});
-        --count;
-    }
-    check.found += count;
-    check.by_scope[scope] += count;
-}
-
 /// Two clients, no numbers: i comes before j only if i was acknowledged before j was sent.
-void add_pairs_across_clients(const Evidence& evidence, const std::vector<Standing>& places,
-                              const std::string& scope, CheckResult& check) {
+void add_pairs_across_clients(std::vector<Standing> places, const PairCounter& counter) {
+    const Evidence& evidence = counter.evidence;
     std::vector<std::uint64_t> sent;
     std::map<ClientIndex, std::vector<std::uint64_t>> sent_by;
-    for (const Standing& place : places) {
+    for (Standing& place : places) {
         sent.push_back(evidence.history.state(place.record).sent.value);
+        place.rank = static_cast<std::int64_t>(sent.back());
         sent_by[place.record.client].push_back(sent.back());
     }
     Standings all(sent);
     std::map<ClientIndex, Standings> own;
     for (auto& [client, numbers] : sent_by) own.emplace(client, std::move(numbers));
-    for (std::size_t late = 0; late < places.size(); ++late) {
-        const trace::EventId acked = evidence.history.state(places[late].record).acked;
-        Standings& of_client = own.at(places[late].record.client);
-        if (acked != trace::no_event) {
-            const std::int64_t count =
-                all.count_from(acked.value) - of_client.count_from(acked.value);
-            if (count > 0) add_pairs(evidence, places, late, count, scope, check);
+    std::map<ClientIndex, Overtakers> overtakers;
+    for (std::size_t i = 0; i < places.size(); ++i) {
+        const Standing& late = places[i];
+        const trace::EventId acked = evidence.history.state(late.record).acked;
+        const std::int64_t count =
+            acked == trace::no_event
+                ? 0
+                : all.count_from(acked.value) - own.at(late.record.client).count_from(acked.value);
+        const Standing* early = nullptr;
+        for (const auto& [client, sent_later] : overtakers) {
+            if (count == 0 || (early != nullptr && early->partition == late.partition)) break;
+            if (client == late.record.client) continue;
+            const auto ack = static_cast<std::int64_t>(acked.value);
+            if (const Standing* found = sent_later.above(ack - 1, late.partition)) early = found;
         }
-        all.add(sent[late]);
-        of_client.add(sent[late]);
+        if (early != nullptr) counter.add(*early, late, count);
+        all.add(sent[i]);
+        own.at(late.record.client).add(sent[i]);
+        overtakers[late.record.client].add(late);
     }
 }
 
 /// order-key among the effects of one key.
-void judge_one_key(const Evidence& evidence, std::vector<Standing> places, const std::string& scope,
-                   CheckResult& check) {
+void judge_one_key(std::vector<Standing> places, const PairCounter& counter) {
     const auto number = [&](const Standing& place) {
-        return evidence.history.made_as(place.record).number;
+        return counter.evidence.history.made_as(place.record).number;
     };
     if (std::ranges::all_of(places, [&](const Standing& place) { return number(place) != 0; })) {
         for (Standing& place : places) place.rank = number(place);
-        add_inversions(places, scope, check);
+        add_inversions(places, counter);
         return;
     }
     std::map<ClientIndex, std::vector<Standing>> by_client;
-    if (!rank_by_sending(evidence, places)) return;
+    if (!rank_by_sending(counter.evidence, places)) return;
     for (const Standing& place : places) by_client[place.record.client].push_back(place);
-    for (const auto& [client, own] : by_client) add_inversions(own, scope, check);
-    if (by_client.size() > 1) add_pairs_across_clients(evidence, places, scope, check);
+    for (const auto& [client, own] : by_client) add_inversions(own, counter);
+    if (by_client.size() > 1) add_pairs_across_clients(std::move(places), counter);
 }
 
 /// The effects of each key, of all keys at once.
@@ -237,8 +273,8 @@ void judge_keys(const Evidence& evidence, const Scope& scope, const KeySequences
         if (key != 0 && !sequences.is_ordered(key)) by_key[key].push_back(place);
     });
     for (auto& [key, places] : by_key)
-        judge_one_key(evidence, std::move(places), scope.name,
-                      results[check_name(Check::order_key)]);
+        judge_one_key(std::move(places),
+                      {evidence, results, Check::order_key, scope.name, scope.name});
 }
 
 /// order-global: against the business order; records without a number stand in order of sending.
@@ -250,7 +286,7 @@ void judge_global(const Evidence& evidence, const Scope& scope, const Sequence& 
         if (place.rank != 0 || !sequence.some_numbered()) effects.push_back(place);
     });
     if (!sequence.some_numbered()) rank_by_sending(evidence, effects);
-    add_inversions(effects, scope.name, results[check_name(Check::order_global)]);
+    add_inversions(effects, {evidence, results, Check::order_global, scope.name, scope.name});
 }
 
 }  // namespace

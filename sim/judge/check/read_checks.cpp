@@ -43,12 +43,12 @@ void judge_offsets(const Evidence& evidence, PartitionIndex partition,
                  at < std::min(before.to, now.to); ++at) {
                 if (record(before, at) == record(now, at)) continue;
                 counted = at;
-                results[check_name(Check::inconsistent_offset)].add(
-                    evidence.partition_name(partition),
-                    {.records = {record(before, at), record(now, at)},
-                     .partition = partition,
-                     .offsets = {at},
-                     .event = std::max(before.event, now.event)});
+                evidence.add(results, Check::inconsistent_offset,
+                             evidence.partition_name(partition),
+                             {.records = {record(before, at), record(now, at)},
+                              .partition = partition,
+                              .offsets = {at},
+                              .event = std::max(before.event, now.event)});
             }
         }
     }
@@ -84,12 +84,13 @@ void judge_phantoms(const Evidence& evidence, const Scope& scope, CheckResults& 
                 continue;
             std::vector<RecordSlot> strangers;
             if (batch) strangers = {evidence.history.record_at(partition, reading, reading.offset)};
-            results[check_name(Check::phantom)].add(scope.name,
-                                                    {.records = std::move(strangers),
-                                                     .partition = partition,
-                                                     .offsets = {reading.offset},
-                                                     .event = reading.event},
-                                                    reading.count);
+            evidence.add(results, Check::phantom, scope.name,
+                         {.records = std::move(strangers),
+                          .partition = partition,
+                          .offsets = {reading.offset},
+                          .event = reading.event,
+                          .consumer = scope.name},
+                         reading.count);
         }
     }
 }
@@ -104,12 +105,12 @@ void judge_failed(const Evidence& evidence, CheckResults& results) {
             if (!batch || evidence.history.batches()[*batch].outcome != BatchOutcome::failed)
                 continue;
             for (std::int32_t i = 0; i < reading.count; ++i)
-                results[check_name(Check::failed_but_visible)].add(
-                    evidence.partition_name(partition),
-                    {.records = {evidence.history.record_in(*batch, i)},
-                     .partition = partition,
-                     .offsets = {reading.offset + i},
-                     .event = reading.event});
+                evidence.add(results, Check::failed_but_visible, evidence.partition_name(partition),
+                             {.records = {evidence.history.record_at(partition, reading,
+                                                                     reading.offset + i)},
+                              .partition = partition,
+                              .offsets = {reading.offset + i},
+                              .event = reading.event});
         }
     }
 }
@@ -130,17 +131,17 @@ void judge_session(const Evidence& evidence, const Scope& scope, PartitionIndex 
             .records = {evidence.history.record_at(partition, reading, reading.offset)},
             .partition = partition,
             .offsets = {expected, reading.offset},
-            .event = reading.event};
+            .event = reading.event,
+            .consumer = scope.name};
         if (expected >= core::Offset{0} && reading.offset < expected) {
             const core::Offset end = std::min(expected, reading.offset + reading.count);
-            results[check_name(Check::nonmonotonic_poll)].add(scope.name, witness,
-                                                              end - reading.offset);
+            evidence.add(results, Check::nonmonotonic_poll, scope.name, witness,
+                         end - reading.offset);
         }
         if (expected >= core::Offset{0} && reading.offset > expected) {
             const std::int64_t skipped =
                 evidence.count_entries(partition, expected, reading.offset);
-            if (skipped > 0)
-                results[check_name(Check::poll_skip)].add(scope.name, witness, skipped);
+            if (skipped > 0) evidence.add(results, Check::poll_skip, scope.name, witness, skipped);
         }
         expected = reading.offset + reading.count;
     }
@@ -152,10 +153,12 @@ void judge_commits(const Evidence& evidence, const Scope& scope, CheckResults& r
         core::Offset highest{-1};
         for (const GroupCommit& commit : progress.commits) {
             const auto add = [&](Check check, core::Offset than) {
-                results[check_name(check)].add(scope.name, {.records = {},
-                                                            .partition = partition,
-                                                            .offsets = {than, commit.offset},
-                                                            .event = commit.event});
+                evidence.add(results, check, scope.name,
+                             {.records = {},
+                              .partition = partition,
+                              .offsets = {than, commit.offset},
+                              .event = commit.event,
+                              .consumer = scope.name});
             };
             const bool on_purpose = evidence.names.text(commit.client) == "admin";
             if (commit.offset < highest && !on_purpose) add(Check::commit_regress, highest);
@@ -181,10 +184,16 @@ void judge_reads(const Evidence& evidence, const std::vector<Scope>& scopes,
     for (const Divergence& divergence : divergences) {
         const std::string name = std::string(evidence.names.text(divergence.partition.topic)) +
                                  "/" + std::to_string(divergence.partition.index);
-        results[check_name(Check::divergent)].add(
-            name,
-            {.records = {}, .offsets = {divergence.from, divergence.to}, .event = divergence.event},
-            divergence.to - divergence.from);
+        const std::vector<trace::Partition>& known = evidence.history.partitions();
+        const auto at = std::ranges::find(known, divergence.partition);
+        const PartitionIndex index = at == known.end()
+                                         ? core::FlatMap::none
+                                         : static_cast<PartitionIndex>(at - known.begin());
+        evidence.add(results, Check::divergent, name,
+                     {.partition = index,
+                      .offsets = {divergence.from, divergence.to},
+                      .event = divergence.event},
+                     divergence.to - divergence.from);
     }
 }
 

@@ -10,19 +10,19 @@ namespace brokerscope::sim::because {
 inline constexpr std::string_view min_isr_of_one = "min.insync.replicas is 1";
 inline constexpr std::string_view too_many_disks_lost =
     "more disks can lose data than min.insync.replicas tolerates";
-inline constexpr std::string_view unclean_election_enabled = "unclean.leader.election.enable";
+inline constexpr std::string_view unclean_election_enabled = "unclean.leader.election.enable=true";
+inline constexpr std::string_view one_replica = "the replication factor is 1";
+inline constexpr std::string_view without_replication_fix =
+    "the cluster runs without one of Kafka's replication fixes";
 inline constexpr std::string_view unclean_election = "a fault forces an unclean leader election";
-inline constexpr std::string_view power_loss_without_kip_966 =
-    "a broker loses power or its disk without KIP-966";
-inline constexpr std::string_view disk_wiped_without_kip_903 =
-    "a broker can lose its data without KIP-903";
-inline constexpr std::string_view topic_auto_created_again =
-    "a deleted topic is auto-created with default.replication.factor";
 inline constexpr std::string_view topic_deleted = "a topic is deleted";
 
 // Producers.
-inline constexpr std::string_view acks_not_all = "acks is not all";
-inline constexpr std::string_view no_idempotence = "a producer is not idempotent";
+inline constexpr std::string_view acks_zero = "acks=0";
+inline constexpr std::string_view acks_one = "acks=1";
+inline constexpr std::string_view no_idempotence = "the producer is not idempotent";
+inline constexpr std::string_view outbox_resends = "the outbox relay resends records";
+inline constexpr std::string_view no_outbox = "the row and the record are written separately";
 inline constexpr std::string_view several_in_flight =
     "several requests can be in flight without idempotence";
 inline constexpr std::string_view application_resends = "the application resends failed records";
@@ -30,7 +30,8 @@ inline constexpr std::string_view application_resends_after_restart =
     "the application resends records after a restart";
 inline constexpr std::string_view application_ignores_failures =
     "the application ignores failed sends";
-inline constexpr std::string_view crash_loses_buffer = "a process can crash with unsent records";
+inline constexpr std::string_view crash_loses_buffer =
+    "a producer that crashes loses its unsent records";
 inline constexpr std::string_view old_librdkafka =
     "librdkafka before 1.9 resets its sequence numbers";
 inline constexpr std::string_view without_kafka_19012 =
@@ -67,7 +68,15 @@ inline constexpr std::string_view tombstones_expire =
 inline constexpr std::string_view manual_assignment_in_group =
     "several consumers with manual assignment share a group";
 
+inline constexpr std::string_view commits_last_record =
+    "the consumer commits the last processed offset, not the next one";
+inline constexpr std::string_view inbox_expires = "inbox entries expire";
+inline constexpr std::string_view without_consumer_fix =
+    "the consumers run without one of Kafka's consumer fixes";
+
 // Ordering.
+inline constexpr std::string_view key_hashes_differ =
+    "the producers' partitioners hash keys differently";
 inline constexpr std::string_view workers_share_key =
     "several workers process records with the same key";
 inline constexpr std::string_view revoked_work_finishes_late =
@@ -90,6 +99,15 @@ inline constexpr std::string_view ends_unsettled =
     "the run ends before the cluster and clients have settled";
 inline constexpr std::string_view endless_fault = "a fault never ends";
 
+inline constexpr std::string_view producer_down = "the producer was not running at the end";
+inline constexpr std::string_view record_rejected =
+    "the record was rejected, and the application raised an alarm";
+inline constexpr std::string_view no_consumer = "no consumer was running at the end";
+
+// Why something was not judged.
+inline constexpr std::string_view partition_unreadable = "a partition could not be read at the end";
+inline constexpr std::string_view stopped_early = "the run was stopped before it ended";
+
 // Real clients.
 inline constexpr std::string_view real_client_commits = "a real client can commit any offset";
 inline constexpr std::string_view real_client_seeks = "a real client can seek to any offset";
@@ -103,6 +121,13 @@ inline constexpr std::string_view shared_client_id = "several producers share a 
 inline constexpr std::string_view disk_broke_contract =
     "a disk lost or corrupted data that it had acknowledged";
 inline constexpr std::string_view committed_records_lost = "committed records were lost";
+inline constexpr std::string_view too_many_replicas_failed =
+    "at least min.insync.replicas replicas failed together, and one lost data";
+inline constexpr std::string_view producer_expired =
+    "the broker expired the producer's state (producer.id.expiration.ms)";
+inline constexpr std::string_view offsets_expired =
+    "the committed offset expired (offsets.retention.minutes)";
+inline constexpr std::string_view database_wiped = "the application's disk was wiped";
 inline constexpr std::string_view first_batch_overtaken =
     "a leader accepted an out-of-order first batch from an unknown producer";
 inline constexpr std::string_view only_last_batch_known =
@@ -121,7 +146,13 @@ inline constexpr std::string_view commits_reordered = "offset commits arrived ou
 
 // Why a guarantee holds, and the reason for checks that never have one.
 inline constexpr std::string_view any_configuration = "holds in any configuration";
-inline constexpr std::string_view no_setting = "no setting guarantees it";
+inline constexpr std::string_view no_setting = "it depends on the application";
+inline constexpr std::string_view replicated = "acks=all, min.insync.replicas";
+inline constexpr std::string_view idempotent = "enable.idempotence";
+inline constexpr std::string_view starts_at_earliest = "auto.offset.reset=earliest";
+inline constexpr std::string_view handles_failures = "on.failure";
+inline constexpr std::string_view inbox = "an inbox filters out duplicates";
+inline constexpr std::string_view outbox = "an outbox writes the row and the record together";
 inline constexpr std::string_view log_read_in_order = "the log is durable and is read in order";
 inline constexpr std::string_view commits_only_processed = "only processed records are committed";
 inline constexpr std::string_view idempotent_or_one_in_flight =

@@ -17,50 +17,121 @@ bool is_work(const trace::Payload& payload) {
            std::holds_alternative<trace::RecordProcessed>(payload);
 }
 
+// Incidents that one event tells completely.
+
+template <class Other>
+void note_incident(const trace::Event&, const Other&, Incidents&) {}
+
+void note_incident(const trace::Event& event, const trace::BatchAppended& batch, Incidents& all) {
+    if (batch.role != trace::Role::leader || batch.control) return;
+    all.writes.push_back({batch.partition, batch.base_offset, batch.count, batch.epoch,
+                          batch.content, batch.producer_id, event.id});
+}
+
+void note_incident(const trace::Event& event, const trace::ProducersExpired& fact, Incidents& all) {
+    all.sequence_breaks[fact.partition].push_back(
+        {.kind = SequenceBreak::Kind::producer_expired, .event = event.id});
+}
+
+void note_incident(const trace::Event& event, const trace::NodeStarted&, Incidents& all) {
+    all.process_ends[event.node];
+}
+
+void note_incident(const trace::Event& event, const trace::NodeStopped&, Incidents& all) {
+    all.process_ends[event.node].push_back({event.id, false});
+}
+
+void note_incident(const trace::Event& event, const trace::NodeCrashed&, Incidents& all) {
+    all.process_ends[event.node].push_back({event.id, true});
+}
+
+void note_incident(const trace::Event& event, const trace::OffsetsExpired& fact, Incidents& all) {
+    all.offsets_expired.try_emplace({fact.group, fact.partition}, event.id);
+}
+
+void note_incident(const trace::Event& event, const trace::FaultFired& fact, Incidents& all) {
+    all.faults_fired.try_emplace({fact.action, fact.target}, event.id);
+}
+
+void note_effect_time(const trace::Event& event, Incidents& all) {
+    if (all.effect_times.empty() ||
+        event.time - all.effect_times.back().second >= Incidents::effect_time_step)
+        all.effect_times.emplace_back(event.id, event.time);
+}
+
+void note_incident(const trace::Event& event, const trace::RecordEffect&, Incidents& all) {
+    note_effect_time(event, all);
+}
+
+void note_incident(const trace::Event& event, const trace::RecordProcessed&, Incidents& all) {
+    note_effect_time(event, all);
+}
+
 }  // namespace
 
 void CircumstanceFinder::note_phase(const trace::Event& event, trace::Phase next,
                                     Circumstances& circumstances) {
     const bool timed_out =
         phase_ == trace::Phase::settle && event.time - phase_since_ >= settle_limit;
-    if (timed_out && event.time - last_work_ < longest_work) circumstances.cut_off_at_work = true;
+    for (std::uint32_t node = 0; timed_out && node < last_work_.size(); ++node) {
+        const std::optional<core::Instant> last = last_work_[node];
+        if (!last || event.time - *last >= longest_work) continue;
+        circumstances.cut_off_at_work = true;
+        circumstances.incidents.busy_at_end.insert(trace::Name{node});
+    }
     phase_ = next;
     phase_since_ = event.time;
 }
 
 void CircumstanceFinder::note_damage(const trace::Event& event, Circumstances& circumstances) {
-    if (circumstances.outside) return;
+    const auto expose = [&](trace::Name file, trace::Damage how) {
+        if (!circumstances.outside) circumstances.outside = {event.id, event.time, event.node, how};
+        circumstances.incidents.damaged_files.push_back(
+            {file, {Hit::Kind::corruption, event.node, event.id}});
+    };
     if (const auto* damage = std::get_if<trace::DiskDamaged>(&event.payload)) {
-        if (damage->how != trace::Damage::flipped) {
-            damaged_.try_emplace(event.node, damage->how);
-            return;
-        }
-        circumstances.outside = {event.id, event.time, event.node, damage->how};
+        if (damage->how == trace::Damage::flipped)
+            expose(damage->file, damage->how);
+        else
+            damaged_[event.node].try_emplace(damage->file, damage->how);
         return;
     }
     const auto* crash = std::get_if<trace::NodeCrashed>(&event.payload);
     if (crash == nullptr || !crash->power) return;
-    if (const auto known = damaged_.find(event.node); known != damaged_.end())
-        circumstances.outside = {event.id, event.time, event.node, known->second};
+    if (const auto known = damaged_.extract(event.node))
+        for (const auto& [file, how] : known.mapped()) expose(file, how);
+}
+
+void CircumstanceFinder::note_work(const trace::Event& event, Circumstances& circumstances) {
+    if (last_work_.size() <= event.node.value) last_work_.resize(event.node.value + std::size_t{1});
+    last_work_[event.node.value] = event.time;
+    // Who never goes on hangs, and that is something else.
+    if (overdue_.erase(event.node) == 0) return;
+    circumstances.poll_overdue = true;
+    circumstances.incidents.polled_late.insert(event.node);
+}
+
+void CircumstanceFinder::note_commit(const trace::MessageDelivered& message,
+                                     Circumstances& circumstances) {
+    if (message.api != core::ApiKey::offset_commit || message.kind != trace::Kind::request) return;
+    trace::MessageId& last = last_commit_[message.from];
+    if (message.message < last) {
+        circumstances.commit_overtaken = true;
+        circumstances.incidents.commits_overtaken.insert(message.from);
+    }
+    last = std::max(last, message.message);
 }
 
 void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circumstances) {
     note_damage(event, circumstances);
     if (std::holds_alternative<trace::PollOverdue>(event.payload)) overdue_.insert(event.node);
-    if (is_work(event.payload)) {
-        last_work_ = event.time;
-        // Who never goes on hangs, and that is something else.
-        if (overdue_.erase(event.node) > 0) circumstances.poll_overdue = true;
-    }
+    if (is_work(event.payload)) note_work(event, circumstances);
     if (const auto* next = std::get_if<trace::RunPhase>(&event.payload))
         note_phase(event, next->phase, circumstances);
-    const auto* message = std::get_if<trace::MessageDelivered>(&event.payload);
-    if (message == nullptr || message->api != core::ApiKey::offset_commit ||
-        message->kind != trace::Kind::request)
-        return;
-    trace::MessageId& last = last_commit_[message->from];
-    if (message->message < last) circumstances.commit_overtaken = true;
-    last = std::max(last, message->message);
+    if (const auto* message = std::get_if<trace::MessageDelivered>(&event.payload))
+        note_commit(*message, circumstances);
+    std::visit([&](const auto& fact) { note_incident(event, fact, circumstances.incidents); },
+               event.payload);
 }
 
 }  // namespace brokerscope::sim

@@ -1,7 +1,9 @@
 #pragma once
-// What came to pass in a run and no setting rules out: it takes promises back.
+// Events of a run that no setting rules out. The flags say whether one happened anywhere;
+// `incidents` says what it hit, and decides which violations are allowed.
 
 #include "core/trace/events.h"
+#include "sim/judge/guarantee/incidents.h"
 
 #include <map>
 #include <optional>
@@ -51,6 +53,8 @@ struct Circumstances {
     bool reader_overtaken = false;
     /// The run was ended although an application still sent, polled or processed records.
     bool cut_off_at_work = false;
+
+    Incidents incidents;
 };
 
 /// So long a run may take to come to rest after its story. What has not by then is cut off.
@@ -65,11 +69,14 @@ private:
     void note_phase(const trace::Event& event, trace::Phase next, Circumstances& circumstances);
     void note_damage(const trace::Event& event, Circumstances& circumstances);
 
+    void note_work(const trace::Event& event, Circumstances& circumstances);
+    void note_commit(const trace::MessageDelivered& message, Circumstances& circumstances);
+
     /// Disks that hold something else than they have confirmed: it shows when the power fails.
-    std::map<trace::Name, trace::Damage> damaged_;
+    std::map<trace::Name, std::map<trace::Name, trace::Damage>> damaged_;
     std::map<trace::Name, trace::MessageId> last_commit_;  ///< that arrived, by sender
     std::set<trace::Name> overdue_;                        ///< who has not gone on since
-    core::Instant last_work_;                              ///< of any application
+    std::vector<std::optional<core::Instant>> last_work_;  ///< by the node's name
     core::Instant phase_since_;
     trace::Phase phase_ = trace::Phase::boot;
 };

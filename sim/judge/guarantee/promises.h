@@ -1,10 +1,8 @@
 #pragma once
-// The permission table: which checks a configuration promises to be zero.
+// Which checks a scenario guarantees to be zero, as far as its file tells.
 //
-// Kafka promises nothing in general; acks, replicas, idempotence and what an application does with
-// answers and records decide. A check that is promised must be zero even where the scenario does
-// not name it; one that is not may find something without anybody being at fault. docs/checks.md
-// has the table with its reasons.
+// This is a forecast for the whole run. The verdict decides each violation by its own facts
+// (allowances.h). docs/checks.md lists the conditions.
 
 #include "sim/judge/guarantee/circumstances.h"
 #include "sim/scenario/check_table.h"
@@ -20,6 +18,17 @@ namespace brokerscope::sim {
 struct Promise {
     bool given = false;
     std::string because;  ///< the setting that gives it, or the one that takes it away
+    /// The client, group, topic or partition that `because` is about; may be empty.
+    std::string subject;
+    /// The failures behind `because`, in order.
+    struct Failure {
+        Hit::Kind kind = Hit::Kind::crash;
+        std::string node;
+        std::uint64_t event = 0;
+        friend bool operator==(const Failure&, const Failure&) = default;
+    };
+    std::vector<Failure> failures;
+    friend bool operator==(const Promise&, const Promise&) = default;
 };
 
 /// By check name, all of `check_names`.

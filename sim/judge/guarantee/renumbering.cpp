@@ -4,7 +4,18 @@
 
 namespace brokerscope::sim {
 
-void RenumberingFinder::on_written(const trace::BatchAppended& batch,
+namespace {
+
+void note_renumbered(const trace::Event& event, trace::Partition partition,
+                     core::ProducerId producer, Circumstances& circumstances) {
+    circumstances.retry_renumbered = true;
+    circumstances.incidents.sequence_breaks[partition].push_back(
+        {SequenceBreak::Kind::retry_renumbered, producer, event.id});
+}
+
+}  // namespace
+
+void RenumberingFinder::on_written(const trace::Event& event, const trace::BatchAppended& batch,
                                    Circumstances& circumstances) {
     if (batch.role != trace::Role::leader || batch.producer_id == core::no_producer_id) return;
     const Producer producer{batch.partition, batch.producer_id};
@@ -12,7 +23,8 @@ void RenumberingFinder::on_written(const trace::BatchAppended& batch,
     Written& written = written_.try_emplace(producer, Written{numbers, numbers}).first->second;
     if (written.first.epoch != numbers.epoch) written.first = numbers;
     written.last = numbers;
-    if (renumbered_.contains({producer, numbers})) circumstances.retry_renumbered = true;
+    if (renumbered_.contains({producer, numbers}))
+        note_renumbered(event, batch.partition, batch.producer_id, circumstances);
 }
 
 /// A batch that is out of order and not behind the last one is an old one, or it was overtaken when
@@ -25,7 +37,10 @@ void RenumberingFinder::on_out_of_order(const trace::Event& event,
     if (written == written_.end() || refused.base_sequence > written->second.last.sequence) return;
     if (refused.base_sequence < written->second.first.sequence)
         gap_in_[producer] = written->second.first.epoch;
-    if (starts_[event.node] > 1) circumstances.retry_forgotten = true;
+    if (starts_[event.node] <= 1) return;
+    circumstances.retry_forgotten = true;
+    circumstances.incidents.sequence_breaks[refused.partition].push_back(
+        {SequenceBreak::Kind::retry_forgotten, refused.producer_id, event.id});
 }
 
 void RenumberingFinder::on_failed(trace::Name client, const trace::BatchFailed& failed) {
@@ -36,8 +51,9 @@ void RenumberingFinder::on_failed(trace::Name client, const trace::BatchFailed& 
         gap_in_[{failed.partition, last.mapped().producer_id}] = last.mapped().producer_epoch;
 }
 
-void RenumberingFinder::on_sent(trace::Name client, const trace::BatchSent& sent,
+void RenumberingFinder::on_sent(const trace::Event& event, const trace::BatchSent& sent,
                                 Circumstances& circumstances) {
+    const trace::Name client = event.node;
     if (sent.producer_id == core::no_producer_id) return;
     if (sent.producer_epoch.value > 0) circumstances.with_new_epoch.insert(client);
     const auto known = sent_.try_emplace({client, sent.batch}, sent).first;
@@ -53,18 +69,18 @@ void RenumberingFinder::on_sent(trace::Name client, const trace::BatchSent& sent
     const auto written = written_.find(producer);
     if (written != written_.end() && written->second.first <= numbers &&
         numbers <= written->second.last)
-        circumstances.retry_renumbered = true;
+        note_renumbered(event, sent.partition, sent.producer_id, circumstances);
 }
 
 void RenumberingFinder::on_event(const trace::Event& event, Circumstances& circumstances) {
     if (std::holds_alternative<trace::NodeStarted>(event.payload)) ++starts_[event.node];
     if (const auto* written = std::get_if<trace::BatchAppended>(&event.payload))
-        on_written(*written, circumstances);
+        on_written(event, *written, circumstances);
     const auto* refused = std::get_if<trace::BatchRejected>(&event.payload);
     if (refused != nullptr && refused->error == core::ErrorCode::out_of_order_sequence_number)
         on_out_of_order(event, *refused, circumstances);
     if (const auto* sent = std::get_if<trace::BatchSent>(&event.payload))
-        on_sent(event.node, *sent, circumstances);
+        on_sent(event, *sent, circumstances);
     if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload))
         on_failed(event.node, *failed);
     if (const auto* done = std::get_if<trace::BatchAcknowledged>(&event.payload))

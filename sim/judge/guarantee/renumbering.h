@@ -35,11 +35,13 @@ private:
         Numbers last;
     };
 
-    void on_written(const trace::BatchAppended& batch, Circumstances& circumstances);
+    void on_written(const trace::Event& event, const trace::BatchAppended& batch,
+                    Circumstances& circumstances);
     void on_out_of_order(const trace::Event& event, const trace::BatchRejected& refused,
                          Circumstances& circumstances);
     void on_failed(trace::Name client, const trace::BatchFailed& failed);
-    void on_sent(trace::Name client, const trace::BatchSent& sent, Circumstances& circumstances);
+    void on_sent(const trace::Event& event, const trace::BatchSent& sent,
+                 Circumstances& circumstances);
 
     std::map<trace::Name, int> starts_;
     std::map<Producer, Written> written_;

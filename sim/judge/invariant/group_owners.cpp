@@ -29,15 +29,16 @@ std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
         if (held != held_.end() && held->second.by == event.node) held_.erase(held);
     } else if (const auto* crashed = std::get_if<trace::NodeCrashed>(&payload)) {
         forget(event.node);
-        if (crashed->power) lost_storage_.insert(event.node);
+        if (crashed->power) lost_storage_[event.node].clear();
     } else if (std::holds_alternative<trace::NodeStopped>(payload)) {
         forget(event.node);
     } else if (std::holds_alternative<trace::DiskLost>(payload)) {
-        lost_storage_.insert(event.node);
-    } else if (std::holds_alternative<trace::CoordinatorStarted>(payload)) {
+        lost_storage_[event.node].clear();
+    } else if (const auto* started = std::get_if<trace::CoordinatorStarted>(&payload)) {
         // With the end of its log it may have lost members, who do not know it yet, and
         // generations, whose numbers come again.
-        if (lost_storage_.contains(event.node)) {
+        const auto lost = lost_storage_.find(event.node);
+        if (lost != lost_storage_.end() && lost->second.insert(started->partition).second) {
             in_.clear();
             given_.clear();
         }
@@ -50,7 +51,6 @@ std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
 }
 
 void GroupOwners::forget(trace::Name node) {
-    lost_storage_.erase(node);
     std::erase_if(held_, [&](const auto& held) { return held.second.by == node; });
 }
 

@@ -43,7 +43,8 @@ private:
     };
     std::map<Share, Held> held_;                       ///< as members believe
     std::map<trace::Name, std::set<trace::Name>> in_;  ///< clients that a group counts
-    std::set<trace::Name> lost_storage_;               ///< nodes, since they began last
+    /// Nodes that lost data, with the partitions that each has coordinated since.
+    std::map<trace::Name, std::set<trace::Partition>> lost_storage_;
 };
 
 }  // namespace brokerscope::sim

@@ -1,5 +1,7 @@
 #include "sim/judge/invariant/invariants.h"
 
+#include "sim/judge/invariant/broker_number.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,22 +9,6 @@
 #include <variant>
 
 namespace brokerscope::sim {
-
-namespace {
-
-/// `broker-2` is broker 2: node ids end in their number.
-core::BrokerId number_of(std::string_view node) {
-    const std::size_t dash = node.rfind('-');
-    if (dash == std::string_view::npos) return core::no_broker;
-    std::int32_t number = 0;
-    for (const char digit : node.substr(dash + 1)) {
-        if (digit < '0' || digit > '9' || number > 100'000) return core::no_broker;
-        number = 10 * number + (digit - '0');
-    }
-    return core::BrokerId{number};
-}
-
-}  // namespace
 
 void Invariants::set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others) {
     others_ = others;
@@ -35,16 +21,22 @@ void Invariants::set_rules(const std::vector<PartitionRule>& rules, const Partit
 void Invariants::on_event(const trace::Event& event) {
     circumstance_finder_.on_event(event, circumstances_);
     renumbering_finder_.on_event(event, circumstances_);
+    const std::vector<DamagedFile>& damaged = circumstances_.incidents.damaged_files;
+    while (damage_noted_ < damaged.size()) note_damage(damaged[damage_noted_++]);
     std::visit(
         [&](const auto& fact) {
-            if constexpr (requires { fact.partition.topic; })
+            if constexpr (requires { fact.partition.topic; }) {
                 if (!doomed_.empty() && doomed_.contains({fact.partition, event.node}) &&
                     !std::is_same_v<std::decay_t<decltype(fact)>, trace::LogDeleted>)
                     return;
+                if (!damaged.empty()) exemption_ = damage_of(fact.partition, event.node);
+            }
             on(event, fact);
         },
         event.payload);
-    if (auto fault = owners_.on_event(event)) broke(Invariant::group, event, std::move(*fault));
+    exemption_.reset();
+    if (auto fault = responses_.on_event(event)) broke(Invariant::pid, event, std::move(*fault));
+    if (auto fault = owners_.on_event(event)) broke_group(event.id, event.time, std::move(*fault));
 }
 
 Invariants::PartitionModel& Invariants::model(trace::Partition partition) {
@@ -66,33 +58,9 @@ std::string Invariants::node_name(const trace::Event& event) const {
 
 void Invariants::broke(Invariant invariant, trace::EventId event, core::Instant time,
                        std::string what) {
-    if (circumstances_.outside) return;
+    if (exemption_) return leave_unjudged(invariant, *exemption_);
     ++counts_[static_cast<std::size_t>(invariant)];
     if (breaks_.size() < breaks_max) breaks_.push_back({invariant, event, time, std::move(what)});
-}
-
-std::optional<Invariants::Storage> Invariants::storage_of(trace::Partition partition,
-                                                          trace::Name node) const {
-    const auto model = models_.find(partition);
-    if (model == models_.end()) return std::nullopt;
-    const auto replica = model->second.replicas.find(node);
-    if (replica == model->second.replicas.end()) return std::nullopt;
-    const Replica& found = replica->second;
-    return Storage{found.storage_open, found.storage_lost, found.log, model->second.clean_to,
-                   found.synced};
-}
-
-void Invariants::add_stored_fault(trace::EventId end, core::Instant time, std::string what) {
-    broke(Invariant::log, end, time, std::move(what));
-}
-
-void Invariants::add_committed_fault(trace::EventId end, core::Instant time, std::string what) {
-    broke(Invariant::group, end, time, std::move(what));
-}
-
-void Invariants::add_unsettled(trace::EventId now, core::Instant time) {
-    broke(Invariant::conv, now, time,
-          "all faults have ended, but some replicas are still down, lagging or divergent");
 }
 
 /// A producer's records come one after the other, or not at all (KIP-98).
@@ -106,8 +74,11 @@ void Invariants::check_sequence(const trace::Event& event, PartitionModel& model
     // From a producer that is not in its log a leader takes any batch as the first: one that was
     // refused before, or went to a leader whose end is forgotten, comes behind it
     // (ProducerAppendInfo.checkSequence).
-    if (!leader.producers.contains(fact.producer_id) && fact.base_sequence != core::Sequence{0})
+    if (!leader.producers.contains(fact.producer_id) && fact.base_sequence != core::Sequence{0}) {
         circumstances_.first_batch_overtaken = true;
+        circumstances_.incidents.sequence_breaks[fact.partition].push_back(
+            {SequenceBreak::Kind::first_batch_overtaken, fact.producer_id, event.id});
+    }
     if (fresh || expected == fact.base_sequence) return;
     broke(Invariant::pid, event,
           fmt::format("{} appended sequence number {} from producer {} to {}, but the previous "
@@ -129,20 +100,6 @@ bool Invariants::is_canonical(const PartitionModel& model, const TracedLog& log,
     return log.hash_between(start, to) == model.canonical.hash_between(start, to);
 }
 
-/// What is committed lies on min.insync.replicas copies. Where that many ended without closing
-/// their logs, and one of them has lost a part of it, that one may be all that is left to elect
-/// (KIP-966: whoever comes back so leaves the ISR and the ELR).
-bool Invariants::may_be_replaced(const PartitionModel& model) {
-    if (model.is_led_uncleanly) return true;
-    std::int32_t in_doubt = 0;
-    bool is_a_part_lost = false;
-    for (const auto& [node, replica] : model.replicas) {
-        if (replica.ended_badly) ++in_doubt;
-        is_a_part_lost |= replica.lost_a_part;
-    }
-    return is_a_part_lost && in_doubt >= model.min_insync_replicas;
-}
-
 /// From here on the canonical log is what `leader` holds below `true_hw`.
 void Invariants::adopt(PartitionModel& model, const Replica& leader, core::Offset true_hw) {
     for (const TracedLog::Batch& batch : model.canonical.batches())
@@ -154,13 +111,17 @@ void Invariants::adopt(PartitionModel& model, const Replica& leader, core::Offse
 void Invariants::check_members(const trace::Event& event, trace::Partition partition,
                                PartitionModel& model) {
     for (auto& [node, replica] : model.replicas) {
-        const core::BrokerId id = number_of(names_.text(node));
+        const core::BrokerId id = number_of_broker(names_.text(node));
         const auto registered = registered_.find(node);
         if (!replica.running || registered == registered_.end() || !registered->second) continue;
         if (!model.isr.contains(id)) continue;
         if (replica.log.end() >= model.true_hw && is_canonical(model, replica.log, model.true_hw))
             continue;
-        if (may_be_replaced(model)) continue;
+        if (is_exempt_by_loss(Invariant::strong, partition, model)) continue;
+        if (const auto damage = damage_of(partition, node)) {
+            leave_unjudged(Invariant::strong, *damage);
+            continue;
+        }
         broke(Invariant::strong, event,
               fmt::format("{} is in the ISR of {} with log end offset {}, but lacks committed "
                           "records below offset {}",
@@ -174,7 +135,7 @@ void Invariants::check_match(const trace::Event& event, trace::Partition partiti
     // An answer of a leader from before may come late, and speaks of what was committed then.
     if (replica.epoch < model.replaced_in) return;
     if (replica.hw > model.true_hw || is_canonical(model, replica.log, replica.hw)) return;
-    if (may_be_replaced(model)) return;
+    if (is_exempt_by_loss(Invariant::match, partition, model)) return;
     broke(Invariant::match, event,
           fmt::format("on {}, the records of {} below its high watermark {} differ from the "
                       "committed records",
@@ -200,6 +161,8 @@ void Invariants::on(const trace::Event& event, const trace::NodeCrashed& fact) {
         const auto at = model.replicas.find(event.node);
         if (at == model.replicas.end()) continue;
         at->second.ended_badly = true;
+        at->second.hit(
+            {fact.power ? Hit::Kind::power_loss : Hit::Kind::crash, event.node, event.id});
         if (fact.power) at->second.storage_lost = true;
     }
 }
@@ -219,18 +182,23 @@ void Invariants::on(const trace::Event& event, const trace::ReplicaOffline& fact
     Replica& replica = model(fact.partition).replicas[event.node];
     replica.running = replica.storage_open = replica.leads = false;
     replica.ended_badly = true;
+    replica.hit({Hit::Kind::disk_failure, event.node, event.id});
 }
 
 void Invariants::on(const trace::Event& event, const trace::DiskLost& fact) {
     const std::string_view file = names_.text(fact.file);
     // One of several disks may have held any of the node's logs.
     const bool took_all = file.empty() || file.ends_with('/');
-    if (took_all)
+    if (took_all) {
         std::erase_if(doomed_, [&](const auto& replica) { return replica.second == event.node; });
+        circumstances_.incidents.wiped.try_emplace(event.node, event.id);
+    }
     for (auto& [partition, model] : models_)
         if (const auto at = model.replicas.find(event.node); at != model.replicas.end()) {
             at->second.storage_lost = true;
-            if (took_all) at->second.synced = core::Offset{0};
+            if (!took_all) continue;
+            at->second.synced = core::Offset{0};
+            at->second.hit({Hit::Kind::wipe, event.node, event.id});
         }
 }
 
@@ -241,9 +209,10 @@ void Invariants::on(const trace::Event& event, const trace::LogFlushed& fact) {
     replica.uncut.reset();
 }
 
-void Invariants::on(const trace::Event&, const trace::BrokerRegistered& fact) {
+void Invariants::on(const trace::Event& event, const trace::BrokerRegistered& fact) {
+    controller_ = event.node;
     for (auto& [node, registered] : registered_)
-        if (number_of(names_.text(node)) == fact.broker) registered = true;
+        if (number_of_broker(names_.text(node)) == fact.broker) registered = true;
 }
 
 /// One that comes back because a client asked for it may have fewer copies than it was declared
@@ -260,7 +229,11 @@ void Invariants::on(const trace::Event&, const trace::TopicCreated& fact) {
 void Invariants::on(const trace::Event&, const trace::TopicDeleted& fact) {
     for (auto& [partition, model] : models_) {
         if (partition.topic != fact.topic) continue;
-        for (const auto& [node, replica] : model.replicas) doomed_.insert({partition, node});
+        for (const auto& [node, replica] : model.replicas) {
+            // A broker whose disk was wiped has no log left to delete.
+            const bool is_wiped = replica.storage_lost && std::ranges::any_of(replica.hits, [](const Hit& hit) { return hit.kind == Hit::Kind::wipe; });
+            if (!is_wiped) doomed_.insert({partition, node});
+        }
         PartitionModel fresh;
         fresh.min_insync_replicas = model.min_insync_replicas;
         fresh.unclean_elections = model.unclean_elections;
@@ -288,7 +261,8 @@ void Invariants::on(const trace::Event& event, const trace::LeaderElected& fact)
               fmt::format("the controller lowered the leader epoch from {} to {} for {}",
                           model.controller_epoch.value, fact.epoch.value, name(fact.partition)));
     model.controller_epoch = fact.epoch;
-    model.isr = fact.isr;
+    model.eligible_before = model.eligible;
+    model.set_isr(fact.isr);
     // Where nobody allowed it, an unclean election is the controller's mistake, and excuses
     // nothing.
     if (fact.unclean && (model.unclean_elections || unclean_elections_))
@@ -297,16 +271,15 @@ void Invariants::on(const trace::Event& event, const trace::LeaderElected& fact)
 
 void Invariants::on(const trace::Event& event, const trace::IsrShrunk& fact) {
     PartitionModel& model = this->model(fact.partition);
-    model.isr = fact.isr;
+    model.set_isr(fact.isr);
     check_members(event, fact.partition, model);
 }
 
 void Invariants::on(const trace::Event& event, const trace::IsrExpanded& fact) {
     PartitionModel& model = this->model(fact.partition);
-    model.isr = fact.isr;
+    model.set_isr(fact.isr);
     for (auto& [node, replica] : model.replicas)
-        if (number_of(names_.text(node)) == fact.added)
-            replica.ended_badly = replica.lost_a_part = false;
+        if (number_of_broker(names_.text(node)) == fact.added) replica.mark_complete();
     check_members(event, fact.partition, model);
 }
 
@@ -379,13 +352,22 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
                           fact.epoch.value));
     take_up(event, fact.partition, replica, fact.log_end_offset, fact.epoch);
     replica.leads = true;
+    note_damaged_leader(fact.partition, replica);
     replica.hw = fact.hw;
     model.next_sequence.clear();
     if (!is_legitimate(model, replica)) return;
     const bool complete =
         replica.log.end() >= model.true_hw && is_canonical(model, replica.log, model.true_hw);
-    if (!complete && may_be_replaced(model)) {
+    const bool is_allowed = complete || may_lead_incomplete(model, replica);
+    if (model.is_led_uncleanly)
+        note_loss(event, fact.partition, model, replica, LogLoss::Cause::unclean_election);
+    else if (!complete)
+        note_loss(event, fact.partition, model, replica,
+                  is_allowed ? LogLoss::Cause::too_many_failures : LogLoss::Cause::defect);
+    if (!complete && is_allowed) {
         circumstances_.logs_replaced = true;
+        is_exempt_by_loss(Invariant::truehw, fact.partition, model);
+        is_exempt_by_loss(Invariant::leader, fact.partition, model);
     } else if (!complete) {
         broke(Invariant::leader, event,
               fmt::format("{} became leader of {} in epoch {} with log end offset {}, but lacks "
@@ -402,7 +384,7 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
     }
     // Its log is the reference now, whatever was allowed.
     model.is_led_uncleanly = false;
-    replica.ended_badly = replica.lost_a_part = false;
+    replica.mark_complete();
 }
 
 void Invariants::on(const trace::Event& event, const trace::FollowerStarted& fact) {
@@ -467,8 +449,9 @@ void Invariants::on(const trace::Event& event, const trace::HwLowered& fact) {
 void Invariants::on(const trace::Event& event, const trace::LogTruncated& fact) {
     PartitionModel& model = this->model(fact.partition);
     Replica& replica = model.replicas[event.node];
-    const bool in_sync = model.isr.contains(number_of(names_.text(event.node)));
-    if (in_sync && fact.to < model.true_hw && !may_be_replaced(model))
+    const bool in_sync = model.isr.contains(number_of_broker(names_.text(event.node)));
+    if (in_sync && fact.to < model.true_hw &&
+        !is_exempt_by_loss(Invariant::trunc, fact.partition, model))
         broke(Invariant::trunc, event,
               fmt::format("{} is in the ISR and truncated {} to offset {}, but records below "
                           "offset {} are committed",
@@ -531,6 +514,7 @@ void Invariants::on(const trace::Event& event, const trace::LogRecovered& fact) 
 }
 
 void Invariants::on(const trace::Event& event, const trace::StateDigest& fact) {
+    if (exemption_) return leave_unjudged(Invariant::pid, *exemption_);
     PartitionModel& model = this->model(fact.partition);
     // A log may begin behind records that another replica still has: they were committed.
     const std::uint64_t removed =
@@ -542,57 +526,6 @@ void Invariants::on(const trace::Event& event, const trace::StateDigest& fact) {
           fmt::format("on {}, the producer state of {} at offset {} differs from that of a replica "
                       "with the same log",
                       node_name(event), name(fact.partition), fact.log_end_offset.value));
-}
-
-std::optional<trace::Name> Invariants::leader_of(trace::Partition partition) const {
-    const auto model = models_.find(partition);
-    if (model == models_.end()) return std::nullopt;
-    for (const auto& [node, replica] : model->second.replicas)
-        if (replica.running && is_legitimate(model->second, replica)) return node;
-    return std::nullopt;
-}
-
-bool Invariants::is_deposed_unheard(trace::Name node) const {
-    return std::ranges::any_of(models_, [&](const auto& entry) {
-        const auto at = entry.second.replicas.find(node);
-        return at != entry.second.replicas.end() && at->second.leads &&
-               !is_legitimate(entry.second, at->second);
-    });
-}
-
-core::Offset Invariants::leaders_watermark(trace::Partition partition) const {
-    const auto leader = leader_of(partition);
-    return leader ? models_.at(partition).replicas.at(*leader).hw : core::Offset{0};
-}
-
-core::Offset Invariants::high_watermark(trace::Partition partition) const {
-    const auto at = models_.find(partition);
-    return at == models_.end() ? core::Offset{0} : at->second.true_hw;
-}
-
-bool Invariants::replicas_are_equal() const {
-    // Who runs will hear of a deleted topic, and until then answers as if it were there.
-    for (const auto& [partition, node] : doomed_)
-        if (const auto known = registered_.find(node); known != registered_.end() && known->second)
-            return false;
-    for (const auto& [partition, model] : models_) {
-        const bool is_unheard_of =
-            model.replicas.empty() && model.controller_epoch == core::no_leader_epoch;
-        if (model.is_deleted || is_unheard_of) continue;
-        const auto leader = std::ranges::find_if(model.replicas, [&](const auto& entry) {
-            return entry.second.running && is_legitimate(model, entry.second);
-        });
-        if (leader == model.replicas.end()) return false;
-        const core::Offset end = leader->second.log.end();
-        if (model.true_hw != end) return false;
-        // Offsets may be committed for ever; a follower learns of the last one with the next.
-        const bool is_internal = names_.text(partition.topic).starts_with("__");
-        for (const auto& [node, replica] : model.replicas) {
-            if (!replica.running) continue;
-            if (replica.log.end() != end || (!is_internal && replica.hw != end)) return false;
-        }
-    }
-    return true;
 }
 
 }  // namespace brokerscope::sim

@@ -6,7 +6,9 @@
 // variable `true high watermark`). A break names the invariant, the event and, in a sentence, what
 // was expected. Where a loss is outside what the configuration promises (an unclean election,
 // more copies hit at a time than may be), the canonical log is legally replaced by the new
-// leader's, and the invariants hold for that one from there on.
+// leader's, and the invariants hold for that one from there on. A corrupted replica is exempt from
+// the moment of the damage, and so is its partition once it leads. An invariant that needed either
+// exemption is reported as not judged.
 //
 // Bytes on disk are in no event: a reader of the simulated disks tells at the end what it found.
 // What is not verified: anything that a broker believes and does not report.
@@ -14,8 +16,10 @@
 #include "core/trace/events.h"
 #include "sim/judge/check/checks.h"
 #include "sim/judge/guarantee/circumstances.h"
+#include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/renumbering.h"
 #include "sim/judge/invariant/group_owners.h"
+#include "sim/judge/invariant/response_order.h"
 #include "sim/judge/invariant/traced_log.h"
 
 #include <array>
@@ -65,12 +69,15 @@ struct PartitionRule {
 
 class Invariants {
 public:
-    explicit Invariants(const trace::NameTable& names) : names_(names), owners_(names) {}
+    explicit Invariants(const trace::NameTable& names) : names_(names), owners_(names), responses_(names) {}
 
     /// `others`: of partitions that no rule names, as of __consumer_offsets.
     void set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others = {});
     /// A person may ask for such an election too, whatever the configuration says.
     void allow_unclean_elections() { unclean_elections_ = true; }
+    /// The controller lacks KIP-966, so it may elect a replica that lost data although another has
+    /// it all.
+    void expect_no_eligible_leader_replicas() { has_eligible_leader_replicas_ = false; }
     void on_event(const trace::Event& event);
 
     /// How a replica's files must have been left, by what happened to its node.
@@ -85,6 +92,9 @@ public:
     std::optional<Storage> storage_of(trace::Partition partition, trace::Name node) const;
     /// A break of I-log that the bytes on a disk show, by the end of the run.
     void add_stored_fault(trace::EventId end, core::Instant time, std::string what);
+    /// The same for a known replica, which is exempt if a fault corrupted it.
+    void add_stored_fault(trace::Partition partition, trace::Name node, trace::EventId end,
+                          core::Instant time, std::string what);
     /// A break of I-group: a coordinator answers something else than its log says.
     void add_committed_fault(trace::EventId end, core::Instant time, std::string what);
 
@@ -96,6 +106,18 @@ public:
     }
     /// A break of Q-conv: everything has had its time to come to rest, and did not.
     void add_unsettled(trace::EventId now, core::Instant time);
+    /// Judges Q-conv, after the cluster had time to recover from all faults.
+    void judge_convergence(trace::EventId now, core::Instant time);
+    /// Says why an invariant could not be judged in this run. The first reason is kept.
+    void leave_unjudged(Invariant invariant, Promise reason);
+    /// That reason; nothing if the invariant was judged everywhere and at every event.
+    const std::optional<Promise>& unjudged(Invariant invariant) const {
+        return unjudged_[static_cast<std::size_t>(invariant)];
+    }
+    /// Partitions with a running leader and at least min.insync.replicas in sync.
+    std::set<trace::Partition> writable() const;
+    /// Partitions whose replicas have lost data, and which have had no leader since.
+    std::vector<LogLoss> losses_without_leader() const;
     /// Did any replica ever tell of it?
     bool knows(trace::Partition partition) const { return models_.contains(partition); }
     /// Who leads a partition at this moment; nothing if nobody does.
@@ -131,8 +153,18 @@ private:
         bool storage_lost = false;  ///< since its last recovery
         bool storage_open = false;  ///< it was recovered in this life of the process
         // Since it was last known to be complete:
-        bool ended_badly = false;  ///< its process ended without closing it in good order
-        bool lost_a_part = false;  ///< and was shorter than before
+        bool ended_badly = false;   ///< its process ended without closing it in good order
+        bool lost_a_part = false;   ///< and was shorter than before
+        std::vector<Hit> hits;      ///< the latest of each kind
+        std::optional<Hit> damage;  ///< that corrupted its files
+        void hit(Hit hit) {
+            std::erase_if(hits, [&](const Hit& known) { return known.kind == hit.kind; });
+            hits.push_back(hit);
+        }
+        void mark_complete() {
+            ended_badly = lost_a_part = false;
+            hits.clear();
+        }
         trace::EventId last_event = trace::no_event;
         std::map<core::ProducerId, core::Offset> producers;  ///< in its log, from where on
         /// As its log was when less than had been synced was left of it: until the next sync, a
@@ -152,6 +184,10 @@ private:
         std::map<core::LeaderEpoch, trace::Name> leader_of;  ///< who started to lead, by epoch
         core::LeaderEpoch controller_epoch = core::no_leader_epoch;
         trace::BrokerList isr;
+        /// The ISR and the eligible leader replicas (KIP-966), now and before the last election.
+        std::set<core::BrokerId> eligible;
+        std::set<core::BrokerId> eligible_before;
+        void set_isr(const trace::BrokerList& members);
         TracedLog canonical;
         core::Offset true_hw{0};
         core::LeaderEpoch replaced_in =
@@ -178,7 +214,22 @@ private:
     void broke(Invariant invariant, const trace::Event& event, std::string what) {
         broke(invariant, event.id, event.time, std::move(what));
     }
+    void broke_group(trace::EventId event, core::Instant time, std::string what);
+
+    // exemptions.cpp
     static bool may_be_replaced(const PartitionModel& model);
+    bool may_lead_incomplete(const PartitionModel& model, const Replica& leader) const;
+    bool is_exempt_by_loss(Invariant invariant, trace::Partition, const PartitionModel& model);
+    void note_loss(const trace::Event&, trace::Partition, const PartitionModel&,
+                   const Replica& leader, LogLoss::Cause cause);
+    void note_damage(const DamagedFile& file);
+    void note_damaged_leader(trace::Partition partition, const Replica& replica);
+    std::optional<Promise> damage_of(trace::Partition partition, trace::Name node) const;
+    Promise reason(std::string_view why, std::string subject, const std::vector<Hit>& hits) const;
+    static std::vector<Hit> hits_of(const PartitionModel& model);
+
+    bool has_converged(trace::Partition partition, const PartitionModel& model) const;
+    bool knows_of_deleted_topics() const;
     static bool is_canonical(const PartitionModel& model, const TracedLog& log, core::Offset to);
     void adopt(PartitionModel& model, const Replica& leader, core::Offset true_hw);
     void take_up(const trace::Event&, trace::Partition, Replica&, core::Offset log_end,
@@ -222,11 +273,18 @@ private:
 
     const trace::NameTable& names_;
     GroupOwners owners_;
+    ResponseOrder responses_;
     std::map<trace::Partition, PartitionModel> models_;
     /// Replicas of topics that are gone, whose brokers have not heard of it.
     std::set<std::pair<trace::Partition, trace::Name>> doomed_;
     std::map<trace::Name, bool> registered_;  ///< under its present incarnation
     bool unclean_elections_ = false;
+    bool has_eligible_leader_replicas_ = true;
+    trace::Name controller_;
+    std::size_t damage_noted_ = 0;  ///< entries of `Incidents::damaged_files`
+    /// Set while a corrupted replica is examined: what it violates is not counted.
+    std::optional<Promise> exemption_;
+    std::array<std::optional<Promise>, invariant_names.size()> unjudged_;
     PartitionRule others_;
     Circumstances circumstances_;
     CircumstanceFinder circumstance_finder_;

@@ -2,8 +2,11 @@
 
 #include "sim/judge/invariant/invariants.h"
 
+#include "sim/judge/guarantee/because.h"
+
 #include <algorithm>
 #include <ranges>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -50,7 +53,7 @@ std::vector<Divergence> Invariants::divergences() const {
         // A broker that is down or cut off for good may keep what all others have lost.
         const auto counts = [&, epoch = model.replaced_in](const auto& entry) {
             const bool is_there = entry.second.running && entry.second.epoch >= epoch;
-            return is_there || !circumstances_.logs_replaced;
+            return is_there || epoch == core::no_leader_epoch;
         };
         const auto first = std::ranges::find_if(model.replicas, counts);
         if (first == model.replicas.end()) continue;
@@ -73,6 +76,122 @@ std::vector<Divergence> Invariants::divergences() const {
         }
     }
     return found;
+}
+
+std::optional<Invariants::Storage> Invariants::storage_of(trace::Partition partition,
+                                                          trace::Name node) const {
+    const auto model = models_.find(partition);
+    if (model == models_.end()) return std::nullopt;
+    const auto replica = model->second.replicas.find(node);
+    if (replica == model->second.replicas.end()) return std::nullopt;
+    const Replica& found = replica->second;
+    return Storage{found.storage_open, found.storage_lost, found.log, model->second.clean_to,
+                   found.synced};
+}
+
+void Invariants::add_stored_fault(trace::EventId end, core::Instant time, std::string what) {
+    broke(Invariant::log, end, time, std::move(what));
+}
+
+void Invariants::add_stored_fault(trace::Partition partition, trace::Name node, trace::EventId end,
+                                  core::Instant time, std::string what) {
+    if (const auto damage = damage_of(partition, node))
+        return leave_unjudged(Invariant::log, *damage);
+    add_stored_fault(end, time, std::move(what));
+}
+
+void Invariants::add_committed_fault(trace::EventId end, core::Instant time, std::string what) {
+    broke_group(end, time, std::move(what));
+}
+
+void Invariants::add_unsettled(trace::EventId now, core::Instant time) {
+    broke(Invariant::conv, now, time,
+          "all faults have ended, but some replicas are still down, lagging or divergent");
+}
+
+std::optional<trace::Name> Invariants::leader_of(trace::Partition partition) const {
+    const auto model = models_.find(partition);
+    if (model == models_.end()) return std::nullopt;
+    for (const auto& [node, replica] : model->second.replicas)
+        if (replica.running && is_legitimate(model->second, replica)) return node;
+    return std::nullopt;
+}
+
+bool Invariants::is_deposed_unheard(trace::Name node) const {
+    return std::ranges::any_of(models_, [&](const auto& entry) {
+        const auto at = entry.second.replicas.find(node);
+        return at != entry.second.replicas.end() && at->second.leads &&
+               !is_legitimate(entry.second, at->second);
+    });
+}
+
+core::Offset Invariants::leaders_watermark(trace::Partition partition) const {
+    const auto leader = leader_of(partition);
+    return leader ? models_.at(partition).replicas.at(*leader).hw : core::Offset{0};
+}
+
+core::Offset Invariants::high_watermark(trace::Partition partition) const {
+    const auto at = models_.find(partition);
+    return at == models_.end() ? core::Offset{0} : at->second.true_hw;
+}
+
+std::set<trace::Partition> Invariants::writable() const {
+    std::set<trace::Partition> found;
+    for (const auto& [partition, model] : models_)
+        if (leader_of(partition) &&
+            std::cmp_greater_equal(model.isr.count, model.min_insync_replicas))
+            found.insert(partition);
+    return found;
+}
+
+/// Who runs will hear of a deleted topic, and until then answers as if it were there.
+bool Invariants::knows_of_deleted_topics() const {
+    return std::ranges::none_of(doomed_, [&](const auto& replica) {
+        const auto known = registered_.find(replica.second);
+        return known != registered_.end() && known->second;
+    });
+}
+
+bool Invariants::has_converged(trace::Partition partition, const PartitionModel& model) const {
+    const bool is_unheard_of =
+        model.replicas.empty() && model.controller_epoch == core::no_leader_epoch;
+    if (model.is_deleted || is_unheard_of) return true;
+    const auto leader = std::ranges::find_if(model.replicas, [&](const auto& entry) {
+        return entry.second.running && is_legitimate(model, entry.second);
+    });
+    if (leader == model.replicas.end()) return false;
+    const core::Offset end = leader->second.log.end();
+    if (model.true_hw != end) return false;
+    // Offsets may be committed for ever; a follower learns of the last one with the next.
+    const bool is_internal = names_.text(partition.topic).starts_with("__");
+    return std::ranges::all_of(model.replicas | std::views::values, [&](const Replica& replica) {
+        return !replica.running || (replica.log.end() == end && (is_internal || replica.hw == end));
+    });
+}
+
+bool Invariants::replicas_are_equal() const {
+    return knows_of_deleted_topics() && std::ranges::all_of(models_, [&](const auto& entry) {
+               return has_converged(entry.first, entry.second);
+           });
+}
+
+void Invariants::judge_convergence(trace::EventId now, core::Instant time) {
+    const Incidents& incidents = circumstances_.incidents;
+    bool is_violated = !knows_of_deleted_topics() && !incidents.damaged_controller;
+    for (const auto& [partition, model] : models_) {
+        if (has_converged(partition, model)) continue;
+        std::optional<Promise> damage = damage_of(partition, {});
+        for (const auto& [node, replica] : model.replicas) {
+            if (!damage) damage = damage_of(partition, node);
+            // One corrupted log can keep a whole broker from starting.
+            for (const DamagedFile& file : incidents.damaged_files)
+                if (!damage && !replica.running && file.hit.node == node)
+                    damage = reason(because::disk_broke_contract, name(partition), {file.hit});
+        }
+        if (damage) leave_unjudged(Invariant::conv, *damage);
+        is_violated |= !damage;
+    }
+    if (is_violated) add_unsettled(now, time);
 }
 
 }  // namespace brokerscope::sim

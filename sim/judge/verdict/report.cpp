@@ -1,7 +1,8 @@
 #include "sim/judge/verdict/report.h"
 
+#include "sim/judge/guarantee/because.h"
 #include "sim/judge/metrics/compared_figures.h"
-#include "sim/scenario/check_table.h"
+#include "sim/judge/verdict/check_rows.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/variant_title.h"
 
@@ -13,70 +14,6 @@
 namespace brokerscope::sim {
 
 namespace {
-
-std::string record_name(const RunFacts& facts, RecordSlot record) {
-    if (!record) return "?";
-    const trace::Name client = facts.history.clients()[record.client].name;
-    return fmt::format("{}/{}", facts.names.text(client), record.n);
-}
-
-std::string partition_name(const RunFacts& facts, PartitionIndex partition) {
-    if (partition == core::FlatMap::none) return "";
-    const trace::Partition name = facts.history.partitions()[partition];
-    return fmt::format("{}/{}", facts.names.text(name.topic), name.index);
-}
-
-std::vector<CheckRow::Seen> witnesses_of(const RunFacts& facts, const CheckResult& result) {
-    std::vector<CheckRow::Seen> seen;
-    for (const Witness& witness : result.witnesses) {
-        CheckRow::Seen row;
-        for (const RecordSlot record : witness.records)
-            row.records.push_back(record_name(facts, record));
-        row.partition = partition_name(facts, witness.partition);
-        for (const core::Offset offset : witness.offsets) row.offsets.push_back(offset.value);
-        if (witness.event != trace::no_event) row.event = witness.event.value;
-        seen.push_back(std::move(row));
-    }
-    return seen;
-}
-
-/// Does somebody say in which order records of different clients should take effect?
-bool numbers_records(const scenario::Scenario& scenario) {
-    return std::ranges::any_of(scenario.clients, [](const scenario::Client& client) {
-        return client.producer &&
-               std::ranges::any_of(client.producer->send, [](const scenario::Send& send) {
-                   return send.number.has_value();
-               });
-    });
-}
-
-/// The rows of one check: one for each scope that the scenario names, else one for the sum.
-void add_check(const scenario::Scenario& scenario, const RunFacts& facts, std::string_view name,
-               const Promise& promise, Report& report) {
-    const CheckResult& result = facts.checks.at(name);
-    const std::int64_t sent = facts.history.counts().sent;
-    bool named = false;
-    for (const scenario::Expectation& expectation : scenario.expect.checks) {
-        if (expectation.name != name) continue;
-        named = true;
-        CheckRow row{.name = std::string(name), .expected = expectation.must, .promise = promise};
-        row.found = result.found;
-        if (!expectation.scope.empty()) {
-            row.scope = expectation.scope;
-            const auto at = result.by_scope.find(expectation.scope);
-            row.found = at == result.by_scope.end() ? 0 : at->second;
-        }
-        row.holds = expectation.must.holds(row.found, sent);
-        row.witnesses = witnesses_of(facts, result);
-        report.checks.push_back(std::move(row));
-    }
-    if (named) return;
-    CheckRow row{.name = std::string(name), .found = result.found, .promise = promise};
-    row.holds = !promise.given || result.found == 0;
-    row.is_asked = name != Check::order_global || !row.holds || numbers_records(scenario);
-    row.witnesses = witnesses_of(facts, result);
-    report.checks.push_back(std::move(row));
-}
 
 void add_figures(const scenario::Scenario& scenario, const RunFacts& facts, Report& report) {
     const std::int64_t sent = facts.history.counts().sent;
@@ -149,6 +86,13 @@ void add_invariants(const scenario::Scenario& scenario, const RunFacts& facts, R
             row.first = broke;
             break;
         }
+        const std::optional<Promise>& unjudged = facts.invariants.unjudged(invariant);
+        if (row.broken > 0) {
+            row.status = Status::violated;
+        } else if (unjudged || (facts.incomplete && invariant == Invariant::conv)) {
+            row.status = Status::not_judged;
+            row.reason = unjudged.value_or(Promise{.because = std::string(because::stopped_early)});
+        }
         report.invariants.push_back(std::move(row));
     }
 }
@@ -158,20 +102,39 @@ void add_clients(const scenario::Scenario& scenario, const RunFacts& facts, Repo
         ClientRow row{.name = client.id,
                       .produces = client.producer.has_value(),
                       .is_real = client.is_real()};
-        if (const trace::Name* name = facts.names.find(client.id))
+        if (const trace::Name* name = facts.names.find(client.id)) {
             row.counts = facts.history.counts_of(*name);
+            if (const auto error = facts.history.stopped_by(*name))
+                row.stopped_by =
+                    *error == core::ErrorCode::none ? "APPLICATION_ERROR" : core::to_string(*error);
+        }
         report.clients.push_back(std::move(row));
     }
+}
+
+void add_unreadable(const RunFacts& facts, Report& report) {
+    std::set<PartitionIndex> used;
+    for (const BatchState& batch : facts.history.batches()) used.insert(batch.partition);
+    for (const PartitionIndex partition : used) {
+        if (facts.history.audit()[partition].readable || facts.history.is_deleted(partition))
+            continue;
+        const trace::Partition name = facts.history.partitions()[partition];
+        report.unreadable.push_back(fmt::format("{}/{}", facts.names.text(name.topic), name.index));
+    }
+    std::ranges::sort(report.unreadable);
 }
 
 RunVerdict verdict_of(const Report& report, bool incomplete) {
     for (const InvariantRow& row : report.invariants)
         if (row.broken > 0 && !row.allowed) return RunVerdict::invariant_broken;
     if (incomplete) return RunVerdict::incomplete;
-    const bool checks_hold = std::ranges::all_of(report.checks, &CheckRow::holds);
+    const bool checks_hold = std::ranges::all_of(report.checks, [](const CheckRow& row) {
+        return row.holds || row.status == Status::not_judged;
+    });
     const bool figures_hold = std::ranges::all_of(report.figures, &FigureRow::holds);
     if (!checks_hold || !figures_hold || !report.not_reached.empty())
         return RunVerdict::not_as_expected;
+    if (!std::ranges::all_of(report.checks, &CheckRow::holds)) return RunVerdict::inconclusive;
     if (std::ranges::any_of(report.faults, &FaultRow::vacuous)) return RunVerdict::vacuous;
     return RunVerdict::as_expected;
 }
@@ -185,8 +148,18 @@ std::string_view to_string(RunVerdict verdict) {
         case RunVerdict::vacuous: return "vacuous";
         case RunVerdict::invariant_broken: return "invariant-broken";
         case RunVerdict::incomplete: return "incomplete";
+        case RunVerdict::inconclusive: return "inconclusive";
     }
     UNREACHABLE("a verdict without a word");
+}
+
+std::string_view to_string(Status status) {
+    switch (status) {
+        case Status::held: return "held";
+        case Status::violated: return "violated";
+        case Status::not_judged: return "not-judged";
+    }
+    UNREACHABLE("a status without a word");
 }
 
 std::int64_t count_named(const Counts& counts, std::string_view name) {
@@ -215,22 +188,14 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
                   .counts = facts.history.counts(),
                   .faults = facts.faults,
                   .metrics = facts.metrics};
-    Promises promises = promises_of(scenario);
-    Circumstances circumstances = facts.invariants.circumstances();
-    circumstances.old_life_came_late = has_batch_of_old_life(facts.history);
-    circumstances.reader_overtaken = has_overtaken_reader(facts.history, facts.invariants.let_go());
-    for (const trace::Name node : circumstances.with_new_epoch)
-        if (const scenario::Client* client = scenario.client(facts.names.text(node)))
-            circumstances.retry_renumbered |= client->is_real();
-    take_back(promises, circumstances);
-    if (const auto& outside = circumstances.outside)
+    if (const auto& outside = facts.invariants.circumstances().outside)
         report.outside = {outside->event.value, outside->time.ns,
                           std::string(facts.names.text(outside->node)),
                           std::string(trace::name_of(outside->how))};
-    for (const std::string_view name : check_names) {
-        add_check(scenario, facts, name, promises.at(name), report);
-        report.scopes[std::string(name)] = facts.checks.at(name).by_scope;
-    }
+    report.checks = check_rows(scenario, facts);
+    for (const auto& [name, result] : facts.checks)
+        report.scopes[std::string(name)] = result.by_scope;
+    if (!facts.incomplete) add_unreadable(facts, report);
     add_figures(scenario, facts, report);
     if (!facts.incomplete) add_compared(scenario, facts, report);
     add_invariants(scenario, facts, report);

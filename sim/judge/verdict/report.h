@@ -18,6 +18,8 @@
 
 namespace brokerscope::sim {
 
+class Allowances;
+
 /// How a run went, as far as its events do not say.
 struct RunFacts {
     const ClientHistory& history;
@@ -35,6 +37,9 @@ struct RunFacts {
     core::Instant end;
     bool reached_duration = false;  ///< it ended by its time, not by its own end
     bool incomplete = false;        ///< stopped by --until
+    /// What decided the violations in `checks`. If null, a guarantee holds for the whole run or not
+    /// at all.
+    const Allowances* allowances = nullptr;
 };
 
 enum class RunVerdict : std::uint8_t {
@@ -42,9 +47,14 @@ enum class RunVerdict : std::uint8_t {
     not_as_expected,
     vacuous,
     invariant_broken,
-    incomplete
+    incomplete,
+    inconclusive,  ///< a check that the scenario asks for could not be judged
 };
 std::string_view to_string(RunVerdict verdict);
+
+/// What became of the property that a check or an invariant describes, whatever was expected.
+enum class Status : std::uint8_t { held, violated, not_judged };
+std::string_view to_string(Status status);
 
 /// A check, or one scope of it, held against what was expected.
 struct CheckRow {
@@ -52,6 +62,8 @@ struct CheckRow {
     std::optional<std::string> scope;
     std::optional<scenario::Comparison> expected;
     std::int64_t found = 0;
+    /// Given if a violation fails this run when nothing else is expected: one that was found is not
+    /// allowed, or none was found and none would have been.
     Promise promise;
     bool holds = true;
     /// Somebody wants to know. One order over all partitions nobody has, and few need: what breaks
@@ -62,8 +74,24 @@ struct CheckRow {
         std::string partition;             ///< `orders/0`; empty: none
         std::vector<std::int64_t> offsets;
         std::optional<std::uint64_t> event;
+        std::string consumer;  ///< the group, or the consumer without one; empty: none
     };
     std::vector<Seen> witnesses;
+
+    Status status = Status::held;
+    /// Whether the settings alone guarantee the check.
+    Promise configured;
+    /// Why it was not judged, or else why it is not guaranteed. `because` is empty if neither.
+    Promise reason;
+    /// Violations with the same scope, consumer and partition, allowed for the same reason or not
+    /// at all.
+    struct Kind {
+        std::string scope;
+        std::int64_t count = 0;
+        Promise promise;
+        Seen first;
+    };
+    std::vector<Kind> kinds;  ///< all violations, the most common kind first
 };
 
 /// A count or a metric that the scenario names. `scope`, where it is compared with a variant:
@@ -90,9 +118,11 @@ struct InvariantRow {
     std::int64_t broken = 0;
     bool allowed = false;  ///< named under `broken`
     std::optional<Break> first;
+    Status status = Status::held;
+    Promise reason;  ///< why it was not judged
 };
 
-/// From this moment on the run proves nothing against Kafka or its configuration.
+/// The first time that a disk corrupted data. Kafka guarantees nothing about that replica.
 struct OutsideRow {
     std::uint64_t event = 0;
     std::int64_t time_ns = 0;
@@ -105,6 +135,8 @@ struct ClientRow {
     bool produces = false;
     bool is_real = false;  ///< a program from outside: what it processes is not seen
     Counts counts;
+    /// If the application stopped itself: the name of Kafka's error, or `APPLICATION_ERROR`.
+    std::string stopped_by;
 };
 
 struct Report {
@@ -129,6 +161,8 @@ struct Report {
     MetricValues metrics;
     /// By check: what was found, by effect, consumer or partition.
     std::map<std::string, std::map<std::string, std::int64_t>, std::less<>> scopes;
+    /// Partitions to which records were sent, and which the final audit could not read.
+    std::vector<std::string> unreadable;
 };
 
 /// A count by its name in `expect`.

@@ -131,7 +131,7 @@ constexpr Advice advices[] = {
     {because::no_idempotence, Phrase::advice_idempotence},
     {because::several_in_flight, Phrase::advice_idempotence},
     {because::several_in_flight, Phrase::advice_in_flight},
-    {because::acks_not_all, Phrase::advice_acks_all},
+    {because::acks_one, Phrase::advice_acks_all},
     {because::min_isr_of_one, Phrase::advice_min_isr},
     {because::unclean_election_enabled, Phrase::advice_unclean},
     {because::unclean_election, Phrase::advice_unclean},
@@ -154,12 +154,12 @@ constexpr Advice advices[] = {
 /// read, that its log let go, or that lies there damaged, was not lost with a disk or a leader.
 bool is_to_the_point(const Finding& finding, const Promise& promise) {
     constexpr std::string_view of_logs[] = {because::min_isr_of_one,
-                                            because::acks_not_all,
+                                            because::acks_one,
                                             because::too_many_disks_lost,
                                             because::unclean_election,
-                                            because::power_loss_without_kip_966,
+                                            because::without_replication_fix,
                                             because::unclean_election_enabled,
-                                            because::disk_wiped_without_kip_903};
+                                            because::one_replica};
     const bool was_kept = !finding.story.records.empty() &&
                           (!finding.story.records.front().readable.empty() ||
                            finding.story.records.front().removed || !finding.story.flipped.empty());

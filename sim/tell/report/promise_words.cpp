@@ -1,8 +1,10 @@
-// Why something is promised or not, in Chinese.
+// Why something is guaranteed or not, as a phrase in English or Chinese.
 
 #include "sim/tell/report/report_text.h"
 
 #include "sim/judge/guarantee/because.h"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>
@@ -31,12 +33,9 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::offsets_reset_forward, "重置偏移量时越过了消息"},
     {because::offsets_reset_back, "偏移量被重置到更早的消息"},
     {because::keys_in_several_topics, "带键的消息分在几个主题里"},
-    {because::topic_auto_created_again, "删掉的主题会按 default.replication.factor 重新建立"},
     {because::poll_interval_exceeded, "一次 poll 的消息处理得比 max.poll.interval.ms 还久"},
     {because::commits_reordered, "先发出的提交比后发出的到得更晚"},
     {because::unclean_election, "不干净的 Leader 选举"},
-    {because::power_loss_without_kip_966, "没有 KIP-966 时断电"},
-    {because::acks_not_all, "acks 不是 all"},
     {because::no_idempotence, "没有开启幂等"},
     {because::idempotent_or_one_in_flight, "幂等，或 max.in.flight.requests.per.connection=1"},
     {because::application_resends, "应用会自己重发"},
@@ -72,7 +71,6 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::real_client_error_handling, "看不到真实程序怎样处理失败"},
     {because::shared_client_id, "多个生产者共用一个 client.id"},
     {because::topic_deleted, "有主题被删除"},
-    {because::disk_wiped_without_kip_903, "没有 KIP-903 时磁盘被清空"},
     {because::reset_not_earliest, "auto.offset.reset 不是 earliest"},
     {because::any_configuration, "任何配置"},
     {because::everything_settles, "故障结束后一切恢复平静"},
@@ -82,16 +80,58 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::ends_unsettled, "一切平静之前运行就结束了"},
     {because::revoked_work_finishes_late, "失去分区的成员可能稍后才做完手上的事"},
     {because::one_worker_per_key, "每个键一个分区、一个线程"},
+    {because::one_replica, "副本数为 1"},
+    {because::without_replication_fix, "集群缺少 Kafka 的某项复制修复"},
+    {because::without_consumer_fix, "消费者缺少 Kafka 的某项修复"},
+    {because::outbox_resends, "发件箱会重发消息"},
+    {because::no_outbox, "数据库行和消息是分开写入的"},
+    {because::commits_last_record, "消费者提交的是最后处理的偏移量，而不是下一个"},
+    {because::inbox_expires, "收件箱的记录会过期"},
+    {because::key_hashes_differ, "各生产者的分区器对键的哈希方式不同"},
+    {because::producer_down, "运行结束时生产者没有在运行"},
+    {because::record_rejected, "消息被拒绝，应用已报警"},
+    {because::no_consumer, "运行结束时没有消费者在运行"},
+    {because::partition_unreadable, "运行结束时有分区无法读取"},
+    {because::stopped_early, "运行在结束之前被停止"},
+    {because::too_many_replicas_failed,
+     "至少 min.insync.replicas 个副本同时故障，且有副本丢失了数据"},
+    {because::producer_expired, "broker 已让生产者的状态过期（producer.id.expiration.ms）"},
+    {because::offsets_expired, "已提交的偏移量过期了（offsets.retention.minutes）"},
+    {because::database_wiped, "应用的磁盘被清空了"},
+    {because::inbox, "收件箱过滤掉重复消息"},
+    {because::outbox, "发件箱把数据库行和消息一起写入"},
     {because::single_path, "一个生产者、一个分区、一个线程"},
 };
+
+std::string failure_text(const Promise::Failure& failure, bool in_chinese) {
+    constexpr std::pair<std::string_view, std::string_view> verbs[] = {
+        {"crashed", "崩溃"},
+        {"lost power", "断电"},
+        {"was wiped", "磁盘被清空"},
+        {"lost a log directory", "日志目录故障"},
+        {"had corrupted data", "数据损坏"}};
+    const auto& [english, translated] = verbs[static_cast<std::size_t>(failure.kind)];
+    return fmt::format("{} {}", failure.node, in_chinese ? translated : english);
+}
 
 }  // namespace
 
 std::string in_words(const Promise& promise, std::string_view language) {
+    const bool in_chinese = language == "zh";
     const auto* known =
         std::ranges::find(chinese, promise.because, [](const auto& pair) { return pair.first; });
-    const bool translated = language == "zh" && known != std::end(chinese);
-    return translated ? std::string(known->second) : promise.because;
+    std::string text =
+        in_chinese && known != std::end(chinese) ? std::string(known->second) : promise.because;
+    std::string details = promise.subject;
+    for (const Promise::Failure& failure : promise.failures) {
+        const bool is_first = &failure == &promise.failures.front();
+        if (!details.empty() && is_first) details += in_chinese ? "：" : ": ";
+        if (!is_first) details += in_chinese ? "，" : ", ";
+        details += failure_text(failure, in_chinese);
+    }
+    if (details.empty()) return text;
+    return in_chinese ? fmt::format("{}（{}）", text, details)
+                      : fmt::format("{} ({})", text, details);
 }
 
 }  // namespace brokerscope::sim

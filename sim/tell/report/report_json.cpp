@@ -12,6 +12,26 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
+Json json_of(const CheckRow::Seen& seen) {
+    Json witness;
+    if (seen.records.size() == 1) witness["record"] = seen.records.front();
+    if (seen.records.size() > 1) witness["records"] = seen.records;
+    if (!seen.partition.empty()) witness["partition"] = seen.partition;
+    if (!seen.offsets.empty()) witness["offsets"] = seen.offsets;
+    if (seen.event) witness["event"] = *seen.event;
+    if (!seen.consumer.empty()) witness["consumer"] = seen.consumer;
+    return witness;
+}
+
+Json json_of(const CheckRow::Kind& kind) {
+    Json json;
+    json["count"] = kind.count;
+    json["allowed"] = !kind.promise.given;
+    if (!kind.promise.given) json["reason"] = in_words(kind.promise, "en");
+    json["first"] = json_of(kind.first);
+    return json;
+}
+
 Json json_of(const CheckRow& row) {
     Json json;
     json["name"] = row.name;
@@ -20,15 +40,24 @@ Json json_of(const CheckRow& row) {
     json["found"] = row.found;
     json["promised"] = row.promise.given;
     json["holds"] = row.holds;
+    json["status"] = to_string(row.status);
+    if (!row.reason.because.empty()) json["reason"] = in_words(row.reason, "en");
+    json["configured"] = row.configured.given;
     json["witnesses"] = Json::array();
-    for (const CheckRow::Seen& seen : row.witnesses) {
-        Json witness;
-        if (seen.records.size() == 1) witness["record"] = seen.records.front();
-        if (seen.records.size() > 1) witness["records"] = seen.records;
-        if (!seen.partition.empty()) witness["partition"] = seen.partition;
-        if (!seen.offsets.empty()) witness["offsets"] = seen.offsets;
-        if (seen.event) witness["event"] = *seen.event;
-        json["witnesses"].push_back(std::move(witness));
+    for (const CheckRow::Seen& seen : row.witnesses) json["witnesses"].push_back(json_of(seen));
+    for (const CheckRow::Kind& kind : row.kinds) json["violations"].push_back(json_of(kind));
+    return json;
+}
+
+Json json_of(const InvariantRow& row) {
+    Json json;
+    json["name"] = row.name;
+    json["broken"] = row.broken;
+    json["status"] = to_string(row.status);
+    if (row.status == Status::not_judged) json["reason"] = in_words(row.reason, "en");
+    if (row.first) {
+        json["event"] = row.first->event.value;
+        json["what"] = row.first->what;
     }
     return json;
 }
@@ -62,6 +91,7 @@ Json json_of(const ClientRow& row) {
         json["polled"] = counts.polled;
         json["processed"] = counts.processed;
     }
+    if (!row.stopped_by.empty()) json["stopped_by"] = row.stopped_by;
     return json;
 }
 
@@ -110,16 +140,8 @@ Json json_of(const Report& report) {
                                   {"there", row.there}});
     json["not_reached"] = report.not_reached;
     json["invariants"] = Json::array();
-    for (const InvariantRow& row : report.invariants) {
-        Json invariant;
-        invariant["name"] = row.name;
-        invariant["broken"] = row.broken;
-        if (row.first) {
-            invariant["event"] = row.first->event.value;
-            invariant["what"] = row.first->what;
-        }
-        json["invariants"].push_back(std::move(invariant));
-    }
+    for (const InvariantRow& row : report.invariants) json["invariants"].push_back(json_of(row));
+    if (!report.unreadable.empty()) json["unreadable_partitions"] = report.unreadable;
     if (report.outside)
         json["outside_contract"] = {{"event", report.outside->event},
                                     {"time_ns", report.outside->time_ns},

@@ -82,6 +82,7 @@ std::string_view in_chinese(RunVerdict verdict) {
         case RunVerdict::vacuous: return "无效：有故障什么也没影响到";
         case RunVerdict::invariant_broken: return "不变量被破坏";
         case RunVerdict::incomplete: return "未完成";
+        case RunVerdict::inconclusive: return "无法判定";
     }
     UNREACHABLE("a verdict without a word");
 }
@@ -134,6 +135,8 @@ void add_clients(const Report& report, const Speech& say, ReportPage& page) {
             page.add(say.fill("polled {}", "读取 {}", counts.polled));
             if (!row.is_real) page.add(say.fill(", processed {}", "，处理 {}", counts.processed));
         }
+        if (!row.stopped_by.empty())
+            page.add(say.fill("; stopped after {}", "；因 {} 停止", row.stopped_by), Tone::bad);
         page.line();
     }
 }
@@ -178,24 +181,43 @@ std::string witness_text(const CheckRow::Seen& seen, const Speech& say) {
     return text;
 }
 
+enum class Mark : std::uint8_t { ok, failed, not_judged };
+
+Mark mark_of(bool holds) { return holds ? Mark::ok : Mark::failed; }
+
 /// The line of a check, a count or a metric.
-void add_result(bool holds, std::string_view name, std::int64_t found, std::string_view wanted,
+void add_result(Mark mark, std::string_view name, std::int64_t found, std::string_view wanted,
                 ReportPage& page) {
+    constexpr std::string_view marks[] = {"ok ", "NO ", "?? "};
     page.add("  ");
-    page.add(holds ? "ok " : "NO ", holds ? Tone::good : Tone::bad);
+    page.add(marks[static_cast<std::size_t>(mark)], mark == Mark::ok ? Tone::good : Tone::bad);
     page.add(fmt::format(" {:<22} {:>4}   ", name, found));
     page.line(wanted, Tone::dim);
 }
 
+/// What a check's count is held against, and what that result is worth.
+std::string standard_of(const CheckRow& row, const Speech& say) {
+    const std::string reason = say.reason(row.reason);
+    const std::string expected =
+        row.expected ? say.fill("expected {}", "预期 {}", scenario::to_string(*row.expected)) : "";
+    const std::string before = row.expected ? expected + std::string(say("; ", "；")) : "";
+    if (row.status == Status::not_judged)
+        return before + say.fill("not judged, because {}", "无法判定，因为{}", reason);
+    if (row.found == 0 && row.holds && !row.reason.because.empty())
+        return before + say.fill("held in this run; not guaranteed, because {}",
+                                 "本次运行成立；但不保证，因为{}", reason);
+    if (row.expected && (row.holds || row.found == 0)) return expected;
+    if (!row.promise.given)
+        return before + say.fill("not guaranteed, because {}", "不保证，因为{}", reason);
+    if (!row.configured.given)
+        return before + std::string(say("nothing that happened in this run allows this",
+                                        "本次运行中没有任何事件允许这一结果"));
+    return before + say.fill("guaranteed: {}", "有保证：{}", say.reason(row.promise));
+}
+
 void add_check(const CheckRow& row, const Speech& say, ReportPage& page) {
-    std::string wanted;
-    if (row.expected)
-        wanted = say.fill("expected {}", "预期 {}", scenario::to_string(*row.expected));
-    else if (row.promise.given)
-        wanted = say.fill("guaranteed: {}", "有保证：{}", say.reason(row.promise));
-    else
-        wanted = say.fill("not guaranteed: {}", "不保证：{}", say.reason(row.promise));
-    add_result(row.holds, name_of(row), row.found, wanted, page);
+    add_result(row.status == Status::not_judged ? Mark::not_judged : mark_of(row.holds),
+               name_of(row), row.found, standard_of(row, say), page);
     if (row.found == 0) return;
     const std::size_t shown = std::min<std::size_t>(row.witnesses.size(), 3);
     for (std::size_t i = 0; i < shown; ++i)
@@ -203,24 +225,53 @@ void add_check(const CheckRow& row, const Speech& say, ReportPage& page) {
     const std::int64_t more = row.found - static_cast<std::int64_t>(shown);
     if (more > 0 && shown > 0)
         page.line(say.fill("        and {} more", "        还有 {} 处", more), Tone::dim);
+    std::int64_t allowed = 0;
+    for (const CheckRow::Kind& kind : row.kinds) allowed += kind.promise.given ? 0 : kind.count;
+    if (allowed > 0 && allowed < row.found)
+        page.line(say.fill("        allowed: {}; not allowed: {}", "        允许：{}；不允许：{}",
+                           allowed, row.found - allowed),
+                  Tone::dim);
 }
+
+/// Checks or invariants that were not judged, on one line for each reason.
+class UnjudgedList {
+public:
+    void add(std::string name, const Promise& reason) {
+        auto known = std::ranges::find(lines_, reason, &Line::first);
+        if (known == lines_.end()) known = lines_.insert(known, {reason, {}});
+        known->second.push_back(std::move(name));
+    }
+    void print(const Speech& say, ReportPage& page) const {
+        for (const auto& [reason, names] : lines_)
+            page.line(say.fill("  ??  {}: not judged, because {}", "  ??  {}：无法判定，因为{}",
+                               fmt::format("{}", fmt::join(names, ", ")), say.reason(reason)));
+    }
+
+private:
+    using Line = std::pair<Promise, std::vector<std::string>>;
+    std::vector<Line> lines_;
+};
 
 void add_checks(const Report& report, const Speech& say, bool verbose, ReportPage& page) {
     page.heading(say("checks", "检查"));
     std::int64_t quiet = 0;
+    UnjudgedList unjudged;
     for (const CheckRow& row : report.checks) {
         if (!row.is_asked) continue;
         if (verbose || row.expected || row.found != 0)
             add_check(row, say, page);
+        else if (row.status == Status::not_judged)
+            unjudged.add(row.name, row.reason);
         else
             ++quiet;
     }
+    unjudged.print(say, page);
     if (quiet > 0)
         page.line(say.fill("      {} more {} found nothing", "      另外 {} {}没有发现问题", quiet,
                            say(quiet == 1 ? "check" : "checks", "项检查")),
                   Tone::dim);
     for (const FigureRow& row : report.figures)
-        add_result(row.holds, name_of(row), row.found,
+        add_result(mark_of(row.holds), name_of(row), row.found,
                    say.fill("expected {}", "预期 {}", scenario::to_string(row.expected)), page);
     for (const std::string& kind : report.not_reached)
         page.line(say.fill("  NO  {} was expected but never happened",
@@ -230,17 +281,18 @@ void add_checks(const Report& report, const Speech& say, bool verbose, ReportPag
 
 void add_invariants(const Report& report, const Speech& say, ReportPage& page) {
     std::int64_t held = 0;
+    UnjudgedList unjudged;
     for (const InvariantRow& row : report.invariants) {
-        if (!row.first) {
-            ++held;
-            continue;
-        }
+        if (row.status == Status::not_judged) unjudged.add(row.name, row.reason);
+        if (row.status == Status::held && !row.first) ++held;
+        if (!row.first) continue;
         page.line(
             say.fill("  {} violated {}, first at #{}, {}: {}", "  {} 被破坏 {}，首次在 #{}，{}：{}",
                      row.name, say.times(row.broken), row.first->event.value,
                      seconds_text(row.first->time.ns), row.first->what),
             row.allowed ? Tone::plain : Tone::bad);
     }
+    unjudged.print(say, page);
     page.line(say.fill("      {} of {} invariants held at every event",
                        "      {} / {} 个不变量在每个事件上都成立", held, report.invariants.size()),
               Tone::dim);
@@ -270,6 +322,11 @@ void add_metrics(const Report& report, const Speech& say, ReportPage& page) {
 }
 
 void add_verdict(const Report& report, const Speech& say, ReportPage& page) {
+    if (!report.unreadable.empty()) {
+        page.line();
+        page.line(say.fill("Not readable at the end of the run: {}.", "运行结束时无法读取：{}。",
+                           fmt::format("{}", fmt::join(report.unreadable, ", "))));
+    }
     if (report.outside) {
         page.line();
         page.line(say.fill(
@@ -277,8 +334,8 @@ void add_verdict(const Report& report, const Speech& say, ReportPage& page) {
             "acknowledged data.",
             "从 {} 起（#{}）超出 Kafka 的保证范围：{} 的磁盘没有保住它确认过的数据。",
             seconds_text(report.outside->time_ns), report.outside->event, report.outside->node));
-        page.line(say("From that point, only the scenario's explicit expectations are checked.",
-                      "此后只判断场景自己写明的预期。"));
+        page.line(say("The guarantees still apply to everything that the damage did not reach.",
+                      "未受损坏影响的部分仍适用各项保证。"));
     }
     if (report.reached_duration) {
         page.line();
@@ -315,7 +372,10 @@ std::string to_line(const Report& report, std::string_view language) {
             reasons.push_back(
                 say.fill("{} violated {}", "{} 被破坏 {}", row.name, say.times(row.broken)));
     for (const CheckRow& row : report.checks)
-        if (!row.holds)
+        if (!row.holds && row.status == Status::not_judged)
+            reasons.push_back(say.fill("{} not judged, because {}", "{} 无法判定，因为{}",
+                                       name_of(row), say.reason(row.reason)));
+        else if (!row.holds)
             reasons.push_back(
                 say.fill("{} expected {}, found {}", "{} 预期 {}，实际 {}", name_of(row),
                          row.expected ? scenario::to_string(*row.expected) : "0", row.found));

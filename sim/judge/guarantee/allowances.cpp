@@ -1,0 +1,160 @@
+#include "sim/judge/guarantee/allowances.h"
+
+#include "sim/judge/guarantee/because.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace brokerscope::sim {
+
+namespace {
+
+bool is_about_consumers(Check check) {
+    return std::ranges::any_of(
+        std::array{Check::lost_delivery, Check::lost_effect, Check::dup_effect, Check::order_key,
+                   Check::order_global, Check::phantom, Check::unseen, Check::nonmonotonic_poll,
+                   Check::poll_skip, Check::commit_regress, Check::commit_ahead},
+        [&](Check one) { return one == check; });
+}
+
+}  // namespace
+
+Allowances::Allowances(const scenario::Scenario& scenario, const ClientHistory& history,
+                       const trace::NameTable& names, const Circumstances& circumstances,
+                       const RunEnding& ending)
+    : run_(scenario, history, names, circumstances, ending),
+      terms_(scenario, [this](const scenario::Client& client) {
+          return !client.dormant || client.is_real() ||
+                 run_.incidents.process_ends.contains(run_.name_of(client.id));
+      }) {
+    producers_.reserve(history.clients().size());
+    for (const ClientState& client : history.clients())
+        producers_.push_back(terms_.producer(names.text(client.name)));
+}
+
+std::optional<core::Offset> Allowances::Case::offset() const {
+    return witness.offsets.empty() ? std::nullopt : std::optional(witness.offsets.back());
+}
+
+const ProducerTerms* Allowances::producer_of(RecordSlot record) const {
+    return record ? producers_[record.client] : nullptr;
+}
+
+std::vector<trace::Name> Allowances::nodes_of(const GroupTerms& group) const {
+    std::vector<trace::Name> nodes;
+    nodes.reserve(group.members.size());
+    for (const scenario::Client* member : group.members) nodes.push_back(run_.name_of(member->id));
+    return nodes;
+}
+
+trace::Partition Allowances::name_of(PartitionIndex partition) const {
+    return run_.history.partitions()[partition];
+}
+
+Allowance Allowances::of(Check check, const std::string& scope, const Witness& witness) const {
+    const RecordSlot record = witness.records.empty() ? RecordSlot{} : witness.records.back();
+    Case one{.witness = witness,
+             .group = terms_.group(witness.consumer),
+             .record = record,
+             .producer = producer_of(record),
+             .partition = witness.partition};
+    if (one.partition == core::FlatMap::none && record) {
+        const RecordState& state = run_.history.state(record);
+        if (state.sends > 0 && !state.called && state.partition < run_.history.partitions().size())
+            one.partition = state.partition;
+    }
+    return decide(check, scope, one);
+}
+
+Allowance Allowances::decide(Check check, const std::string& scope, const Case& one) const {
+    switch (check) {
+        case Check::lost_silent:
+        case Check::dup_delivery: return {because::no_setting};
+        case Check::lost_unheard: return lost_unheard(one);
+        case Check::dup_effect: return dup_effect(one);
+        case Check::ghost_effect: return ghost_effect(scope, one);
+        default: break;
+    }
+    if (one.partition == core::FlatMap::none) return {};
+    const trace::Partition partition = name_of(one.partition);
+    switch (check) {
+        case Check::lost_acked: return lost_acked(one);
+        case Check::dup_log: return written_twice(one);
+        case Check::order_log: return written_late(one);
+        case Check::inconsistent_offset: return inconsistent_offset(one);
+        case Check::failed_but_visible: return {};
+        case Check::divergent:
+            if (!run_.incidents.damaged_replicas.contains(partition)) return {};
+            return {because::disk_broke_contract, run_.partition_name(partition)};
+        case Check::phantom:
+            if (run_.incidents.damaged_leaders.contains(partition))
+                return {because::disk_broke_contract, run_.partition_name(partition)};
+            return terms_.obstacle(check, "", Terms::Of::clients);
+        default: break;
+    }
+    if (one.group == nullptr) return {};
+    const GroupTerms& group = *one.group;
+    switch (check) {
+        case Check::lost_delivery: return skipped(group, one);
+        case Check::lost_effect: return lost_effect(group, one);
+        case Check::unseen: return unseen(group, one);
+        case Check::order_key:
+        case Check::order_global: return processed_late(check, group, one);
+        case Check::commit_regress: return commit_regress(group, one);
+        case Check::commit_ahead:
+            if (!group.stores_nothing.empty()) return {group.stores_nothing, group.name};
+            if (Allowance early = commits_unprocessed(group, one)) return early;
+            break;
+        default:  // nonmonotonic-poll and poll-skip
+            if (!group.polls_in_order.empty()) return {group.polls_in_order, group.name};
+    }
+    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    return run_.rewritten(partition, std::nullopt, one.witness.event);
+}
+
+/// Tries a hypothetical violation for each producer, partition and group that met in the run.
+Allowance Allowances::of_any(Check check, std::string_view scope) const {
+    if (Allowance obstacle = terms_.obstacle(check, scope, Terms::Of::clients)) return obstacle;
+    std::set<std::pair<PartitionIndex, ClientIndex>> routes;
+    for (const BatchState& batch : run_.history.batches())
+        routes.emplace(batch.partition, batch.client);
+    for (const auto& [partition, client] : routes) {
+        const std::string producer(run_.names.text(run_.history.clients()[client].name));
+        const Witness witness{.table = name_of(partition).topic};
+        Case one{.witness = witness,
+                 .record = {client, 0},
+                 .producer = producers_[client],
+                 .partition = partition,
+                 .is_hypothetical = true};
+        if (!is_about_consumers(check)) {
+            if (!scope.empty() && scope != producer &&
+                scope != run_.partition_name(name_of(partition)))
+                continue;
+            if (Allowance allowance = decide(check, producer, one)) return allowance;
+            continue;
+        }
+        for (const auto& [name, group] : terms_.groups()) {
+            if (!group.topics.contains(run_.topic_of(partition))) continue;
+            if (!scope.empty() && scope != name && !group.effects.contains(scope)) continue;
+            one.group = &group;
+            if (Allowance allowance = decide(check, name, one)) return allowance;
+        }
+    }
+    return {};
+}
+
+Allowance Allowances::by_configuration(Check check, std::string_view scope) const {
+    return terms_.obstacle(check, scope, Terms::Of::clients_and_topics);
+}
+
+Promise Allowances::promise(Check check, const Allowance& allowance) const {
+    if (!allowance) return {.given = true, .because = std::string(terms_.basis(check))};
+    Promise promise{.because = std::string(allowance.because), .subject = allowance.subject};
+    for (const Hit& hit : run_.hits_of(allowance.incident))
+        promise.failures.push_back(
+            {hit.kind, std::string(run_.names.text(hit.node)), hit.event.value});
+    return promise;
+}
+
+}  // namespace brokerscope::sim

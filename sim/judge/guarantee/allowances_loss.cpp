@@ -1,0 +1,176 @@
+// When a record may be lost, skipped or left unread. See allowances.h.
+
+#include "sim/judge/guarantee/allowances.h"
+#include "sim/judge/guarantee/because.h"
+
+#include <algorithm>
+#include <array>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// Did the consumer itself set its position past `offset`, by its reset policy or a seek?
+bool started_after(const RunRecord& run, const GroupTerms& group, PartitionIndex partition,
+                   core::Offset offset) {
+    const std::vector<ScopeState>& scopes = run.history.scopes();
+    const auto scope = std::ranges::find(scopes, run.name_of(group.name), &ScopeState::name);
+    if (scope == scopes.end()) return false;
+    const auto progress = scope->partitions.find(partition);
+    if (progress == scope->partitions.end()) return false;
+    const trace::Name committed = run.name_of("committed");
+    return std::ranges::any_of(progress->second.resets, [&](const PositionReset& reset) {
+        return reset.policy != committed && reset.from <= offset && offset < reset.to;
+    });
+}
+
+bool reads(const scenario::Client& client, std::string_view topic, std::int32_t partition) {
+    if (!client.consumer) return false;
+    const scenario::ConsumerSpec& consumer = *client.consumer;
+    return std::ranges::find(consumer.subscribe, topic) != consumer.subscribe.end() ||
+           std::ranges::any_of(consumer.assign, [&](const core::TopicPartition& one) {
+               return one.topic == topic && one.partition == partition;
+           });
+}
+
+}  // namespace
+
+Allowance Allowances::lost_acked(const Case& one) const {
+    if (one.producer != nullptr && !one.producer->durable.empty())
+        return {one.producer->durable, one.producer->name};
+    return run_.destroyed(one.record, one.partition);
+}
+
+Allowance Allowances::inconsistent_offset(const Case& one) const {
+    for (const RecordSlot record : one.witness.records)
+        if (const ProducerTerms* producer = producer_of(record))
+            if (!producer->durable.empty()) return {producer->durable, producer->name};
+    return run_.rewritten(name_of(one.partition), one.offset(), trace::no_event);
+}
+
+/// A record that its producer had not gotten into a log when the run ended.
+Allowance Allowances::unsent(trace::Name producer, const Case& one) const {
+    std::vector<trace::Partition> needed;
+    if (one.partition != core::FlatMap::none) {
+        if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+        needed.push_back(name_of(one.partition));
+    }
+    return run_.unfinished(std::array{producer}, needed);
+}
+
+Allowance Allowances::lost_unheard(const Case& one) const {
+    if (one.producer == nullptr) return {};
+    const ProducerTerms& producer = *one.producer;
+    if (!producer.handles_failures.empty()) return {producer.handles_failures, producer.name};
+    trace::EventId sent{0};
+    if (!one.is_hypothetical) {
+        const RecordState& state = run_.history.state(one.record);
+        // An application that has seen the failure, and does not resend, must have reported it.
+        if ((state.failed || state.unknown) && producer.resends_in_order.empty()) return {};
+        sent = state.sent;
+    }
+    const trace::Name node = run_.name_of(producer.name);
+    for (const ProcessEnd* end = run_.end_after(node, sent); end != nullptr;
+         end = one.is_hypothetical ? run_.end_after(node, end->event) : nullptr)
+        if (end->crashed) return {because::crash_loses_buffer, producer.name};
+    return unsent(node, one);
+}
+
+/// A record that the group's position passed without polling it.
+Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
+    const trace::Partition partition = name_of(one.partition);
+    if (one.witness.removed == Witness::Removed::by_retention)
+        return {because::deleted_before_read, run_.partition_name(partition)};
+    if (one.witness.removed == Witness::Removed::by_compaction)
+        return {because::tombstones_expire, std::string(run_.topic_of(one.partition))};
+    const std::optional<core::Offset> offset = one.offset();
+    // A real client's reset policy and seeks cannot be observed.
+    if (!group.polls_in_order.empty()) return {group.polls_in_order, group.name};
+    if (!group.starts_at_earliest.empty() &&
+        (!offset || started_after(run_, group, one.partition, *offset)))
+        return {group.starts_at_earliest, group.name};
+    if (Allowance reset = run_.offsets_reset(group, one.partition, true, trace::no_event))
+        return reset;
+    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    return run_.rewritten(partition, offset, trace::no_event);
+}
+
+Allowance Allowances::commits_unprocessed(const GroupTerms& group, const Case& one) const {
+    if (!group.commits_done.empty()) return {group.commits_done, group.name};
+    if (!group.commits_failing_on_close) return {};
+    // A consumer commits when it closes, so the end of its process comes after the commit.
+    const trace::EventId since =
+        one.record ? run_.history.state(one.record).sent : trace::EventId{0};
+    for (const trace::Name node : nodes_of(group))
+        for (const ProcessEnd* end = run_.end_after(node, since); end != nullptr;
+             end = run_.end_after(node, end->event))
+            if (!end->crashed) return {because::closes_with_unprocessed, group.name};
+    return {};
+}
+
+Allowance Allowances::lost_effect(const GroupTerms& group, const Case& one) const {
+    if (!group.processes) return {};
+    if (Allowance never_polled = skipped(group, one)) return never_polled;
+    if (Allowance early = commits_unprocessed(group, one)) return early;
+    if (!group.retries_failures.empty()) return {group.retries_failures, group.name};
+    // Records that are committed once they are stored exist only in the application's database.
+    if (group.stores_nothing.empty()) return {};
+    const std::vector<trace::Name> nodes = nodes_of(group);
+    if (Allowance lost = run_.database_lost(nodes, trace::no_event)) return lost;
+    for (const trace::Name node : nodes)
+        if (!run_.history.is_running(node)) return {group.stores_nothing, group.name};
+    return run_.unfinished(nodes, {});
+}
+
+Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
+    if (!group.polls_in_order.empty()) return {group.polls_in_order, group.name};
+    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    const trace::Partition partition = name_of(one.partition);
+    std::vector<trace::Name> clients = nodes_of(group);
+    bool has_reader = false;
+    for (std::size_t i = 0; i < clients.size(); ++i) {
+        if (run_.incidents.polled_late.contains(clients[i]))
+            return {because::poll_interval_exceeded, group.members[i]->id};
+        has_reader |= reads(*group.members[i], run_.topic_of(one.partition), partition.index) &&
+                      run_.history.is_running(clients[i]) && !run_.history.stopped_by(clients[i]);
+    }
+    if (!has_reader && !one.is_hypothetical) return {because::no_consumer, group.name};
+    std::vector<trace::Partition> needed{partition};
+    if (group.is_group) needed.push_back(run_.offsets_partition(group));
+    if (group.has_dead_letters) needed.clear();  // it may need any broker
+    if (Allowance unfinished = run_.unfinished(clients, needed)) return unfinished;
+    if (one.producer != nullptr &&
+        run_.incidents.busy_at_end.contains(run_.name_of(one.producer->name)))
+        return {because::still_busy_at_end, one.producer->name};
+    if (run_.incidents.damaged_leaders.contains(partition))
+        return run_.rewritten(partition, std::nullopt, trace::no_event);
+    const bool offsets_are_damaged =
+        group.is_group && (run_.incidents.damaged_controller ||
+                           run_.incidents.damaged_leaders.contains(run_.offsets_partition(group)));
+    return offsets_are_damaged ? run_.offsets_lost(group, one.partition, trace::no_event)
+                               : Allowance{};
+}
+
+Allowance Allowances::ghost_effect(const std::string& name, const Case& one) const {
+    const ProducerTerms* producer = terms_.producer(name);
+    if (producer == nullptr) return {};
+    const auto table = producer->dual_writes.find(run_.names.text(one.witness.table));
+    if (table == producer->dual_writes.end()) return {};
+    if (!table->second.empty()) return {table->second, name};
+    const trace::Name node = run_.name_of(name);
+    if (Allowance lost = run_.database_lost(std::array{node}, trace::no_event)) return lost;
+    // An outbox never sends a record without its row.
+    if (one.witness.partition != core::FlatMap::none) return {};
+    if (one.is_hypothetical) {
+        if (Allowance lost = lost_acked(one)) return lost;
+    } else if (one.record) {
+        const RecordState& state = run_.history.state(one.record);
+        if (state.acked != trace::no_event) return lost_acked(one);
+        if (state.failed && state.alarmed) return {because::record_rejected, name};
+    }
+    if (!run_.history.is_running(node) || run_.history.stopped_by(node))
+        return {because::producer_down, name};
+    return unsent(node, one);
+}
+
+}  // namespace brokerscope::sim

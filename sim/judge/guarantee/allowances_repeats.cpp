@@ -1,0 +1,181 @@
+// When a record may be duplicated or come out of order. See allowances.h.
+
+#include "sim/judge/guarantee/allowances.h"
+#include "sim/judge/guarantee/because.h"
+
+#include <algorithm>
+#include <array>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// Was the record read from another topic than it was sent to? Then it is a dead letter.
+bool is_dead_letter(const RunRecord& run, RecordSlot record, PartitionIndex partition) {
+    return record && run.topic_of(run.history.state(record).partition) != run.topic_of(partition);
+}
+
+}  // namespace
+
+Allowance Allowances::written_twice(const Case& one) const {
+    if (one.producer == nullptr) return {};
+    const ProducerTerms& producer = *one.producer;
+    const bool was_resent = one.record && run_.history.state(one.record).sends > 1;
+    if (was_resent && !producer.sends_once.empty()) return {producer.sends_once, producer.name};
+    if (one.partition == core::FlatMap::none) return {};
+    if (!producer.retries_once.empty()) return {producer.retries_once, producer.name};
+    // Why a real client bumps its epoch cannot be observed.
+    if (producer.is_real && run_.circumstances.with_new_epoch.contains(run_.name_of(producer.name)))
+        return {because::epoch_bump, producer.name};
+    using Kind = SequenceBreak::Kind;
+    constexpr std::array kinds{Kind::retry_forgotten, Kind::retry_renumbered,
+                               Kind::producer_expired};
+    if (Allowance broken = run_.sequence_broken(one.record, one.partition, kinds)) return broken;
+    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    // The producer's state is lost with its records.
+    return run_.destroyed(one.record, one.partition);
+}
+
+/// The group's position went back to records that it had committed.
+Allowance Allowances::moved_back(const GroupTerms& group, const Case& one) const {
+    const trace::EventId event = one.witness.event;
+    if (!group.follows_commits.empty()) return {group.follows_commits, group.name};
+    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    if (Allowance lost = run_.offsets_lost(group, one.partition, event)) return lost;
+    return run_.rewritten(name_of(one.partition), std::nullopt, event);
+}
+
+Allowance Allowances::inbox_failed(const GroupTerms& group, const Case& one) const {
+    if (Allowance lost = run_.database_lost(nodes_of(group), one.witness.event)) return lost;
+    if (!group.inbox_ttl || one.is_hypothetical) return {};
+    const bool clocks_are_wrong =
+        run_.has_fired(scenario::ClockSkew::word) || run_.has_fired(scenario::ClockDrift::word);
+    const core::Duration age = run_.time_between(one.witness.earlier_event, one.witness.event);
+    if (!clocks_are_wrong && age < *group.inbox_ttl) return {};
+    return {because::inbox_expires, group.name};
+}
+
+Allowance Allowances::dup_effect(const Case& one) const {
+    if (one.group == nullptr) return written_twice(one);  // a service was called twice
+    const GroupTerms& group = *one.group;
+    if (!group.processes) return {};
+    if (group.has_inbox) return inbox_failed(group, one);
+    const Witness& witness = one.witness;
+    const bool is_redelivery = one.is_hypothetical || (witness.earlier_partition == one.partition &&
+                                                       witness.offsets[0] == witness.offsets[1]);
+    if (one.is_hypothetical || !is_redelivery) {
+        if (is_dead_letter(run_, one.record, one.partition)) return {because::dead_letters};
+        Allowance duplicate = written_twice(one);
+        if (duplicate || !is_redelivery) return duplicate;
+    }
+    if (!group.commits_first.empty()) return {group.commits_first, group.name};
+    if (Allowance reset = run_.offsets_reset(group, one.partition, false, witness.event))
+        return reset;
+    if (Allowance back = moved_back(group, one)) return back;
+    return commit_regress(group, one);
+}
+
+Allowance Allowances::commit_regress(const GroupTerms& group, const Case& one) const {
+    if (!group.has_one_committer.empty()) return {group.has_one_committer, group.name};
+    for (const scenario::Client* member : group.members)
+        if (run_.incidents.commits_overtaken.contains(run_.name_of(member->id)))
+            return {because::commits_reordered, member->id};
+    if (run_.scenario.came.outside)
+        if (Allowance real = terms_.obstacle(Check::commit_regress, group.name, Terms::Of::clients))
+            return real;
+    return moved_back(group, one);
+}
+
+/// A record that is in the log after one that its producer sent later.
+Allowance Allowances::written_late(const Case& one) const {
+    if (one.producer == nullptr) return {};
+    const ProducerTerms& producer = *one.producer;
+    if (!producer.in_order.empty()) return {producer.in_order, producer.name};
+    if (one.record && run_.history.state(one.record).sends > 1 && !producer.sends_once.empty())
+        return {producer.sends_once, producer.name};
+    constexpr std::array kinds{SequenceBreak::Kind::first_batch_overtaken};
+    if (Allowance broken = run_.sequence_broken(one.record, one.partition, kinds)) return broken;
+    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    return run_.destroyed(one.record, one.partition);
+}
+
+/// Two records in different partitions.
+Allowance Allowances::spread_over_partitions(Check check, const GroupTerms& group,
+                                             const Case& one) const {
+    const trace::Partition early = name_of(one.witness.earlier_partition);
+    const trace::Partition late = name_of(one.partition);
+    const std::string topic(run_.topic_of(one.partition));
+    const bool by_key = check == Check::order_key;
+    if (early.topic != late.topic)
+        return {by_key ? because::keys_in_several_topics : because::several_topics, group.name};
+    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    if (!by_key) return {because::several_partitions, topic};
+    const ProducerTerms* other = producer_of(one.witness.records.front());
+    for (const ProducerTerms* producer : {one.producer, other})
+        if (producer != nullptr && !producer->keeps_keys_together.empty())
+            return {producer->keeps_keys_together, producer->name};
+    if (one.producer != nullptr && other != nullptr && one.producer->key_hash != other->key_hash)
+        return {because::key_hashes_differ, topic};
+    const scenario::Topic* declared = run_.scenario.topic(topic);
+    if (declared != nullptr && declared->grown > 0) return {because::partitions_added, topic};
+    return {};
+}
+
+/// Kafka orders two records only if one producer sent them, or if the first was written before the
+/// second was sent.
+Allowance Allowances::never_ordered(Check check, const Case& one) const {
+    const RecordSlot overtaker = one.witness.records.front();
+    const RecordState& early = run_.history.state(overtaker);
+    const RecordState& late = run_.history.state(one.record);
+    const std::string_view why =
+        check == Check::order_key ? because::order_across_producers : because::several_producers;
+    if (one.producer == nullptr) return {};
+    if (one.producer->is_real) return {one.producer->uses_send_order, one.producer->name};
+    if (overtaker.client != one.record.client) {
+        if (late.acked > early.sent) return {why};
+        const bool awaits_write = one.producer->durable != because::acks_zero;
+        return awaits_write ? Allowance{} : Allowance{because::acks_zero, one.producer->name};
+    }
+    if (std::pair(early.sent, overtaker) < std::pair(late.sent, one.record))
+        return {because::order_across_producers, one.producer->name};
+    const ProcessEnd* end = run_.end_after(run_.name_of(one.producer->name), late.sent);
+    const bool was_in_flight = end != nullptr && end->event < early.sent && late.acked > end->event;
+    const bool is_later_in_log = one.witness.offsets[0] < one.witness.offsets[1];
+    if (was_in_flight && is_later_in_log && late.sends == 1)
+        return {because::request_from_before_crash, one.producer->name};
+    return {};
+}
+
+/// A side effect that came after that of a later record: order-key and order-global.
+Allowance Allowances::processed_late(Check check, const GroupTerms& group, const Case& one) const {
+    if (!group.processes) return {};
+    const Witness& witness = one.witness;
+    if (one.is_hypothetical) {
+        if (Allowance late = written_late(one)) return late;
+        return group.follows_commits.empty() ? moved_back(group, one) : Allowance{};
+    }
+    if (is_dead_letter(run_, one.record, one.partition) ||
+        is_dead_letter(run_, witness.records.front(), witness.earlier_partition))
+        return {because::dead_letters};
+    if (witness.earlier_partition != one.partition)
+        return spread_over_partitions(check, group, one);
+    if (Allowance unordered = never_ordered(check, one)) return unordered;
+    if (witness.offsets[0] < witness.offsets[1]) {  // the log has them in this order
+        if (Allowance late = written_late(one)) return late;
+        // The consumer may have missed an earlier duplicate.
+        const bool has_duplicate = run_.writes_of(one.record, one.partition).size() > 1;
+        return has_duplicate ? written_twice(one) : Allowance{};
+    }
+    const Obstacle workers =
+        check == Check::order_key ? group.keeps_key_order : group.keeps_total_order;
+    if (!workers.empty()) return {workers, group.name};
+    // The group passed the record without processing it, and then went back.
+    Allowance back = run_.offsets_reset(group, one.partition, false, witness.event);
+    if (!back) back = commit_regress(group, one);
+    if (!back && !group.is_group) back = {because::no_group, group.name};
+    if (back && lost_effect(group, one)) return back;
+    // It resumed at an older committed offset than where it had started.
+    return skipped(group, one);
+}
+
+}  // namespace brokerscope::sim

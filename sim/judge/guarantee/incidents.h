@@ -1,0 +1,107 @@
+#pragma once
+// What happened in a run that Kafka's guarantees do not cover. Each incident names the partition,
+// node or producer that it hit, so that it allows no violation elsewhere.
+
+#include "core/trace/events.h"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace brokerscope::sim {
+
+namespace trace = core::trace;
+
+/// A failure of one node.
+struct Hit {
+    enum class Kind : std::uint8_t { crash, power_loss, wipe, disk_failure, corruption };
+    Kind kind = Kind::crash;
+    trace::Name node;
+    trace::EventId event = trace::no_event;
+};
+
+/// A batch that a leader appended.
+struct LeaderWrite {
+    trace::Partition partition;
+    core::Offset base_offset;
+    std::int32_t count = 0;
+    core::LeaderEpoch epoch;
+    trace::ContentHash content;
+    core::ProducerId producer_id;
+    trace::EventId event = trace::no_event;
+};
+
+/// A replica that could lack committed records became the leader, or no replica has them anymore.
+/// Records that earlier leaders wrote at `from` or later may be gone.
+struct LogLoss {
+    enum class Cause : std::uint8_t {
+        unclean_election,  ///< allowed by the configuration, or forced by a fault
+        too_many_failures,
+        defect,  ///< an invariant was violated
+    };
+    trace::Partition partition;
+    Cause cause = Cause::defect;
+    core::Offset from;
+    core::LeaderEpoch epoch;  ///< of the new leader
+    trace::EventId event = trace::no_event;
+    /// False: the new leader had all committed records, but its predecessor could still acknowledge
+    /// more.
+    bool lost_records = true;
+    std::vector<Hit> hits;  ///< on its replicas, since each was last in sync
+};
+
+/// Something that defeats the sequence numbers of an idempotent producer in one partition.
+struct SequenceBreak {
+    enum class Kind : std::uint8_t {
+        first_batch_overtaken,
+        retry_forgotten,
+        retry_renumbered,
+        producer_expired,
+    };
+    Kind kind = Kind::first_batch_overtaken;
+    core::ProducerId producer_id = core::no_producer_id;  ///< none: any producer
+    trace::EventId event = trace::no_event;
+};
+
+/// A file that reads differently from what its disk acknowledged, from `hit.event` on.
+struct DamagedFile {
+    trace::Name file;
+    Hit hit;
+};
+
+struct ProcessEnd {
+    trace::EventId event = trace::no_event;
+    bool crashed = false;
+};
+
+struct Incidents {
+    std::vector<LeaderWrite> writes;
+    std::vector<LogLoss> losses;
+    std::map<trace::Partition, std::vector<SequenceBreak>> sequence_breaks;
+
+    std::vector<DamagedFile> damaged_files;
+    std::map<trace::Partition, Hit> damaged_replicas;  ///< the first of each partition
+    /// Partitions whose damaged replica has been the leader, so that clients and followers read it.
+    std::map<trace::Partition, Hit> damaged_leaders;
+    std::optional<Hit> damaged_controller;
+    std::map<trace::Name, trace::EventId> wiped;
+
+    /// For each node that has started: how its processes ended, in order.
+    std::map<trace::Name, std::vector<ProcessEnd>> process_ends;
+    std::set<trace::Name> polled_late;        ///< exceeded max.poll.interval.ms, and continued
+    std::set<trace::Name> commits_overtaken;  ///< their commits arrived out of order
+    std::set<trace::Name> busy_at_end;        ///< when the time to settle ran out
+    /// By group and partition: when its committed offset first expired.
+    std::map<std::pair<trace::Name, trace::Partition>, trace::EventId> offsets_expired;
+    /// By action and target, as in `fault.fired`: when such a fault first fired.
+    std::map<std::pair<trace::Name, trace::Name>, trace::EventId> faults_fired;
+
+    /// Side effects and their times, at most one for each `effect_time_step`.
+    std::vector<std::pair<trace::EventId, core::Instant>> effect_times;
+    static constexpr core::Duration effect_time_step = core::milliseconds(10);
+};
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,308 @@
+#include "sim/judge/guarantee/run_record.h"
+
+#include "core/protocol/coordinator_partition.h"
+#include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/promises.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace brokerscope::sim {
+
+namespace {
+
+std::string_view reason_for(SequenceBreak::Kind kind) {
+    switch (kind) {
+        case SequenceBreak::Kind::first_batch_overtaken: return because::first_batch_overtaken;
+        case SequenceBreak::Kind::retry_forgotten: return because::only_last_batch_known;
+        case SequenceBreak::Kind::retry_renumbered: return because::epoch_bump;
+        case SequenceBreak::Kind::producer_expired: break;
+    }
+    return because::producer_expired;
+}
+
+bool lacks_replication_fix(core::Fixes fixes) {
+    using core::Fix;
+    return std::ranges::any_of(
+        std::array{Fix::kafka_3968, Fix::kafka_15583, Fix::kip_841, Fix::kip_903, Fix::kip_966},
+        [&](Fix fix) { return !fixes.has(fix); });
+}
+
+}  // namespace
+
+RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory& run_history,
+                     const trace::NameTable& run_names, const Circumstances& run_circumstances,
+                     const RunEnding& run_ending)
+    : scenario(run_scenario),
+      history(run_history),
+      names(run_names),
+      circumstances(run_circumstances),
+      incidents(run_circumstances.incidents),
+      ending(run_ending),
+      losses_(incidents.losses) {
+    losses_.insert(losses_.end(), ending.losses.begin(), ending.losses.end());
+    // A defect allows nothing, unless the scenario asked for it.
+    const bool expects_defects = lacks_replication_fix(scenario.cluster.fixes);
+    for (std::size_t i = 0; i < losses_.size(); ++i)
+        if (losses_[i].cause != LogLoss::Cause::defect || expects_defects)
+            losses_of_[losses_[i].partition].push_back(i);
+    for (const scenario::Broker& broker : scenario.cluster.brokers)
+        servers_.insert(name_of(broker.id));
+    for (const scenario::Controller& controller : scenario.cluster.controllers)
+        servers_.insert(name_of(controller.id));
+    for (const scenario::Service& service : scenario.services) servers_.insert(name_of(service.id));
+    for (PartitionIndex partition = 0; partition < history.partitions().size(); ++partition)
+        if (history.is_deleted(partition)) deleted_.insert(history.partitions()[partition]);
+}
+
+std::string RunRecord::partition_name(trace::Partition partition) const {
+    return fmt::format("{}/{}", names.text(partition.topic), partition.index);
+}
+
+std::string_view RunRecord::topic_of(PartitionIndex partition) const {
+    return names.text(history.partitions()[partition].topic);
+}
+
+trace::Name RunRecord::name_of(std::string_view text) const {
+    const trace::Name* name = names.find(text);
+    return name == nullptr ? trace::Name{} : *name;
+}
+
+trace::Partition RunRecord::offsets_partition(const GroupTerms& group) const {
+    const auto count = static_cast<std::int32_t>(
+        number_or(scenario.cluster.config, "offsets.topic.num.partitions", 50));
+    return {name_of(core::offsets_topic), core::coordinator_partition(group.name, count)};
+}
+
+// An incident's number is its index in `losses_`, or that of a damaged file after those.
+std::vector<Hit> RunRecord::hits_of(std::int32_t incident) const {
+    if (incident < 0) return {};
+    const auto index = static_cast<std::size_t>(incident);
+    if (index < losses_.size()) return losses_[index].hits;
+    return {incidents.damaged_files[index - losses_.size()].hit};
+}
+
+Allowance RunRecord::allowance_for(std::size_t index) const {
+    const LogLoss& loss = losses_[index];
+    std::string_view why = because::too_many_replicas_failed;
+    if (loss.cause == LogLoss::Cause::defect) why = because::without_replication_fix;
+    if (loss.cause == LogLoss::Cause::unclean_election)
+        why = topic_setting(scenario, names.text(loss.partition.topic),
+                            "unclean.leader.election.enable", "false") == "true"
+                  ? because::unclean_election_enabled
+                  : because::unclean_election;
+    return {why, partition_name(loss.partition), static_cast<std::int32_t>(index)};
+}
+
+Allowance RunRecord::corrupted(const Hit& hit, std::string subject) const {
+    const auto file = std::ranges::find(incidents.damaged_files, hit.event,
+                                        [](const DamagedFile& one) { return one.hit.event; });
+    const auto index = std::ssize(losses_) + (file - incidents.damaged_files.begin());
+    return {because::disk_broke_contract, std::move(subject),
+            file == incidents.damaged_files.end() ? -1 : static_cast<std::int32_t>(index)};
+}
+
+Allowance RunRecord::corrupted(trace::Partition partition, trace::EventId event) const {
+    const auto damaged = incidents.damaged_leaders.find(partition);
+    if (damaged != incidents.damaged_leaders.end() && damaged->second.event < event)
+        return corrupted(damaged->second, partition_name(partition));
+    const std::optional<Hit>& controller = incidents.damaged_controller;
+    if (controller && controller->event < event) return corrupted(*controller, "");
+    return {};
+}
+
+const RunRecord::WriteIndex& RunRecord::index_of(PartitionIndex partition) const {
+    const auto [entry, is_new] = writes_.try_emplace(partition);
+    WriteIndex& index = entry->second;
+    if (!is_new) return index;
+    if (writes_by_name_.empty())
+        for (const LeaderWrite& write : incidents.writes)
+            writes_by_name_[write.partition].push_back(&write);
+    for (const LeaderWrite* write : writes_by_name_[history.partitions()[partition]]) {
+        const auto batch = history.batch_at(partition, write->base_offset, write->content);
+        if (!batch) continue;
+        const BatchState& state = history.batches()[*batch];
+        for (const RecordRun& run : state.records.runs()) {
+            index.runs.push_back(
+                {{state.client, run.first}, run.count, {write->base_offset + run.index, write}});
+            index.longest = std::max(index.longest, run.count);
+        }
+    }
+    std::ranges::stable_sort(index.runs, {}, &WrittenRun::first);
+    return index;
+}
+
+std::vector<RunRecord::Write> RunRecord::writes_of(RecordSlot record,
+                                                   PartitionIndex partition) const {
+    const WriteIndex& index = index_of(partition);
+    std::vector<Write> found;
+    const RecordSlot lowest{record.client, record.n - index.longest + 1};
+    for (auto run = std::ranges::lower_bound(index.runs, lowest, {}, &WrittenRun::first);
+         run != index.runs.end() && run->first <= record; ++run)
+        if (record.n < run->first.n + run->count)
+            found.push_back({run->write.offset + (record.n - run->first.n), run->write.batch});
+    std::ranges::sort(found, {}, [](const Write& write) { return write.batch->event; });
+    return found;
+}
+
+Allowance RunRecord::destroyed(RecordSlot record, PartitionIndex partition) const {
+    const trace::Partition name = history.partitions()[partition];
+    if (!record) return rewritten(name, std::nullopt, trace::no_event);
+    const std::vector<Write> writes = writes_of(record, partition);
+    if (writes.empty()) return {};
+    if (const auto losses = losses_of_.find(name); losses != losses_of_.end())
+        for (const std::size_t index : losses->second) {
+            const LogLoss& loss = losses_[index];
+            const auto is_hit = [&](const Write& write) {
+                return write.offset >= loss.from &&
+                       (write.batch->event < loss.event || write.batch->epoch < loss.epoch);
+            };
+            if (std::ranges::any_of(writes, is_hit)) return allowance_for(index);
+        }
+    return corrupted(name, trace::no_event);
+}
+
+Allowance RunRecord::rewritten(trace::Partition partition, std::optional<core::Offset> offset,
+                               trace::EventId event) const {
+    if (const auto losses = losses_of_.find(partition); losses != losses_of_.end())
+        for (const std::size_t index : losses->second) {
+            const LogLoss& loss = losses_[index];
+            const bool is_probe = !offset && event == trace::no_event;
+            if (is_probe ? loss.lost_records
+                         : loss.event < event && offset.value_or(loss.from) >= loss.from)
+                return allowance_for(index);
+        }
+    return corrupted(partition, event);
+}
+
+Allowance RunRecord::offsets_lost(const GroupTerms& group, PartitionIndex partition,
+                                  trace::EventId event) const {
+    if (!group.is_group) return {};
+    const auto expired =
+        incidents.offsets_expired.find({name_of(group.name), history.partitions()[partition]});
+    if (expired != incidents.offsets_expired.end() && expired->second < event)
+        return {because::offsets_expired, group.name};
+    return rewritten(offsets_partition(group), std::nullopt, event);
+}
+
+Allowance RunRecord::offsets_reset(const GroupTerms& group, PartitionIndex partition, bool forward,
+                                   trace::EventId event) const {
+    using To = scenario::ResetOffsets::To;
+    const trace::Name action = name_of(scenario::ResetOffsets::word);
+    if (action == trace::Name{}) return {};
+    const std::string_view topic = topic_of(partition);
+    const auto fired =
+        incidents.faults_fired.find({action, name_of(fmt::format("{}, {}", group.name, topic))});
+    if (fired == incidents.faults_fired.end() || fired->second > event) return {};
+    const auto moves_that_way = [&](const scenario::Action& one) {
+        const auto* reset = std::get_if<scenario::ResetOffsets>(&one.what);
+        return reset != nullptr && reset->group == group.name && reset->topic == topic &&
+               reset->to != (forward ? To::earliest : To::latest);
+    };
+    for (const scenario::Fault& fault : scenario.faults)
+        if (may_be(fault.action, moves_that_way))
+            return {forward ? because::offsets_reset_forward : because::offsets_reset_back,
+                    group.name};
+    return {};
+}
+
+Allowance RunRecord::deleted(PartitionIndex partition) const {
+    // A topic that comes back may have more partitions than before.
+    const trace::Name topic = history.partitions()[partition].topic;
+    const auto first = deleted_.lower_bound({topic, 0});
+    const bool was_deleted =
+        (first != deleted_.end() && first->topic == topic) ||
+        incidents.faults_fired.contains({name_of(scenario::DeleteTopic::word), topic});
+    if (!was_deleted) return {};
+    return {because::topic_deleted, std::string(names.text(topic))};
+}
+
+Allowance RunRecord::sequence_broken(RecordSlot record, PartitionIndex partition,
+                                     std::span<const SequenceBreak::Kind> kinds) const {
+    const trace::Partition name = history.partitions()[partition];
+    const auto breaks = incidents.sequence_breaks.find(name);
+    if (breaks == incidents.sequence_breaks.end()) return {};
+    const std::vector<Write> writes = record ? writes_of(record, partition) : std::vector<Write>{};
+    for (const SequenceBreak& broken : breaks->second) {
+        if (std::ranges::find(kinds, broken.kind) == kinds.end()) continue;
+        const auto is_of_producer = [&](const Write& write) {
+            return broken.producer_id == core::no_producer_id ||
+                   broken.producer_id == write.batch->producer_id;
+        };
+        // Idle producers expire all the time, so that alone voids nothing for the whole run.
+        const bool applies = record ? std::ranges::any_of(writes, is_of_producer) &&
+                                          history.state(record).sent < broken.event &&
+                                          broken.event <= writes.back().batch->event
+                                    : broken.kind != SequenceBreak::Kind::producer_expired;
+        if (applies) return {reason_for(broken.kind), partition_name(name)};
+    }
+    return {};
+}
+
+Allowance RunRecord::database_lost(std::span<const trace::Name> nodes, trace::EventId event) const {
+    for (const trace::Name node : nodes) {
+        for (const DamagedFile& file : incidents.damaged_files)
+            if (file.hit.node == node && file.hit.event < event)
+                return corrupted(file.hit, std::string(names.text(node)));
+        const auto wiped = incidents.wiped.find(node);
+        if (wiped != incidents.wiped.end() && wiped->second < event)
+            return {because::database_wiped, std::string(names.text(node))};
+    }
+    return {};
+}
+
+Allowance RunRecord::unfinished(std::span<const trace::Name> clients,
+                                std::span<const trace::Partition> needed) const {
+    const auto endless = [&](trace::Name node) {
+        return Allowance{because::endless_fault, std::string(names.text(node))};
+    };
+    if (!ending.settled) return {because::ends_unsettled};
+    const Impairments& active = ending.impairments;
+    const auto is_involved = [&](trace::Name node) {
+        return is_server(node) || std::ranges::find(clients, node) != clients.end();
+    };
+    for (const trace::Name node : active.degraded)
+        if (is_involved(node)) return endless(node);
+    for (const auto& [from, to] : active.links)
+        if (is_involved(from) && is_involved(to)) return endless(is_server(to) ? from : to);
+    // The cluster works around a broker that is down, as long as it has enough replicas.
+    const bool is_available = !needed.empty() && std::ranges::all_of(needed, [&](auto partition) {
+        return ending.writable.contains(partition);
+    });
+    const trace::Name controller = name_of(scenario.cluster.controllers.front().id);
+    for (const trace::Name node : active.down)
+        if (node == controller || (is_server(node) && !is_available)) return endless(node);
+    for (const DamagedFile& file : incidents.damaged_files)
+        if (is_server(file.hit.node) && !is_available) return corrupted(file.hit, "");
+    for (const trace::Name client : clients)
+        if (incidents.busy_at_end.contains(client))
+            return {because::still_busy_at_end, std::string(names.text(client))};
+    return {};
+}
+
+const ProcessEnd* RunRecord::end_after(trace::Name node, trace::EventId event) const {
+    const auto ends = incidents.process_ends.find(node);
+    if (ends == incidents.process_ends.end()) return nullptr;
+    const auto next = std::ranges::upper_bound(ends->second, event, {}, &ProcessEnd::event);
+    return next == ends->second.end() ? nullptr : &*next;
+}
+
+core::Duration RunRecord::time_between(trace::EventId earlier, trace::EventId later) const {
+    const auto time_of = [&](trace::EventId event) {
+        const auto next = std::ranges::upper_bound(incidents.effect_times, event, {},
+                                                   [](const auto& entry) { return entry.first; });
+        return next == incidents.effect_times.begin() ? core::Instant{0} : std::prev(next)->second;
+    };
+    return time_of(later) - time_of(earlier) + Incidents::effect_time_step;
+}
+
+bool RunRecord::has_fired(std::string_view action) const {
+    const trace::Name name = name_of(action);
+    const auto first = incidents.faults_fired.lower_bound({name, trace::Name{}});
+    return first != incidents.faults_fired.end() && first->first.first == name;
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,119 @@
+#pragma once
+// Answers about one run that the allowances need: where a record was written, what hit that
+// partition, what a group's position jumped over, and what was still broken at the end.
+//
+// A record with the number 0 stands for "any record of this client". An answer about it is yes if
+// it could be yes for some record.
+
+#include "sim/events/impairments.h"
+#include "sim/judge/check/checks.h"
+#include "sim/judge/guarantee/circumstances.h"
+#include "sim/judge/guarantee/terms.h"
+
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <vector>
+
+namespace brokerscope::sim {
+
+/// The state of the cluster when the final audit started.
+struct RunEnding {
+    bool settled = true;  ///< false: the scenario gave the run no time to settle
+    Impairments impairments;
+    /// Partitions with a running leader and at least min.insync.replicas in sync.
+    std::set<trace::Partition> writable;
+    /// Partitions without a leader whose replicas have lost data.
+    std::vector<LogLoss> losses;
+};
+
+class RunRecord {
+public:
+    /// All arguments must outlive it.
+    RunRecord(const scenario::Scenario& scenario, const ClientHistory& history,
+              const trace::NameTable& names, const Circumstances& circumstances,
+              const RunEnding& ending);
+
+    const scenario::Scenario& scenario;
+    const ClientHistory& history;
+    const trace::NameTable& names;
+    const Circumstances& circumstances;
+    const Incidents& incidents;
+    const RunEnding& ending;
+
+    std::string partition_name(trace::Partition partition) const;
+    std::string_view topic_of(PartitionIndex partition) const;
+    /// The empty name if the run never mentioned this one.
+    trace::Name name_of(std::string_view text) const;
+    /// The partition of __consumer_offsets that stores the group's offsets.
+    trace::Partition offsets_partition(const GroupTerms& group) const;
+    /// The failures behind `Allowance::incident`.
+    std::vector<Hit> hits_of(std::int32_t incident) const;
+
+    struct Write {
+        core::Offset offset;
+        const LeaderWrite* batch = nullptr;
+    };
+    /// Every time that a leader of this partition appended the record, in order.
+    std::vector<Write> writes_of(RecordSlot record, PartitionIndex partition) const;
+
+    // Each of these gives the reason if what it describes happened, and otherwise nothing.
+
+    /// The record was written to the partition, and then lost with its replicas or corrupted.
+    Allowance destroyed(RecordSlot record, PartitionIndex partition) const;
+    /// Before `event`, the partition lost committed records at or below `offset`, or a corrupted
+    /// replica led it. Without an offset, any loss counts.
+    Allowance rewritten(trace::Partition partition, std::optional<core::Offset> offset,
+                        trace::EventId event) const;
+    /// Before `event`, the group's committed offset for the partition was lost or expired.
+    Allowance offsets_lost(const GroupTerms& group, PartitionIndex partition,
+                           trace::EventId event) const;
+    /// Before `event`, a fault reset the group's offsets for the partition's topic.
+    Allowance offsets_reset(const GroupTerms& group, PartitionIndex partition, bool forward,
+                            trace::EventId event) const;
+    /// The partition's topic was deleted at some time.
+    Allowance deleted(PartitionIndex partition) const;
+    /// While the record was in flight, its producer's sequence numbers stopped working.
+    Allowance sequence_broken(RecordSlot record, PartitionIndex partition,
+                              std::span<const SequenceBreak::Kind> kinds) const;
+    /// The disk of one of these applications was corrupted or wiped before `event`.
+    Allowance database_lost(std::span<const trace::Name> nodes, trace::EventId event) const;
+    /// These clients could not finish before the run ended. They need the partitions in `needed`.
+    Allowance unfinished(std::span<const trace::Name> clients,
+                         std::span<const trace::Partition> needed) const;
+
+    /// The first end of one of the node's processes after `event`, or null.
+    const ProcessEnd* end_after(trace::Name node, trace::EventId event) const;
+    /// An upper bound of the time between two side effects.
+    core::Duration time_between(trace::EventId earlier, trace::EventId later) const;
+    /// Has a fault with this action fired?
+    bool has_fired(std::string_view action) const;
+
+private:
+    /// Consecutive records of one client in one batch.
+    struct WrittenRun {
+        RecordSlot first;
+        std::int32_t count = 0;
+        Write write;  ///< of the first
+    };
+    struct WriteIndex {
+        std::vector<WrittenRun> runs;  ///< by first record
+        std::int32_t longest = 0;
+    };
+    const WriteIndex& index_of(PartitionIndex partition) const;
+    Allowance allowance_for(std::size_t loss) const;
+    Allowance corrupted(trace::Partition partition, trace::EventId event) const;
+    Allowance corrupted(const Hit& hit, std::string subject) const;
+    bool is_server(trace::Name node) const { return servers_.contains(node); }
+
+    std::vector<LogLoss> losses_;
+    std::map<trace::Partition, std::vector<std::size_t>> losses_of_;
+    std::set<trace::Name> servers_;
+    std::set<trace::Partition> deleted_;
+    /// Built on demand: most runs have no violation.
+    mutable std::map<PartitionIndex, WriteIndex> writes_;
+    mutable std::map<trace::Partition, std::vector<const LeaderWrite*>> writes_by_name_;
+};
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,15 @@
+#pragma once
+// Compares what the checks found with what the scenario expects and what Kafka guarantees.
+
+#include "sim/judge/verdict/report.h"
+
+#include <vector>
+
+namespace brokerscope::sim {
+
+/// For each check, in order: a row for each scope that the scenario names, or else one for the
+/// whole run. A guarantee that is violated in a scope that the scenario does not name gets a row
+/// too.
+std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts);
+
+}  // namespace brokerscope::sim
