@@ -1,7 +1,7 @@
 # One line a folder of tests, as in sim/.
 foreach(room scenario events
         world/kernel world/network world/disk world/database world/node world/fault world/app
-        judge/trace judge/view judge/check
+        judge/trace judge/view judge/check judge/cause
         tell/scene tell/export
         session serve search lesson bench)
     add_subdirectory(${room})

@@ -25,7 +25,7 @@ struct Harm {
         not_judged,    ///< the check; 1
         figure,        ///< the count or metric; its distance from `expected`
         not_reached,   ///< the event type that `reaches` expects; 1
-        stopped,       ///< the error (may be empty); applications that stopped themselves
+        stopped,       ///< the error; applications that stopped themselves
         failed_sends,  ///< `failed`; records whose send failed or has an unknown outcome
         stall,         ///< `stall`; nanoseconds
     };

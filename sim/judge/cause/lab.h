@@ -37,7 +37,7 @@ struct Reruns {
 
 class Lab {
 public:
-    static constexpr std::uint64_t default_budget = 1'200'000;
+    static constexpr std::uint64_t default_budget = 1'000'000;
 
     /// Both outlive the lab. `original` is the outcome of the run that `reruns` repeats.
     Lab(const Reruns& reruns, const Outcome& original, std::uint64_t budget = default_budget);
@@ -49,12 +49,14 @@ public:
     /// Whether the unchanged scenario still has `harm`. If not, no experiment means anything.
     bool reproduces(const Harm& harm);
     /// One result per scenario, valid as long as the lab; null if the budget did not cover it. A
-    /// scenario that has run before costs nothing.
-    std::vector<const Rerun*> run(const std::vector<scenario::Scenario>& scenarios);
-    const Rerun* run(const scenario::Scenario& scenario);
+    /// scenario that has run before costs nothing. Enough is left for `spare` more reruns.
+    std::vector<const Rerun*> run(const std::vector<scenario::Scenario>& scenarios,
+                                  std::size_t spare = 0);
+    const Rerun* run(const scenario::Scenario& scenario, std::size_t spare = 0);
 
     /// Whether the budget covers `count` more reruns of the usual cost.
     bool can_afford(std::size_t count = 1) const;
+    bool is_half_spent() const { return work_ >= budget_ / 2; }
     std::size_t reruns() const { return done_.size(); }
     std::uint64_t work() const { return work_; }
     bool was_interrupted() const { return interrupted_; }
@@ -66,6 +68,8 @@ private:
     };
     const Rerun* find(const scenario::Scenario& scenario) const;
     std::uint64_t usual_work() const;
+    std::uint64_t work_left() const;
+    void run_together(const std::vector<const scenario::Scenario*>& scenarios);
 
     const Reruns& reruns_;
     const Outcome& original_;

@@ -51,8 +51,8 @@ struct Attempt {
 };
 
 struct Preventions {
-    /// The attempts that prevent the harm, best first: without side effects, guaranteed, few
-    /// settings, cheap. None contains a better one.
+    /// The attempts that prevent the harm, best first: no new loss, guaranteed, single, few side
+    /// effects, cheap. The second may be the first plus a change that removes a side effect.
     std::vector<Attempt> fixes;
     std::vector<Attempt> others;  ///< all other results, in the order of `Result`
     std::vector<Change> untried;  ///< candidates that the budget did not cover

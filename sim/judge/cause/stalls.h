@@ -76,12 +76,14 @@ struct Wait {
         slow_node,         ///< `fault` stalls or slows this node's disk or CPU
         throttled,         ///< this broker throttles `who` for exceeding a quota
         retries,           ///< `who` retries a batch for this partition; `value` is the error
+        response,          ///< this broker has not responded to a `request` (request.timeout.ms)
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits
     std::string whom;
-    std::string partition;  ///< may be empty
-    std::optional<std::int64_t> offset;
+    std::string partition;               ///< may be empty
+    std::optional<std::int64_t> offset;  ///< none if the wait spans several records
+    std::string request;                 ///< the API, such as `Produce`
     core::Instant from, to;              ///< within the stall
     std::vector<trace::EventId> events;  ///< that show it, such as the crash
     std::optional<std::int32_t> fault;   ///< that directly caused it

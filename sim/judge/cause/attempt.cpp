@@ -1,0 +1,162 @@
+#include "sim/judge/cause/attempt.h"
+
+#include "sim/judge/cause/draft.h"
+#include "sim/judge/guarantee/promises.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::cause {
+
+namespace {
+
+/// The needed faults that had an effect in the original run, and have none in the rerun.
+std::vector<std::int32_t> missed_faults(const Change& change, const NeededFaults& needed,
+                                        const Report& before, const Report& after) {
+    std::vector<std::int32_t> missed;
+    for (const std::int32_t fault : needed.sufficient) {
+        const auto was = std::ranges::find(before.faults, fault, &FaultRow::fault);
+        if (was == before.faults.end() || was->vacuous()) continue;
+        // A variant may have its own list of faults.
+        const bool still_acts = std::ranges::any_of(after.faults, [&](const FaultRow& row) {
+            return (row.fault == fault || change.variant) && row.action == was->action &&
+                   !row.vacuous();
+        });
+        if (!still_acts) missed.push_back(fault);
+    }
+    return missed;
+}
+
+/// The verdict asks whether a check is guaranteed for all clients and topics. A change only has to
+/// guarantee it for those that the harm concerns.
+Promise promise_for(const Harm& harm, const scenario::Scenario& changed, const Outcome& outcome) {
+    const Draft concerned(changed, outcome, harm);
+    const auto is_other = [&](std::string_view topic) {
+        return std::ranges::count(concerned.topics, topic, &scenario::Topic::name) == 0;
+    };
+    scenario::Scenario narrow = changed;
+    narrow.faults.clear();
+    std::erase_if(narrow.cluster.topics,
+                  [&](const scenario::Topic& one) { return is_other(one.name); });
+    for (scenario::Client& client : narrow.clients) {
+        const auto is_client = [&](const auto& one) { return one.client->family == client.family; };
+        if (std::ranges::none_of(concerned.producers, is_client)) client.producer.reset();
+        if (std::ranges::none_of(concerned.consumers, is_client)) client.consumer.reset();
+        if (client.producer)
+            std::erase_if(client.producer->send,
+                          [&](const auto& one) { return is_other(one.topic); });
+        if (!client.consumer) continue;
+        std::erase_if(client.consumer->subscribe, is_other);
+        std::erase_if(client.consumer->assign,
+                      [&](const auto& one) { return is_other(one.topic); });
+    }
+    return promises_of(narrow).at(harm.name);
+}
+
+bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& after) {
+    // A record that the application sends again counts as sent twice.
+    const bool stops_resending = std::ranges::any_of(
+        attempt.change.settings,
+        [](const Setting& one) { return one.was == "resend" || one.was == "again"; });
+    if (!stops_resending && after.sent * 10 < before.sent * 9) return true;
+    // Rejecting every write is a way to keep a guarantee, and it is reported as a cost.
+    return !attempt.guaranteed &&
+           ((before.acked > 0 && after.acked == 0) || (before.polled > 0 && after.polled == 0));
+}
+
+std::vector<Cost> costs_of(const Harm& harm, const Report& before, const Report& after) {
+    std::vector<Cost> costs;
+    const auto add_time = [&](Cost::Kind kind, const std::string& metric, core::Duration least) {
+        const auto was = find_metric(before.metrics, metric);
+        const auto is = find_metric(after.metrics, metric);
+        if (!was || !is || *is - *was < std::max(*was / 5, least.ns)) return false;
+        costs.push_back({kind, metric, *was, *is});
+        return true;
+    };
+    const auto add_latency = [&](Cost::Kind kind, const std::string& metric) {
+        if (!add_time(kind, metric + ".p50", core::microseconds(500)))
+            add_time(kind, metric + ".p99", core::milliseconds(100));
+    };
+    add_latency(Cost::Kind::ack_latency, "produce.latency");
+    // Records that a consumer used to skip arrive late, which is no cost of the change.
+    if (after.counts.polled <= before.counts.polled + before.counts.polled / 10)
+        add_latency(Cost::Kind::end_to_end_latency, "consume.latency");
+    const std::int64_t failed_before = before.counts.failed + before.counts.unknown;
+    const std::int64_t failed_after = after.counts.failed + after.counts.unknown;
+    if (harm.kind != Harm::Kind::failed_sends && failed_after > failed_before + failed_before / 10)
+        costs.push_back({Cost::Kind::failed_sends, "", failed_before, failed_after});
+    const auto most_unavailable = [](const Report& report) {
+        std::pair<std::int64_t, std::string> most;
+        for (const auto& [key, value] : report.metrics)
+            if (key.starts_with("unavailable.") && !key.contains(".__") && value > most.first)
+                most = {value, key.substr(0, key.rfind("_ns"))};
+        return most;
+    };
+    const std::int64_t was = most_unavailable(before).first;
+    const auto [is, metric] = most_unavailable(after);
+    if (is - was >= std::max(was / 5, core::milliseconds(100).ns))
+        costs.push_back({Cost::Kind::unavailability, metric, was, is});
+    return costs;
+}
+
+std::vector<SideEffect> side_effects_of(const Harm& cured, const Outcome& before,
+                                        const Outcome& after) {
+    std::vector<SideEffect> effects;
+    for (Harm harm : harms_of(after)) {
+        // Failed sends and stalls are costs. Expected counts describe the original run.
+        const bool counts = harm.kind == Harm::Kind::check || harm.kind == Harm::Kind::invariant ||
+                            harm.kind == Harm::Kind::stopped || harm.kind == Harm::Kind::not_judged;
+        const auto is_same = [&](const SideEffect& one) {
+            return one.harm.kind == harm.kind && one.harm.name == harm.name;
+        };
+        if (!counts || std::ranges::any_of(effects, is_same)) continue;
+        if (harm.kind == Harm::Kind::check) {
+            harm = {.name = harm.name, .fails_run = harm.fails_run, .example = harm.example};
+            harm.amount = measure(harm, after);
+        }
+        const bool is_cured = harm.kind == cured.kind && harm.name == cured.name;
+        const std::int64_t was = measure(harm, before);
+        if (!is_cured && harm.amount > was + was / 4) effects.push_back({std::move(harm), was});
+    }
+    return effects;
+}
+
+}  // namespace
+
+bool causes_loss(const Attempt& attempt) {
+    return std::ranges::any_of(attempt.side_effects, [](const SideEffect& effect) {
+        return effect.harm.kind != Harm::Kind::check || effect.harm.name.starts_with("lost-");
+    });
+}
+
+Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& needed,
+                      const Outcome& before, const scenario::Scenario& changed,
+                      const Outcome& after) {
+    Attempt attempt{.change = std::move(change), .value = value_of(harm, after)};
+    const std::int64_t left = measure(harm, after);
+    if (left * 2 > harm.amount) return attempt;
+    const auto row = std::ranges::find(after.report.checks, harm.name, &CheckRow::name);
+    const bool has_row = harm.kind == Harm::Kind::check && row != after.report.checks.end();
+    // No violations in a log that cannot be read prove nothing.
+    const bool is_blind = has_row && row->status == Status::not_judged &&
+                          measure({.kind = Harm::Kind::not_judged, .name = harm.name}, before) == 0;
+    if (has_row) {
+        const Promise promise =
+            row->configured.given ? row->configured : promise_for(harm, changed, after);
+        attempt.guaranteed = left == 0 && !is_blind && promise.given;
+        attempt.reason = promise.because;
+    }
+    attempt.missed_faults = missed_faults(attempt.change, needed, before.report, after.report);
+    attempt.costs = costs_of(harm, before.report, after.report);
+    attempt.side_effects = side_effects_of(harm, before, after);
+    if (is_blind || avoids_work(attempt, before.report.counts, after.report.counts))
+        attempt.result = left == 0 ? Attempt::Result::avoids_work : Attempt::Result::does_not_help;
+    else if (left > 0)
+        attempt.result = Attempt::Result::reduces;
+    else if (!attempt.missed_faults.empty())
+        attempt.result = Attempt::Result::avoids_fault;
+    else
+        attempt.result = Attempt::Result::prevents;
+    return attempt;
+}
+
+}  // namespace brokerscope::sim::cause

@@ -1,0 +1,251 @@
+#include "sim/judge/cause/needed_faults.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::cause {
+
+namespace {
+
+using Faults = std::vector<std::int32_t>;
+using Role = FaultRole::Role;
+
+/// With more faults than this, they are dropped in groups first.
+constexpr std::size_t tested_singly_max = 8;
+/// So many reruns are saved for the search for preventions.
+constexpr std::size_t left_for_fixes = 1;
+
+Faults minus(Faults all, const Faults& some) {
+    std::erase_if(all, [&](std::int32_t fault) { return std::ranges::count(some, fault) > 0; });
+    return all;
+}
+
+/// Dropping such a fault makes a run harsher, or takes a topic away, instead of making it calmer.
+bool is_repair_or_setup(const scenario::Action& action) {
+    return std::holds_alternative<scenario::Start>(action.what) ||
+           std::holds_alternative<scenario::Heal>(action.what) ||
+           std::holds_alternative<scenario::CreateTopic>(action.what);
+}
+
+/// Notes in the topics what `action` may do to them.
+void note_topic_changes(const scenario::Action& action, std::vector<scenario::Topic>& topics) {
+    if (const auto* choice = std::get_if<scenario::OneOf>(&action.what))
+        for (const scenario::Action& option : choice->actions) note_topic_changes(option, topics);
+    const auto* growth = std::get_if<scenario::AddPartitions>(&action.what);
+    const auto* deletion = std::get_if<scenario::DeleteTopic>(&action.what);
+    for (scenario::Topic& topic : topics) {
+        if (growth != nullptr && growth->topic == topic.name)
+            topic.grown = std::max(topic.grown, growth->to);
+        if (deletion != nullptr && deletion->topic == topic.name) topic.deleted = true;
+    }
+}
+
+class FaultSearch {
+public:
+    FaultSearch(Lab& lab, const Harm& harm) : lab_(lab), harm_(harm) {
+        const std::vector<FaultRow>& rows = lab.original().report.faults;
+        for (std::size_t i = 0; i < lab.scenario().faults.size(); ++i) {
+            const auto fault = static_cast<std::int32_t>(i);
+            const bool fired = i < rows.size() && rows[i].fired > 0;
+            found_.faults.push_back({.fault = fault, .role = fired ? Role::untested : Role::idle});
+            if (!fired)
+                idle_.push_back(fault);
+            else if (is_repair_or_setup(lab.scenario().faults[i].action))
+                repairs_.push_back(fault);
+            else
+                suspects_.push_back(fault);
+        }
+        found_.example = harm.example;
+    }
+
+    NeededFaults search() && {
+        if (suspects_.empty() && repairs_.empty()) {
+            found_.tested = true;
+            found_.without_any = value_of(harm_, lab_.original());
+            return std::move(found_);
+        }
+        if (!lab_.reproduces(harm_)) return std::move(found_);
+        const Outcome* calm = with_only({});
+        if (calm != nullptr) found_.without_any = value_of(harm_, *calm);
+        const bool needs_faults = !keeps_half(calm);
+        const bool is_same = calm != nullptr && !differs(measure(harm_, *calm));
+        if (!is_same && suspects_.size() <= tested_singly_max) test_singly(suspects_);
+        if (needs_faults) find_sets();
+        if (needs_faults || suspects_.empty()) add_repairs();
+        found_.tested = calm != nullptr || has_role(Role::needed);
+        if (!found_.tested) found_.sufficient.clear();
+        if (found_.tested) mark_the_rest();
+        choose_example();
+        return std::move(found_);
+    }
+
+private:
+    FaultRole& role_of(std::int32_t fault) {
+        return found_.faults[static_cast<std::size_t>(fault)];
+    }
+    bool has_role(Role role) const {
+        return std::ranges::count(found_.faults, role, &FaultRole::role) > 0;
+    }
+    static const Outcome* outcome_of(const Rerun* rerun) {
+        return rerun != nullptr && rerun->end == Rerun::End::finished ? &rerun->outcome : nullptr;
+    }
+    /// Faults that never fired stay off too: a changed run might trigger them.
+    scenario::Scenario without(Faults faults) const {
+        faults.insert(faults.end(), idle_.begin(), idle_.end());
+        return without_faults(lab_.scenario(), faults);
+    }
+    /// Null if the rerun could not be made.
+    const Outcome* with_only(const Faults& kept) {
+        if (kept == suspects_) return &lab_.original();
+        return outcome_of(
+            lab_.run(without(minus(suspects_, kept)), kept.empty() ? 0 : left_for_fixes));
+    }
+    bool keeps_half(const Outcome* outcome) const {
+        return outcome != nullptr &&
+               measure(harm_, *outcome) * 2 >= std::max<std::int64_t>(harm_.amount, 1);
+    }
+    /// Removing any fault shifts the timing a little, so small differences mean nothing.
+    bool differs(std::int64_t amount) const {
+        return std::abs(amount - harm_.amount) > harm_.amount / 10;
+    }
+
+    void test_singly(const Faults& faults) {
+        std::vector<scenario::Scenario> scenarios;
+        scenarios.reserve(faults.size());
+        for (const std::int32_t fault : faults) scenarios.push_back(without({fault}));
+        const std::vector<const Rerun*> reruns = lab_.run(scenarios, left_for_fixes);
+        for (std::size_t i = 0; i < faults.size(); ++i) {
+            const Outcome* outcome = outcome_of(reruns[i]);
+            if (outcome == nullptr) continue;
+            const std::int64_t amount = measure(harm_, *outcome);
+            FaultRole& role = role_of(faults[i]);
+            role.without = value_of(harm_, *outcome);
+            role.role = amount == 0             ? Role::needed
+                        : !differs(amount)      ? Role::irrelevant
+                        : amount < harm_.amount ? Role::contributes
+                                                : Role::mitigates;
+            if (!keeps_half(outcome) && std::ranges::count(essential_, faults[i]) == 0)
+                essential_.push_back(faults[i]);
+        }
+    }
+
+    /// Drops faults from a set that produces the harm, in ever smaller groups and the last first.
+    Faults minimize(Faults kept) {
+        const Faults core = minus(kept, minus(kept, essential_));
+        if (!core.empty() && keeps_half(with_only(core))) return core;
+        for (std::size_t step = (kept.size() + 1) / 2; step > 0;
+             step = step == 1 ? 0 : (step + 1) / 2) {
+            const Faults spare = minus(kept, essential_);
+            for (std::size_t end = spare.size(); end > 0; end -= std::min(end, step)) {
+                const Faults fewer = minus(
+                    kept,
+                    Faults(spare.begin() + static_cast<std::ptrdiff_t>(end - std::min(end, step)),
+                           spare.begin() + static_cast<std::ptrdiff_t>(end)));
+                if (fewer.empty()) continue;
+                const Outcome* outcome = with_only(fewer);
+                if (outcome == nullptr) is_cut_short_ = true;
+                if (keeps_half(outcome)) kept = fewer;
+            }
+        }
+        return kept;
+    }
+
+    void find_sets() {
+        found_.sufficient = minimize(suspects_);
+        found_.is_minimal = !is_cut_short_;
+        if (suspects_.size() > tested_singly_max && !lab_.is_half_spent() && found_.is_minimal)
+            test_singly(found_.sufficient);
+        const Faults replaceable = minus(found_.sufficient, essential_);
+        const Faults rest = minus(suspects_, replaceable);
+        if (replaceable.empty() || rest.empty() || lab_.is_half_spent() ||
+            !keeps_half(with_only(rest)))
+            return;
+        Faults other = minimize(rest);
+        if (!is_cut_short_) found_.alternative = std::move(other);
+    }
+
+    /// A restart can be part of the cause, as when the returning broker becomes an unclean leader.
+    void add_repairs() {
+        if (lab_.is_half_spent() || repairs_.size() > tested_singly_max) return;
+        test_singly(repairs_);
+        for (const std::int32_t fault : repairs_)
+            if (role_of(fault).role == Role::needed) found_.sufficient.push_back(fault);
+        std::ranges::sort(found_.sufficient);
+    }
+
+    /// The rerun with only the sufficient faults has shown that the harm occurs without the rest.
+    void mark_the_rest() {
+        for (const std::int32_t fault : suspects_) {
+            Role& role = role_of(fault).role;
+            const bool causes = std::ranges::count(found_.sufficient, fault) > 0 ||
+                                std::ranges::count(found_.alternative, fault) > 0;
+            if (causes && found_.is_minimal &&
+                (role == Role::irrelevant || role == Role::mitigates))
+                role = Role::redundant;
+            else if (!causes && role == Role::untested)
+                role = Role::irrelevant;
+        }
+    }
+
+    std::vector<CheckRow::Seen> examples_in(const Outcome& outcome) const {
+        std::vector<CheckRow::Seen> examples;
+        const auto add = [&](const CheckRow::Seen& seen) {
+            if (seen.consumer == harm_.who && seen.partition.starts_with(harm_.topic + "/"))
+                examples.push_back(seen);
+        };
+        for (const CheckRow& row : outcome.report.checks) {
+            if (row.name != harm_.name) continue;
+            for (const auto& kind : row.kinds)
+                if (kind.promise.because == harm_.reason) add(kind.first);
+            // Witnesses carry no reason, so they qualify only if there is no other.
+            if (harm_.others == 0) std::ranges::for_each(row.witnesses, add);
+        }
+        return examples;
+    }
+
+    void choose_example() {
+        if (harm_.kind != Harm::Kind::check || !found_.tested) return;
+        const Outcome* reduced = with_only(minus(found_.sufficient, repairs_));
+        if (reduced == nullptr) return;
+        const std::vector<CheckRow::Seen> there = examples_in(*reduced);
+        for (const CheckRow::Seen& seen : examples_in(lab_.original())) {
+            if (std::ranges::count(there, seen.records, &CheckRow::Seen::records) == 0) continue;
+            found_.example = seen;
+            return;
+        }
+    }
+
+    Lab& lab_;
+    const Harm& harm_;
+    Faults idle_, repairs_, suspects_;
+    Faults essential_;  ///< without any one of them, less than half of the harm is left
+    bool is_cut_short_ = false;
+    NeededFaults found_;
+};
+
+}  // namespace
+
+NeededFaults find_needed_faults(Lab& lab, const Harm& harm) {
+    return FaultSearch(lab, harm).search();
+}
+
+scenario::Scenario without_faults(scenario::Scenario scenario,
+                                  std::span<const std::int32_t> faults) {
+    for (const std::int32_t number : faults) {
+        if (number < 0 || number >= std::ssize(scenario.faults)) continue;
+        scenario::Fault& fault = scenario.faults[static_cast<std::size_t>(number)];
+        // It repeats during an empty interval, so it never fires and never keeps the run waiting.
+        fault.trigger = scenario::Repeatedly{scenario::Latency::constant(core::seconds(1)),
+                                             core::Instant{}, core::Instant{}};
+        fault.action = scenario::Heal{};
+        fault.end = {};
+    }
+    for (scenario::Topic& topic : scenario.cluster.topics) {
+        topic.grown = 0;
+        topic.deleted = false;
+    }
+    for (const scenario::Fault& fault : scenario.faults)
+        note_topic_changes(fault.action, scenario.cluster.topics);
+    return scenario;
+}
+
+}  // namespace brokerscope::sim::cause

@@ -1,0 +1,348 @@
+#include "sim/judge/cause/situation.h"
+
+#include "sim/judge/cause/settings_in_force.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::cause {
+
+namespace {
+
+/// The action that fired, which may be one of the choices of `one.of`.
+const scenario::Action* action_called(const scenario::Action& action, std::string_view word) {
+    const auto* choice = std::get_if<scenario::OneOf>(&action.what);
+    if (choice == nullptr) return scenario::name_of(action) == word ? &action : nullptr;
+    for (const scenario::Action& option : choice->actions)
+        if (const scenario::Action* found = action_called(option, word)) return found;
+    return nullptr;
+}
+
+/// The sets of nodes that a network fault separates.
+std::vector<scenario::NodeRefs> sides_of(const scenario::Action& action) {
+    if (const auto* cut = std::get_if<scenario::Cut>(&action.what)) return {cut->a, cut->b};
+    if (const auto* slow = std::get_if<scenario::Slow>(&action.what)) return {slow->a, slow->b};
+    if (const auto* way = std::get_if<scenario::OneWay>(&action.what)) return {way->from, way->to};
+    if (const auto* split = std::get_if<scenario::PartitionNetwork>(&action.what))
+        return split->sides;
+    return {};
+}
+
+/// The nodes that a fault isolates or slows; null for other faults.
+const scenario::NodeRefs* hindered_by(const scenario::Action& action) {
+    if (const auto* one = std::get_if<scenario::Isolate>(&action.what)) return &one->node;
+    if (const auto* one = std::get_if<scenario::DiskStall>(&action.what)) return &one->node;
+    if (const auto* one = std::get_if<scenario::DiskSlow>(&action.what)) return &one->node;
+    if (const auto* one = std::get_if<scenario::CpuSlow>(&action.what)) return &one->node;
+    return nullptr;
+}
+
+/// Nothing if the action is not one on messages; otherwise whether it has a filter.
+std::optional<bool> filters_messages(const scenario::Action& action) {
+    if (const auto* one = std::get_if<scenario::Lose>(&action.what)) return one->filter.has_value();
+    if (const auto* one = std::get_if<scenario::Hold>(&action.what)) return one->filter.has_value();
+    if (const auto* one = std::get_if<scenario::Delay>(&action.what))
+        return one->filter.has_value();
+    return std::nullopt;
+}
+
+bool is_drawn(const scenario::NodeRefs& refs) {
+    return std::ranges::count(refs, scenario::NodeRef::Kind::any, &scenario::NodeRef::kind) > 0;
+}
+
+bool has_node(const std::vector<trace::Name>& nodes, trace::Name node) {
+    return std::ranges::find(nodes, node) != nodes.end();
+}
+
+}  // namespace
+
+Situation::Situation(const scenario::Scenario& scenario, const trace::NameTable& names)
+    : scenario_(scenario), names_(names), roles_(scenario, names_) {}
+
+bool Situation::on_event(const trace::Event& event) {
+    roles_.on_event(event);
+    const bool is_request = on_request_event(event);
+    return on_network_event(event) || is_request || on_log_event(event) || on_client_event(event) ||
+           on_group_event(event) || on_node_event(event);
+}
+
+trace::Name Situation::coordinator(std::string_view group) const {
+    const std::vector<trace::Name> found = roles_.resolve(
+        {{.kind = scenario::NodeRef::Kind::coordinator, .name = std::string(group)}}, nullptr);
+    return found.empty() ? trace::Name{} : found.front();
+}
+
+trace::Partition Situation::offsets_partition(std::string_view group) {
+    std::uint32_t hash = 0;  // Java's String.hashCode
+    for (const char letter : group) hash = hash * 31 + static_cast<unsigned char>(letter);
+    const std::int64_t magnitude =
+        std::abs(std::int64_t{static_cast<std::int32_t>(hash)}) & INT32_MAX;
+    const std::int64_t partitions = number_in(in_force(
+        core::ConfigRole::broker, scenario_.cluster.config, "offsets.topic.num.partitions"));
+    return {name("__consumer_offsets"),
+            static_cast<std::int32_t>(magnitude % std::max<std::int64_t>(partitions, 1))};
+}
+
+const Situation::Obstacle* Situation::between(trace::Name one, trace::Name other,
+                                              core::ApiKey api) const {
+    const auto found = std::ranges::find_if(obstacles_, [&](const Obstacle& obstacle) {
+        if (obstacle.kind == Obstacle::Kind::isolation)
+            return has_node(obstacle.a, one) != has_node(obstacle.a, other);
+        if (obstacle.message && api != core::ApiKey::none && obstacle.message->api != api)
+            return false;
+        return (has_node(obstacle.a, one) && has_node(obstacle.b, other)) ||
+               (has_node(obstacle.a, other) && has_node(obstacle.b, one));
+    });
+    return found == obstacles_.end() ? nullptr : &*found;
+}
+
+const Situation::Obstacle* Situation::slowness(trace::Name node) const {
+    const auto found = std::ranges::find_if(obstacles_, [&](const Obstacle& obstacle) {
+        return obstacle.kind == Obstacle::Kind::slowness && has_node(obstacle.a, node);
+    });
+    return found == obstacles_.end() ? nullptr : &*found;
+}
+
+Situation::Mark Situation::mark_of(const trace::Event& event) const {
+    const auto fired = firings_.find(event.cause);
+    if (fired == firings_.end()) return {.event = event.id};
+    return {event.id, fired->second};
+}
+
+trace::Name Situation::broker(std::int32_t id) {
+    for (const scenario::Broker& one : scenario_.cluster.brokers)
+        if (one.node_id.value == id) return names_.intern(one.id);
+    return {};
+}
+
+void Situation::end_process(const trace::Event& event) {
+    Node& node = nodes_[event.node];
+    const bool was_told_why = node.stopped_by.has_value();
+    node = {.incarnation = node.incarnation,
+            .changed = was_told_why ? node.changed : mark_of(event),
+            .stopped_by = node.stopped_by,
+            .disk_failure = node.disk_failure,
+            .is_fenced = node.is_fenced};
+    for (auto& [name, group] : groups_)
+        std::erase_if(group.holders, [&](const auto& held) { return held.second == event.node; });
+}
+
+bool Situation::on_node_event(const trace::Event& event) {
+    const trace::Payload& fact = event.payload;
+    if (const auto* started = std::get_if<trace::NodeStarted>(&fact)) {
+        Node& node = nodes_[event.node];
+        node = {.runs = true,
+                .incarnation = started->incarnation,
+                .changed = {.event = event.id},
+                .is_fenced = node.is_fenced};
+    } else if (std::holds_alternative<trace::NodeCrashed>(fact) ||
+               std::holds_alternative<trace::NodeStopped>(fact)) {
+        end_process(event);
+    } else if (const auto* stopped = std::get_if<trace::ApplicationStopped>(&fact)) {
+        nodes_[event.node].stopped_by = stopped->error;
+        nodes_[event.node].changed = {.event = event.id};
+    } else if (std::holds_alternative<trace::NodePaused>(fact)) {
+        nodes_[event.node].paused = mark_of(event);
+    } else if (std::holds_alternative<trace::NodeResumed>(fact)) {
+        nodes_[event.node].paused.reset();
+    } else if (std::holds_alternative<trace::LogDirFailed>(fact)) {
+        nodes_[event.node].disk_failure = event.id;
+    } else if (const auto* fenced = std::get_if<trace::BrokerFenced>(&fact)) {
+        nodes_[broker(fenced->broker.value)].is_fenced = true;
+    } else if (const auto* unfenced = std::get_if<trace::BrokerUnfenced>(&fact)) {
+        Node& node = nodes_[broker(unfenced->broker.value)];
+        node.is_fenced = false;
+        node.is_back = true;
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void Situation::set_isr(const trace::Event& event, trace::Partition partition,
+                        const trace::BrokerList& isr) {
+    Log& log = logs_[partition];
+    std::vector<trace::Name> members;
+    for (const std::int32_t id : isr.view()) members.push_back(broker(id));
+    if (members != log.isr) log.isr_changed = event.id;
+    log.replicas.insert(members.begin(), members.end());
+    log.isr = std::move(members);
+}
+
+bool Situation::on_log_event(const trace::Event& event) {
+    if (const auto* elected = std::get_if<trace::LeaderElected>(&event.payload)) {
+        set_isr(event, elected->partition, elected->isr);
+        logs_[elected->partition].leader = broker(elected->leader.value);
+        logs_[elected->partition].elected = event.id;
+    } else if (const auto* shrunk = std::get_if<trace::IsrShrunk>(&event.payload)) {
+        set_isr(event, shrunk->partition, shrunk->isr);
+    } else if (const auto* expanded = std::get_if<trace::IsrExpanded>(&event.payload)) {
+        set_isr(event, expanded->partition, expanded->isr);
+    } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&event.payload)) {
+        for (auto& [partition, log] : logs_)
+            if (partition.topic == deleted->topic) log = {.elected = event.id};
+    } else {
+        return false;
+    }
+    return true;
+}
+
+bool Situation::on_group_event(const trace::Event& event) {
+    if (const auto* joined = std::get_if<trace::MemberJoined>(&event.payload)) {
+        groups_[joined->group].members[joined->member] = {joined->client,
+                                                          nodes_[joined->client].incarnation};
+    } else if (const auto* left = std::get_if<trace::MemberLeft>(&event.payload)) {
+        groups_[left->group].members.erase(left->member);
+    } else if (const auto* started = std::get_if<trace::GroupRebalancing>(&event.payload)) {
+        groups_[started->group].rebalancing = event.id;
+    } else if (const auto* done = std::get_if<trace::GroupRebalanced>(&event.payload)) {
+        groups_[done->group].rebalancing = trace::no_event;
+    } else if (const auto* assigned = std::get_if<trace::PartitionAssigned>(&event.payload)) {
+        groups_[assigned->group].assigned[assigned->partition] = assigned->member;
+    } else if (const auto* acquired = std::get_if<trace::PartitionAcquired>(&event.payload)) {
+        groups_[acquired->group].holders[acquired->partition] = event.node;
+
+    } else if (const auto* revoked = std::get_if<trace::PartitionRevoked>(&event.payload)) {
+        auto& holders = groups_[revoked->group].holders;
+        const auto held = holders.find(revoked->partition);
+        if (held != holders.end() && held->second == event.node) holders.erase(held);
+        nodes_[event.node].failing.erase(revoked->partition);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+bool Situation::on_client_event(const trace::Event& event) {
+    if (const auto* taken = std::get_if<trace::RecordTaken>(&event.payload)) {
+        nodes_[event.node].jobs[taken->worker] = {taken->partition, taken->offset.value, event.id};
+    } else if (const auto* done = std::get_if<trace::RecordProcessed>(&event.payload)) {
+        Node& node = nodes_[event.node];
+        node.jobs.erase(done->worker);
+        const auto failing = node.failing.find(done->partition);
+        const scenario::Client* client = scenario_.client(names_.text(event.node));
+        const bool retries = client != nullptr && client->consumer &&
+                             (client->consumer->process.on_error == scenario::OnError::retry ||
+                              client->consumer->process.on_error == scenario::OnError::park_key);
+        if (done->failed && retries)
+            node.failing.try_emplace(done->partition, done->partition, done->offset.value,
+                                     event.id);
+        else if (failing != node.failing.end() && failing->second.offset == done->offset.value)
+            node.failing.erase(failing);
+    } else if (const auto* learned = std::get_if<trace::LeaderLearned>(&event.payload)) {
+        nodes_[event.node].known_leaders[learned->partition] = broker(learned->leader.value);
+    } else if (std::holds_alternative<trace::BatchSent>(event.payload)) {
+        nodes_[event.node].has_sent_batch = true;
+    } else if (const auto* retried = std::get_if<trace::BatchRetried>(&event.payload)) {
+        nodes_[event.node].retrying[retried->partition] = {retried->error, event.id};
+    } else if (const auto* acked = std::get_if<trace::BatchAcknowledged>(&event.payload)) {
+        nodes_[event.node].retrying.erase(acked->partition);
+    } else if (const auto* throttled = std::get_if<trace::ClientThrottled>(&event.payload)) {
+        Node& node = nodes_[throttled->client];
+        node.throttled_until = event.time + core::milliseconds(throttled->throttle_time_ms);
+        node.throttled_by = event.node;
+        node.throttled = event.id;
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void Situation::on_fault(const trace::Event& event, const trace::FaultFired& fired) {
+    firings_[event.id] = fired.fault;
+    const scenario::Fault* fault = scenario_.fault(fired.fault);
+    const scenario::Action* action =
+        fault == nullptr ? nullptr : action_called(fault->action, names_.text(fired.action));
+    if (action == nullptr) return;
+    const Mark mark{event.id, fired.fault};
+    if (const auto filters = filters_messages(*action)) {
+        obstacles_.push_back(
+            {.kind = Obstacle::Kind::messages, .mark = mark, .is_single = !*filters});
+    } else if (const scenario::NodeRefs* refs = hindered_by(*action)) {
+        const bool isolates = std::holds_alternative<scenario::Isolate>(action->what);
+        obstacles_.push_back(
+            {.kind = isolates ? Obstacle::Kind::isolation : Obstacle::Kind::slowness,
+             .mark = mark,
+             .a = is_drawn(*refs) ? std::vector{fired.target} : roles_.resolve(*refs, nullptr)});
+    } else if (const auto sides = sides_of(*action); std::ranges::any_of(sides, is_drawn)) {
+        obstacles_.push_back({.kind = Obstacle::Kind::unknown_link, .mark = mark});
+    } else {
+        for (std::size_t i = 0; i < sides.size(); ++i)
+            for (std::size_t k = i + 1; k < sides.size(); ++k)
+                obstacles_.push_back({.mark = mark,
+                                      .a = roles_.resolve(sides[i], nullptr),
+                                      .b = roles_.resolve(sides[k], nullptr)});
+    }
+}
+
+/// Where the scenario does not say which nodes a fault separates, the messages that it hits do.
+void Situation::on_touch(const trace::Event& event, const trace::FaultTouched& touched) {
+    const auto hit = in_flight_.find(touched.message);
+    const auto known = std::ranges::find(obstacles_, event.cause,
+                                         [](const Obstacle& one) { return one.mark.event; });
+    if (touched.what != trace::Touched::message || hit == in_flight_.end() ||
+        known == obstacles_.end())
+        return;
+    const trace::Message& message = hit->second;
+    const bool is_on_messages = known->kind == Obstacle::Kind::messages;
+    if (!is_on_messages && known->kind != Obstacle::Kind::unknown_link) return;
+    Obstacle learned = *known;
+    learned.a = {message.from};
+    learned.b = {message.to};
+    if (is_on_messages) learned.message = message;
+    std::erase_if(obstacles_, [&](const Obstacle& one) {
+        return one.mark.event == event.cause &&
+               (one.a.empty() || (one.a == learned.a && one.b == learned.b));
+    });
+    obstacles_.push_back(std::move(learned));
+}
+
+bool Situation::on_request_event(const trace::Event& event) {
+    if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
+        if (sent->kind != trace::Kind::request || !has_node(roles_.clients(), sent->from))
+            return false;
+        nodes_[sent->from].unanswered.push_back(
+            {static_cast<const trace::Message&>(*sent), event.id, nodes_[sent->to].incarnation});
+        return true;
+    }
+    const auto* got = std::get_if<trace::MessageDelivered>(&event.payload);
+    const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload);
+    if (closed == nullptr && (got == nullptr || got->kind != trace::Kind::response)) return false;
+    // Responses come in order, so a response also settles earlier requests with acks=0.
+    return std::erase_if(nodes_[event.node].unanswered, [&](const Request& one) {
+               return closed != nullptr ? one.message.connection == closed->connection
+                                        : one.message.connection == got->connection &&
+                                              one.message.correlation_id <= got->correlation_id;
+           }) > 0;
+}
+
+bool Situation::on_network_event(const trace::Event& event) {
+    const auto end_single = [&](const auto& is_it) {
+        return std::erase_if(obstacles_, [&](const Obstacle& one) {
+                   return one.is_single && one.message && is_it(*one.message);
+               }) > 0;
+    };
+    if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
+        in_flight_[sent->message] = static_cast<const trace::Message&>(*sent);
+    } else if (const auto* lost = std::get_if<trace::MessageLost>(&event.payload)) {
+        in_flight_.erase(lost->message);
+    } else if (const auto* got = std::get_if<trace::MessageDelivered>(&event.payload)) {
+        in_flight_.erase(got->message);
+
+        return end_single([&](const auto& one) { return one.message == got->message; });
+    } else if (const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload)) {
+        return end_single([&](const auto& one) { return one.connection == closed->connection; });
+    } else if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload)) {
+        on_fault(event, *fired);
+        return true;
+    } else if (const auto* touched = std::get_if<trace::FaultTouched>(&event.payload)) {
+        on_touch(event, *touched);
+        return true;
+    } else if (std::holds_alternative<trace::FaultEnded>(event.payload)) {
+        std::erase_if(obstacles_,
+                      [&](const Obstacle& one) { return one.mark.event == event.cause; });
+        return true;
+    }
+    return false;
+}
+
+}  // namespace brokerscope::sim::cause

@@ -1,0 +1,123 @@
+#pragma once
+// The state of nodes, links, partitions and groups at one moment of a trace, as far as it can keep
+// something waiting. Internal to this module.
+
+#include "sim/events/roles.h"
+#include "sim/judge/trace/trace_store.h"
+
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+namespace brokerscope::sim::cause {
+
+class Situation {
+public:
+    /// An event that started a condition, and the fault that directly caused it.
+    struct Mark {
+        trace::EventId event = trace::no_event;
+        std::optional<std::int32_t> fault;
+    };
+    struct Job {
+        trace::Partition partition;
+        std::int64_t offset = 0;
+        trace::EventId event = trace::no_event;
+    };
+    struct Request {
+        trace::Message message;
+        trace::EventId event = trace::no_event;
+        std::int32_t incarnation = 0;  ///< of the receiver; a later one never responds
+    };
+    struct Node {
+        bool runs = false;
+        std::int32_t incarnation = 0;
+        Mark changed;  ///< its last start, stop or crash
+        std::optional<Mark> paused;
+        std::optional<core::ErrorCode> stopped_by;
+        trace::EventId disk_failure = trace::no_event;
+        bool is_fenced = true;  ///< a broker, in the controller's view
+        bool is_back = false;   ///< a broker, unfenced since it last started
+        bool has_sent_batch = false;
+        std::vector<Request> unanswered;   ///< of a client, oldest first
+        std::map<std::int32_t, Job> jobs;  ///< by worker
+        std::map<trace::Partition, Job> failing;
+        std::map<trace::Partition, trace::Name> known_leaders;
+        std::map<trace::Partition, std::pair<core::ErrorCode, trace::EventId>> retrying;
+        core::Instant throttled_until;
+        trace::Name throttled_by;
+        trace::EventId throttled = trace::no_event;
+    };
+    struct Log {
+        trace::Name leader;  ///< in the controller's view; empty: none
+        std::vector<trace::Name> isr;
+        std::set<trace::Name> replicas;
+        trace::EventId elected = trace::no_event, isr_changed = trace::no_event;
+    };
+    struct Member {
+        trace::Name client;
+        std::int32_t incarnation = 0;
+    };
+    struct Group {
+        std::map<trace::Name, Member> members;
+        std::map<trace::Partition, trace::Name> assigned;  ///< members, in the coordinator's view
+        std::map<trace::Partition, trace::Name> holders;   ///< clients, in their own view
+        trace::EventId rebalancing = trace::no_event;
+    };
+    /// An active fault that affects traffic between two sets of nodes, or slows the nodes `a`.
+    struct Obstacle {
+        enum class Kind : std::uint8_t { link, isolation, slowness, messages, unknown_link };
+        Kind kind = Kind::link;
+        Mark mark;
+        std::vector<trace::Name> a, b;
+        std::optional<trace::Message> message;  ///< `messages`: the last one that it hit
+        bool is_single = false;                 ///< it ends with that message
+    };
+
+    /// `scenario` outlives the situation.
+    Situation(const scenario::Scenario& scenario, const trace::NameTable& names);
+
+    /// Returns whether the event may have changed the situation.
+    bool on_event(const trace::Event& event);
+
+    const trace::NameTable& names() const { return names_; }
+    trace::Name name(std::string_view text) { return names_.intern(text); }
+    const Node& node(trace::Name name) { return nodes_[name]; }
+    const Log& log(trace::Partition partition) { return logs_[partition]; }
+    const Group& group(trace::Name name) { return groups_[name]; }
+    trace::Name controller() const { return roles_.controllers().front(); }
+    /// Empty if the group has none.
+    trace::Name coordinator(std::string_view group) const;
+    /// The partition of __consumer_offsets that stores the group.
+    trace::Partition offsets_partition(std::string_view group);
+    /// The fault that hinders requests between two nodes. `api`: none means any request.
+    const Obstacle* between(trace::Name one, trace::Name other, core::ApiKey api) const;
+    const Obstacle* slowness(trace::Name node) const;
+
+private:
+    bool on_node_event(const trace::Event& event);
+    bool on_log_event(const trace::Event& event);
+    bool on_group_event(const trace::Event& event);
+    bool on_client_event(const trace::Event& event);
+    bool on_network_event(const trace::Event& event);
+    void on_fault(const trace::Event& event, const trace::FaultFired& fired);
+    void on_touch(const trace::Event& event, const trace::FaultTouched& touched);
+    bool on_request_event(const trace::Event& event);
+    void end_process(const trace::Event& event);
+    Mark mark_of(const trace::Event& event) const;
+    trace::Name broker(std::int32_t id);
+    void set_isr(const trace::Event& event, trace::Partition partition,
+                 const trace::BrokerList& isr);
+
+    const scenario::Scenario& scenario_;
+    trace::NameTable names_;
+    Roles roles_;
+    std::map<trace::Name, Node> nodes_;
+    std::map<trace::Partition, Log> logs_;
+    std::map<trace::Name, Group> groups_;
+    std::vector<Obstacle> obstacles_;
+    std::map<trace::EventId, std::int32_t> firings_;
+    std::map<trace::MessageId, trace::Message> in_flight_;
+};
+
+}  // namespace brokerscope::sim::cause

@@ -1,0 +1,342 @@
+#include "sim/judge/cause/stalls.h"
+
+#include "sim/judge/cause/settings_in_force.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace brokerscope::sim::cause {
+
+class StallFinder::Impl {
+public:
+    explicit Impl(const scenario::Scenario& scenario) : scenario_(scenario) {
+        for (const scenario::Client& client : scenario.clients)
+            if (client.consumer) readers_[reader_name(client)].members.push_back(&client);
+    }
+
+    void set_names(const trace::NameTable& names) { names_ = &names; }
+
+    void on_event(const trace::Event& event) {
+        if (is_over_) return;
+        now_ = event.time;
+        event_ = event.id;
+        std::visit([&](const auto& fact) { on(event.node, fact); }, event.payload);
+    }
+
+    std::vector<Stall> stalls() const {
+        std::map<std::pair<Stall::Subject, std::string>, Stall> longest;
+        const auto add = [&](Stall::Subject subject, const std::string& name,
+                             const std::string& partition, Clock clock) {
+            set(clock, false, false);
+            if (clock.longest.length() <= longest[{subject, name}].length()) return;
+            Stall& stall = longest[{subject, name}] = clock.longest;
+            stall.subject = subject;
+            stall.name = name;
+            stall.partition = partition;
+        };
+        for (const auto& [key, log] : logs_) {
+            const std::string name = fmt::format("{}/{}", names_->text(key.topic), key.index);
+            add(Stall::Subject::partition, name, name, log.clock);
+            for (const auto& [node, writing] : log.writers)
+                add(Stall::Subject::producer, std::string(names_->text(node)), name, writing.clock);
+            for (const Reading& reading : log.readers) {
+                const scenario::Client& member = *reading.reader->members.front();
+                const bool is_group = member.consumer && !member.consumer->group().empty();
+                add(is_group ? Stall::Subject::group : Stall::Subject::consumer,
+                    reader_name(member), name, reading.clock);
+            }
+        }
+        for (const auto& [node, clock] : blocked_)
+            add(Stall::Subject::producer, std::string(names_->text(node)), "", clock);
+        std::vector<Stall> all;
+        for (auto& [key, stall] : longest)
+            if (stall.length() > core::Duration{}) all.push_back(std::move(stall));
+        std::ranges::stable_sort(all, std::greater{}, &Stall::length);
+        return all;
+    }
+
+private:
+    /// Measures the time that one subject spends on one partition without progress.
+    struct Clock {
+        bool has_work = false;
+        core::Instant since;
+        trace::EventId first = trace::no_event;
+        Stall longest;
+    };
+    /// A group, or a consumer without one.
+    struct Reader {
+        std::vector<const scenario::Client*> members;
+        bool has_started = false;
+    };
+    struct Reading {
+        Reader* reader = nullptr;
+        std::int64_t next = 0;           ///< the first offset that no member has started on
+        std::set<std::int64_t> failing;  ///< offsets that are being retried
+        Clock clock;
+    };
+    struct Writing {
+        std::int64_t unacknowledged = 0;
+        Clock clock;
+    };
+    struct Log {
+        core::LeaderEpoch epoch = core::no_leader_epoch;
+        trace::Name leader;
+        std::int64_t start = 0, hw = 0, end = 0;
+        Clock clock;
+        std::map<trace::Name, Writing> writers;
+        std::vector<Reading> readers;
+    };
+    struct Node {
+        const scenario::Client* client = nullptr;
+        Reader* reader = nullptr;
+        const scenario::Process* process = nullptr;
+    };
+
+    static std::string reader_name(const scenario::Client& client) {
+        const std::string group = client.consumer ? client.consumer->group() : "";
+        return group.empty() ? client.id : group;
+    }
+
+    void set(Clock& clock, bool has_work, bool progress) const {
+        if (clock.has_work && (progress || !has_work) &&
+            now_ - clock.since > clock.longest.length())
+            clock.longest = {.from = clock.since,
+                             .to = now_,
+                             .first = clock.first,
+                             .last = event_,
+                             .recovered = progress};
+        if (progress || !clock.has_work) {
+            clock.since = now_;
+            clock.first = event_;
+        }
+        clock.has_work = has_work;
+    }
+
+    const Node& node_of(trace::Name name) {
+        const auto [at, is_new] = nodes_.try_emplace(name);
+        Node& node = at->second;
+        if (is_new) node.client = scenario_.client(names_->text(name));
+        if (is_new && node.client != nullptr && node.client->consumer) {
+            node.process = &node.client->consumer->process;
+            node.reader = &readers_[reader_name(*node.client)];
+        }
+        return node;
+    }
+
+    /// Null for Kafka's internal topics.
+    Log* log_of(trace::Partition partition) {
+        const std::string_view topic = names_->text(partition.topic);
+        if (topic.starts_with("__")) return nullptr;
+        const auto [at, is_new] = logs_.try_emplace(partition);
+        if (!is_new) return &at->second;
+        const auto reads = [&](const scenario::Client* member) {
+            if (!member->consumer) return false;
+            const scenario::ConsumerSpec& spec = *member->consumer;
+            return std::ranges::count(spec.subscribe, topic) > 0 ||
+                   std::ranges::any_of(spec.assign, [&](const core::TopicPartition& one) {
+                       return one.topic == topic && one.partition == partition.index;
+                   });
+        };
+        for (auto& [name, reader] : readers_)
+            if (std::ranges::any_of(reader.members, reads))
+                at->second.readers.push_back({.reader = &reader});
+        return &at->second;
+    }
+
+    void update(const Log& log, Reading& reading, bool progress) const {
+        const bool is_behind = log.hw > std::max(reading.next, log.start);
+        set(reading.clock, reading.reader->has_started && (is_behind || !reading.failing.empty()),
+            progress);
+    }
+    void update(Log& log, bool progress) const {
+        const bool has_writer = std::ranges::any_of(
+            log.writers, [](const auto& writer) { return writer.second.unacknowledged > 0; });
+        set(log.clock, has_writer || log.end > log.hw, progress);
+        for (Reading& reading : log.readers) update(log, reading, false);
+    }
+
+    /// `change` returns whether the reader made progress.
+    template <class Change>
+    void read(trace::Name node, trace::Partition partition, const Change& change) {
+        Log* log = log_of(partition);
+        if (log == nullptr) return;
+        const auto reading =
+            std::ranges::find(log->readers, node_of(node).reader, &Reading::reader);
+        if (reading != log->readers.end()) update(*log, *reading, change(*reading));
+    }
+    void reach(trace::Name node, trace::Partition partition, std::int64_t next) {
+        read(node, partition, [&](Reading& reading) {
+            const bool is_further = next > reading.next;
+            if (is_further) reading.next = next;
+            return is_further;
+        });
+    }
+    void write(trace::Name node, trace::Partition partition, std::int64_t more, bool progress) {
+        Log* log = log_of(partition);
+        if (log == nullptr) return;
+        Writing& writing = log->writers[node];
+        writing.unacknowledged = std::max<std::int64_t>(writing.unacknowledged + more, 0);
+        set(writing.clock, writing.unacknowledged > 0, progress);
+        update(*log, false);
+    }
+    void end_process(trace::Name node) {
+        if (node_of(node).client == nullptr) return;
+        for (auto& [partition, log] : logs_) {
+            if (const auto writer = log.writers.find(node); writer != log.writers.end())
+                write(node, partition, -writer->second.unacknowledged, false);
+            forget_failures(node, partition);
+        }
+    }
+    void forget_failures(trace::Name node, trace::Partition partition) {
+        read(node, partition, [](Reading& reading) {
+            reading.failing.clear();
+            return false;
+        });
+    }
+
+    void on(trace::Name node, const trace::NodeStarted&) {
+        Reader* reader = node_of(node).reader;
+        if (reader == nullptr || reader->has_started) return;
+        reader->has_started = true;
+        for (auto& [partition, log] : logs_) update(log, false);
+    }
+    void on(trace::Name node, const trace::NodeCrashed&) { end_process(node); }
+    void on(trace::Name node, const trace::NodeStopped&) { end_process(node); }
+    void on(trace::Name, const trace::RunPhase& fact) {
+        is_over_ = fact.phase >= trace::Phase::audit;
+    }
+
+    void on(trace::Name node, const trace::LeaderStarted& fact) {
+        Log* log = log_of(fact.partition);
+        if (log == nullptr || fact.epoch < log->epoch) return;
+        const bool progress = fact.hw.value > log->hw;
+        log->epoch = fact.epoch;
+        log->leader = node;
+        log->hw = fact.hw.value;
+        log->end = fact.log_end_offset.value;
+        log->start = std::min(log->start, log->end);
+        update(*log, progress);
+    }
+    void on(trace::Name node, const trace::BatchAppended& fact) {
+        Log* log = log_of(fact.partition);
+        if (log == nullptr || log->leader != node) return;
+        log->end = fact.base_offset.value + fact.count;
+        update(*log, false);
+    }
+    void on(trace::Name node, const trace::HwAdvanced& fact) {
+        Log* log = log_of(fact.partition);
+        if (log == nullptr || log->leader != node) return;
+        log->hw = fact.hw.value;
+        update(*log, true);
+    }
+    void on(trace::Name node, const trace::LogStartAdvanced& fact) {
+        Log* log = log_of(fact.partition);
+        if (log == nullptr || log->leader != node) return;
+        log->start = fact.log_start_offset.value;
+        update(*log, false);
+    }
+    void on(trace::Name, const trace::TopicDeleted& fact) {
+        for (auto& [partition, log] : logs_) {
+            if (partition.topic != fact.topic) continue;
+            log.epoch = core::no_leader_epoch;
+            log.leader = {};
+            log.start = log.hw = log.end = 0;
+            update(log, false);
+        }
+    }
+
+    void on(trace::Name node, const trace::RecordSent& fact) {
+        write(node, fact.partition, fact.count, false);
+    }
+    void on(trace::Name node, const trace::BatchAcknowledged& fact) {
+        write(node, fact.partition, -fact.count, true);
+    }
+    void on(trace::Name node, const trace::BatchFailed& fact) {
+        write(node, fact.partition, -fact.count, false);
+    }
+    /// No event marks the start of a blocked send(), but it lasted max.block.ms.
+    void on(trace::Name node, const trace::RecordRefused& fact) {
+        const scenario::Client* client = node_of(node).client;
+        if (fact.error != core::ErrorCode::request_timed_out || client == nullptr ||
+            !client->producer)
+            return;
+        const std::int64_t limit = number_in(
+            in_force(core::ConfigRole::producer, client->producer->config, "max.block.ms"));
+        Clock& clock = blocked_[node];
+        clock.has_work = true;
+        clock.since = now_ - core::milliseconds(std::min(limit, now_.ns / 1'000'000));
+        clock.first = trace::no_event;
+        set(clock, false, false);
+    }
+
+    void on(trace::Name node, const trace::RecordPolled& fact) {
+        const scenario::Process* process = node_of(node).process;
+        if (process == nullptr || process->given) return;
+        read(node, fact.partition, [&](Reading& reading) {
+            reading.next = std::max(reading.next, fact.offset.value + fact.count);
+            return true;
+        });
+    }
+    void on(trace::Name node, const trace::RecordTaken& fact) {
+        reach(node, fact.partition, fact.offset.value + 1);
+    }
+    void on(trace::Name node, const trace::RecordParked& fact) {
+        reach(node, fact.partition, fact.offset.value + 1);
+    }
+    void on(trace::Name, const trace::OffsetsCommitted& fact) {
+        reach(fact.client, fact.partition, fact.offset.value);
+    }
+    void on(trace::Name node, const trace::RecordProcessed& fact) {
+        const scenario::Process* process = node_of(node).process;
+        const bool retries = fact.failed && process != nullptr &&
+                             (process->on_error == scenario::OnError::retry ||
+                              process->on_error == scenario::OnError::park_key);
+        read(node, fact.partition, [&](Reading& reading) {
+            if (retries)
+                reading.failing.insert(fact.offset.value);
+            else
+                reading.failing.erase(fact.offset.value);
+            return !retries;
+        });
+    }
+    void on(trace::Name node, const trace::PositionReset& fact) {
+        read(node, fact.partition, [&](Reading& reading) {
+            reading.next = fact.to.value;
+            return true;
+        });
+    }
+    void on(trace::Name node, const trace::PartitionRevoked& fact) {
+        forget_failures(node, fact.partition);
+    }
+    template <class Other>
+    void on(trace::Name, const Other&) {}
+
+    const scenario::Scenario& scenario_;
+    const trace::NameTable* names_ = nullptr;
+    std::map<std::string, Reader> readers_;
+    std::map<trace::Name, Node> nodes_;
+    std::map<trace::Partition, Log> logs_;
+    std::map<trace::Name, Clock> blocked_;
+    core::Instant now_;
+    trace::EventId event_ = trace::no_event;
+    bool is_over_ = false;
+};
+
+StallFinder::StallFinder(const scenario::Scenario& scenario)
+    : impl_(std::make_unique<Impl>(scenario)) {}
+StallFinder::~StallFinder() = default;
+void StallFinder::set_names(const trace::NameTable& names) { impl_->set_names(names); }
+void StallFinder::on_event(const trace::Event& event) { impl_->on_event(event); }
+std::vector<Stall> StallFinder::stalls() const { return impl_->stalls(); }
+
+std::vector<Stall> find_stalls(TraceReader& reader, const scenario::Scenario& scenario) {
+    StallFinder finder(scenario);
+    finder.set_names(reader.names());
+    for (std::size_t place = 0; place < reader.size(); ++place) finder.on_event(reader.at(place));
+    return finder.stalls();
+}
+
+}  // namespace brokerscope::sim::cause
