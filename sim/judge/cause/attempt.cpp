@@ -132,7 +132,15 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
                       const Outcome& before, const scenario::Scenario& changed,
                       const Outcome& after) {
     Attempt attempt{.change = std::move(change), .value = value_of(harm, after)};
-    const std::int64_t left = measure(harm, after);
+    std::int64_t left = measure(harm, after);
+    // A skipped record has no side effect, even if no committed offset shows that any more.
+    if (harm.kind == Harm::Kind::check && harm.name == Check::lost_effect) {
+        const Harm skipped{.name = std::string(check_name(Check::lost_delivery)),
+                           .who = harm.who,
+                           .topic = harm.topic};
+        left = std::max(left, std::min(measure(skipped, after) - harm.others, harm.amount));
+        attempt.value = left;
+    }
     if (left * 2 > harm.amount) return attempt;
     const auto row = std::ranges::find(after.report.checks, harm.name, &CheckRow::name);
     const bool has_row = harm.kind == Harm::Kind::check && row != after.report.checks.end();

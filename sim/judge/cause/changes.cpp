@@ -48,6 +48,8 @@ Symptoms symptoms_of_check(std::string_view check, const Report& report) {
     } else {
         symptoms = {&R::redelivery};
         if (check == Check::dup_effect) symptoms.push_back(&R::repeated_effect);
+        // The duplicate may have left the log since.
+        if (report.counts.retries > 0) symptoms.push_back(&R::duplicate);
         inherit(Check::dup_log, &R::duplicate);
         inherit(Check::lost_acked, &R::loss);
     }

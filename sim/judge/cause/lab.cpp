@@ -36,9 +36,9 @@ std::uint64_t Lab::usual_work() const {
         original_.report.events * (work * precision / events) / precision, 1);
 }
 
-/// A long run may exceed the budget by half, so that it still gets a few reruns.
+/// A long run may exceed the budget by a third, so that it still gets a few reruns.
 std::uint64_t Lab::work_left() const {
-    const std::uint64_t total = std::clamp(4 * usual_work(), budget_, budget_ + budget_ / 2);
+    const std::uint64_t total = std::clamp(3 * usual_work(), budget_, budget_ + budget_ / 3);
     return total - std::min(total, work_);
 }
 

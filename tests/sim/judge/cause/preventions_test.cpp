@@ -104,6 +104,22 @@ expect: {}
                 testing::Not(Contains(Field(&SideEffect::harm, Field(&Harm::name, "dup-effect")))));
 }
 
+TEST(Preventions, DoesNotCountAChangeThatOnlyHidesSkippedRecords) {
+    Experiment run(R"(
+cluster: {brokers: 1, topics: {orders: {}}}
+clients:
+  shop: {send: {topic: orders, count: 20, every: 500ms}}
+  billing:
+    consumer: {group.id: billing}
+    subscribe: orders
+    process: {effect: charge, sink: {sqlite: payments}, commit: after}
+expect: {}
+)");
+    const Preventions found = run.preventions(run.harm("lost-effect"));
+    EXPECT_EQ(attempt_with(found.others, {"commit-with-output"}).result,
+              Attempt::Result::does_not_help);
+}
+
 TEST(Preventions, DoesNotCountAVariantThatDodges) {
     const std::string text =
         plain_shop(
