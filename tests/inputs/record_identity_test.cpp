@@ -5,6 +5,7 @@
 namespace brokerscope::test {
 namespace {
 
+using testing::AllOf;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Not;
@@ -24,6 +25,20 @@ protected:
     }
     std::size_t count(const std::string& filter) const {
         return shell("brokerscope trace s.yaml " + filter + " | grep '^#'").lines.size();
+    }
+    /// The events that match a fault's trigger on a record.
+    std::string trigger(const std::string& event, const std::string& record) const {
+        const std::string fault = "  - {when: {" + event + ": {record: " + record +
+                                  "}, nth: all}, do: {disk.flush: controller-1}}\n";
+        const std::string text = read("s.yaml");
+        write("t.yaml", text + (text.contains("faults:") ? "" : "faults:\n") + fault);
+        const Output causes = shell(
+            "brokerscope trace t.yaml --kind fault.fired | grep disk.flush | "
+            "grep -oE '#[0-9]+\\)' | tr -d ')'");
+        std::string events;
+        for (const std::string& id : causes.lines)
+            events += shell("brokerscope trace t.yaml | grep '^" + id + " '").text;
+        return events;
     }
     /// The `content` of all batches is one and the same.
     void expect_equal_bytes() const {
@@ -55,6 +70,8 @@ TEST_F(RecordIdentity, equal_bytes_to_two_partitions) {
     EXPECT_THAT(life, HasSubstr("jobs/1"));
     EXPECT_THAT(life, Not(HasSubstr("jobs/0")));
     EXPECT_THAT(life, Not(HasSubstr("shop/1")));
+    EXPECT_THAT(trigger("batch.appended", "shop/2"),
+                AllOf(HasSubstr("jobs/1"), Not(HasSubstr("jobs/0"))));
 }
 
 TEST_F(RecordIdentity, equal_bytes_from_two_producers_to_one_partition) {
@@ -73,6 +90,10 @@ faults:
         EXPECT_THAT(named("--kind batch.appended"),
                     ElementsAre("shop-2/1", "shop-2/1", "shop-1/1", "shop-1/1"));
         EXPECT_THAT(named("--kind record.polled"), ElementsAre("shop-2/1", "shop-1/1"));
+        for (const char* event : {"batch.appended", "record.polled", "record.effect"})
+            EXPECT_THAT(trigger(event, "shop-1/1"),
+                        AllOf(HasSubstr("offset 1"), Not(HasSubstr("offset 0"))))
+                << event;
         EXPECT_EQ(count("--follow shop-2/1 --kind batch.sent"), 1u);
         EXPECT_EQ(count("--follow shop-2/1 --kind record.effect"), 1u);
     }
@@ -92,6 +113,9 @@ faults:
                 ElementsAre("shop/1", "shop/2", "shop/2", "shop/3"));
     EXPECT_EQ(count("--follow shop/1 --kind record.effect"), 1u);
     EXPECT_EQ(count("--follow shop/2 --kind record.effect"), 2u);
+    EXPECT_THAT(trigger("batch.appended", "shop/2"),
+                AllOf(HasSubstr("offset 1"), HasSubstr("offset 2"), Not(HasSubstr("offset 0")),
+                      Not(HasSubstr("offset 3"))));
 }
 
 /// Offset 0 holds shop/1 in the first epoch and kiosk/1 in the second. The worker polls shop/1 and
@@ -121,6 +145,8 @@ TEST_F(RecordIdentity, an_offset_that_is_reused_after_a_truncation) {
                 ElementsAre(HasSubstr(" 60.")));
     EXPECT_THAT(run("trace s.yaml --follow kiosk/1 --kind record.effect").lines,
                 ElementsAre(HasSubstr(" 100.")));
+    EXPECT_THAT(trigger("record.effect", "shop/1"),
+                AllOf(HasSubstr(" 60."), Not(HasSubstr(" 100."))));
 }
 
 }  // namespace

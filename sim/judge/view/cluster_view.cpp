@@ -3,6 +3,7 @@
 #include "sim/events/log_file.h"
 #include "sim/events/service_calls.h"
 #include "sim/judge/view/keyed.h"
+#include "sim/judge/view/lost_records.h"
 
 #include <algorithm>
 
@@ -256,49 +257,14 @@ struct ViewFold {
     }
     void operator()(const trace::IsrAdopted& fact) { replica(fact.partition).isr = fact.isr; }
 
-    /// The batch at an offset that a replica has, or has just cut off.
-    const LogBatch* batch_at(trace::Partition id, core::Offset offset) const {
-        for (const ReplicaView& held : view.replicas_) {
-            if (held.partition != id) continue;
-            const std::size_t at = held.log.lower_bound(offset);
-            if (at < held.log.size() && held.log[at].base <= offset) return &held.log[at];
-            for (const LogBatch& cut : held.log.last_cut())
-                if (cut.base <= offset && offset < cut.end()) return &cut;
-        }
-        return nullptr;
-    }
-    /// The partition's log ends at `end` now: who had read on has read what nobody else will.
-    void lose_effects(trace::Partition id, core::Offset end) {
-        for (ConsumedView& read : view.consumed_) {
-            if (read.partition != id) continue;
-            std::vector<EffectRange> effects;
-            for (const EffectRange& range : read.effects) {
-                if (range.lost || range.to <= end) {
-                    effects.push_back(range);
-                    continue;
-                }
-                if (range.from < end)
-                    effects.push_back({range.effect, range.from, end, std::nullopt});
-                for (core::Offset at = std::max(range.from, end); at < range.to;) {
-                    const LogBatch* batch = batch_at(id, at);
-                    const LogBatch lost =
-                        batch != nullptr ? *batch : LogBatch{.base = at, .count = 1};
-                    const core::Offset to = std::min(range.to, lost.end());
-                    effects.push_back({range.effect, at, to, lost});
-                    at = to;
-                }
-            }
-            read.effects = std::move(effects);
-        }
-    }
-
     /// What is no longer there may have gone with a disk.
     void begin_at(ReplicaView& held, core::Offset log_end) {
         if (log_end < held.log_end) cut(held, log_end);
         held.log_end = log_end;
     }
     void operator()(const trace::LeaderStarted& fact) {
-        lose_effects(fact.partition, fact.log_end_offset);
+        for (ConsumedView& read : view.consumed_)
+            if (read.partition == fact.partition) lose_records(read, fact.log_end_offset, view);
         ReplicaView& leader = replica(fact.partition);
         leader.role = ReplicaRole::leader;
         leader.epoch = fact.epoch;
@@ -351,7 +317,7 @@ struct ViewFold {
     /// replica has there.
     void add_untold(ReplicaView& longer, core::Offset log_end) {
         while (longer.log_end < log_end) {
-            const LogBatch* batch = batch_at(longer.partition, longer.log_end);
+            const LogBatch* batch = batch_in_any_log(view, longer.partition, longer.log_end);
             if (batch == nullptr || batch->base != longer.log_end || batch->end() > log_end) return;
             LogBatch found = *batch;
             found.written = event.time;
@@ -511,6 +477,7 @@ struct ViewFold {
         ConsumedView& read = consumed(fact.partition);
         read.position = fact.offset + fact.count;
         read.polled += fact.count;
+        note_poll(read, fact, view);
     }
     void operator()(const trace::RecordTaken& fact) {
         auto& in_work = consumed(fact.partition).in_work;
@@ -530,14 +497,7 @@ struct ViewFold {
         if (at != read.in_work.end() && *at == fact.offset) read.in_work.erase(at);
     }
     void operator()(const trace::RecordEffect& fact) {
-        auto& effects = consumed(fact.partition).effects;
-        // Records are mostly processed in order: the next one continues the last range.
-        if (!effects.empty() && effects.back().effect == fact.effect && !effects.back().lost &&
-            effects.back().to == fact.offset) {
-            effects.back().to = fact.offset + 1;
-        } else {
-            effects.push_back({fact.effect, fact.offset, fact.offset + 1, std::nullopt});
-        }
+        note_effect(consumed(fact.partition), fact);
     }
 
     template <class Fact>

@@ -211,6 +211,11 @@ TEST_F(ViewTest, an_effect_stays_with_its_record_when_the_log_loses_it) {
         tell(shop_, trace::RecordEffect{orders_, core::Offset{offset}, charge, 0});
     }
     tell(other, trace::LeaderStarted{orders_, core::LeaderEpoch{1}, core::Offset{2}});
+    append(other, 2, 1, 1);
+    tell(shop_, trace::RecordPolled{.partition = orders_,
+                                    .offset = core::Offset{2},
+                                    .count = 1,
+                                    .epoch = core::LeaderEpoch{1}});
     tell(shop_, trace::RecordEffect{orders_, core::Offset{2}, charge, 0});
     const std::vector<EffectRange>& effects = view_.consumed()[0].effects;
     ASSERT_EQ(effects.size(), 3u);
@@ -219,6 +224,19 @@ TEST_F(ViewTest, an_effect_stays_with_its_record_when_the_log_loses_it) {
     EXPECT_EQ(effects[1].lost->base, core::Offset{2});
     EXPECT_EQ(effects[1].to, core::Offset{4});
     EXPECT_FALSE(effects[2].lost);
+}
+
+TEST_F(ViewTest, a_record_that_is_processed_after_its_loss_is_not_the_one_that_reuses_its_offset) {
+    const trace::Name other = names_.intern("broker-2");
+    tell(broker_, trace::LeaderStarted{orders_, core::LeaderEpoch{0}});
+    append(broker_, 0, 2);
+    tell(shop_, trace::RecordPolled{orders_, core::Offset{0}, 2});
+    tell(other, trace::LeaderStarted{orders_, core::LeaderEpoch{1}, core::Offset{0}});
+    append(other, 0, 2, 1);
+    tell(shop_, trace::RecordEffect{orders_, core::Offset{1}, names_.intern("charge"), 0});
+    const std::vector<EffectRange>& effects = view_.consumed()[0].effects;
+    ASSERT_EQ(effects.size(), 1u);
+    EXPECT_EQ(effects[0].lost, replica(broker_).log[0]);
 }
 
 TEST_F(ViewTest, an_effect_that_happens_twice_is_seen_twice) {
