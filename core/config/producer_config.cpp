@@ -36,6 +36,15 @@ ConfigResult read_partitioner(ProducerConfig& config, const ConfigKey& key, std:
     return {};
 }
 
+/// The choices are in the order of `KeyPartitioner`, after `java`.
+ConfigResult read_key_partitioner(ProducerConfig& config, const ConfigKey& key,
+                                  std::string_view text) {
+    KeyPartitioner position{};
+    if (auto read = read_value(key, text, position); !read) return read;
+    config.key_partitioner = static_cast<KeyPartitioner>(static_cast<int>(position) + 1);
+    return {};
+}
+
 ConfigResult read_idempotence(ProducerConfig& config, const ConfigKey& key, std::string_view text) {
     config.idempotence_was_set.value = true;
     return read_value(key, text, config.enable_idempotence);
@@ -70,6 +79,8 @@ constexpr auto rows = std::to_array<ConfigRow<ProducerConfig>>({
      field<&ProducerConfig::max_in_flight_requests_per_connection>, 1, INT32_MAX},
     {"max.request.size", bytes, "1048576", field<&ProducerConfig::max_request_size>, 0, INT32_MAX},
     {"metadata.max.idle.ms", milliseconds, "300000"},
+    {"partitioner", choice, "", read_key_partitioner, INT64_MIN, INT64_MAX,
+     "consistent|consistent_random|fnv1a|fnv1a_random|murmur2|murmur2_random|random"},
     {"partitioner.adaptive.partitioning.enable", boolean, "true",
      field<&ProducerConfig::partitioner_adaptive_partitioning_enable>},
     {"partitioner.availability.timeout.ms", milliseconds, "0",

@@ -1,5 +1,7 @@
 #include "core/producer/accumulator.h"
 
+#include "core/producer/key_partitioner.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -84,13 +86,22 @@ void Accumulator::weigh_partitions(const std::set<BrokerId>& slow) {
 PartitionQueue& Accumulator::choose(ProducerTopic& topic, const ProducerRecord& record,
                                     bool& sticky) {
     const auto count = static_cast<std::int32_t>(topic.metadata->partitions.size());
+    std::optional<BytesView> key;
+    if (record.key && !config_.partitioner_ignore_keys) key = *record.key;
     std::int32_t index = 0;
     if (record.partition) {
         index = *record.partition;
     } else if (config_.partitioner == Partitioner::round_robin) {
         index = topic.chooser.round_robin(count, available(topic));
-    } else if (record.key && !config_.partitioner_ignore_keys) {
-        index = partition_of_key(*record.key, count);
+    } else if (const auto hashed = hashed_partition(config_.key_partitioner, key, count)) {
+        index = *hashed;
+    } else if (key && config_.key_partitioner == KeyPartitioner::random) {
+        // Only records without a key stick to a partition.
+        const std::vector<std::int32_t> led = available(topic);
+        RandomStream& random = env_.random("producer/partitioner");
+        index = led.empty()
+                    ? static_cast<std::int32_t>(random.below(static_cast<std::uint64_t>(count)))
+                    : led[random.below(led.size())];
     } else {
         sticky = true;
         const auto stick = [&] {

@@ -57,14 +57,30 @@ void read_draws(const ShapedValue& view, Scenario& scenario, Diagnostics& diagno
     }
 }
 
+/// In 0.1.0 the librdkafka profiles hashed keys as the Java client does.
+void use_murmur2(std::vector<Client>& clients) {
+    const auto replace = [](Settings& settings) {
+        if (const auto at = settings.find("partitioner");
+            at != settings.end() && at->second == "consistent_random")
+            at->second = "murmur2_random";
+    };
+    for (Client& client : clients) {
+        if (client.producer) replace(client.producer->config);
+        if (client.consumer) replace(client.consumer->output);
+    }
+}
+
 /// All of a document but its variants. What is wrong with it goes to `diagnostics`.
-Scenario resolve(const Node& document, Diagnostics& diagnostics) {
+Scenario resolve(const Node& document, const LoadOptions& options, Diagnostics& diagnostics) {
     const ShapedValue view(&document, scenario_shape, document.place);
     Scenario scenario;
     read_head(view, scenario);
-    scenario.cluster = read_cluster(view["cluster"], diagnostics);
-    read_later_topics(view["faults"], scenario.cluster, diagnostics);
+    const TopicDefaults defaults =
+        options.has_defaults_of_0_1_0 ? TopicDefaults::one : TopicDefaults::of_brokers;
+    scenario.cluster = read_cluster(view["cluster"], diagnostics, defaults);
+    read_later_topics(view["faults"], scenario.cluster, diagnostics, defaults);
     scenario.clients = read_clients(view["clients"], view["faults"], scenario.cluster, diagnostics);
+    if (options.has_defaults_of_0_1_0) use_murmur2(scenario.clients);
     scenario.services = read_services(view["services"], scenario, diagnostics);
     const DeclaredNames names(scenario, diagnostics);
     check_client_names(view["clients"], names);
@@ -236,7 +252,7 @@ private:
             for (const Setting& set : sets_) put(document, set.path, set.place, set.value);
         validate(document, scenario_shape, diagnostics_);
         check_compared(document, variant);
-        Scenario scenario = resolve(document, diagnostics_);
+        Scenario scenario = resolve(document, options_, diagnostics_);
         for (Diagnostic& doubt : doubts_) diagnostics_.blame(doubt.place, std::move(doubt.message));
         return scenario;
     }

@@ -23,14 +23,15 @@ Settings java_3_0(core::ConfigRole role) {
 }
 
 /// librdkafka's CONFIGURATION.md, 1.8 and 2.0: enable.idempotence, max.in.flight,
-/// message.timeout.ms, batch.size. With idempotence it lowers its window to 5 itself.
+/// message.timeout.ms, batch.size, partitioner. With idempotence it lowers its window to 5 itself.
 Settings librdkafka(const Settings& own) {
     const auto idempotence = own.find("enable.idempotence");
     const bool idempotent = idempotence != own.end() && idempotence->second == "true";
     return {{"batch.size", "1000000"},
             {"delivery.timeout.ms", "300000"},
             {"enable.idempotence", "false"},
-            {"max.in.flight.requests.per.connection", idempotent ? "5" : "1000000"}};
+            {"max.in.flight.requests.per.connection", idempotent ? "5" : "1000000"},
+            {"partitioner", "consistent_random"}};
 }
 
 std::optional<std::int64_t> number_setting(const Settings& settings, std::string_view name) {

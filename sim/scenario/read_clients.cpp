@@ -158,10 +158,7 @@ DatabaseSpec read_database(const NamedValue& table) {
 ProducerSpec read_producer(const ShapedValue& view, Diagnostics& diagnostics) {
     ProducerSpec producer;
     const ShapedValue settings = view["producer"];
-    producer.config = with_profile(read_settings(settings, core::ConfigRole::producer),
-                                   view["profile"].text(), core::ConfigRole::producer);
-    for (std::string& said : take_as_before(producer.config, core::ConfigRole::producer))
-        diagnostics.remark(settings.place(), std::move(said));
+    producer.config = read_producer_settings(view, diagnostics);
     if (const auto why = find_contradiction(core::ConfigRole::producer, producer.config))
         diagnostics.add(settings.place(), *why);
     for (const ShapedValue& entry : view["send"].items_or_self())
@@ -233,6 +230,20 @@ void check_bootstrap(const ShapedValue& settings, const Settings& config, const 
 }
 
 }  // namespace
+
+Settings read_producer_settings(const ShapedValue& client, Diagnostics& diagnostics) {
+    const ShapedValue view = client["producer"];
+    const std::string_view profile = client["profile"].text();
+    Settings settings = with_profile(read_settings(view, core::ConfigRole::producer), profile,
+                                     core::ConfigRole::producer);
+    if (!profile.starts_with("librdkafka") && settings.erase("partitioner") > 0)
+        diagnostics.remark(view.place(),
+                           "partitioner: the Java client ignores this librdkafka setting; use "
+                           "\"partitioner.class\", or \"profile: librdkafka-2.0\"");
+    for (std::string& said : take_as_before(settings, core::ConfigRole::producer))
+        diagnostics.remark(view.place(), std::move(said));
+    return settings;
+}
 
 Send read_send(const ShapedValue& view, Diagnostics& diagnostics) {
     return SendReader(view, diagnostics).read();

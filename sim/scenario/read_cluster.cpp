@@ -56,9 +56,13 @@ std::optional<std::int32_t> trailing_number(std::string_view id) {
     return static_cast<std::int32_t>(*number);
 }
 
+constexpr std::int32_t topic_partitions_max = 1'000;
+constexpr std::int32_t topic_replicas_max = 8;
+
 class ClusterReader {
 public:
-    explicit ClusterReader(Diagnostics& diagnostics) : diagnostics_(diagnostics) {}
+    ClusterReader(Diagnostics& diagnostics, TopicDefaults defaults)
+        : diagnostics_(diagnostics), defaults_(defaults) {}
 
     Cluster read(const ShapedValue& view) {
         cluster_.config = read_settings(view["config"], core::ConfigRole::broker);
@@ -143,8 +147,8 @@ private:
 
 public:
     /// A topic that a fault makes, as part of a cluster that is read already.
-    ClusterReader(Diagnostics& diagnostics, Cluster& cluster)
-        : diagnostics_(diagnostics), cluster_(std::move(cluster)) {}
+    ClusterReader(Diagnostics& diagnostics, TopicDefaults defaults, Cluster& cluster)
+        : diagnostics_(diagnostics), defaults_(defaults), cluster_(std::move(cluster)) {}
     Cluster add_later(const std::string& name, const ShapedValue& view, bool is_deleted) {
         const bool is_there =
             std::ranges::find(cluster_.topics, name, &Topic::name) != cluster_.topics.end();
@@ -169,14 +173,8 @@ private:
         const ShapedValue& view = entry.value;
         Topic topic;
         topic.name = *entry.name;
-        if (view.text() == "automatic") {
-            // It is made with what the brokers say for all topics.
-            core::BrokerConfig broker;
-            for (const auto& [name, value] : cluster_.config) (void)broker.apply(name, value);
-            topic.automatic = topic.later = true;
-            topic.partitions = broker.num_partitions;
-            topic.replication_factor = broker.default_replication_factor;
-        }
+        topic.automatic = topic.later = view.text() == "automatic";
+        if (topic.automatic || defaults_ == TopicDefaults::of_brokers) apply_defaults(entry, topic);
         topic.config = read_settings(view["config"], core::ConfigRole::topic);
         check_topic(view["config"], topic.config);
         if (topic.name.starts_with("__"))
@@ -185,7 +183,8 @@ private:
                                          "internal topics; choose another name",
                                          topic.name));
         if (view["partitions"].in_file())
-            topic.partitions = std::clamp(view["partitions"].small_integer(), 1, 1'000);
+            topic.partitions =
+                std::clamp(view["partitions"].small_integer(), 1, topic_partitions_max);
         if (view["replication.factor"].in_file())
             topic.replication_factor = view["replication.factor"].small_integer();
         if (view["replicas"].in_file()) placement(view, topic);
@@ -196,6 +195,34 @@ private:
                             "lower it or add brokers",
                             topic.replication_factor, topic.name, cluster_.brokers.size()));
         cluster_.topics.push_back(std::move(topic));
+    }
+
+    /// The controller creates topics, so only the settings of the whole cluster count.
+    void apply_defaults(const NamedValue& entry, Topic& topic) {
+        const ShapedValue& view = entry.value;
+        if (view["replicas"].in_file()) return;
+        core::BrokerConfig broker;
+        for (const auto& [name, value] : cluster_.config) (void)broker.apply(name, value);
+        const auto take = [&](std::string_view key, std::string_view setting, std::int32_t value,
+                              std::int64_t most, std::string_view limit) {
+            if (view[key].in_file()) return 1;
+            if (value <= most) return value;
+            diagnostics_.add(
+                entry.place,
+                fmt::format("topic {} gets {}={} from the brokers, which exceeds {} ({}); "
+                            "lower it, or set \"{}\" for the topic",
+                            topic.name, setting, value, limit, most, key));
+            return 1;
+        };
+        const std::int64_t brokers = std::ssize(cluster_.brokers);
+        topic.partitions =
+            take("partitions", "num.partitions", broker.num_partitions,
+                 topic.automatic ? INT32_MAX : topic_partitions_max, "the limit for a topic");
+        const bool has_few_brokers = topic.automatic || brokers <= topic_replicas_max;
+        topic.replication_factor =
+            take("replication.factor", "default.replication.factor",
+                 broker.default_replication_factor, has_few_brokers ? brokers : topic_replicas_max,
+                 has_few_brokers ? "the number of brokers" : "the limit for a topic");
     }
 
     void placement(const ShapedValue& view, Topic& topic) {
@@ -241,24 +268,26 @@ private:
     }
 
     Diagnostics& diagnostics_;
+    TopicDefaults defaults_;
     Cluster cluster_;
 };
 
 }  // namespace
 
-Cluster read_cluster(const ShapedValue& view, Diagnostics& diagnostics) {
-    return ClusterReader(diagnostics).read(view);
+Cluster read_cluster(const ShapedValue& view, Diagnostics& diagnostics, TopicDefaults defaults) {
+    return ClusterReader(diagnostics, defaults).read(view);
 }
 
-void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics& diagnostics) {
+void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics& diagnostics,
+                       TopicDefaults defaults) {
     std::set<std::string, std::less<>> deleted;
     for_each_action(faults, "delete-topic",
                     [&](const ShapedValue& view) { deleted.insert(view.string()); });
     for_each_action(faults, "create-topic", [&](const ShapedValue& view) {
         const std::string name = view["topic"].string();
         if (is_topic_name(name))
-            cluster =
-                ClusterReader(diagnostics, cluster).add_later(name, view, deleted.contains(name));
+            cluster = ClusterReader(diagnostics, defaults, cluster)
+                          .add_later(name, view, deleted.contains(name));
     });
     for (Topic& topic : cluster.topics) topic.deleted = deleted.contains(topic.name);
     for_each_action(faults, "add-partitions", [&](const ShapedValue& view) {

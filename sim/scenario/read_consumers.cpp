@@ -169,12 +169,8 @@ ConsumerSpec read_consumer(const ShapedValue& view, Diagnostics& diagnostics) {
     // Who commits itself leaves nothing to the consumer.
     if (consumer.process.commit.when != Commit::When::automatic)
         consumer.config.insert_or_assign("enable.auto.commit", "false");
-    if (consumer.process.on_error == OnError::dead_letter) {
-        consumer.output = with_profile(read_settings(view["producer"], core::ConfigRole::producer),
-                                       view["profile"].text(), core::ConfigRole::producer);
-        for (std::string& said : take_as_before(consumer.output, core::ConfigRole::producer))
-            diagnostics.remark(view["producer"].place(), std::move(said));
-    }
+    if (consumer.process.on_error == OnError::dead_letter)
+        consumer.output = read_producer_settings(view, diagnostics);
     return consumer;
 }
 

@@ -12,11 +12,16 @@
 
 namespace brokerscope::sim::scenario {
 
-Cluster read_cluster(const ShapedValue& view, Diagnostics& diagnostics);
+/// What a topic gets that does not set its partitions or its replication factor.
+enum class TopicDefaults : std::uint8_t { of_brokers, one };
+
+Cluster read_cluster(const ShapedValue& view, Diagnostics& diagnostics,
+                     TopicDefaults defaults = TopicDefaults::of_brokers);
 Disk read_disk(const ShapedValue& view, Diagnostics& diagnostics);
 /// Topics that `create-topic` makes count as declared, and partitions that `add-partitions` adds.
 /// One that `delete-topic` names may be made again.
-void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics& diagnostics);
+void read_later_topics(const ShapedValue& faults, Cluster& cluster, Diagnostics& diagnostics,
+                       TopicDefaults defaults = TopicDefaults::of_brokers);
 /// Links, which may name clients. To be called when the clients are known.
 std::vector<Link> read_links(const ShapedValue& network, const NetworkSpec& spec,
                              const DeclaredNames& names);
@@ -34,6 +39,8 @@ void check_send_names(const ShapedValue& send, const DeclaredNames& names);
 std::vector<Service> read_services(const ShapedValue& view, const Scenario& scenario,
                                    Diagnostics& diagnostics);
 void check_client_names(const ShapedValue& view, const DeclaredNames& names);
+/// The settings of a client's producer, with those of its profile.
+Settings read_producer_settings(const ShapedValue& client, Diagnostics& diagnostics);
 /// The consuming half of one client.
 ConsumerSpec read_consumer(const ShapedValue& client, Diagnostics& diagnostics);
 void check_consumer_names(const ShapedValue& client, const DeclaredNames& names);

@@ -33,7 +33,6 @@ constexpr auto aliases = std::to_array<Alias>({
     {"message.send.max.retries", "retries"},
     {"message.timeout.ms", "delivery.timeout.ms"},
     {"metadata.broker.list", "bootstrap.servers"},
-    {"partitioner", "partitioner.class"},
     {"queue.buffering.max.kbytes", "buffer.memory", " (in bytes)"},
     {"queue.buffering.max.messages", "buffer.memory", " (in bytes)"},
     {"queue.buffering.max.ms", "linger.ms"},

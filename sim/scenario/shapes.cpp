@@ -151,8 +151,14 @@ const Shape replicas_shape{.what = "a list of replicas for each partition",
 const Shape factor_shape{
     .what = "the replication factor", .scalar = Form::integer, .least = 1, .most = 8};
 constexpr Key topic_keys[] = {
-    {"partitions", &partitions_shape, {}, "number of partitions; default 1"},
-    {"replication.factor", &factor_shape, {}, "number of replicas of each partition; default 1"},
+    {"partitions",
+     &partitions_shape,
+     {},
+     "number of partitions; default: the brokers' num.partitions"},
+    {"replication.factor",
+     &factor_shape,
+     {},
+     "number of replicas of each partition; default: the brokers' default.replication.factor"},
     {"replicas",
      &replicas_shape,
      {},

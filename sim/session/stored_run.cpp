@@ -4,6 +4,7 @@
 #include "sim/run/builder.h"
 #include "sim/run/guest_recording.h"
 #include "sim/run/run.h"
+#include "sim/session/release_0_1_0.h"
 #include "sim/session/stored_ledger.h"
 #include "sim/session/version.h"
 
@@ -222,6 +223,7 @@ scenario::LoadOptions load_options(const TraceHeader& header,
                                    const std::optional<std::string>& variant) {
     scenario::LoadOptions options{variant.value_or(header.variant), {}, header.seed};
     options.is_from_trace = true;
+    options.has_defaults_of_0_1_0 = is_by_release_0_1_0(header);
     for (const auto& [name, value] : header.more)
         if (name == "set") options.sets.push_back(value);
     return options;

@@ -21,5 +21,11 @@ TEST_F(ReleasedTraces, replay_and_export_despite_corrected_events) {
     }
 }
 
+TEST_F(ReleasedTraces, keep_their_topic_defaults_and_their_key_hash) {
+    const Output replay = run("replay " + input_file("old-defaults.trace"));
+    EXPECT_EQ(replay.exit, 0) << replay.text;
+    EXPECT_THAT(replay.text, HasSubstr("replay matches"));
+}
+
 }  // namespace
 }  // namespace brokerscope::test
