@@ -36,9 +36,12 @@ int shrink(const Common& common, const ShrinkFlags& options) {
         report_problem(fmt::format("nothing to shrink: {}", shrunk.error()));
         return exit_not_as_expected;
     }
+    const std::string found = core::printable(shrunk->found);
     if (!common.quiet)
-        complain(fmt::format("the minimized scenario still triggers {} ({} candidates tried)",
-                             core::printable(shrunk->found), shrunk->runs));
+        complain(fmt::format(
+            "the minimized scenario still {} ({} candidates tried)",
+            shrunk->is_unjudged ? "leaves " + found + " not judged" : "triggers " + found,
+            shrunk->runs));
     if (options.out.empty() || keeps_existing_file(options.out)) {
         print(shrunk->text);
         return exit_ok;

@@ -1,7 +1,9 @@
 #include "sim/search/shrink.h"
 
+#include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/search/crew.h"
+#include "sim/search/pinned_faults.h"
 #include "sim/search/smaller.h"
 #include "sim/search/symptoms.h"
 
@@ -21,6 +23,14 @@ using Kind = Symptom::Kind;
 bool says_brokers(const Node& document) {
     const Node* cluster = document.find("cluster");
     return cluster == nullptr || cluster->find("brokers") != nullptr;
+}
+
+/// Faults that repeat until the run ends.
+std::ptrdiff_t unbounded_faults(const Node& document) {
+    const Node* faults = document.find("faults");
+    return faults == nullptr ? 0 : std::ranges::count_if(faults->items, [](const Node& fault) {
+        return fault.find("every") != nullptr && fault.find("to") == nullptr;
+    });
 }
 
 class Shrinker {
@@ -47,7 +57,8 @@ public:
                     ++runs_;
                     Examined& own =
                         results[done->piece].emplace(unpack(done->died ? "" : done->text));
-                    if (done->died) own = {true, 0, {{Kind::death, done->text}}};
+                    if (done->died)
+                        own = {.is_valid = true, .symptoms = {{Kind::death, done->text}}};
                     if (is_wanted(own)) found = std::min(found.value_or(done->piece), done->piece);
                 }
                 is_stopped_ = is_stopped_ || (options_.go_on && !options_.go_on(runs_));
@@ -55,6 +66,20 @@ public:
             });
         if (!found) return std::nullopt;
         return std::pair(*found, *results[*found]);
+    }
+
+    /// The last fault first, because a fault's draws depend on its position in the list.
+    void pin_faults(scenario::Scenario& scenario, const Symptom& goal) {
+        for (std::size_t index = scenario.faults.size(); index-- > 0 && !is_stopped_;) {
+            if (!is_random_or_repeating(scenario.faults[index])) continue;
+            // Round times are easier to read, but only the exact ones are sure to reproduce it.
+            for (const core::Duration resolution : {core::milliseconds(1), core::nanoseconds(1)}) {
+                const std::string text = pinned_text(scenario, index, resolution);
+                if (text.empty() || !first_acceptable({text}, goal)) continue;
+                if (auto pinned = scenario::load(text, "pinned")) scenario = std::move(*pinned);
+                break;
+            }
+        }
     }
 
     void run(Node& document, const Symptom& goal) {
@@ -66,15 +91,48 @@ public:
 
     std::uint64_t runs() const { return runs_; }
     /// A smaller scenario needs no more than a larger one, with room for bad luck.
-    void limit(std::uint64_t inputs) { inputs_max_ = inputs * 4 + 100'000; }
+    void limit(const Examined& original) {
+        inputs_max_ = original.inputs * 4 + 100'000;
+        firings_max_ = original.firings;
+        time_max_ns_ = original.virtual_time_ns;
+    }
 
 private:
+    /// In a worker, because the run may crash. Empty if the fault cannot be pinned.
+    std::string pinned_text(const scenario::Scenario& scenario, std::size_t index,
+                            core::Duration resolution) {
+        std::string text;
+        do_apart(
+            1, 1,
+            [&](std::uint64_t) {
+                const auto pinned = with_fault_pinned(scenario, index, resolution);
+                return pinned ? to_yaml(*pinned) : std::string();
+            },
+            [&](const PieceDone* done) {
+                if (done != nullptr && !done->died) text = done->text;
+                is_stopped_ = is_stopped_ || (options_.go_on && !options_.go_on(runs_));
+                return !is_stopped_;
+            });
+        return text;
+    }
+
+    std::optional<std::size_t> first_acceptable(const std::vector<std::string>& texts,
+                                                const Symptom& goal) {
+        const auto found = first_of(texts, [&](const Examined& examined) {
+            return examined.has(goal) && examined.firings <= firings_max_ &&
+                   examined.virtual_time_ns <= time_max_ns_;
+        });
+        if (!found) return std::nullopt;
+        firings_max_ = found->second.firings;
+        return found->first;
+    }
+
     bool take_first(Node& document, const std::vector<Node>& candidates, const Symptom& goal) {
         std::vector<std::string> texts;
+        texts.reserve(candidates.size());
         for (const Node& candidate : candidates) texts.push_back(to_text(candidate));
-        const auto found =
-            first_of(texts, [&](const Examined& examined) { return examined.has(goal); });
-        if (found) document = candidates[found->first];
+        const auto found = first_acceptable(texts, goal);
+        if (found) document = candidates[*found];
         return found.has_value();
     }
 
@@ -89,7 +147,10 @@ private:
                 std::vector<Node> candidates;
                 for (std::size_t from = 0; from < all; from += part)
                     candidates.push_back(without(document, path, from, std::min(part, all - from)));
-                std::erase_if(candidates, [](const Node& node) { return !says_brokers(node); });
+                std::erase_if(candidates, [&](const Node& node) {
+                    return !says_brokers(node) ||
+                           unbounded_faults(node) > unbounded_faults(document);
+                });
                 if (take_first(document, candidates, goal))
                     is_smaller = true;
                 else
@@ -101,6 +162,8 @@ private:
 
     const ShrinkOptions& options_;
     std::uint64_t inputs_max_ = 0;
+    std::int64_t firings_max_ = 0;
+    std::int64_t time_max_ns_ = 0;
     std::uint64_t runs_ = 0;
     bool is_stopped_ = false;
 };
@@ -146,15 +209,19 @@ std::expected<Shrunk, std::string> shrink(scenario::Scenario scenario,
             options.check.empty()
                 ? fmt::format("no check finds anything with seed {}", scenario.seed)
                 : fmt::format("{} finds nothing with seed {}", options.check, scenario.seed));
-    shrinker.limit(whole->second.inputs);
+    shrinker.limit(whole->second);
     expect_only(scenario.expect, *goal);
     scenario.title.by_language = {{"", "Minimal scenario for " + goal->name}};
     scenario.summary = {};
     scenario.teaches.clear();
     scenario.source.clear();
+    shrinker.pin_faults(scenario, *goal);
     scenario::Node document = scenario::parse_written_document(to_yaml(scenario));
     shrinker.run(document, *goal);
-    return Shrunk{.found = goal->name, .text = to_text(document), .runs = shrinker.runs()};
+    return Shrunk{.found = goal->name,
+                  .text = to_text(document),
+                  .runs = shrinker.runs(),
+                  .is_unjudged = goal->kind == Kind::unjudged};
 }
 
 }  // namespace brokerscope::sim

@@ -5,7 +5,8 @@
 // Delta debugging (Zeller, Hildebrandt 2002) over the document: parts are left out, first many at
 // once and then one by one, and numbers are lowered, as long as the same thing is still found.
 // Every candidate goes through the ordinary reader, so that what is left is a scenario like any
-// other.
+// other. Random and repeating faults are first replaced by what they did (pinned_faults.h). No
+// candidate is accepted whose faults fire more often, or that runs longer, than the original.
 
 #include "sim/scenario/scenario.h"
 
@@ -29,6 +30,7 @@ struct Shrunk {
     std::string found;  ///< `dup-log`, `I-match`, or the text of an assertion
     std::string text;   ///< the scenario's file
     std::uint64_t runs = 0;
+    bool is_unjudged = false;  ///< `found` is a check that cannot be judged
 };
 
 /// The smallest scenario that was reached, or why there is nothing to look for.

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
+#include <sstream>
 
 namespace brokerscope::sim {
 
@@ -24,20 +24,26 @@ Examined examine(std::string_view text, std::uint64_t inputs_max) {
     examined.is_valid = true;
     examined.inputs = run.inputs();
     const Report report = run.report();
+    examined.virtual_time_ns = report.virtual_time_ns;
+    for (const FaultRow& fault : report.faults) examined.firings += fault.fired;
     for (const InvariantRow& row : report.invariants)
         if (row.broken > 0 && !row.allowed)
             examined.symptoms.push_back({Symptom::Kind::invariant, row.name});
-    for (const bool is_broken : {true, false})
-        for (const CheckRow& row : report.checks)
-            if (row.found > 0 && row.holds != is_broken)
-                examined.symptoms.push_back(
-                    {is_broken ? Symptom::Kind::broken : Symptom::Kind::found, row.name});
+    for (const CheckRow& row : report.checks) {
+        if (!row.holds && row.status == Status::not_judged)
+            examined.symptoms.push_back({Symptom::Kind::unjudged, row.name});
+        else if (row.found > 0)
+            examined.symptoms.push_back(
+                {row.holds ? Symptom::Kind::found : Symptom::Kind::broken, row.name});
+    }
+    std::ranges::stable_sort(examined.symptoms, {}, &Symptom::kind);
     return examined;
 }
 
 std::string pack(const Examined& examined) {
     if (!examined.is_valid) return {};
-    std::string text = fmt::format("{}", examined.inputs);
+    std::string text =
+        fmt::format("{} {} {}", examined.inputs, examined.firings, examined.virtual_time_ns);
     for (const Symptom& symptom : examined.symptoms)
         text += fmt::format("\n{}{}", static_cast<int>(symptom.kind), symptom.name);
     return text;
@@ -48,7 +54,8 @@ Examined unpack(std::string_view text) {
     if (text.empty()) return examined;
     examined.is_valid = true;
     std::size_t at = text.find('\n');
-    std::from_chars(text.data(), text.data() + std::min(at, text.size()), examined.inputs);
+    std::istringstream(std::string(text.substr(0, at))) >> examined.inputs >> examined.firings >>
+        examined.virtual_time_ns;
     while (at != std::string_view::npos) {
         const std::size_t next = text.find('\n', at + 1);
         const std::string_view line = text.substr(at + 1, next - at - 1);

@@ -15,6 +15,7 @@ struct Symptom {
         death,      ///< an assertion failed
         invariant,  ///< one broke that may not
         broken,     ///< a check found something that it may not find
+        unjudged,   ///< a check that the scenario asks for could not be judged
         found       ///< a check found something, as it should
     };
     Kind kind = Kind::found;
@@ -25,6 +26,8 @@ struct Symptom {
 struct Examined {
     bool is_valid = false;
     std::uint64_t inputs = 0;
+    std::int64_t firings = 0;  ///< of all faults
+    std::int64_t virtual_time_ns = 0;
     std::vector<Symptom> symptoms;  ///< the worst first
     bool has(const Symptom& symptom) const;
 };
