@@ -49,11 +49,15 @@ void failover_with_lagging_followers(Aim& aim) {
 void elections_with_stale_metadata(Aim& aim) {
     if (aim.topic().replicas == 1 || aim.topic().assignment.empty()) return;
     Dice& dice = aim.dice();
-    const std::int64_t away = aim.busy_time(40) + 100;
-    const std::int64_t back = away + dice.between(100, 400);
-    const std::int64_t late = dice.chance(30)
-                                  ? dice.between(200, 2'000)
-                                  : aim.cast().replica_lag_time * 3 / 2 + dice.between(300, 1'500);
+    const std::int64_t away = aim.busy_time(40) + 300;
+    const std::int64_t back = away + dice.between(20, 400);
+    // Usually longer than replica.fetch.backoff.ms, but too short for the request to time out.
+    const std::int64_t late = dice.chance(70) ? dice.between(1'100, 1'900) : aim.span();
+    // The interim leader may lack the last records.
+    if (dice.chance(70))
+        aim.add(Aim::at(away - 300),
+                fmt::format("cut: [{}, {}]", aim.replica(0).text, aim.replica(1).text),
+                Aim::after(back - away + 350));
     const auto metadata_for = [&](std::int64_t rank) {
         return fmt::format("api: Fetch, kind: response, from: controller-1, to: {}",
                            aim.replica(rank).text);

@@ -3,8 +3,8 @@
 // brokers, a few topics, clients with the settings that people set, up to three incidents of one
 // or more faults each.
 //
-// It expects nothing. So its verdict rests on the invariants and on what its configuration promises
-// (docs/checks.md): whatever is found is a mistake of the core, or of the table of promises.
+// It expects nothing. Its verdict rests on the invariants and on the guarantees of its
+// configuration (docs/checks.md), so every failure is a bug in the core or in the checks.
 
 #include <cstdint>
 #include <string>
