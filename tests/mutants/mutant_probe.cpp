@@ -8,10 +8,18 @@
 //   mutant_probe [--only MUTANT]
 //   mutant_probe --story NAME            prints the story's file
 //   mutant_probe --play MUTANT FILE      what fires in a story that is still being written
+//
+// The other two modes use the scenarios and the verdict of `brokerscope sweep --random`, and exit
+// with 1 if a mutant survives:
+//
+//   mutant_probe --sweep FIRST..LAST [MUTANT…]   prints a table of the first seed that catches each
+//   mutant_probe --replay FILE                   runs only the seeds in such a table
 
 #include "core/base/mutant.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
+#include "sim/search/crew.h"
+#include "tests/mutants/random_search.h"
 #include "tests/mutants/stories.h"
 
 #include <fmt/format.h>
@@ -25,6 +33,7 @@
 #include <fstream>
 #include <map>
 #include <set>
+#include <span>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -217,12 +226,66 @@ int play_file(char** arguments) {
     return 0;
 }
 
+int sweep_mutants(std::string_view range, std::span<char*> only) {
+    const auto seeds = sim::parse_seeds(range);
+    const auto is_mutant = [](std::string_view name) {
+        return std::ranges::find(rows, name, &Row::name) != rows.end();
+    };
+    if (!seeds || !std::ranges::all_of(only, is_mutant)) {
+        fmt::print(stderr, "usage: mutant_probe --sweep FIRST..LAST [MUTANT…]\n");
+        return 2;
+    }
+    fmt::print("| Defect | First seed | Seeds needed | Caught by |\n| --- | --- | --- | --- |\n");
+    bool all_caught = true;
+    for (const Row& row : rows) {
+        if (!only.empty() && std::ranges::find(only, row.name) == only.end()) continue;
+        std::fflush(stdout);
+        if (const auto found =
+                mutants::first_catch(row.mutant, *seeds, sim::workers_of_this_machine())) {
+            fmt::print("| `{}` | {} | {} | {} |\n", row.name, found->seed,
+                       found->seed - seeds->first + 1, found->by);
+        } else {
+            fmt::print("| `{}` | none | more than {} | nothing |\n", row.name, seeds->count());
+            all_caught = false;
+        }
+    }
+    return all_caught ? 0 : 1;
+}
+
+/// Any change to the simulation can move the first seed. If a recorded seed no longer catches its
+/// mutant, the search therefore continues from there, for at most 1000 seeds.
+int replay_seeds(const char* path) {
+    std::ifstream file(path);
+    const std::string table{std::istreambuf_iterator<char>(file), {}};
+    bool all_caught = true;
+    for (const Row& row : rows) {
+        const std::string start = fmt::format("| `{}` | ", row.name);
+        const std::size_t at = table.find(start);
+        std::uint64_t seed = 0;
+        if (at != std::string::npos) std::istringstream(table.substr(at + start.size())) >> seed;
+        std::fflush(stdout);
+        const auto found =
+            seed == 0 ? std::nullopt : mutants::first_catch(row.mutant, {seed, seed + 999}, 1);
+        if (found)
+            fmt::print("{:28} seed {}: {}{}\n", row.name, found->seed, found->by,
+                       found->seed == seed ? "" : " (the recorded seed is out of date)");
+        else
+            fmt::print("{:28} {}\n", row.name, seed == 0 ? "HAS NO RECORDED SEED" : "SURVIVES");
+        all_caught &= found.has_value();
+    }
+    return all_caught ? 0 : 1;
+}
+
 }  // namespace
 }  // namespace brokerscope
 
 int main(int count, char** arguments) {
     using namespace brokerscope;
     if (count == 4 && std::string_view(arguments[1]) == "--play") return play_file(arguments);
+    if (count >= 3 && std::string_view(arguments[1]) == "--sweep")
+        return sweep_mutants(arguments[2], {arguments + 3, arguments + count});
+    if (count == 3 && std::string_view(arguments[1]) == "--replay")
+        return replay_seeds(arguments[2]);
     if (count == 3 && std::string_view(arguments[1]) == "--story") {
         fmt::print("{}", mutants::story(arguments[2]));
         return 0;
