@@ -67,6 +67,7 @@ int exit_code(const Tally& tally) {
         case SweepVerdict::as_expected:
             return tally.lacks_shards() ? exit_not_as_expected : exit_ok;
         case SweepVerdict::vacuous:
+        case SweepVerdict::inconclusive:
         case SweepVerdict::not_as_expected: return exit_not_as_expected;
         case SweepVerdict::invariant_broken: return exit_broken;
     }

@@ -12,6 +12,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <sstream>
 
 namespace brokerscope::sim {
 
@@ -36,7 +37,7 @@ void explain_checks(const Report& report, RunOutcome& outcome) {
         figures.push_back(std::move(figure));
     };
     for (const CheckRow& row : report.checks) {
-        if (row.holds) continue;
+        if (row.holds || row.status == Status::not_judged) continue;
         const std::string scope = row.scope ? fmt::format(" ({})", *row.scope) : "";
         const std::string must = row.expected ? "expected " + scenario::to_string(*row.expected)
                                               : "guaranteed to be 0: " + row.promise.because;
@@ -51,6 +52,18 @@ void explain_checks(const Report& report, RunOutcome& outcome) {
     outcome.example = join(figures);
 }
 
+/// The checks that the scenario asks for and that could not be judged, and why.
+void explain_unjudged(const Report& report, RunOutcome& outcome) {
+    std::vector<std::string> names;
+    for (const CheckRow& row : report.checks) {
+        if (row.holds || std::ranges::find(names, row.name) != names.end()) continue;
+        if (names.empty()) outcome.example = row.reason.because;
+        names.push_back(row.name);
+    }
+    outcome.what = join(names) + " not judged";
+    if (!report.unreadable.empty()) outcome.example += "; unreadable: " + join(report.unreadable);
+}
+
 void explain_invariants(const Report& report, RunOutcome& outcome) {
     std::vector<std::string> names;
     for (const InvariantRow& row : report.invariants) {
@@ -61,11 +74,47 @@ void explain_invariants(const Report& report, RunOutcome& outcome) {
     outcome.what = join(names);
 }
 
-/// A result on its way from a worker: `fate struck what \t example`.
+/// What one run has tested. A check that was not judged does not count as guaranteed.
+SweepCoverage coverage_of(const Report& report) {
+    SweepCoverage coverage{
+        .runs = 1,
+        .without_faults = report.faults.empty() ? 1u : 0u,
+        .with_idle_fault = std::ranges::any_of(report.faults, &FaultRow::vacuous) ? 1u : 0u};
+    const auto count = [&](const std::string& name, bool is_guaranteed, Status status) {
+        Enforcement& check = coverage.checks[name];  // a check has a row for each expected scope
+        if (status == Status::not_judged)
+            check = {.guaranteed = 0, .not_judged = 1};
+        else if (is_guaranteed && check.not_judged == 0)
+            check.guaranteed = 1;
+    };
+    for (const CheckRow& row : report.checks) count(row.name, row.promise.given, row.status);
+    for (const InvariantRow& row : report.invariants) count(row.name, !row.allowed, row.status);
+    return coverage;
+}
+
+std::string pack(const SweepCoverage& coverage) {
+    std::string text =
+        fmt::format("{} {} {}", coverage.runs, coverage.without_faults, coverage.with_idle_fault);
+    for (const auto& [name, check] : coverage.checks)
+        text += fmt::format(" {} {} {}", name, check.guaranteed, check.not_judged);
+    return text;
+}
+
+SweepCoverage unpack_coverage(const std::string& text) {
+    SweepCoverage coverage;
+    std::istringstream in(text);
+    in >> coverage.runs >> coverage.without_faults >> coverage.with_idle_fault;
+    Enforcement check;
+    for (std::string name; in >> name >> check.guaranteed >> check.not_judged;)
+        coverage.checks[name] = check;
+    return coverage;
+}
+
+/// A result on its way from a worker: `fate struck \t coverage \t what \t example`.
 std::string pack(const RunOutcome& outcome) {
     std::string text(1, static_cast<char>('0' + static_cast<int>(outcome.fate)));
     for (const bool struck : outcome.struck) text += struck ? '+' : '-';
-    return text + '\t' + outcome.what + '\t' + outcome.example;
+    return text + '\t' + pack(outcome.coverage) + '\t' + outcome.what + '\t' + outcome.example;
 }
 
 RunOutcome unpack(std::uint64_t seed, const PieceDone& done) {
@@ -75,11 +124,13 @@ RunOutcome unpack(std::uint64_t seed, const PieceDone& done) {
         outcome.what = done.text;
         return outcome;
     }
-    const std::size_t what = done.text.find('\t') + 1;
+    const std::size_t coverage = done.text.find('\t') + 1;
+    const std::size_t what = done.text.find('\t', coverage) + 1;
     const std::size_t example = done.text.find('\t', what) + 1;
-    ASSERT(what > 1 && example > what, "a worker's result is cut");
+    ASSERT(coverage > 1 && what > coverage && example > what, "a worker's result is cut");
     outcome.fate = static_cast<Fate>(done.text[0] - '0');
-    for (std::size_t i = 1; i + 1 < what; ++i) outcome.struck.push_back(done.text[i] == '+');
+    for (std::size_t i = 1; i + 1 < coverage; ++i) outcome.struck.push_back(done.text[i] == '+');
+    outcome.coverage = unpack_coverage(done.text.substr(coverage, what - coverage - 1));
     outcome.what = done.text.substr(what, example - what - 1);
     outcome.example = done.text.substr(example);
     return outcome;
@@ -138,12 +189,16 @@ RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed) {
     if (!run.boot_error().empty())
         return fail("the cluster was not up by time 0", run.boot_error());
     const Report report = run.report();
+    outcome.coverage = coverage_of(report);
     if (!scenario.faults.empty())
         for (const FaultRow& fault : report.faults) outcome.struck.push_back(!fault.vacuous());
     switch (report.verdict) {
         case RunVerdict::as_expected: break;
         case RunVerdict::vacuous: outcome.fate = Fate::idle_fault; break;
         case RunVerdict::inconclusive:
+            outcome.fate = Fate::inconclusive;
+            explain_unjudged(report, outcome);
+            break;
         case RunVerdict::not_as_expected:
             outcome.fate = Fate::not_as_expected;
             explain_checks(report, outcome);

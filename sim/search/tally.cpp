@@ -29,6 +29,7 @@ std::string_view to_string(SweepVerdict verdict) {
     switch (verdict) {
         case SweepVerdict::as_expected: return "as-expected";
         case SweepVerdict::vacuous: return "vacuous";
+        case SweepVerdict::inconclusive: return "inconclusive";
         case SweepVerdict::not_as_expected: return "not-as-expected";
         case SweepVerdict::invariant_broken: return "invariant-broken";
     }
@@ -39,7 +40,19 @@ std::string_view verdict_name(SweepVerdict verdict, bool lacks_shards) {
     return lacks_shards && verdict <= SweepVerdict::vacuous ? "incomplete" : to_string(verdict);
 }
 
+void SweepCoverage::add(const SweepCoverage& other) {
+    runs += other.runs;
+    without_faults += other.without_faults;
+    with_idle_fault += other.with_idle_fault;
+    for (const auto& [name, theirs] : other.checks) {
+        Enforcement& own = checks[name];
+        own.guaranteed += theirs.guaranteed;
+        own.not_judged += theirs.not_judged;
+    }
+}
+
 void ScenarioTally::add(const RunOutcome& outcome) {
+    coverage.add(outcome.coverage);
     seeds.add(outcome.seed);
     ++fates[static_cast<std::size_t>(outcome.fate)];
     ASSERT(outcome.struck.size() <= faults.size(), "a fault that the scenario does not have");
@@ -58,6 +71,7 @@ void ScenarioTally::add(const ScenarioTally& other) {
         faults[i].struck_in += other.faults[i].struck_in;
     for (const auto& [what, finding] : other.findings) add_finding(findings, what, finding);
     for (const SeedSplit& split : other.splits) add_split(split);
+    coverage.add(other.coverage);
 }
 
 void ScenarioTally::add_split(const SeedSplit& split) {
@@ -82,6 +96,7 @@ SweepVerdict ScenarioTally::verdict() const {
     const auto has = [&](Fate fate) { return fates[static_cast<std::size_t>(fate)] > 0; };
     if (has(Fate::died) || has(Fate::invariant_broken)) return SweepVerdict::invariant_broken;
     if (has(Fate::not_as_expected)) return SweepVerdict::not_as_expected;
+    if (has(Fate::inconclusive)) return SweepVerdict::inconclusive;
     const bool is_idle =
         std::ranges::any_of(faults, [](const auto& f) { return f.struck_in == 0; });
     return seeds.count() > 0 && is_idle ? SweepVerdict::vacuous : SweepVerdict::as_expected;

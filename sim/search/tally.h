@@ -9,6 +9,7 @@
 #include "sim/tell/report/report_text.h"
 
 #include <array>
+#include <compare>
 #include <cstdint>
 #include <expected>
 #include <map>
@@ -21,14 +22,34 @@ namespace brokerscope::sim {
 /// How one run ended, for a sweep.
 enum class Fate : std::uint8_t {
     as_expected,
-    idle_fault,  ///< as expected, but for a fault that did nothing with this seed
+    idle_fault,    ///< as expected, but for a fault that did nothing with this seed
+    inconclusive,  ///< a check that the scenario asks for could not be judged
     not_as_expected,
     invariant_broken,
     died,  ///< an assertion failed, or the process was killed
 };
-inline constexpr std::array<std::string_view, 5> fate_names{
-    "as-expected", "idle-fault", "not-as-expected", "invariant-broken", "died"};
-constexpr bool is_failure(Fate fate) { return fate >= Fate::not_as_expected; }
+inline constexpr std::array<std::string_view, 6> fate_names{
+    "as-expected", "idle-fault", "inconclusive", "not-as-expected", "invariant-broken", "died"};
+constexpr bool is_failure(Fate fate) { return fate >= Fate::inconclusive; }
+
+/// In how many runs one check or invariant was enforced.
+struct Enforcement {
+    std::uint64_t guaranteed = 0;
+    std::uint64_t not_judged = 0;
+    friend auto operator<=>(const Enforcement&, const Enforcement&) = default;
+};
+
+/// What runs have tested, regardless of their verdicts.
+struct SweepCoverage {
+    /// The runs that are counted here: not those that crashed, nor those in older result files.
+    std::uint64_t runs = 0;
+    std::uint64_t without_faults = 0;
+    std::uint64_t with_idle_fault = 0;
+    std::map<std::string, Enforcement> checks;
+
+    void add(const SweepCoverage& other);
+    friend bool operator==(const SweepCoverage&, const SweepCoverage&) = default;
+};
 
 struct RunOutcome {
     std::uint64_t seed = 1;
@@ -36,10 +57,17 @@ struct RunOutcome {
     std::string what;          ///< of a failure: which checks, invariants or assertion
     std::string example;       ///< the same with its figures
     std::vector<bool> struck;  ///< by fault: did it do anything
+    SweepCoverage coverage;    ///< of this one run
 };
 
 /// A verdict for a sweep of one scenario, or of all: the worst that applies.
-enum class SweepVerdict : std::uint8_t { as_expected, vacuous, not_as_expected, invariant_broken };
+enum class SweepVerdict : std::uint8_t {
+    as_expected,
+    vacuous,
+    inconclusive,
+    not_as_expected,
+    invariant_broken
+};
 std::string_view to_string(SweepVerdict verdict);
 
 struct Finding {
@@ -75,6 +103,7 @@ struct ScenarioTally {
     std::vector<SweptFault> faults;
     std::map<std::string, Finding> findings;  ///< by `what`
     std::vector<SeedSplit> splits;  ///< of sharded sweeps, so that `merge` can tell what is missing
+    SweepCoverage coverage;
 
     void add(const RunOutcome& outcome);
     /// Pre: the same scenario, and no seed that both have.

@@ -14,6 +14,26 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
+Json json_of(const SweepCoverage& coverage) {
+    Json checks = Json::object();
+    for (const auto& [name, check] : coverage.checks)
+        checks[name] = {{"guaranteed", check.guaranteed}, {"not_judged", check.not_judged}};
+    return {{"runs", coverage.runs},
+            {"without_faults", coverage.without_faults},
+            {"with_idle_fault", coverage.with_idle_fault},
+            {"checks", checks}};
+}
+
+SweepCoverage coverage_from(const Json& json) {
+    SweepCoverage coverage{.runs = json.at("runs").get<std::uint64_t>(),
+                           .without_faults = json.at("without_faults").get<std::uint64_t>(),
+                           .with_idle_fault = json.at("with_idle_fault").get<std::uint64_t>()};
+    for (const auto& [name, check] : json.at("checks").items())
+        coverage.checks[name] = {check.at("guaranteed").get<std::uint64_t>(),
+                                 check.at("not_judged").get<std::uint64_t>()};
+    return coverage;
+}
+
 Json json_of(const ScenarioTally& tally, bool lacks_shards) {
     Json json;
     json["name"] = tally.name;
@@ -39,6 +59,7 @@ Json json_of(const ScenarioTally& tally, bool lacks_shards) {
                                     {"runs", finding.runs},
                                     {"seeds", finding.seeds},
                                     {"replay", tally.replay_of(finding.seeds.front())}});
+    json["coverage"] = json_of(tally.coverage);
     return json;
 }
 
@@ -60,8 +81,14 @@ ScenarioTally scenario_of(const Json& json) {
         const auto shards = split.at("shards").get<std::uint64_t>();
         if (seeds && shards > 0) tally.add_split({*seeds, shards});
     }
-    for (std::size_t i = 0; i < fate_names.size(); ++i)
-        tally.fates[i] = json.at("counts").at(std::string(fate_names[i])).get<std::uint64_t>();
+    // Older files have neither inconclusive runs nor coverage.
+    const Json& counts = json.at("counts");
+    for (std::size_t i = 0; i < fate_names.size(); ++i) {
+        const std::string name(fate_names[i]);
+        if (static_cast<Fate>(i) != Fate::inconclusive || counts.contains(name))
+            tally.fates[i] = counts.at(name).get<std::uint64_t>();
+    }
+    if (json.contains("coverage")) tally.coverage = coverage_from(json.at("coverage"));
     for (const Json& fault : json.at("faults"))
         tally.faults.push_back(
             {fault.at("fault").get<std::string>(), fault.at("struck").get<std::uint64_t>()});

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <functional>
 
 namespace brokerscope::sim {
 
@@ -68,6 +69,51 @@ std::string explain(const ScenarioTally& tally) {
     return text;
 }
 
+constexpr std::string_view fault_recipe =
+    "To add random faults, see \"Random faults in your own scenario\" in docs/sweep.md.";
+
+bool tried_no_fault(const ScenarioTally& tally) {
+    return tally.coverage.runs > 0 && tally.coverage.without_faults == tally.coverage.runs;
+}
+
+/// Checks with equal counts share a row. The most often guaranteed come first.
+std::string enforcement_table(const SweepCoverage& coverage) {
+    constexpr std::size_t names_width = 72;
+    std::map<Enforcement, std::vector<std::string>, std::greater<>> rows;
+    for (const auto& [check, enforcement] : coverage.checks) {
+        std::vector<std::string>& lines = rows[enforcement];
+        const std::string name = core::printable(check);
+        if (!lines.empty()) lines.back() += ',';
+        if (lines.empty() || lines.back().size() + name.size() >= names_width)
+            lines.push_back(name);
+        else
+            lines.back() += ' ' + name;
+    }
+    std::string text = "  guaranteed  not judged  check\n";
+    for (const auto& [enforcement, lines] : rows)
+        text += fmt::format("  {:>10}  {:>10}  {}\n", enforcement.guaranteed,
+                            enforcement.not_judged, fmt::join(lines, "\n" + std::string(26, ' ')));
+    return text;
+}
+
+std::string describe_coverage(const ScenarioTally& tally, bool with_table) {
+    const SweepCoverage& coverage = tally.coverage;
+    if (coverage.runs == 0) return "";
+    std::string text;
+    if (with_table && coverage.runs != tally.seeds.count())
+        text += fmt::format("  The following counts cover only {} of the {}.\n", coverage.runs,
+                            count_of(tally.seeds.count(), "run"));
+    if (with_table) text += enforcement_table(coverage);
+    if (tried_no_fault(tally))
+        return text +
+               fmt::format("  No fault was tried: seeds do not add faults to a scenario.\n  {}\n",
+                           fault_recipe);
+    return text + fmt::format("  A fault had no effect in {} of {} ({:.1f}%).\n",
+                              coverage.with_idle_fault, count_of(coverage.runs, "run"),
+                              100.0 * static_cast<double>(coverage.with_idle_fault) /
+                                  static_cast<double>(coverage.runs));
+}
+
 }  // namespace
 
 std::vector<std::string> describe_missing_shards(const ScenarioTally& tally) {
@@ -107,11 +153,15 @@ std::string to_text(const Tally& tally, bool colour, bool verbose) {
             if (scenario.fates[i] > 0)
                 text += fmt::format("  {:<17} {:>8}\n", fate_names[i], scenario.fates[i]);
         text += explain(scenario);
+        text += describe_coverage(scenario, tally.scenarios.size() == 1 || verbose);
     }
     const auto well = std::ranges::count_if(tally.scenarios, passes);
     if (tally.scenarios.size() > 1)
         text += fmt::format("{} of {} scenarios as expected, {}\n", well, tally.scenarios.size(),
                             count_of(tally.runs(), "run"));
+    const auto faultless = std::ranges::count_if(tally.scenarios, tried_no_fault);
+    if (tally.scenarios.size() > 1 && faultless > 0)
+        text += fmt::format("No fault was tried in {} of them. {}\n", faultless, fault_recipe);
     return text + fmt::format("verdict: {}\n", painted(tally.verdict()));
 }
 

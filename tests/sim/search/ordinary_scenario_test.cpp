@@ -34,5 +34,18 @@ TEST(OrdinaryScenario, among_many_is_every_action_of_a_fault) {
     EXPECT_EQ(drawn.size(), std::variant_size_v<decltype(scenario::Action::what)>);
 }
 
+TEST(OrdinaryScenario, some_have_an_outbox_an_inbox_or_a_wipe_that_the_cluster_recovers_from) {
+    int outboxes = 0, inboxes = 0, wipes = 0;
+    for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
+        const std::string text = ordinary_scenario(seed);
+        outboxes += text.contains("write: outbox") && text.contains("crash: shop") ? 1 : 0;
+        inboxes += text.contains("inbox: insert-first") && text.contains("owner(") ? 1 : 0;
+        wipes += text.contains("wipe:") && !text.contains("for: ever") ? 1 : 0;
+    }
+    EXPECT_GE(outboxes, 5);
+    EXPECT_GE(inboxes, 5);
+    EXPECT_GE(wipes, 30);
+}
+
 }  // namespace
 }  // namespace brokerscope::sim

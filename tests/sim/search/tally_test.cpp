@@ -18,6 +18,11 @@ ScenarioTally fresh(std::string name = "story") {
 RunOutcome outcome(std::uint64_t seed) {
     RunOutcome run{.seed = seed, .struck = {true, seed % 10 == 0}};
     if (seed % 10 != 0) run.fate = Fate::idle_fault;
+    run.coverage = {
+        .runs = 1,
+        .with_idle_fault = seed % 10 != 0 ? 1u : 0u,
+        .checks = {{"lost-acked", {.guaranteed = seed % 2, .not_judged = 0}},
+                   {"unseen", {.guaranteed = 0, .not_judged = seed % 5 == 0 ? 1u : 0u}}}};
     if (seed % 3 == 0) {
         run.fate = Fate::not_as_expected;
         run.what = "dup-log";
@@ -59,6 +64,8 @@ TEST(Tally, a_fault_that_struck_with_some_seed_makes_no_sweep_vacuous) {
     EXPECT_EQ(tally.verdict(), SweepVerdict::vacuous);
     tally.scenarios[0].add(outcome(10));
     EXPECT_EQ(tally.verdict(), SweepVerdict::as_expected);
+    tally.scenarios[0].add({.seed = 2, .fate = Fate::inconclusive, .what = "unseen not judged"});
+    EXPECT_EQ(tally.verdict(), SweepVerdict::inconclusive);
     tally.scenarios[0].add(outcome(3));
     EXPECT_EQ(tally.verdict(), SweepVerdict::not_as_expected);
     tally.scenarios[0].add({.seed = 4, .fate = Fate::died, .what = "an assertion"});
@@ -75,6 +82,29 @@ TEST(Tally, reads_what_it_wrote_and_nothing_else) {
     for (const char* wrong :
          {"", "[]", "{}", "null", "{\"scenarios\": [{}]}", "{\"scenarios\": 3}"})
         EXPECT_FALSE(read_tally(wrong)) << wrong;
+}
+
+TEST(Tally, reports_enforcement_and_idle_faults_also_of_failed_runs) {
+    Tally tally{{fresh()}};
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) tally.scenarios[0].add(outcome(seed));
+    const std::string text = to_text(tally, false, false);
+    EXPECT_TRUE(text.contains("          10           0  lost-acked\n")) << text;
+    EXPECT_TRUE(text.contains("           0           4  unseen\n")) << text;
+    EXPECT_TRUE(text.contains("A fault had no effect in 18 of 20 runs (90.0%).")) << text;
+}
+
+TEST(Tally, runs_from_a_file_without_coverage_are_not_counted_as_unenforced) {
+    auto older = read_tally(R"({"scenarios": [{"name": "story", "replay": "", "content": "ab",
+        "seeds": "1..4", "findings": [],
+        "counts": {"as-expected": 4, "idle-fault": 0, "not-as-expected": 0,
+                   "invariant-broken": 0, "died": 0},
+        "faults": [{"fault": "0 crash", "struck": 4}, {"fault": "1 lose", "struck": 4}]}]})");
+    ASSERT_TRUE(older) << older.error();
+    EXPECT_FALSE(to_text(*older, false, false).contains("guaranteed"));
+    Tally newer{{fresh()}};
+    newer.scenarios[0].add(outcome(5));
+    ASSERT_TRUE(older->add(newer));
+    EXPECT_TRUE(to_text(*older, false, false).contains("cover only 1 of the 5 runs"));
 }
 
 TEST(Tally, junit_has_a_case_a_scenario_and_is_xml) {

@@ -1,0 +1,62 @@
+// How much the random scenarios test. BROKERSCOPE_THOROUGH=1 uses a large sample.
+
+#include "sim/scenario/load.h"
+#include "sim/scenario/writer.h"
+#include "sim/search/crew.h"
+#include "sim/search/ordinary_scenario.h"
+#include "sim/search/sweep.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <iostream>
+
+namespace brokerscope::sim {
+namespace {
+
+bool waits_for_all_replicas(const scenario::Client& client) {
+    if (!client.producer) return true;
+    const auto acks = client.producer->config.find("acks");
+    return acks == client.producer->config.end() || (acks->second != "0" && acks->second != "1");
+}
+
+bool may_destroy_records(const scenario::Fault& fault) {
+    static constexpr std::string_view words[] = {
+        "power-loss",      "wipe",         "disk.corrupt", "disk.lose-write", "disk.misdirect",
+        "operation: sync", "unclean: true"};
+    const std::string text = to_yaml(fault);
+    return std::ranges::any_of(words, [&](std::string_view word) { return text.contains(word); });
+}
+
+/// acks=all, no lost or damaged disk, and no forced unclean election.
+bool should_keep_records(std::uint64_t seed) {
+    const auto scenario = scenario::load(ordinary_scenario(seed), "random");
+    return scenario && std::ranges::all_of(scenario->clients, waits_for_all_replicas) &&
+           std::ranges::none_of(scenario->faults, may_destroy_records);
+}
+
+TEST(RandomRuns, faults_have_an_effect_and_lost_acked_is_enforced) {
+    const bool is_thorough = std::getenv("BROKERSCOPE_THOROUGH") != nullptr;
+    const SeedRange seeds = is_thorough ? SeedRange{900'001, 902'000} : SeedRange{1, 100};
+    Tally tally;
+    SweepCoverage safe;
+    sweep({swept_ordinary("")}, seeds, workers_of_this_machine(), tally,
+          [&](const SweepProgress& now) {
+              if (now.outcome != nullptr && should_keep_records(now.outcome->seed))
+                  safe.add(now.outcome->coverage);
+              return true;
+          });
+    const SweepCoverage& all = tally.scenarios.at(0).coverage;
+    const std::uint64_t enforced = safe.checks["lost-acked"].guaranteed;
+    std::cout << to_text(tally, false, false) << "lost-acked is guaranteed in " << enforced
+              << " of " << safe.runs << " runs that should keep their records\n";
+    ASSERT_EQ(all.runs, seeds.count());
+    EXPECT_LE(all.with_idle_fault * 100, all.runs * 15);
+    EXPECT_LE(all.without_faults * 100, all.runs * 12) << "a run without faults has no idle one";
+    ASSERT_GE(safe.runs * 100, all.runs * 20);
+    EXPECT_GE(enforced * 100, safe.runs * 90);
+}
+
+}  // namespace
+}  // namespace brokerscope::sim
