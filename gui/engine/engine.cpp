@@ -1,6 +1,7 @@
 #include "gui/engine/engine.h"
 
 #include "sim/judge/trace/trace_file.h"
+#include "sim/run/acts_from_outside.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
 #include "sim/session/stored_run.h"
@@ -167,12 +168,15 @@ JobId Engine::explain(RecordingPtr recording, sim::Question question,
          question = std::move(question)](const JobControl& control) -> Answer<sim::Explanation> {
             const std::vector<scenario::Scenario> variants = variantsOf(recording->scenario());
             sim::TraceReader reader(recording->store());
-            auto told = sim::explain(
-                {reader, recording->graph(), recording->report(), recording->scenario(), variants,
-                 [&](const auto& settings) {
-                     return sim::try_settings(*recording, settings, control.asker());
-                 }},
-                question);
+            const auto reruns = sim::reruns_of(*recording, control.asker());
+            const scenario::Scenario whole = sim::with_acts(recording->scenario());
+            auto told = sim::explain({.reader = reader,
+                                      .graph = recording->graph(),
+                                      .report = recording->report(),
+                                      .scenario = whole,
+                                      .variants = variants,
+                                      .reruns = reruns ? &*reruns : nullptr},
+                                     question);
             if (!told) return std::unexpected(toQt(told.error()));
             return std::move(*told);
         },

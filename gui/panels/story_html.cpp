@@ -3,10 +3,11 @@
 #include "gui/engine/text.h"
 #include "gui/widgets/format.h"
 #include "gui/widgets/style.h"
+#include "sim/tell/explain/catalog.h"
 
 namespace brokerscope::gui {
 
-using sim::scene::Bilingual;
+using sim::narrative::Message;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -16,8 +17,9 @@ public:
     Html(const sim::scene::Theme& theme, std::string_view language)
         : theme_(theme), language_(language) {}
 
-    void heading(const Bilingual& words) {
-        text_ += u"<p style='margin:12px 0 4px 0'><b>%1</b></p>"_s.arg(toQt(words, language_));
+    void heading(Message title) {
+        text_ += u"<p style='margin:12px 0 4px 0'><b>%1</b></p>"_s.arg(
+            toQt(sim::narrative::say(title, language_)));
     }
     void headline(const std::string& text) {
         if (text.empty()) return;
@@ -25,7 +27,10 @@ public:
                      .arg(static_cast<int>(theme_.text))
                      .arg(toQt(text).toHtmlEscaped());
     }
-    /// Sentences as rows: when, and what; those on the chain of causes have a mark.
+    void paragraph(const std::string& text) {
+        text_ += u"<p style='margin:2px 0'>%1</p>"_s.arg(toQt(text).toHtmlEscaped());
+    }
+    /// Sentences as rows: when, and what. Needed faults and decisive steps have a mark.
     void sentences(const std::vector<sim::Sentence>& all) {
         if (all.empty()) return;
         text_ += u"<table cellspacing='0' cellpadding='2'>"_s;
@@ -76,23 +81,30 @@ QString storyHtml(const sim::Explanation& explanation, const sim::scene::Theme& 
                   std::string_view language) {
     Html html(theme, language);
     html.headline(explanation.headline);
+    // The summary starts with the headline.
+    if (explanation.summary.size() > explanation.headline.size())
+        html.paragraph(explanation.summary.substr(explanation.headline.size()));
+    if (!explanation.story.empty()) html.heading(Message::title_story);
     html.sentences(explanation.story);
     if (!explanation.why.empty()) {
-        html.heading({"Why", "为什么"});
+        html.heading(Message::title_why);
         html.sentences(explanation.why);
     }
     if (!explanation.prevention.empty()) {
-        html.heading({"How to prevent it", "怎样可以避免"});
+        html.heading(Message::title_prevention);
         html.sentences(explanation.prevention);
     }
+    if (explanation.groups.size() > 1) {
+        html.heading(Message::title_groups);
+        for (const sim::HarmGroup& group : explanation.groups) html.paragraph(group.text);
+    }
     if (!explanation.logs.empty() || !explanation.logs_note.empty()) {
-        html.heading({"What a real cluster would log", "真实集群的日志会显示什么"});
+        html.heading(Message::title_logs);
         html.logs(explanation.logs);
         html.sentences(explanation.logs_note);
     }
     if (!explanation.metrics.empty()) {
-        html.heading({"What its metrics would show (start → peak → end)",
-                      "指标会显示什么：开始时、最高时、结束时"});
+        html.heading(Message::title_metrics);
         html.metrics(explanation.metrics);
     }
     return html.text();

@@ -1,4 +1,4 @@
-// explain: why a check found something, from the fault to the witness, in sentences.
+// explain: what went wrong in a run, why, and what would have prevented it.
 
 #include "core/base/printable.h"
 #include "sim/cli/command.h"
@@ -12,8 +12,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <atomic>
 #include <functional>
 #include <memory>
+#include <thread>
 
 namespace brokerscope::sim::cli {
 
@@ -82,17 +85,34 @@ std::expected<Explained, Exit> run_scenario(const ScenarioChoice& choice) {
 Explanation with_printable_text(Explanation explanation) {
     const auto escape = [](std::string& text) { text = core::printable(text); };
     for (std::string* text : {&explanation.scenario, &explanation.variant, &explanation.title,
-                              &explanation.check, &explanation.headline})
+                              &explanation.check, &explanation.headline, &explanation.summary})
         escape(*text);
     for (std::vector<Sentence>* part :
          {&explanation.story, &explanation.why, &explanation.prevention, &explanation.logs_note})
         for (Sentence& sentence : *part) escape(sentence.text);
+    for (HarmGroup& group : explanation.groups) escape(group.text);
     for (LogLine& line : explanation.logs) escape(line.text);
     for (MetricMove& metric : explanation.metrics) {
         escape(metric.node);
         escape(metric.mbean);
     }
     return explanation;
+}
+
+/// Calls `job(0)` to `job(count - 1)` on as many threads as there are cores.
+void run_on_all_cores(std::size_t count, const std::function<void(std::size_t)>& job) {
+    std::atomic<std::size_t> next = 0;
+    const auto work = [&] {
+        try {
+            for (std::size_t index = next++; index < count; index = next++) job(index);
+        } catch (...) {
+            exit_on_exception();
+        }
+    };
+    const std::size_t threads = std::min<std::size_t>(count, std::thread::hardware_concurrency());
+    std::vector<std::jthread> workers;
+    for (std::size_t i = 1; i < threads; ++i) workers.emplace_back(work);
+    work();
 }
 
 int explain_run(const Common& common, const ExplainOptions& options) {
@@ -105,11 +125,15 @@ int explain_run(const Common& common, const ExplainOptions& options) {
     const Recording& recording = *explained->recording;
     TraceReader reader(recording.store());
     const scenario::Scenario whole = with_acts(recording.scenario());
+    std::optional<cause::Reruns> reruns = reruns_of(recording, [] { return !was_interrupted(); });
+    if (reruns) reruns->for_each = run_on_all_cores;
     const auto explanation =
-        explain({reader, recording.graph(), recording.report(), whole, explained->variants,
-                 [&](const auto& settings) {
-                     return try_settings(recording, settings, [] { return !was_interrupted(); });
-                 }},
+        explain({.reader = reader,
+                 .graph = recording.graph(),
+                 .report = recording.report(),
+                 .scenario = whole,
+                 .variants = explained->variants,
+                 .reruns = reruns ? &*reruns : nullptr},
                 {.check = options.check, .record = options.record, .language = common.language});
     if (!explanation) {
         report_problem(explanation.error());
@@ -129,7 +153,8 @@ void add_explain(CLI::App& app, const Common& common, int& exit) {
     accept_trace(*command);
     auto* check = command->add_option(
         "--check", options->check,
-        "The check to explain, or failed (failed sends) or vacuous (faults with no effect)");
+        "What to explain: a check, invariant, count or metric, or failed, stopped, unread, stall "
+        "or vacuous");
     command
         ->add_option("--record", options->record,
                      "Explain what happened to one record, such as shop/3")

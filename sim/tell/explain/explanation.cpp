@@ -1,360 +1,289 @@
-// What is explained, its headline, and the parts put together.
+// Puts an explanation together: experiments first, then the slice that they point to.
 
 #include "sim/tell/explain/explanation.h"
 
 #include "core/base/printable.h"
-#include "sim/judge/trace/event_text.h"
 #include "sim/scenario/check_table.h"
-#include "sim/tell/explain/explanation_parts.h"
-
-#include <fmt/format.h>
+#include "sim/tell/explain/contains.h"
+#include "sim/tell/explain/experiments.h"
+#include "sim/tell/explain/kafka_view.h"
+#include "sim/tell/explain/vacuous_faults.h"
+#include "sim/tell/explain/waits.h"
 
 #include <algorithm>
 
-namespace brokerscope::sim {
+namespace brokerscope::sim::narrative {
 
 namespace {
 
-using Places = std::vector<Place>;
-
-/// Is it what the scenario is about, or not as it should be?
-bool is_meant(const CheckRow& row) {
-    return !row.holds || (row.expected && !row.expected->holds(0, 0));
-}
-
-/// Which row comes first: what is not as it should be, then what the scenario is about, then the
-/// rest, in the order of the checks.
-const CheckRow* choose(const Report& report, std::string_view wanted) {
-    const CheckRow* best = nullptr;
-    for (const CheckRow& row : report.checks) {
-        if (!wanted.empty() && row.name != wanted) continue;
-        if (wanted.empty() && !row.is_asked) continue;
-        if (row.found == 0 || row.witnesses.empty()) continue;
-        if (best == nullptr || (is_meant(row) && !is_meant(*best))) best = &row;
+/// The `count` weightiest facts, in their original order. Among equals the first and the last are
+/// preferred: where things went off course, and what finished it.
+std::vector<Fact> weightiest(const std::vector<Fact>& facts, std::size_t count,
+                             std::int32_t least = 1) {
+    std::set<std::size_t> chosen;
+    for (std::int32_t weight = 3; weight >= least; --weight) {
+        std::vector<std::size_t> equals;
+        for (std::size_t i = 0; i < facts.size(); ++i)
+            if (facts[i].weight == weight) equals.push_back(i);
+        if (!equals.empty() && chosen.size() < count) chosen.insert(equals.front());
+        for (; !equals.empty() && chosen.size() < count; equals.pop_back())
+            chosen.insert(equals.back());
     }
-    return best;
-}
-
-std::vector<RecordId> records_of(const CheckRow::Seen& witness, const trace::NameTable& names) {
-    std::vector<RecordId> records;
-    for (const std::string& text : witness.records)
-        if (const auto record = parse_record(text, names)) records.push_back(*record);
-    return records;
+    std::vector<Fact> kept;
+    kept.reserve(chosen.size());
+    for (const std::size_t i : chosen) kept.push_back(facts[i]);
+    return kept;
 }
 
 class Explainer {
 public:
     Explainer(const Explainable& what, std::string_view language)
-        : what_(what), words_{what.reader.names(), what.scenario, language} {
+        : findings_(what, language), what_(what), words_(findings_.words) {
         made_.scenario = what.report.scenario;
         made_.variant = what.report.variant;
         made_.title = what.report.title.in(language);
         made_.time_zero = what.scenario.came.time_zero;
     }
 
-    Explanation clean(std::string_view check);
-    Explanation vacuous();
-    Explanation failures(const std::vector<FailedSends>& failed);
-    Explanation life(const RecordId& record);
-    Explanation finding(const CheckRow& row);
+    std::expected<Explanation, std::string> answer(const Question& question) &&;
 
 private:
-    std::string headline(const Finding& finding) const;
-    std::string headline(const FailedSends& group) const;
-    std::optional<Place> shown_at(const Finding& finding) const;
-    void mark_chain(const Finding& finding);
-    void tell_refusal(const RecordStory& story);
-    void tell_generic();
-    void note_logs(const std::string& check, const RecordStory& story);
+    bool is_recording() const { return what_.scenario.came.outside != nullptr; }
+    void add_why(Message message, const Arguments& arguments = {}) {
+        made_.why.push_back({.text = words_.sentence(words_.say(message, arguments))});
+    }
+    void add_to_summary(Message message, const Arguments& arguments = {}) {
+        words_.append(made_.summary, message, arguments);
+    }
+    std::string in_one_sentence(const std::vector<Fact>& facts, bool as_clause) const;
+    std::vector<Fact> tell_story(Subject& subject);
+    void tell_facts(const std::vector<Fact>& facts);
+    std::optional<Fact> shared_client_id(const Subject& subject) const;
+    void tell_guarantee(const cause::Harm& harm, bool in_summary);
+    void tell_logs();
+    bool tell_life(std::string_view label);
+    void tell_vacuous();
+    void tell_harm(const cause::Harm& harm);
 
+    Findings findings_;
     const Explainable& what_;
-    Wording words_;
+    const Words& words_;
+    Slice slice_;
     Explanation made_;
-    Places chain_;
-    std::int32_t chain_fault_ = -1;
 };
 
-Explanation Explainer::clean(std::string_view check) {
-    made_.headline = words_.say(Phrase::head_clean, {});
-    std::vector<std::string> others;
-    for (const CheckRow& row : what_.report.checks)
-        if (row.found > 0 && row.is_asked) others.push_back(row.name);
-    for (const FigureRow& row : what_.report.figures)
-        if (!row.holds) others.push_back(row.name);
-    if (!others.empty())
-        made_.headline =
-            words_.say(check.empty() ? Phrase::head_figures : Phrase::head_nothing_of,
-                       {{"check", std::string(check)}, {"checks", words_.list(others)}});
-    for (const CheckRow& row : what_.report.checks)
-        if (!row.holds && row.found == 0 && row.expected)
-            made_.headline =
-                words_.say(Phrase::head_expected_missing,
-                           {{"check", row.name}, {"expected", scenario::to_string(*row.expected)}});
-    for (const InvariantRow& row : what_.report.invariants)
-        if (row.broken > 0 && row.first)
-            made_.headline =
-                words_.say(Phrase::head_invariant, {{"invariant", row.name},
-                                                    {"time", format_time(row.first->time)},
-                                                    {"what", row.first->what}});
-    return made_;
+std::string Explainer::in_one_sentence(const std::vector<Fact>& facts, bool as_clause) const {
+    std::vector<std::string> clauses;
+    for (const Fact& fact : weightiest(facts, 2))
+        clauses.push_back(as_clause || !clauses.empty() ? fact.statement.clause
+                                                        : fact.statement.text);
+    return words_.join(clauses, Message::word_semicolon);
 }
 
-Explanation Explainer::vacuous() {
+/// Fills in "What happened", and returns the facts for "Why".
+std::vector<Fact> Explainer::tell_story(Subject& subject) {
+    if (!subject.has_story) return {};
+    std::vector<Fact> waits;
+    if (subject.waiting) waits = wait_facts(what_.reader, *subject.waiting, words_);
+    for (const Fact& wait : waits)
+        subject.focus.decisive.insert(wait.events.begin(), wait.events.end());
+    slice_ = make_slice(what_.reader, words_, subject.focus);
+    made_.story = slice_.steps;
+    for (const Fate& fate : slice_.trail.fates) made_.records.push_back(fate.label);
+    std::vector<Fact> facts = slice_.facts;
+    // A wait is the story of a stall, but only the background of a duplicate.
+    const bool is_background = (subject.focus.aspects & aspect::rewritten) != 0;
+    for (Fact& wait : waits) wait.weight -= is_background ? 1 : 0;
+    const Place start = waits.empty() ? 0 : waits.front().place;
+    const auto before = std::ranges::find_if(
+        facts, [&](const Fact& fact) { return fact.place > start && fact.weight < 3; });
+    facts.insert(before, waits.begin(), waits.end());
+    return facts;
+}
+
+void Explainer::tell_facts(const std::vector<Fact>& facts) {
+    constexpr std::size_t facts_max = 8;
+    for (const Fact& fact : weightiest(facts, facts_max))
+        made_.why.push_back({.text = words_.sentence(fact.statement.text), .events = fact.events});
+}
+
+/// Real clients are told apart by their client.id alone.
+std::optional<Fact> Explainer::shared_client_id(const Subject& subject) const {
+    for (const auto& [client, groups] : slice_.trail.groups) {
+        if (groups.size() < 2 || !words_.is_real(client) || !slice_.nodes.contains(client) ||
+            subject.focus.consumer.empty())
+            continue;
+        std::vector<std::string> names;
+        for (const trace::Name group : groups) names.push_back(words_.name(group));
+        return Fact{.statement = words_.state(
+                        Message::why_shared_by_groups,
+                        {{"client", words_.name(client)}, {"groups", words_.list(names)}})};
+    }
+    return std::nullopt;
+}
+
+void Explainer::tell_guarantee(const cause::Harm& harm, bool in_summary) {
+    const CheckRow* row = findings_.row_of(harm);
+    if (harm.kind == cause::Harm::Kind::invariant)
+        return add_why(harm.fails_run ? Message::why_invariant : Message::why_invariant_allowed);
+    if (harm.kind != cause::Harm::Kind::check || row == nullptr) return;
+    const Promise* promise = &row->promise;
+    for (const auto& kind : row->kinds)
+        if (kind.promise.because == harm.reason && kind.first.consumer == harm.who) {
+            promise = &kind.promise;
+            break;
+        }
+    const Message message = promise->given ? Message::why_guaranteed : Message::why_not_guaranteed;
+    const Arguments arguments{{"check", harm.name},
+                              {"reason", in_words(*promise, words_.language)}};
+    add_why(message, arguments);
+    if (in_summary) add_to_summary(message, arguments);
+}
+
+void Explainer::tell_logs() {
+    if (made_.story.empty()) return;
+    made_.logs = log_lines(what_.reader, slice_, words_);
+    if (made_.check.empty()) return;
+    made_.metrics = metric_moves(what_);
+    std::erase_if(made_.metrics, [&](const MetricMove& move) {
+        const trace::Name* node = words_.names.find(move.node);
+        return what_.scenario.client(move.node) != nullptr && node != nullptr &&
+               !slice_.nodes.contains(*node);
+    });
+    const auto note = [&](Message message, const Arguments& arguments = {}) {
+        made_.logs_note.push_back({.text = words_.sentence(words_.say(message, arguments))});
+    };
+    if (made_.check == Check::dup_log) note(Message::logs_duplicate_silent);
+    if (made_.check.starts_with("order-")) note(Message::logs_order_silent);
+    const std::size_t notes = made_.logs_note.size();
+    for (const Touch& touch : slice_.trail.touches) {
+        const trace::Event& event = what_.reader.at(touch.place);
+        const auto* failed = std::get_if<trace::BatchFailed>(&event.payload);
+        if (failed == nullptr || failed->error != core::ErrorCode::request_timed_out ||
+            words_.is_real(event.node) ||
+            words_.setting(words_.name(event.node), "retries", "") == "0")
+            continue;
+        note(Message::logs_expired, {{"partition", words_.topic_partition(failed->partition)}});
+        break;
+    }
+    if (made_.check.starts_with("lost-") && !made_.records.empty() &&
+        made_.logs_note.size() == notes)
+        note(Message::logs_loss_silent, {{"record", made_.records.front()}});
+    if (made_.logs.empty() && made_.logs_note.empty() && !is_recording())
+        note(Message::logs_nothing);
+}
+
+bool Explainer::tell_life(std::string_view label) {
+    const std::optional<RecordId> record = parse_record(label, words_.names);
+    if (!record) return false;
+    Subject subject{
+        .focus = {.records = {*record}, .consumers = Focus::Consumers::all, .aspects = aspect::all},
+        .has_story = true};
+    const std::vector<Fact> facts = weightiest(tell_story(subject), SIZE_MAX, 2);
+    if (slice_.trail.touches.empty()) return false;
+    const Fate& fate = slice_.trail.fates.front();
+    std::vector<std::string> pollers;
+    for (const trace::Name node : fate.polled_by)
+        if (!contains(pollers, words_.name(node))) pollers.push_back(words_.name(node));
+    Message outcome = fate.acknowledged ? Message::life_acknowledged : Message::life_unacknowledged;
+    if (fate.sends == 0) outcome = Message::life_unsent;
+    add_to_summary(outcome, {{"record", fate.label},
+                             {"writes", std::ssize(fate.writes)},
+                             {"readable", std::ssize(fate.readable)},
+                             {"pollers", words_.list(pollers)}});
+    made_.headline = made_.summary;
+    const std::vector<Fact> deciding = weightiest(facts, SIZE_MAX, 3);
+    if (deciding.empty()) return true;
+    add_to_summary(Message::summary_facts, {{"facts", in_one_sentence(deciding, false)}});
+    tell_facts(deciding);
+    return true;
+}
+
+void Explainer::tell_vacuous() {
     made_.check = "vacuous";
-    made_.headline = words_.say(Phrase::head_vacuous, {});
-    made_.why = vacuous_faults(what_, words_);
-    return made_;
+    add_to_summary(Message::head_vacuous);
+    made_.headline = made_.summary;
+    made_.why = explain_vacuous_faults(what_, words_);
+    if (!made_.why.empty())
+        made_.summary = words_.say(Message::word_sentences,
+                                   {{"first", made_.summary}, {"second", made_.why.front().text}});
 }
 
-std::string Explainer::headline(const FailedSends& group) const {
-    constexpr Phrase heads[] = {Phrase::head_refused, Phrase::head_failed, Phrase::head_unknown};
-    const std::string more =
-        group.count == 1
-            ? ""
-            : words_.say(Phrase::word_and_more, {{"count", std::to_string(group.count - 1)}});
-    return words_.say(heads[static_cast<std::size_t>(group.kind)],
-                      {{"client", words_.name(group.record.client)},
-                       {"record", to_string(group.record, what_.reader.names())},
-                       {"more", more},
-                       {"error", std::string(core::to_string(group.error))}});
+void Explainer::tell_harm(const cause::Harm& harm) {
+    made_.check = question_for(harm);
+    const Experiments experiments(findings_, harm);
+    const cause::NeededFaults& needed = experiments.needed();
+    Subject subject = subject_of(findings_, harm, needed.example);
+    subject.focus.needed_faults = {needed.sufficient.begin(), needed.sufficient.end()};
+    std::vector<Fact> facts = tell_story(subject);
+    if (const std::optional<Fact> warning = shared_client_id(subject)) facts = {*warning};
+    made_.summary = made_.headline = headline_of(findings_, harm, subject, slice_);
+
+    const std::string faults = experiments.main_faults();
+    const Arguments cause{{"faults", faults}, {"facts", in_one_sentence(facts, true)}};
+    if (!faults.empty())
+        add_to_summary(facts.empty() ? Message::summary_faults : Message::summary_faults_and_facts,
+                       cause);
+    else if (experiments.needs_no_fault())
+        add_to_summary(facts.empty() ? Message::why_no_fault : Message::summary_no_fault, cause);
+    else if (!facts.empty())
+        add_to_summary(Message::summary_facts, {{"facts", in_one_sentence(facts, false)}});
+    const std::string fix = experiments.fix();
+    if (!fix.empty())
+        made_.summary =
+            words_.say(Message::word_sentences, {{"first", made_.summary}, {"second", fix}});
+
+    made_.why = experiments.fault_sentences();
+    tell_facts(facts);
+    if (const auto settings = experiments.settings_that_mattered()) made_.why.push_back(*settings);
+    if (what_.scenario.came.producers_share_a_name) add_why(Message::why_shared_by_producers);
+    if (!subject.has_story && harm.fails_run)
+        std::ranges::copy(explain_vacuous_faults(what_, words_), std::back_inserter(made_.why));
+    tell_guarantee(harm, fix.empty() && !is_recording());
+    if (is_recording()) add_why(Message::why_recording);
+    made_.prevention = experiments.change_sentences();
+    made_.faults = experiments.fault_trials();
+    made_.tried = experiments.change_trials();
+    made_.groups = groups_of(findings_, &harm, subject.failure);
 }
 
-/// Whom it befell most, with the life of the first record as an example.
-Explanation Explainer::failures(const std::vector<FailedSends>& failed) {
-    const FailedSends& most = failed.front();
-    const std::string label = to_string(most.record, what_.reader.names());
-    made_.check = "failed";
-    made_.records = {label};
-    for (const FailedSends& group : failed)
-        made_.headline += (made_.headline.empty() ? "" : " ") + headline(group);
-    RecordStory story = tell_records(what_, {most.record}, words_.language);
-    made_.story = story.sentences;
-    made_.why = reasons(what_, most, story, words_);
-    CheckRow row{.name = "failed", .found = most.count};
-    const CheckRow::Seen witness{.records = made_.records};
-    made_.prevention = try_remedies(what_, {row, witness, story}, words_).good;
-    made_.logs = kafka_log_lines(what_, story, words_);
-    made_.metrics = kafka_metrics(what_);
-    return made_;
-}
-
-Explanation Explainer::life(const RecordId& record) {
-    RecordStory story = tell_records(what_, {record}, words_.language);
-    const std::string label = to_string(record, what_.reader.names());
-    made_.records = {label};
-    made_.headline = words_.say(Phrase::head_record, {{"record", label}});
-    made_.story = std::move(story.sentences);
-    made_.logs = kafka_log_lines(what_, story, words_);
-    return made_;
-}
-
-std::string Explainer::headline(const Finding& finding) const {
-    const CheckRow::Seen& witness = finding.witness;
-    struct Head {
-        Check check;
-        Phrase phrase;
-    };
-    constexpr Head heads[] = {
-        {Check::dup_log, Phrase::head_dup_log},
-        {Check::lost_acked, Phrase::head_lost_acked},
-        {Check::lost_unheard, Phrase::head_lost_unheard},
-        {Check::lost_silent, Phrase::head_lost_silent},
-        {Check::lost_effect, Phrase::head_lost_effect},
-        {Check::lost_delivery, Phrase::head_lost_delivery},
-        {Check::dup_effect, Phrase::head_dup_effect},
-        {Check::dup_delivery, Phrase::head_dup_delivery},
-        {Check::order_log, Phrase::head_order_log},
-        {Check::order_key, Phrase::head_order_key},
-        {Check::order_global, Phrase::head_order_global},
-        {Check::phantom, Phrase::head_phantom},
-    };
-    const auto* head =
-        std::ranges::find_if(heads, [&](const Head& one) { return finding.row.name == one.check; });
-    std::vector<core::Offset> offsets;
-    for (const std::int64_t offset : witness.offsets) offsets.emplace_back(offset);
-    const std::string partition = witness.partition.empty() && !finding.story.records.empty()
-                                      ? words_.partition(finding.story.records.front().partition)
-                                      : witness.partition;
-    const auto& records = witness.records;
-    const Phrase other = records.empty() ? Phrase::head_place : Phrase::head_other;
-    std::string text =
-        words_.say(head == std::end(heads) || records.empty() ? other : head->phrase,
-                   {{"check", finding.row.name},
-                    {"client", finding.story.records.empty()
-                                   ? "?"
-                                   : words_.name(finding.story.records.front().id.client)},
-                    {"record", records.empty() ? "?" : records.front()},
-                    {"records", words_.list(records)},
-                    {"first", records.empty() ? "?" : records.back()},
-                    {"second", records.empty() ? "?" : records.front()},
-                    {"count", std::to_string(offsets.size())},
-                    {"partition", partition},
-                    {"offsets", words_.offsets(offsets)}});
-    if (finding.row.found > 1)
-        text += " " + words_.say(Phrase::head_more, {{"check", finding.row.name},
-                                                     {"count", std::to_string(finding.row.found)}});
-    return text;
-}
-
-/// Where a finding shows: a loss where the record's last copy went, all else at the witness.
-std::optional<Place> Explainer::shown_at(const Finding& finding) const {
-    std::optional<Place> place;
-    if (finding.row.name.starts_with("lost-") && !finding.story.records.empty()) {
-        const RecordFacts& facts = finding.story.records.front();
-        for (const Copy& copy : facts.copies)
-            if (copy.cut) place = std::max(place.value_or(0), copy.cut->place);
-        for (const Election& election : finding.story.elections)
-            if (!place && election.started && !facts.copies.empty() &&
-                election.started->place > facts.copies.front().mark.place)
-                place = election.started->place;
-        return place;
+std::expected<Explanation, std::string> Explainer::answer(const Question& question) && {
+    if (!question.record.empty()) {
+        if (!tell_life(question.record))
+            return std::unexpected("there is no record " + core::printable(question.record) +
+                                   ". A record is named by its sender and number, such as shop/3");
+    } else {
+        const auto chosen = choose_harm(findings_, question.check);
+        if (!chosen) return std::unexpected(chosen.error());
+        const std::optional<cause::Harm>& harm = *chosen;
+        const bool has_vacuous = std::ranges::any_of(what_.report.faults, &FaultRow::vacuous);
+        // A stall is often all that is left of a run whose fault did not do what was meant.
+        const bool is_minor = !harm || (harm->stall && !harm->fails_run);
+        if (has_vacuous && (question.check == "vacuous" || (question.check.empty() && is_minor)))
+            tell_vacuous();
+        else if (harm)
+            tell_harm(*harm);
+        else
+            made_.summary = made_.headline = headline_without_harm(findings_, question.check);
+        if (made_.groups.empty()) made_.groups = groups_of(findings_, nullptr, nullptr);
+        if (has_vacuous && made_.check != "vacuous")
+            made_.groups.push_back(
+                {.check = "vacuous",
+                 .count = std::ranges::count_if(what_.report.faults, &FaultRow::vacuous),
+                 .text = words_.sentence(words_.say(Message::group_vacuous))});
     }
-    if (!finding.witness.event) return std::nullopt;
-    const auto at = what_.reader.resolve(trace::EventId{*finding.witness.event}, {});
-    if (at) place = static_cast<Place>(*at);
-    return place;
-}
-
-/// Finds the last fault from which a chain leads to what was found, and marks the sentences on it.
-void Explainer::mark_chain(const Finding& finding) {
-    const auto target = shown_at(finding);
-    if (!target) return;
-    struct Origin {
-        Place place;
-        trace::EventId fired;
-        std::int32_t fault;
-    };
-    std::vector<Origin> origins;
-    for (Place place = 0; place < what_.reader.size() && place <= *target; ++place) {
-        const trace::Event event = what_.reader.at(place);
-        const auto* fact = std::get_if<trace::FaultFired>(&event.payload);
-        if (fact == nullptr) continue;
-        origins.push_back({place, event.id, fact->fault});
-        // What becomes of a message that a fault hits comes of that message.
-        const std::string_view action = what_.reader.names().text(fact->action);
-        const auto cause = what_.reader.resolve(event.cause, {});
-        if (cause && (action == "lose" || action == "answer" || action == "delay"))
-            origins.push_back({static_cast<Place>(*cause), event.id, fact->fault});
-    }
-    constexpr std::size_t tries_max = 32;
-    std::ranges::reverse(origins);
-    std::set<trace::EventId> on_chain;
-    for (std::size_t i = 0; i < origins.size() && i < tries_max && chain_.empty(); ++i) {
-        chain_ = what_.graph.chain(origins[i].place, *target);
-        chain_fault_ = origins[i].fault;
-        if (!chain_.empty()) on_chain.insert(origins[i].fired);
-    }
-    for (const Place place : chain_) on_chain.insert(what_.reader.at(place).id);
-    for (Sentence& sentence : made_.story)
-        sentence.on_chain = std::ranges::any_of(
-            sentence.events, [&](trace::EventId event) { return on_chain.contains(event); });
-}
-
-/// Why the client was told no, though nobody listened.
-void Explainer::tell_refusal(const RecordStory& story) {
-    for (const FailedSends& group : failed_sends(what_.reader)) {
-        if (story.records.empty() || group.record != story.records.front().id) continue;
-        auto because = reasons(what_, group, story, words_);
-        made_.why.insert(made_.why.begin(), because.begin(), because.end());
-        return;
-    }
-}
-
-/// No rule of ours knows this kind of finding: the shortest chain from the fault to it, event by
-/// event.
-void Explainer::tell_generic() {
-    constexpr std::size_t events_max = 40;
-    const Places& chain = chain_;
-    if (chain.empty()) {
-        made_.why.push_back({.text = words_.say(Phrase::why_nothing_known, {})});
-        return;
-    }
-    made_.why.push_back(
-        {.text = words_.say(Phrase::why_chain, {{"fault", words_.fault(chain_fault_)},
-                                                {"length", std::to_string(chain.size())}})});
-    for (std::size_t i = 0; i < chain.size() && i < events_max; ++i) {
-        const trace::Event& event = what_.reader.at(chain[i]);
-        made_.why.push_back({.time = event.time,
-                             .text = format_event(event, what_.reader.names()),
-                             .events = {event.id}});
-    }
-}
-
-void Explainer::note_logs(const std::string& check, const RecordStory& story) {
-    const auto note = [&](Phrase phrase, const Values& values) {
-        made_.logs_note.push_back({.text = words_.say(phrase, values)});
-    };
-    // Of a record that was done twice much is logged; of one that was written twice nothing.
-    if (check == Check::dup_log) note(Phrase::logs_second_copy_silent, {});
-    const RecordFacts* facts = story.records.empty() ? nullptr : &story.records.front();
-    const bool is_loss = check.starts_with("lost-") && facts != nullptr;
-    if (is_loss && facts->given_up && facts->error == core::ErrorCode::request_timed_out)
-        note(Phrase::logs_given_up,
-             {{"partition", words_.topic_partition(facts->partition)},
-              {"ms", std::to_string((facts->given_up->time - facts->sent->time).ns / 1'000'000)}});
-    else if (is_loss && !story.flipped.empty())
-        note(Phrase::logs_damaged, {{"partition", words_.topic_partition(facts->partition)}});
-    else if (is_loss)
-        note(Phrase::logs_loss_silent, {{"record", made_.records.front()}});
-    if (check.starts_with("order-")) note(Phrase::logs_order_silent, {});
-    if (made_.logs.empty() && made_.logs_note.empty()) note(Phrase::logs_nothing, {});
-}
-
-Explanation Explainer::finding(const CheckRow& row) {
-    const CheckRow::Seen& witness = row.witnesses.front();
-    const auto records = records_of(witness, what_.reader.names());
-    RecordStory story;
-    if (!records.empty()) story = tell_records(what_, records, words_.language);
-    made_.check = row.name;
-    made_.records = witness.records;
-    const Finding finding{row, witness, story};
-    made_.headline = headline(finding);
-    made_.story = story.sentences;
-    mark_chain(finding);
-    made_.why = reasons(finding, words_);
-    if (row.name == Check::lost_unheard) tell_refusal(story);
-    if (made_.why.empty()) tell_generic();
-    if (what_.report.faults.empty())
-        made_.why.push_back({.text = words_.say(Phrase::why_no_fault, {})});
-    made_.prevention = preventions(what_, finding, words_);
-    made_.logs = kafka_log_lines(what_, story, words_);
-    made_.metrics = kafka_metrics(what_);
-    if (!made_.records.empty()) note_logs(row.name, story);
-    return made_;
+    tell_logs();
+    return std::move(made_);
 }
 
 }  // namespace
 
+}  // namespace brokerscope::sim::narrative
+
+namespace brokerscope::sim {
+
 std::expected<Explanation, std::string> explain(const Explainable& what, const Question& question) {
-    Explainer explainer(what, question.language);
-    if (!question.record.empty()) {
-        const auto record = parse_record(question.record, what.reader.names());
-        if (!record || what.graph.index().life_of(*record).empty())
-            return std::unexpected(fmt::format("there is no record {} (a record is client/n)",
-                                               core::printable(question.record)));
-        return explainer.life(*record);
-    }
-    const bool asks_failures =
-        question.check == "failed" || question.check == "unknown" || question.check == "alarms";
-    const bool asks_vacuous = question.check == "vacuous";
-    const bool asks_all = question.check.empty();
-    if (!asks_all && !asks_failures && !asks_vacuous &&
-        std::ranges::find(check_names, question.check) == check_names.end())
-        return std::unexpected(
-            fmt::format("there is no check \"{}\" (nor \"failed\" or \"vacuous\")",
-                        core::printable(question.check)));
-    const CheckRow* row = choose(what.report, question.check);
-    if (row != nullptr && !asks_all) return explainer.finding(*row);
-    // What the scenario is about comes first, then what went wrong beside it.
-    if (row != nullptr && is_meant(*row)) return explainer.finding(*row);
-    const bool is_vacuous = std::ranges::any_of(what.report.faults, &FaultRow::vacuous);
-    if (is_vacuous && (asks_vacuous || asks_all)) return explainer.vacuous();
-    if (asks_failures || (asks_all && what.report.counts.failed + what.report.counts.unknown > 0)) {
-        const std::vector<FailedSends> failed = failed_sends(what.reader);
-        if (!failed.empty()) return explainer.failures(failed);
-    }
-    if (row != nullptr) return explainer.finding(*row);
-    return explainer.clean(question.check);
+    return narrative::Explainer(what, question.language).answer(question);
 }
 
 }  // namespace brokerscope::sim

@@ -1,12 +1,10 @@
 #pragma once
-// Why a check found something, told as a teacher would: who did what, which fault hit what, why it
-// came to this, which setting would have prevented it, and what the logs of a real cluster would
-// show.
+// The explanation of a harm: a summary, what happened, why, and what would have prevented it.
 //
-// A pure function of a trace and the report about it; every figure comes from them. The result is
-// plain values, so that a window can lay them out in its own way; `to_text` and `to_json` print
-// them. Sentences come from one table (phrases.h).
+// Every sentence states either a fact of the trace or the result of a rerun (sim/judge/cause). The
+// result is plain values, so that the GUI can lay it out itself; `to_text` and `to_json` print it.
 
+#include "sim/judge/cause/lab.h"
 #include "sim/judge/trace/causal_graph.h"
 #include "sim/judge/trace/trace_index.h"
 #include "sim/judge/trace/trace_store.h"
@@ -26,7 +24,7 @@ struct Sentence {
     std::optional<core::Instant> time;  ///< of the last of its events; none: it speaks of the whole
     std::string text;
     std::vector<trace::EventId> events;
-    /// It lies on the shortest chain of causes from the fault to what was found.
+    /// It is a needed fault, or a decisive step toward the harm.
     bool on_chain = false;
 };
 
@@ -51,15 +49,54 @@ struct MetricMove {
     std::int64_t after = 0;
 };
 
+/// What the reruns showed about one fault.
+struct FaultTrial {
+    std::int32_t fault = 0;
+    std::string description;  ///< empty if it never fired
+    /// `needed`, `contributes`, `redundant`, `mitigates`, `irrelevant`, `idle` or `untested`.
+    std::string role;
+    bool main_cause = false;              ///< one of a smallest set of faults that causes the harm
+    std::optional<std::int64_t> without;  ///< the size of the harm in the rerun without it
+};
+
+/// A count or metric before and after a change.
+struct Shift {
+    std::string name;
+    std::int64_t before = 0;
+    std::int64_t after = 0;
+};
+
+/// A rerun with other settings.
+struct ChangeTrial {
+    std::vector<std::string> settings;   ///< arguments of `--set`
+    std::optional<std::string> variant;  ///< or a variant; an empty name is the base scenario
+    /// `prevents`, `avoids-fault`, `avoids-work`, `reduces` or `does-not-help`.
+    std::string result;
+    Shift harm;
+    bool guaranteed = false;  ///< the changed configuration guarantees the check
+    std::vector<Shift> costs;
+    std::vector<Shift> side_effects;
+};
+
+/// Violations, failed sends or other harm with one cause.
+struct HarmGroup {
+    std::string check;  ///< as for `Question::check`
+    std::string who;    ///< the group or client; may be empty
+    std::string topic;  ///< may be empty
+    std::string cause;  ///< an error, or why the configuration allows it; may be empty
+    std::int64_t count = 0;
+    bool explained = false;  ///< the explanation is about this group
+    std::string text;
+};
+
 struct Explanation {
     std::string scenario;
     std::string variant;
     std::string title;
-    /// `failed`: sends that failed; `vacuous`: faults that did nothing; empty: a record's life, or
-    /// nothing to explain.
+    /// As for `Question::check`. Empty: a record's life, or a run without harm.
     std::string check;
     std::vector<std::string> records;  ///< `shop/3`
-    std::string headline;
+    std::string headline;              ///< what went wrong: the first sentence of `summary`
     std::vector<Sentence> story;
     std::vector<Sentence> why;
     std::vector<Sentence> prevention;
@@ -67,6 +104,10 @@ struct Explanation {
     std::vector<LogLine> logs;
     core::WallTime time_zero;  ///< from which their lines are dated
     std::vector<MetricMove> metrics;
+    std::string summary = {};             ///< what went wrong, why, and the fix
+    std::vector<FaultTrial> faults = {};  ///< empty if there were no reruns
+    std::vector<ChangeTrial> tried = {};  ///< the fixes first, best first
+    std::vector<HarmGroup> groups = {};   ///< everything that went wrong, most important first
 };
 
 /// What is explained, and from what. All outlives the call.
@@ -75,21 +116,24 @@ struct Explainable {
     const CausalGraph& graph;
     const Report& report;
     const scenario::Scenario& scenario;
-    /// The same file's variants, loaded; those in which the check finds nothing are advice.
+    /// The same file's variants, loaded. They are tried like any other change.
     const std::vector<scenario::Scenario>& variants;
     /// The report of the same run with other settings (`PATH=VALUE`); nothing if they change
-    /// nothing or are refused. Without it no setting is tried out.
+    /// nothing or are refused. Used only without `reruns`, and only to try settings.
     std::function<std::optional<Report>(const std::vector<std::string>& settings)> try_out = {};
+    /// How to rerun the scenario (`reruns_of`). Null: the explanation rests on the trace alone.
+    const cause::Reruns* reruns = nullptr;
 };
 
 struct Question {
-    /// A check, `failed`, `vacuous`; empty: what matters most in this run.
+    /// A check, an invariant, a count, a metric, `failed`, `stopped`, `unread`, `stall` or
+    /// `vacuous`. Empty: what matters most in this run.
     std::string check;
-    std::string record;  ///< `shop/7`: its life; empty: a check's first witness
+    std::string record;  ///< `shop/7`: its life, instead of a harm
     std::string language = "en";
 };
 
-/// Errors: one sentence about a check or record that is not there.
+/// Error: a sentence about a check or record that does not exist.
 std::expected<Explanation, std::string> explain(const Explainable& what, const Question& question);
 
 std::string to_text(const Explanation& explanation, std::string_view language, bool colour);

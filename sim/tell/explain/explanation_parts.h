@@ -1,6 +1,5 @@
 #pragma once
-// The parts of an explanation behind its story: why, what would have prevented it, and what Kafka's
-// own logs would show. The inside of `explain`.
+// Kept for programs written against release 0.1.0 (see compatibility.cpp). Use `explain`.
 
 #include "sim/tell/explain/record_story.h"
 

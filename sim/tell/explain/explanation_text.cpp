@@ -1,8 +1,8 @@
 // An explanation as text for a terminal, and as JSON.
 
 #include "core/base/printable.h"
+#include "sim/tell/explain/catalog.h"
 #include "sim/tell/explain/explanation.h"
-#include "sim/tell/explain/phrases.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/thousandths.h"
 
@@ -15,6 +15,8 @@
 namespace brokerscope::sim {
 
 namespace {
+
+using narrative::Message;
 
 constexpr std::size_t width = 98;
 
@@ -92,14 +94,17 @@ class Page {
 public:
     Page(std::string_view language, bool colour) : language_(language), colour_(colour) {}
 
-    void title(Phrase phrase) { text_ += "\n" + strong(say(phrase, language_, {})) + "\n"; }
+    void title(Message message) {
+        text_ += "\n" + strong(narrative::say(message, language_)) + "\n";
+    }
     void headline(const Explanation& explanation) {
         const std::string variant = explanation.variant.empty() ? "" : " · " + explanation.variant;
         text_ += strong(explanation.scenario) +
                  core::printable(variant + "  " + explanation.title) + "\n\n";
         if (!explanation.check.empty()) text_ += strong(explanation.check) + ": ";
         const std::size_t column = explanation.check.empty() ? 0 : explanation.check.size() + 2;
-        text_ += wrap(explanation.headline, column, 0);
+        text_ += wrap(explanation.summary.empty() ? explanation.headline : explanation.summary,
+                      column, 0);
     }
     void sentence(const Sentence& sentence, bool marks) {
         const std::string mark = marks && sentence.on_chain ? "*" : " ";
@@ -108,14 +113,14 @@ public:
         text_ += wrap(sentence.text + event_list(sentence.events), 15, 15);
     }
     void paragraph(const Sentence& sentence) {
-        text_ += "  " + wrap(sentence.text + event_list(sentence.events), 2, 2);
+        text_ += "  " + wrap(sentence.text + event_list(sentence.events), 2, 4);
     }
     void log(const LogLine& line, core::WallTime time_zero) {
         std::string text = fmt::format("{} {} {} ({})", log_time(time_zero, line.time), line.level,
                                        line.text, line.source);
         if (line.repeats > 0)
-            text += " " + say(Phrase::logs_repeated, language_,
-                              {{"count", std::to_string(line.repeats)}});
+            text +=
+                " " + narrative::say(Message::logs_repeated, language_, {{"count", line.repeats}});
         plain(text);
     }
     void metric(const MetricMove& move) {
@@ -151,6 +156,52 @@ Json json_of(const std::vector<Sentence>& sentences) {
     return list;
 }
 
+Json json_of(const Shift& shift) {
+    return {{"name", shift.name}, {"before", shift.before}, {"after", shift.after}};
+}
+
+Json json_of(const ChangeTrial& trial) {
+    Json json;
+    json["settings"] = trial.settings;
+    json["variant"] = trial.variant ? Json(*trial.variant) : Json(nullptr);
+    json["result"] = trial.result;
+    json["harm"] = json_of(trial.harm);
+    json["guaranteed"] = trial.guaranteed;
+    json["costs"] = Json::array();
+    json["side_effects"] = Json::array();
+    for (const Shift& cost : trial.costs) json["costs"].push_back(json_of(cost));
+    for (const Shift& effect : trial.side_effects) json["side_effects"].push_back(json_of(effect));
+    return json;
+}
+
+void add_experiments(const Explanation& explanation, Json& json) {
+    json["needed_faults"] = Json::array();
+    json["faults"] = Json::array();
+    for (const FaultTrial& trial : explanation.faults) {
+        if (trial.main_cause) json["needed_faults"].push_back(trial.fault);
+        Json entry;
+        entry["fault"] = trial.fault;
+        entry["description"] = trial.description;
+        entry["role"] = trial.role;
+        entry["without"] = trial.without ? Json(*trial.without) : Json(nullptr);
+        json["faults"].push_back(std::move(entry));
+    }
+    json["tried"] = Json::array();
+    for (const ChangeTrial& trial : explanation.tried) json["tried"].push_back(json_of(trial));
+    json["groups"] = Json::array();
+    for (const HarmGroup& group : explanation.groups) {
+        Json entry;
+        entry["check"] = group.check;
+        entry["who"] = group.who;
+        entry["topic"] = group.topic;
+        entry["cause"] = group.cause;
+        entry["count"] = group.count;
+        entry["explained"] = group.explained;
+        entry["text"] = group.text;
+        json["groups"].push_back(std::move(entry));
+    }
+}
+
 }  // namespace
 
 std::string to_text(const Explanation& explanation, std::string_view language, bool colour) {
@@ -158,17 +209,22 @@ std::string to_text(const Explanation& explanation, std::string_view language, b
     page.headline(explanation);
     bool marks = false;
     for (const Sentence& sentence : explanation.story) marks = marks || sentence.on_chain;
-    if (!explanation.story.empty()) page.title(Phrase::title_story);
+    if (!explanation.story.empty()) page.title(Message::title_story);
     for (const Sentence& sentence : explanation.story) page.sentence(sentence, marks);
-    if (marks) page.plain(say(Phrase::title_chain, language, {}));
-    if (!explanation.why.empty()) page.title(Phrase::title_why);
+    if (marks) page.plain(narrative::say(Message::title_marks, language));
+    if (!explanation.why.empty()) page.title(Message::title_why);
     for (const Sentence& sentence : explanation.why) page.paragraph(sentence);
-    if (!explanation.prevention.empty()) page.title(Phrase::title_prevention);
+    if (!explanation.prevention.empty()) page.title(Message::title_prevention);
     for (const Sentence& sentence : explanation.prevention) page.paragraph(sentence);
-    if (!explanation.logs.empty() || !explanation.logs_note.empty()) page.title(Phrase::title_logs);
+    if (explanation.groups.size() > 1) {
+        page.title(Message::title_groups);
+        for (const HarmGroup& group : explanation.groups) page.paragraph({.text = group.text});
+    }
+    if (!explanation.logs.empty() || !explanation.logs_note.empty())
+        page.title(Message::title_logs);
     for (const LogLine& line : explanation.logs) page.log(line, explanation.time_zero);
     for (const Sentence& sentence : explanation.logs_note) page.paragraph(sentence);
-    if (!explanation.metrics.empty()) page.title(Phrase::title_metrics);
+    if (!explanation.metrics.empty()) page.title(Message::title_metrics);
     for (const MetricMove& move : explanation.metrics) page.metric(move);
     return std::move(page).text();
 }
@@ -180,6 +236,7 @@ std::string to_json(const Explanation& explanation, int indent) {
     json["check"] = explanation.check.empty() ? Json(nullptr) : Json(explanation.check);
     json["records"] = explanation.records;
     json["headline"] = explanation.headline;
+    json["summary"] = explanation.summary;
     json["story"] = json_of(explanation.story);
     json["why"] = json_of(explanation.why);
     json["prevention"] = json_of(explanation.prevention);
@@ -204,6 +261,7 @@ std::string to_json(const Explanation& explanation, int indent) {
                                    {"before", move.before},
                                    {"highest", move.highest},
                                    {"after", move.after}});
+    add_experiments(explanation, json);
     return json.dump(indent, ' ', false, Json::error_handler_t::replace);
 }
 

@@ -10,7 +10,9 @@
 // ReplicationControlManager.java and PartitionRegistration.java (fencing, unclean elections). A
 // clean election is logged at DEBUG only; what brokers make of it is not.
 
-#include "sim/tell/explain/explanation_parts.h"
+#include "sim/events/log_file.h"
+#include "sim/tell/explain/contains.h"
+#include "sim/tell/explain/kafka_view.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -18,7 +20,7 @@
 #include <algorithm>
 #include <charconv>
 
-namespace brokerscope::sim {
+namespace brokerscope::sim::narrative {
 
 namespace {
 
@@ -44,6 +46,8 @@ constexpr std::string_view heartbeat_manager = "org.apache.kafka.controller.Brok
 constexpr std::string_view replica_fetcher = "kafka.server.ReplicaFetcherThread";
 constexpr std::string_view log_manager = "kafka.log.LogManager";
 constexpr std::string_view unified_log = "org.apache.kafka.storage.internals.log.UnifiedLog";
+constexpr std::string_view failure_channel =
+    "org.apache.kafka.storage.internals.log.LogDirFailureChannel";
 constexpr std::string_view partition_log = "kafka.cluster.Partition";
 constexpr std::string_view state_change = "state.change.logger";
 
@@ -97,8 +101,8 @@ std::string position(core::Offset offset) {
 
 class KafkaLog {
 public:
-    KafkaLog(const Explainable& what, const RecordStory& story, const Wording& words)
-        : what_(what), story_(story), words_(words) {}
+    KafkaLog(TraceReader& reader, const Slice& slice, const Words& words)
+        : reader_(reader), slice_(slice), words_(words) {}
 
     std::vector<LogLine> lines();
 
@@ -107,6 +111,12 @@ private:
         std::int32_t leader = -1;
         trace::BrokerList isr;
         core::PartitionEpoch epoch;
+    };
+    /// A Produce request with one of the records that has no result yet.
+    struct Attempt {
+        core::Instant sent;
+        trace::Name to;
+        std::int32_t correlation_id = 0;
     };
     /// What a broker itself knows of a partition's leader.
     struct KnownLeader {
@@ -134,7 +144,10 @@ private:
         return !is_new;
     }
     bool concerns(trace::Partition partition) const {
-        return story_.partitions.contains(partition) && event_->time >= core::Instant{0};
+        return slice_.partitions.contains(partition) && event_->time >= core::Instant{0};
+    }
+    bool is_about_records() const {
+        return std::ranges::binary_search(slice_.trail.touches, place_, {}, &Touch::place);
     }
     std::string topic_partition(trace::Partition partition) const {
         return words_.topic_partition(partition);
@@ -153,6 +166,11 @@ private:
                             std::string_view message);
 
     void on(const trace::ConnectionClosed&);
+    void on(const trace::BatchSent& fact) {
+        if (is_about_records())
+            attempts_[{event_->node, fact.batch}] = {event_->time, fact.to, fact.correlation_id};
+    }
+    void on(const trace::BatchAcknowledged& fact) { attempts_.erase({event_->node, fact.batch}); }
     void on(const trace::BatchRetried&);
     void on(const trace::BatchFailed&);
     void on(const trace::PositionReset&);
@@ -168,6 +186,7 @@ private:
     void on(const trace::FollowerStarted&);
     void on(const trace::LogTruncated&);
     void on(const trace::BrokerFenced&);
+    void on(const trace::DiskFailed&);
     void on(const trace::LogDirFailed&);
     void on(const trace::NodeStopped&) { stopped_.insert(event_->node); }
     template <class Other>
@@ -178,14 +197,15 @@ private:
         states_[fact.partition].epoch = fact.partition_epoch;
     }
 
-    const Explainable& what_;
-    const RecordStory& story_;
-    const Wording& words_;
+    TraceReader& reader_;
+    const Slice& slice_;
+    const Words& words_;
     const trace::Event* event_ = nullptr;
     Place place_ = 0;
     std::map<trace::Partition, PartitionState> states_;
     std::map<std::pair<trace::Name, trace::Partition>, KnownLeader> leader_of_;
     std::set<trace::Name> stopped_;
+    std::map<std::pair<trace::Name, trace::BatchNumber>, Attempt> attempts_;
     /// Failures that come again and again differ in numbers only: the line of the first.
     std::map<std::tuple<trace::Name, std::string_view, core::ErrorCode>, std::size_t> failures_;
     std::vector<LogLine> lines_;
@@ -206,7 +226,7 @@ std::string KafkaLog::client_prefix() const {
     const bool produces = client != nullptr && client->producer.has_value();
     if (produces) return fmt::format("[Producer clientId={}] ", name);
     const std::string group = words_.group_of(event_->node);
-    std::string instance = words_.setting(event_->node, "group.instance.id", "");
+    std::string instance = words_.setting(words_.name(event_->node), "group.instance.id", "");
     if (!instance.empty())
         instance = fmt::format("instanceId={}{}, ", instance, name.substr(client->family.size()));
     return fmt::format("[Consumer {}clientId={}, groupId={}] ", instance, name,
@@ -229,7 +249,7 @@ std::string KafkaLog::previous_leader(trace::Partition partition, KnownLeader no
 }
 
 void KafkaLog::on(const trace::ConnectionClosed& fact) {
-    if (!is_client() || !story_.nodes.contains(event_->node)) return;
+    if (!is_client() || !slice_.nodes.contains(event_->node)) return;
     if (fact.reason == trace::CloseCause::orderly || event_->time < core::Instant{0}) return;
     const trace::Name broker = fact.from == event_->node ? fact.to : fact.from;
     const std::int32_t id = id_of(broker);
@@ -246,24 +266,19 @@ void KafkaLog::on(const trace::ConnectionClosed& fact) {
     } else {
         add("INFO", network_client, fmt::format("{}Node {} disconnected.", client_prefix(), id));
     }
-    for (const RecordFacts& facts : story_.records) {
-        for (const Attempt& attempt : facts.attempts) {
-            const bool open = attempt.mark.place < place_ && attempt.to == broker &&
-                              facts.id.client == event_->node && attempt.retried &&
-                              attempt.retried->place > place_;
-            if (open) add_cancelled(attempt);
-        }
-    }
+    for (const auto& [batch, attempt] : attempts_)
+        if (batch.first == event_->node && attempt.to == broker) add_cancelled(attempt);
 }
 
 void KafkaLog::add_cancelled(const Attempt& attempt) {
-    const std::int64_t waited_ms = (event_->time - attempt.mark.time).ns / 1'000'000;
+    const std::int64_t waited_ms = (event_->time - attempt.sent).ns / 1'000'000;
     add("INFO", network_client,
         fmt::format("{}Cancelled in-flight PRODUCE request with correlation id {} due to node {} "
                     "being disconnected (elapsed time since creation: {}ms, elapsed time since "
                     "send: {}ms, throttle time: 0ms, request timeout: {}ms)",
                     client_prefix(), attempt.correlation_id, id_of(attempt.to), waited_ms,
-                    waited_ms, words_.setting(event_->node, "request.timeout.ms", "30000")));
+                    waited_ms,
+                    words_.setting(words_.name(event_->node), "request.timeout.ms", "30000")));
 }
 
 /// What a producer says whenever an error tells it that it knows the wrong leader.
@@ -287,33 +302,28 @@ void KafkaLog::add_stale_metadata(trace::Partition partition, core::ErrorCode er
 }
 
 void KafkaLog::on(const trace::BatchFailed& fact) {
-    const bool ours = std::ranges::any_of(story_.records, [&](const RecordFacts& facts) {
-        return facts.given_up && facts.given_up->event == event_->id;
-    });
-    const bool of_client = std::ranges::any_of(
-        story_.records, [&](const RecordFacts& facts) { return facts.id.client == event_->node; });
+    attempts_.erase({event_->node, fact.batch});
+    if (!is_about_records()) return;
     const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
     const bool is_closing = client != nullptr && client->producer &&
                             client->producer->close_timeout &&
                             fact.error == core::ErrorCode::unknown_server_error;
-    if (is_closing && of_client)
+    if (is_closing)
         add("INFO", kafka_producer,
             fmt::format("{}Proceeding to force close the producer since pending requests could not "
                         "be completed within timeout {} ms.",
                         client_prefix(), client->producer->close_timeout->ns / 1'000'000));
-    if (ours) add_stale_metadata(fact.partition, fact.error, "");
+    add_stale_metadata(fact.partition, fact.error, "");
 }
 
 void KafkaLog::on(const trace::BatchRetried& fact) {
-    const Attempt* attempt = nullptr;
-    for (const RecordFacts& facts : story_.records)
-        for (const Attempt& one : facts.attempts)
-            if (one.retried && one.retried->event == event_->id) attempt = &one;
-    if (attempt == nullptr) return;
+    const auto entry = attempts_.extract({event_->node, fact.batch});
+    if (entry.empty()) return;
+    const Attempt* attempt = &entry.mapped();
     const bool breaks = fact.error == core::ErrorCode::network_exception ||
                         fact.error == core::ErrorCode::request_timed_out;
     if (!breaks && comes_again("produce", fact.error)) return;
-    const std::string wanted = words_.setting(event_->node, "retries", "2147483647");
+    const std::string wanted = words_.setting(words_.name(event_->node), "retries", "2147483647");
     std::int64_t retries = 0;
     std::from_chars(wanted.data(), wanted.data() + wanted.size(), retries);
     std::string message;
@@ -337,7 +347,7 @@ void KafkaLog::on(const trace::BatchRetried& fact) {
 }
 
 void KafkaLog::on(const trace::PositionReset& fact) {
-    if (!concerns(fact.partition)) return;
+    if (!concerns(fact.partition) || !slice_.nodes.contains(event_->node)) return;
     const std::string_view policy = words_.names.text(fact.policy);
     const std::string partition = topic_partition(fact.partition);
     const std::string to = position(fact.to);
@@ -379,7 +389,7 @@ void KafkaLog::on(const trace::PositionReset& fact) {
 }
 
 void KafkaLog::on(const trace::PollOverdue&) {
-    if (!story_.nodes.contains(event_->node)) return;
+    if (!slice_.nodes.contains(event_->node)) return;
     add("WARN", consumer_coordinator,
         client_prefix() +
             "consumer poll timeout has expired. This means the time between subsequent calls to "
@@ -390,13 +400,8 @@ void KafkaLog::on(const trace::PollOverdue&) {
 }
 
 void KafkaLog::on(const trace::CommitAnswered& fact) {
-    // Of commits only one that would have covered the record matters, and the first is enough.
-    const bool covers = std::ranges::any_of(story_.records, [&](const RecordFacts& facts) {
-        return facts.partition == fact.partition && !facts.copies.empty() &&
-               facts.copies.front().mark.place < place_ &&
-               facts.copies.front().offset < fact.offset;
-    });
-    if (!covers || fact.error == core::ErrorCode::none) return;
+    const auto tells_it = [&](const Sentence& step) { return contains(step.events, event_->id); };
+    if (fact.error == core::ErrorCode::none || std::ranges::none_of(slice_.steps, tells_it)) return;
     if (comes_again("commit", fact.error)) return;
     add(core::is_retriable(fact.error) ? "WARN" : "ERROR", consumer_coordinator,
         fmt::format("{}Offset commit failed on partition {} at offset {}: {}", client_prefix(),
@@ -405,7 +410,7 @@ void KafkaLog::on(const trace::CommitAnswered& fact) {
 }
 
 void KafkaLog::on(const trace::MemberLeft& fact) {
-    if (!story_.nodes.contains(fact.client) || fact.departure != trace::Departure::expired) return;
+    if (!slice_.nodes.contains(fact.client) || fact.departure != trace::Departure::expired) return;
     add("INFO", group_manager,
         fmt::format("[GroupCoordinator id={} topic=__consumer_offsets partition=…] Member {} in "
                     "group {} has failed, removing it "
@@ -429,8 +434,20 @@ void KafkaLog::on(const trace::LeaderElected& fact) {
     state.isr = fact.isr;
 }
 
+/// As LocalLog.maybeHandleIOException and CheckpointFileWithFailureHandler report it.
+void KafkaLog::on(const trace::DiskFailed& fact) {
+    if (!slice_.nodes.contains(event_->node) || fact.refusal != trace::DiskRefusal::full) return;
+    const std::string_view file = below_log_dir(words_.names.text(fact.file));
+    const std::string doing =
+        file.contains('/') && !file.contains("checkpoint")
+            ? fmt::format("appending records to {} in dir …", file.substr(0, file.find('/')))
+            : fmt::format("writing to checkpoint file …/{}", file);
+    add("ERROR", failure_channel,
+        fmt::format("Error while {} java.io.IOException: No space left on device", doing));
+}
+
 void KafkaLog::on(const trace::LogDirFailed& fact) {
-    if (!story_.nodes.contains(event_->node)) return;
+    if (!slice_.nodes.contains(event_->node)) return;
     const std::string directory = words_.name(fact.directory);
     const std::string shown = directory.empty() ? "…" : "/" + directory;
     add("WARN", log_manager, fmt::format("Stopping serving logs in dir {}", shown));
@@ -440,11 +457,11 @@ void KafkaLog::on(const trace::LogDirFailed& fact) {
 
 void KafkaLog::on(const trace::BrokerFenced& fact) {
     const trace::Name* node = words_.names.find(words_.broker(fact.broker));
-    if (node == nullptr || !story_.nodes.contains(*node) || stopped_.contains(*node)) return;
+    if (node == nullptr || !slice_.nodes.contains(*node) || stopped_.contains(*node)) return;
     if (event_->time < core::Instant{0}) return;
     // On a request of its own the broker is let go, or it has registered anew.
-    const auto cause = what_.reader.resolve(event_->cause, {});
-    const trace::Event asked = cause ? what_.reader.at(*cause) : *event_;
+    const auto behind = reader_.resolve(event_->cause, {});
+    const trace::Event asked = behind ? reader_.at(*behind) : *event_;
     const auto* request = std::get_if<trace::MessageDelivered>(&asked.payload);
     const bool at_once = request != nullptr && asked.time == event_->time;
     if (at_once && request->api != core::ApiKey::broker_heartbeat) return;
@@ -533,21 +550,21 @@ void KafkaLog::on(const trace::LogTruncated& fact) {
 }
 
 std::vector<LogLine> KafkaLog::lines() {
-    constexpr std::size_t lines_max = 40;
-    for (place_ = 0; place_ <= story_.until && place_ < what_.reader.size(); ++place_) {
-        const trace::Event event = what_.reader.at(place_);
+    constexpr std::ptrdiff_t lines_max = 30;
+    for (place_ = 0; place_ <= slice_.until && place_ < reader_.size(); ++place_) {
+        const trace::Event event = reader_.at(place_);
         event_ = &event;
         std::visit([this](const auto& fact) { on(fact); }, event.payload);
-        if (lines_.size() >= lines_max) break;
     }
+    // The lines closest to the harm matter most.
+    if (std::ssize(lines_) > lines_max) lines_.erase(lines_.begin(), lines_.end() - lines_max);
     return std::move(lines_);
 }
 
 }  // namespace
 
-std::vector<LogLine> kafka_log_lines(const Explainable& what, const RecordStory& story,
-                                     const Wording& words) {
-    return KafkaLog(what, story, words).lines();
+std::vector<LogLine> log_lines(TraceReader& reader, const Slice& slice, const Words& words) {
+    return KafkaLog(reader, slice, words).lines();
 }
 
-}  // namespace brokerscope::sim
+}  // namespace brokerscope::sim::narrative

@@ -2,13 +2,13 @@
 // ControllerMetadataMetrics.java and GroupCoordinatorMetrics.java, of KafkaProducer and
 // KafkaConsumer.
 
-#include "sim/tell/explain/explanation_parts.h"
+#include "sim/tell/explain/kafka_view.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-namespace brokerscope::sim {
+namespace brokerscope::sim::narrative {
 
 namespace {
 
@@ -46,8 +46,7 @@ private:
         state.leader = fact.leader;
         state.in_sync = fact.isr.count;
         state.replicas = std::max<std::int32_t>(state.replicas, fact.isr.count);
-        if (fact.first)
-            state.min_isr = Wording{names_, what_.scenario, "en"}.min_isr(fact.partition);
+        if (fact.first) state.min_isr = Words{names_, what_.scenario, "en"}.min_isr(fact.partition);
         if (fact.unclean && fact.leader != core::no_broker)
             add(here(), "UncleanLeaderElectionsPerSec", "kafka.controller:type=ControllerStats", 1);
         count_replicas();
@@ -176,6 +175,6 @@ std::vector<MetricMove> Gauges::moved() {
 
 }  // namespace
 
-std::vector<MetricMove> kafka_metrics(const Explainable& what) { return Gauges(what).moved(); }
+std::vector<MetricMove> metric_moves(const Explainable& what) { return Gauges(what).moved(); }
 
-}  // namespace brokerscope::sim
+}  // namespace brokerscope::sim::narrative

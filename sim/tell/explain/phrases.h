@@ -1,6 +1,5 @@
 #pragma once
-// The sentences of explanations, by name; one table a language (phrases_en.cpp, phrases_zh.cpp). A
-// pattern holds `{names}`, which `say` fills in.
+// Kept for programs written against release 0.1.0 (see compatibility.cpp). Use `explain`.
 
 #include <initializer_list>
 #include <span>

@@ -1,6 +1,5 @@
 #pragma once
-// What became of a few records, gathered from the trace: each try, copy, answer, loss and effect as
-// a fact, and all of it as sentences in order of time. What explanations are built from.
+// Kept for programs written against release 0.1.0 (see compatibility.cpp). Use `explain`.
 
 #include "sim/tell/explain/explanation.h"
 #include "sim/tell/explain/phrases.h"

@@ -1,11 +1,10 @@
-// Why a fault did nothing: what its trigger waited for and what came instead, or whom it missed.
+#include "sim/tell/explain/vacuous_faults.h"
 
 #include "sim/events/matcher.h"
-#include "sim/tell/explain/explanation_parts.h"
 
 #include <algorithm>
 
-namespace brokerscope::sim {
+namespace brokerscope::sim::narrative {
 
 namespace {
 
@@ -62,47 +61,48 @@ std::string ordinals(const scenario::Nth& nth) {
 }
 
 Sentence never_fired(const scenario::Fault& fault, const Triggers::Wanted& wanted,
-                     const std::string& name, const Explainable& what, const Wording& words) {
+                     const std::string& name, const Explainable& what, const Words& words) {
     const auto* on = std::get_if<scenario::OnEvent>(&fault.trigger);
     if (on == nullptr)
         return {.text = words.say(
-                    Phrase::vacuous_too_late,
+                    Message::vacuous_too_late,
                     {{"fault", name},
                      {"end", scenario::to_string(core::Duration{what.report.virtual_time_ns})}})};
     const std::string& kind = on->event.written_kind;
     if (wanted.matches == 0)
-        return {.text = words.say(
-                    wanted.of_kind == 0 ? Phrase::vacuous_no_such_event : Phrase::vacuous_no_match,
-                    {{"fault", name}, {"kind", kind}, {"count", std::to_string(wanted.of_kind)}})};
-    return {.time = wanted.last->time,
-            .text = words.say(Phrase::vacuous_too_few, {{"fault", name},
-                                                        {"kind", kind},
-                                                        {"wanted", ordinals(on->nth)},
-                                                        {"count", std::to_string(wanted.matches)}}),
-            .events = {wanted.last->id}};
+        return {
+            .text = words.say(
+                wanted.of_kind == 0 ? Message::vacuous_no_such_event : Message::vacuous_no_match,
+                {{"fault", name}, {"kind", kind}, {"count", std::to_string(wanted.of_kind)}})};
+    return {
+        .time = wanted.last->time,
+        .text = words.say(Message::vacuous_too_few, {{"fault", name},
+                                                     {"kind", kind},
+                                                     {"wanted", ordinals(on->nth)},
+                                                     {"count", std::to_string(wanted.matches)}}),
+        .events = {wanted.last->id}};
 }
 
 }  // namespace
 
-std::vector<Sentence> vacuous_faults(const Explainable& what, const Wording& words) {
+std::vector<Sentence> explain_vacuous_faults(const Explainable& what, const Words& words) {
     std::vector<Sentence> sentences;
     std::optional<Triggers> triggers;
     for (const FaultRow& row : what.report.faults) {
         if (!row.vacuous()) continue;
         const auto at = static_cast<std::size_t>(row.fault);
         if (at >= what.scenario.faults.size()) continue;
-        const std::string name = words.fault(row.fault);
+        const std::string name = words.fault(row.fault) + words.aside(row.action);
         if (row.fired > 0) {
-            sentences.push_back(
-                {.text = words.say(Phrase::vacuous_missed,
-                                   {{"fault", name}, {"count", std::to_string(row.fired)}})});
+            sentences.push_back({.text = words.say(Message::vacuous_missed, {{"fault", name}})});
             continue;
         }
         if (!triggers) triggers.emplace(what);
         sentences.push_back(
             never_fired(what.scenario.faults[at], triggers->of(row.fault), name, what, words));
     }
+    for (Sentence& sentence : sentences) sentence.text = words.sentence(sentence.text);
     return sentences;
 }
 
-}  // namespace brokerscope::sim
+}  // namespace brokerscope::sim::narrative

@@ -1,13 +1,18 @@
-// The sentences of explanations: all are there in every language, and tell the same facts.
+// The message catalog of explanations, and the released interface that is built on it.
 
 #include "sim/tell/explain/phrases.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
+#include "sim/session/trial.h"
+#include "sim/tell/explain/catalog.h"
+#include "sim/tell/explain/explanation_parts.h"
+#include "sim/tell/explain/story_teller.h"
 #include "sim/tell/report/report_text.h"
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
+#include <algorithm>
 #include <set>
 #include <string>
 
@@ -23,6 +28,71 @@ std::set<std::string_view> names_in(std::string_view pattern) {
          at = pattern.find('{', at + 1))
         names.insert(pattern.substr(at, pattern.find('}', at) - at));
     return names;
+}
+
+TEST(Catalog, every_message_has_both_languages_and_the_same_placeholders) {
+    ASSERT_FALSE(sim::narrative::catalog().empty());
+    for (const sim::narrative::CatalogEntry& entry : sim::narrative::catalog()) {
+        EXPECT_FALSE(entry.english.empty() || entry.chinese.empty()) << entry.name;
+        EXPECT_EQ(names_in(entry.chinese), names_in(entry.english)) << entry.name;
+        if (entry.name != "summary_facts") {
+            EXPECT_NE(entry.chinese, entry.english) << entry.name;
+        }
+        EXPECT_EQ(std::ranges::count(entry.english, '{'), std::ranges::count(entry.english, '}'));
+        EXPECT_EQ(std::ranges::count(entry.chinese, '{'), std::ranges::count(entry.chinese, '}'));
+    }
+}
+
+TEST(Catalog, every_check_has_a_headline) {
+    using sim::narrative::find_message;
+    for (const std::string_view check : sim::check_names)
+        EXPECT_TRUE(find_message("head", check) || find_message("head_plain", check)) << check;
+}
+
+TEST(ReleasedExplain, phrases_take_their_released_placeholders) {
+    EXPECT_EQ(say(Phrase::sent, "en",
+                  {{"client", "shop"}, {"record", "shop/3"}, {"partition", "orders/0"}}),
+              "shop calls send() for shop/3 (orders/0)");
+    EXPECT_EQ(sim::english_phrases().size(), static_cast<std::size_t>(Phrase::count_));
+    EXPECT_EQ(sim::chinese_phrases().size(), static_cast<std::size_t>(Phrase::count_));
+}
+
+TEST(ReleasedExplain, works_with_the_settings_callback_or_with_none) {
+    using testing::HasSubstr;
+    const auto library = sim::list_library(sim::library_folder());
+    const auto entry = std::ranges::find(library, "dup-lost-response", &sim::LibraryEntry::id);
+    ASSERT_NE(entry, library.end());
+    const auto scenario = sim::scenario::load_file(entry->path);
+    ASSERT_TRUE(scenario.has_value());
+    const auto run = sim::Recording::make(*scenario);
+    sim::TraceReader reader(run->store());
+    const std::vector<sim::scenario::Scenario> variants;
+    sim::Explainable what{reader, run->graph(), run->report(), run->scenario(), variants};
+
+    const auto plain = sim::explain(what, {});
+    ASSERT_TRUE(plain.has_value());
+    EXPECT_THAT(plain->summary, HasSubstr("no producer ID or sequence number"));
+    EXPECT_TRUE(plain->prevention.empty() && plain->faults.empty());
+
+    what.try_out = [&](const auto& settings) { return sim::try_settings(*run, settings); };
+    const auto tried = sim::explain(what, {});
+    ASSERT_TRUE(tried.has_value());
+    EXPECT_THAT(tried->summary, HasSubstr("enable.idempotence=true"));
+
+    const auto record = sim::parse_record("shop/3", reader.names());
+    ASSERT_TRUE(record.has_value());
+    const sim::RecordStory story =
+        sim::StoryTeller(what, {record.value_or(sim::RecordId{})}, "en").tell();
+    EXPECT_EQ(story.records.front().attempts.size(), 2u);
+    EXPECT_EQ(story.records.front().writes().size(), 2u);
+    EXPECT_EQ(story.records.front().holders_at(story.until).size(), 3u);
+    const sim::Wording words{reader.names(), run->scenario(), "en"};
+    const sim::CheckRow row{.name = "dup-log"};
+    const sim::CheckRow::Seen witness;
+    EXPECT_FALSE(reasons({row, witness, story}, words).empty());
+    EXPECT_FALSE(try_remedies(what, {row, witness, story}, words).good.empty());
+    EXPECT_FALSE(kafka_log_lines(what, story, words).empty());
+    EXPECT_TRUE(failed_sends(reader).empty());
 }
 
 TEST(Phrases, every_language_tells_the_same_facts) {

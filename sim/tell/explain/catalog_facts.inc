@@ -1,0 +1,430 @@
+// Part of the message catalog (catalog.inc). "Why": facts of the trace, in the past tense. Each is
+// used as a sentence and as a clause.
+
+// What interrupted a node. These fill the placeholder {event}.
+MESSAGE(past_crashed, "{node} crashed", "{node} 宕机了")
+MESSAGE(past_power_lost, "{node} lost power", "{node} 断电了")
+MESSAGE(past_exited, "{node} shut down", "{node} 关闭了")
+MESSAGE(past_halted, "{node} halted after a disk failure", "{node} 因磁盘故障停机了")
+MESSAGE(past_paused, "{node} paused", "{node} 暂停了")
+MESSAGE(past_disconnected, "The connections of {node} closed without a LeaveGroup request",
+    "{node} 的连接关闭了，没有发送 LeaveGroup 请求")
+MESSAGE(past_revoked, "{node} gave up {partition}", "{node} 交出了 {partition}")
+MESSAGE(past_partition_lost, "{node} lost {partition}", "{node} 失去了 {partition}")
+MESSAGE(past_poll_overdue,
+    "{node} exceeded max.poll.interval.ms ({interval_ms} ms) and left the group",
+    "{node} 超过 max.poll.interval.ms（{interval_ms} ms）而离开了组")
+MESSAGE(past_member_left, "{client} left the group", "{client} 离开了组")
+MESSAGE(past_member_expired, "The session of {client} timed out", "{client} 的会话超时了")
+MESSAGE(past_member_late, "{client} was removed from the group for not rejoining in time",
+    "{client} 因没有及时重新加入而被移出了组")
+MESSAGE(past_member_replaced, "A process with the same group.instance.id replaced {client}",
+    "group.instance.id 相同的进程取代了 {client}")
+
+// The producer.
+MESSAGE(fact_broker_interrupted, "While a request with {record} was in flight, {event}",
+    "带有 {record} 的请求尚未完成时，{event}")
+MESSAGE(fact_ended_in_buffer, "While {record} was still in the producer's buffer, {event}",
+    "{record} 还在生产者的缓冲区里时，{event}")
+MESSAGE(fact_ended_in_flight, "Before {record} was acknowledged, {event}",
+    "{record} 得到确认之前，{event}")
+MESSAGE(fact_ended_before_send,
+    "After committing the row for {record} but before sending the record, {event}",
+    "{record} 的数据库记录已提交、消息还没有发送时，{event}")
+MESSAGE(fact_ended_before_row, "After sending {record} but before committing its row, {event}",
+    "{record} 已发送、数据库记录还没有提交时，{event}")
+MESSAGE(fact_rebatched, "{node} sent {record} again in a new batch",
+    "{node} 在新的批次中再次发送了 {record}")
+MESSAGE(fact_sent_after_restart,
+    "After its restart, {node} sent {record} again, which a broker cannot tell from a new record",
+    "{node} 重启后再次发送了 {record}，Broker 无法把它与新消息区分开")
+MESSAGE(fact_sent_again,
+    "{node} called send() for {record} again, and idempotence covers only the producer's own "
+    "retries",
+    "{node} 再次为 {record} 调用了 send()，而幂等性只对生产者自己的重试有效")
+MESSAGE(fact_send_failed, "send() rejected {record} with {error}",
+    "send() 拒绝了 {record}：{error}")
+MESSAGE(fact_send_too_large,
+    "{record} is larger than max.request.size ({request} bytes) or buffer.memory ({buffer} "
+    "bytes), so send() rejected it",
+    "{record} 超过了 max.request.size（{request} 字节）或 buffer.memory（{buffer} 字节），被 "
+    "send() 拒绝")
+MESSAGE(fact_send_blocked,
+    "send() waited for metadata or buffer space until max.block.ms ({block} ms) expired",
+    "send() 等待元数据或缓冲区空间，直到 max.block.ms（{block} ms）超时")
+MESSAGE(fact_failure_ignored, "{node} ignores the result of send() (on.failure: ignore)",
+    "{node} 不检查 send() 的结果（on.failure: ignore）")
+MESSAGE(fact_split,
+    "The batch with {record} was larger than the topic's max.message.bytes, so {node} split it",
+    "{record} 所在的批次超过了主题的 max.message.bytes，{node} 将其拆分")
+MESSAGE(fact_isr_too_small,
+    "{node} rejected {record} with {error}, because the ISR ({isr}) was smaller than "
+    "min.insync.replicas={min}",
+    "ISR（{isr}）小于 min.insync.replicas={min}，{node} 以 {error} 拒绝了 {record}")
+MESSAGE(fact_rejected, "{node} rejected {record} with {meaning}",
+    "{node} 拒绝了 {record}：{meaning}")
+MESSAGE(fact_error_after_write, "{node} had written {record}, but responded with {meaning}",
+    "{node} 已经写入 {record}，却返回了 {meaning}")
+MESSAGE(fact_no_key,
+    "{record} has no key, which the compacted topic {topic} requires, so its whole batch failed",
+    "{record} 没有键，而启用日志压缩的主题 {topic} 要求有键，所以整个批次失败")
+MESSAGE(fact_acked_single_replica,
+    "{node} acknowledged {record} as the only replica of {partition}",
+    "{node} 确认了 {record}，而它是 {partition} 唯一的副本")
+MESSAGE(fact_acked_uncommitted,
+    "{node} acknowledged {record} before it was committed{acks}, when it was only on {holders}",
+    "{record} 尚未提交、只存在于 {holders} 时，{node} 就确认了它{acks}")
+MESSAGE(fact_acked_small_isr,
+    "{node} acknowledged {record} when it was only on {holders} (ISR: {isr}; "
+    "min.insync.replicas={min})",
+    "{record} 只存在于 {holders} 时，{node} 就确认了它（ISR：{isr}；min.insync.replicas={min}）")
+MESSAGE(fact_acked_everywhere, "{record} was on {holders} when it was acknowledged",
+    "{record} 得到确认时存在于 {holders}")
+MESSAGE(fact_acks_zero, "{node} counted {record} as sent without waiting for a response (acks=0)",
+    "{node} 不等响应就认为 {record} 已发送（acks=0）")
+MESSAGE(fact_retried_unanswered,
+    "{node} received no response ({error}) and retried {record}, although it was already written",
+    "{node} 没有收到响应（{error}），于是重试了已经写入的 {record}")
+MESSAGE(fact_retried, "{node} received no response ({error}) and retried {record}",
+    "{node} 没有收到响应（{error}），于是重试了 {record}")
+MESSAGE(fact_abandoned,
+    "The recording has no successful response for {record}, and no further attempt",
+    "录制中没有 {record} 的成功响应，也没有后续尝试")
+MESSAGE(fact_abandoned_after_error,
+    "{node} was told that {record} was rejected, and did not send it again",
+    "{node} 得知 {record} 被拒绝，没有再发送")
+MESSAGE(fact_not_retriable, "{node} gave up on {record}, because it does not retry after {meaning}",
+    "{node} 遇到 {meaning} 不会重试，于是放弃了 {record}")
+MESSAGE(fact_closed,
+    "{node} closed its producer and waited only {close} (close.timeout) for {record}",
+    "{node} 关闭生产者时只为 {record} 等待了 {close}（close.timeout）")
+MESSAGE(fact_no_retries_left,
+    "{node} had no retries left (retries={retries}), and gave up on {record} after {error}",
+    "{node} 的重试次数已用完（retries={retries}），在 {error} 之后放弃了 {record}")
+MESSAGE(fact_expired, "{node} gave up on {record} after {elapsed} (delivery.timeout.ms={timeout})",
+    "{node} 在 {elapsed} 后放弃了 {record}（delivery.timeout.ms={timeout}）")
+MESSAGE(fact_expired_in_buffer,
+    "{record} expired after {elapsed} without ever leaving the producer's buffer "
+    "(delivery.timeout.ms={timeout})",
+    "{record} 始终没有离开生产者的缓冲区，在 {elapsed} 后超时（delivery.timeout.ms={timeout}）")
+MESSAGE(fact_row_alone, "{node} committed the row for {record} independently of the send",
+    "{node} 提交 {record} 的数据库记录时，没有与发送绑定")
+MESSAGE(fact_row_undone,
+    "{node} rolled back the row for {record}, and a rollback does not undo a send",
+    "{node} 回滚了 {record} 的数据库记录，而回滚不能撤销发送")
+MESSAGE(fact_called_again, "{node} called {service} for {record} a second time",
+    "{node} 为 {record} 第二次调用了 {service}")
+MESSAGE(fact_call_failed, "The call to {service} for {record} failed with {error}",
+    "为 {record} 调用 {service} 失败了：{error}")
+MESSAGE(fact_call_rejected, "The queue of {node} was full", "{node} 的队列满了")
+
+// Logs and leaders.
+MESSAGE(fact_no_sequence,
+    "The batch had no producer ID or sequence number, so {node} could not detect the duplicate "
+    "and wrote it at offset {at}",
+    "批次没有生产者 ID 和序列号，{node} 无法识别重复，把它写到了偏移量 {at}")
+MESSAGE(fact_new_sequence,
+    "The retry had a new producer epoch or sequence number, so {node} could not detect the "
+    "duplicate and wrote it at offset {at}",
+    "重试使用了新的生产者 epoch 或序列号，{node} 无法识别重复，把它写到了偏移量 {at}")
+MESSAGE(fact_producer_state_missing,
+    "{node} did not recognize the sequence number of the retry, and wrote it at offset {at}",
+    "{node} 没有识别出重试的序列号，把它写到了偏移量 {at}")
+MESSAGE(fact_producers_expired,
+    "{node} expired idle producers' state (producer.id.expiration.ms) while {record} was "
+    "unacknowledged",
+    "{record} 尚未确认时，{node} 清除了空闲生产者的状态（producer.id.expiration.ms）")
+MESSAGE(fact_wrong_partition,
+    "{record} was sent to {intended}, but its bytes arrived in a request for {partition}",
+    "{record} 是发往 {intended} 的，它的字节却出现在发往 {partition} 的请求里")
+MESSAGE(fact_written_behind_consumer,
+    "{record} was written at offset {at} when {who} was already at offset {position}",
+    "{record} 写到偏移量 {at} 时，{who} 已经到了偏移量 {position}")
+MESSAGE(fact_only_holder_interrupted, "While {node} was the only replica with {record}, {event}",
+    "只有 {node} 存有 {record} 时，{event}")
+MESSAGE(fact_truncated, "{node} truncated {record} to match the new leader",
+    "{node} 为了与新 Leader 一致，截断了 {record}")
+MESSAGE(fact_lost_in_recovery, "After its restart, {node} no longer had {record}",
+    "{node} 重启后不再有 {record}")
+MESSAGE(fact_lost_unsynced,
+    "{record} was only in the page cache of {node}, and the power loss erased it",
+    "{record} 只在 {node} 的页缓存里，断电后丢失")
+MESSAGE(fact_lost_to_wipe, "{node} lost {record} when its disk was wiped",
+    "{node} 的磁盘被清空，{record} 随之丢失")
+MESSAGE(fact_wiped, "The disk of {node} was wiped, with {record} on it",
+    "{node} 的磁盘被清空，上面有 {record}")
+MESSAGE(fact_last_replica_wiped,
+    "The disk of {node} was wiped, and it held the last replica of {record}",
+    "{node} 的磁盘被清空，上面有 {record} 的最后一个副本")
+MESSAGE(fact_leader_lacks, "{node} became the leader without {record}",
+    "{node} 在没有 {record} 的情况下成为了 Leader")
+MESSAGE(fact_elected_unclean, "{broker} won an unclean election, because {reason}",
+    "{broker} 通过非同步选举当选，因为{reason}")
+MESSAGE(fact_deleted_by_time, "Retention deleted {record} {age} after it was written ({setting})",
+    "{record} 写入 {age} 后被保留策略删除（{setting}）")
+MESSAGE(fact_retention_uses_timestamps,
+    "Retention goes by a record's timestamp, and by the broker's clock that timestamp was "
+    "already older than retention.ms",
+    "保留策略依据消息的时间戳，而按 Broker 的时钟，这个时间戳已经早于 retention.ms")
+MESSAGE(fact_deleted_by_size,
+    "Retention deleted {record} {age} after it was written, because the log was too large "
+    "({setting})",
+    "日志过大，{record} 写入 {age} 后被保留策略删除（{setting}）")
+MESSAGE(fact_deleted_on_request, "A DeleteRecords request deleted {record}",
+    "DeleteRecords 请求删除了 {record}")
+MESSAGE(fact_compacted,
+    "Compaction removed {record} {age} after it was written: its key had a newer record, or it "
+    "was a tombstone older than delete.retention.ms",
+    "{record} 写入 {age} 后被日志压缩删除：它的键有更新的消息，或者它是超过 delete.retention.ms "
+    "的墓碑")
+MESSAGE(fact_log_deleted, "{record} was deleted with its topic", "{record} 随主题一起被删除")
+MESSAGE(fact_topic_deleted, "Topic {topic} was deleted", "主题 {topic} 被删除了")
+MESSAGE(fact_down_at_end,
+    "At the end of the run, these replicas of {partition} were down: {brokers}",
+    "运行结束时，{partition} 的这些副本处于宕机状态：{brokers}")
+
+// Messages, processes and disks.
+MESSAGE(fact_message_lost, "{message} was lost", "{message} 丢失了")
+MESSAGE(fact_message_delayed, "{message} was delayed", "{message} 被延迟了")
+MESSAGE(fact_message_answered, "An injected response ({name}) told the client {meaning}",
+    "{name} 强制向客户端返回了 {meaning}")
+MESSAGE(fact_connection_refused, "{to} refused connections from {node}",
+    "{to} 拒绝了 {node} 的连接")
+MESSAGE(fact_connection_timed_out, "{node} could not reach {to}", "{node} 无法连上 {to}")
+MESSAGE(fact_stopped, "{node} stopped with {meaning}", "{node} 停止了：{meaning}")
+MESSAGE(fact_stopped_over_record,
+    "{node} stopped at a record that it could not process (on.error: stop)",
+    "{node} 遇到无法处理的消息而停止（on.error: stop）")
+MESSAGE(fact_disk_damaged, "The disk of {node} damaged {file} ({damage})",
+    "{node} 的磁盘损坏了 {file}（{damage}）")
+MESSAGE(fact_disk_full, "The disk of {node} was full", "{node} 的磁盘满了")
+MESSAGE(fact_disk_error, "The disk of {node} reported a {refusal} error",
+    "{node} 的磁盘报告了 {refusal} 错误")
+MESSAGE(fact_request_rejected, "{node} could not read a {api} request from {client} ({reason})",
+    "{node} 无法解析 {client} 的 {api} 请求（{reason}）")
+
+// Consumers and groups.
+MESSAGE(fact_interrupted_unprocessed,
+    "After {member} had polled {record} but before it had processed it, {event}",
+    "{member} 已拉取 {record}、还没有处理完时，{event}")
+MESSAGE(fact_interrupted_uncommitted,
+    "After {member} had processed {record} (offset {at}), {event}, with the committed offset "
+    "still at {committed}",
+    "{member} 处理完 {record}（偏移量 {at}）后，{event}，此时已提交的偏移量仍是 {committed}")
+MESSAGE(fact_interrupted_no_commit,
+    "After {member} had processed {record}, {event}, with no offset committed",
+    "{member} 处理完 {record} 后，{event}，此时没有已提交的偏移量")
+MESSAGE(fact_interrupted_polled,
+    "After {member} had polled {record} (offset {at}), {event}, with the committed offset at "
+    "{committed}",
+    "{member} 拉取了 {record}（偏移量 {at}）后，{event}，此时已提交的偏移量是 {committed}")
+MESSAGE(fact_interrupted_polled_no_commit,
+    "After {member} had polled {record}, {event}, with no offset committed",
+    "{member} 拉取了 {record} 后，{event}，此时没有已提交的偏移量")
+MESSAGE(fact_copies_look_different,
+    "To {node}, the duplicates at offsets {first} and {at} were two different records",
+    "对 {node} 来说，偏移量 {first} 和 {at} 上的重复消息是两条不同的消息")
+MESSAGE(fact_polled_by_two, "{first} and {node} each polled {record}",
+    "{first} 和 {node} 各自拉取了 {record}")
+MESSAGE(fact_finished_after_handover,
+    "{node} finished {record} after the partition had moved to {owner}",
+    "分区已经转给 {owner} 之后，{node} 才处理完 {record}")
+MESSAGE(fact_processing_failed, "{node} failed to process {record}", "{node} 处理 {record} 失败了")
+MESSAGE(fact_parked, "{node} parked {record} and continued with other records",
+    "{node} 暂存了 {record}，继续处理其他消息")
+MESSAGE(fact_dead_letter, "{node} sent {record} to its dead-letter topic",
+    "{node} 把 {record} 发到了死信主题")
+MESSAGE(fact_in_inbox, "{node} skipped {record}, because its ID was in the deduplication table",
+    "{record} 的 ID 已在去重表中，{node} 跳过了它")
+MESSAGE(fact_commit_missing,
+    "{node} did not get back offset {committed}, which its group had committed earlier",
+    "{node} 没有取回所在的组先前提交的偏移量 {committed}")
+MESSAGE(fact_moved_back, "{move}, so {record} (offset {at}) was delivered again",
+    "{move}，因此 {record}（偏移量 {at}）被再次投递")
+MESSAGE(fact_moved_past, "{move}, past {record} (offset {at})",
+    "{move}，越过了 {record}（偏移量 {at}）")
+MESSAGE(moved_to_committed, "{node} resumed at the committed offset {to}",
+    "{node} 从已提交的偏移量 {to} 继续")
+MESSAGE(moved_by_seek, "{node} moved to offset {to} with a seek",
+    "{node} 通过 seek 移到了偏移量 {to}")
+MESSAGE(moved_by_fetch, "{node} fetched from offset {to}", "{node} 从偏移量 {to} 开始拉取")
+MESSAGE(moved_by_truncation,
+    "{node} detected that the log had been truncated, and went back to offset {to}",
+    "{node} 发现日志被截断，退回到偏移量 {to}")
+MESSAGE(moved_out_of_range,
+    "{node} found its position {from} out of range, and auto.offset.reset={policy} moved it to "
+    "offset {to}",
+    "{node} 的位置 {from} 越界，auto.offset.reset={policy} 把它移到了偏移量 {to}")
+MESSAGE(moved_without_commit,
+    "{node} found no committed offset, so auto.offset.reset={policy} started it at offset {to}",
+    "{node} 没有找到已提交的偏移量，auto.offset.reset={policy} 让它从偏移量 {to} 开始")
+MESSAGE(moved_without_group,
+    "{node} has no group and thus no committed offset, so auto.offset.reset={policy} started it "
+    "at offset {to}",
+    "{node} 没有消费者组，也就没有已提交的偏移量，auto.offset.reset={policy} 让它从偏移量 {to} "
+    "开始")
+MESSAGE(fact_committed_unpolled,
+    "{client} committed offset {offset}{how}, although the group had never polled {record} "
+    "(offset {at})",
+    "组从未拉取 {record}（偏移量 {at}），{client} 却提交了偏移量 {offset}{how}")
+MESSAGE(fact_committed_unprocessed,
+    "{client} committed offset {offset}{how} before {record} (offset {at}) was processed",
+    "{record}（偏移量 {at}）还没有处理，{client} 就提交了偏移量 {offset}{how}")
+MESSAGE(fact_commit_lower,
+    "A commit by {client} moved the committed offset back from {before} to {offset}",
+    "{client} 的一次提交使已提交的偏移量从 {before} 退回到 {offset}")
+MESSAGE(fact_commit_reloaded,
+    "The new coordinator, {node}, loaded offset {offset}, although offset {before} had been "
+    "committed",
+    "已提交的偏移量本是 {before}，新的协调器 {node} 却加载了 {offset}")
+MESSAGE(fact_commit_failed, "The commit of offset {offset} by {member} failed with {meaning}",
+    "{member} 提交偏移量 {offset} 失败了：{meaning}")
+MESSAGE(fact_offsets_expired,
+    "The committed offset of group {group} expired (offsets.retention.minutes)",
+    "组 {group} 已提交的偏移量过期了（offsets.retention.minutes）")
+
+// The order of two records. {early} came first, and {late} should have.
+MESSAGE(order_partitions,
+    "{late} is in {late_in} and {early} is in {early_in}, and Kafka keeps order only within a "
+    "partition",
+    "{late} 在 {late_in}，{early} 在 {early_in}，而 Kafka 只保证分区内的顺序")
+MESSAGE(order_producers,
+    "{early} and {late} came from different producers, and the log has them in order of arrival "
+    "(offsets {early_at} and {late_at})",
+    "{early} 和 {late} 来自不同的生产者，日志按到达顺序保存它们（偏移量 {early_at} 和 {late_at}）")
+MESSAGE(order_in_log,
+    "The log has {early} at offset {early_at}, ahead of {late} at offset {late_at}",
+    "日志中 {early} 位于偏移量 {early_at}，排在偏移量 {late_at} 的 {late} 之前")
+MESSAGE(order_retry,
+    "{early} was written while {late} waited for its retry after {error}{limit}, and without "
+    "sequence numbers the leader could not detect the gap",
+    "{late} 因 {error} 等待重试时，{early} 已被写入{limit}，没有序列号，Leader 无法发现缺口")
+MESSAGE(order_retry_idempotent,
+    "{early} was written while {late} waited for its retry after {error}{limit}, and the leader "
+    "accepted its sequence number",
+    "{late} 因 {error} 等待重试时，{early} 已被写入{limit}，Leader 接受了它的序列号")
+MESSAGE(order_consumers,
+    "The log has them in order, but {late_by} finished {late} after {early_by} had finished "
+    "{early}",
+    "日志中的顺序是对的，但 {early_by} 处理完 {early} 之后，{late_by} 才处理完 {late}")
+MESSAGE(order_workers,
+    "The log has them in order, but different workers of {late_by} processed them in parallel, "
+    "and {late} took {took}",
+    "日志中的顺序是对的，但 {late_by} 的不同线程并行处理它们，{late} 用了 {took}")
+MESSAGE(order_processing, "The log has them in order, but {late_by} finished {early} before {late}",
+    "日志中的顺序是对的，但 {late_by} 先处理完 {early}，后处理完 {late}")
+
+// Who waited for whom.
+MESSAGE(wait_member_to_rejoin, "The rebalance waited {length} for {whom} to rejoin{details}",
+    "再均衡等待 {whom} 重新加入，等了 {length}{details}")
+MESSAGE(wait_session_timeout,
+    "The unresponsive member {whom} stayed in the group for {length}{details}",
+    "没有响应的成员 {whom} 在组里停留了 {length}{details}")
+MESSAGE(wait_rebalance, "Group {whom} was rebalancing for {length}{details}",
+    "组 {whom} 的再均衡持续了 {length}{details}")
+MESSAGE(wait_no_member, "Group {whom} had no running member for {length}{details}",
+    "组 {whom} 有 {length} 没有运行中的成员{details}")
+MESSAGE(wait_coordinator, "The group's coordinator, {whom}, was unavailable for {length}{details}",
+    "组的协调器 {whom} 有 {length} 不可用{details}")
+MESSAGE(wait_no_coordinator, "The group had no coordinator for {length}{details}",
+    "组有 {length} 没有协调器{details}")
+MESSAGE(wait_processing, "{whom} spent {length} processing offset {offset} of {partition}{details}",
+    "{whom} 处理 {partition} 的偏移量 {offset} 用了 {length}{details}")
+MESSAGE(wait_busy, "{whom} was busy processing records for {length}{details}",
+    "{whom} 有 {length} 在忙于处理消息{details}")
+MESSAGE(wait_failing_record,
+    "{whom} kept failing on offset {offset} of {partition} for {length}{details}",
+    "{whom} 在 {length} 内反复处理 {partition} 的偏移量 {offset} 失败{details}")
+MESSAGE(wait_no_leader, "{whom} had no leader for {length}{details}",
+    "{whom} 有 {length} 没有 Leader{details}")
+MESSAGE(wait_leader,
+    "{whom} was unavailable for {length}, but remained the leader of {partition}{details}",
+    "{whom} 有 {length} 不可用，却仍是 {partition} 的 Leader{details}")
+MESSAGE(wait_follower,
+    "The leader waited {length} for {whom}, which was still in the ISR of {partition} but not "
+    "replicating{details}",
+    "{whom} 仍在 {partition} 的 ISR 中却没有复制，Leader 等了它 {length}{details}")
+MESSAGE(wait_min_isr, "The ISR of {whom} was too small for {length}{details}",
+    "{whom} 的 ISR 有 {length} 过小{details}")
+MESSAGE(wait_controller,
+    "{whom} was unavailable for {length}, so no leader or ISR could change{details}",
+    "{whom} 有 {length} 不可用，Leader 和 ISR 都无法变更{details}")
+MESSAGE(wait_fencing, "The controller waited {length} before fencing {whom}{details}",
+    "控制器等了 {length} 才隔离 {whom}{details}")
+MESSAGE(wait_registration,
+    "After its restart, {whom} waited {length} to be registered and unfenced{details}",
+    "{whom} 重启后等了 {length} 才完成注册并解除隔离{details}")
+MESSAGE(wait_down, "{whom} was down for {length}{details}", "{whom} 有 {length} 没有运行{details}")
+MESSAGE(wait_stopped, "{whom} had stopped, and was gone for {length}{details}",
+    "{whom} 已停止，缺席了 {length}{details}")
+MESSAGE(wait_paused, "{whom} was paused for {length}{details}", "{whom} 暂停了 {length}{details}")
+MESSAGE(wait_network,
+    "Traffic between {who} and {whom} was blocked or delayed for {length}{details}",
+    "{who} 与 {whom} 之间的通信有 {length} 被阻断或延迟{details}")
+MESSAGE(wait_slow_node, "The disk or CPU of {whom} was slow or stalled for {length}{details}",
+    "{whom} 的磁盘或 CPU 有 {length} 变慢或停滞{details}")
+MESSAGE(wait_throttled, "{whom} throttled {who} for {length}{details}",
+    "{whom} 对 {who} 限流了 {length}{details}")
+MESSAGE(wait_retries, "{who} kept retrying a batch for {whom} for {length}{details}",
+    "{who} 在 {length} 内不断重试发往 {whom} 的批次{details}")
+MESSAGE(wait_response, "{who} waited {length} for a {request} response from {whom}{details}",
+    "{who} 等待 {whom} 的 {request} 响应，等了 {length}{details}")
+
+// What Kafka's errors mean. The name is `error_` and the error's name.
+MESSAGE(error_unknown_topic_or_partition, "the broker does not know the topic or partition",
+    "Broker 不知道这个主题或分区")
+MESSAGE(error_unknown_topic_id, "the topic with that ID no longer exists", "这个 ID 的主题已不存在")
+MESSAGE(error_not_leader_or_follower, "the broker is not the leader", "这个 Broker 不是 Leader")
+MESSAGE(error_request_timed_out, "the request was not completed in time", "请求没有及时完成")
+MESSAGE(error_message_too_large, "the batch exceeds the topic's max.message.bytes",
+    "批次超过了主题的 max.message.bytes")
+MESSAGE(error_record_list_too_large, "the batch is larger than a log segment",
+    "批次比一个日志段还大")
+MESSAGE(error_not_enough_replicas, "the ISR is smaller than min.insync.replicas",
+    "ISR 小于 min.insync.replicas")
+MESSAGE(error_not_enough_replicas_after_append,
+    "the ISR fell below min.insync.replicas after the write",
+    "写入之后 ISR 降到了 min.insync.replicas 以下")
+MESSAGE(error_invalid_record, "a record in the batch failed validation", "批次中有消息没有通过校验")
+MESSAGE(error_invalid_timestamp, "a timestamp is too far from the broker's clock",
+    "时间戳与 Broker 的时钟相差太大")
+MESSAGE(error_out_of_order_sequence_number, "an earlier batch of this producer is missing",
+    "缺少这个生产者更早的批次")
+MESSAGE(error_unknown_producer_id, "the broker has no state for this producer",
+    "Broker 没有这个生产者的状态")
+MESSAGE(error_kafka_storage_error, "the broker's disk failed", "Broker 的磁盘出了故障")
+MESSAGE(error_offset_out_of_range, "the position is not in the log", "位置不在日志范围内")
+MESSAGE(error_corrupt_message, "a batch failed its checksum", "批次的校验和不符")
+MESSAGE(error_illegal_generation, "the group has rebalanced since", "组已经再均衡过了")
+MESSAGE(error_unknown_member_id, "the consumer is no longer a member of the group",
+    "消费者已不是组的成员")
+MESSAGE(error_rebalance_in_progress, "the group is rebalancing", "组正在再均衡")
+MESSAGE(error_not_coordinator, "the broker is no longer the group's coordinator",
+    "这个 Broker 已不是组的协调器")
+MESSAGE(error_fenced_instance_id, "another process has the same group.instance.id",
+    "另一个进程使用了相同的 group.instance.id")
+MESSAGE(error_inconsistent_group_protocol,
+    "its partition.assignment.strategy has no assignor in common with the group",
+    "它的 partition.assignment.strategy 与组没有共同的分配器")
+MESSAGE(error_invalid_session_timeout, "its session.timeout.ms is outside the broker's limits",
+    "它的 session.timeout.ms 超出了 Broker 允许的范围")
+MESSAGE(error_group_max_size_reached, "the group has reached group.max.size",
+    "组已达到 group.max.size")
+
+// Faults without an effect.
+MESSAGE(vacuous_too_late, "The run ended after {end}, before the time set for {fault}",
+    "运行在 {end} 后结束，还没有到 {fault} 的时间")
+MESSAGE(vacuous_no_such_event, "The trigger of {fault} waits for {kind}, which never occurred",
+    "{fault} 的触发条件是 {kind}，这种事件从未发生")
+MESSAGE(vacuous_no_match,
+    "The trigger of {fault} waits for {kind}. Of {count} such events, none had the required "
+    "fields",
+    "{fault} 的触发条件是 {kind}。{count} 个这样的事件中，没有一个符合要求的字段")
+MESSAGE(vacuous_too_few,
+    "The trigger of {fault} waits for match number {wanted} of {kind}, but the number of matches "
+    "was {count}",
+    "{fault} 的触发条件是 {kind} 的第 {wanted} 次匹配，但只匹配了 {count} 次")
+MESSAGE(vacuous_missed,
+    "When {fault} fired, it found no message, connection or process to act on, or the cluster "
+    "rejected it",
+    "{fault} 触发时没有可作用的报文、连接或进程，或者被集群拒绝了")

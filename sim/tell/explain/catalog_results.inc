@@ -1,0 +1,436 @@
+// Part of the message catalog (catalog.inc). Headlines, the results of experiments, headings and
+// small words.
+
+// What went wrong. `head_` and a check's name is the headline of that check; `head_plain_` is for a
+// violation without a record.
+MESSAGE(head_lost_acked, "{record} was acknowledged to {sender}, but is not in {partition}",
+    "{sender} 收到了 {record} 的确认，但它不在 {partition} 中")
+MESSAGE(head_lost_delivery,
+    "{record} was written to {partition} at offset {first}, but {who} skipped it without polling "
+    "it",
+    "{record} 已写到 {partition} 的偏移量 {first}，但{who} 没有拉取就跳过了它")
+MESSAGE(head_lost_effect,
+    "{record} was written to {partition} at offset {first}, but {who} went past it without "
+    "processing it",
+    "{record} 已写到 {partition} 的偏移量 {first}，但{who} 没有处理就越过了它")
+MESSAGE(head_lost_silent, "{record} was lost, and no application saw an error",
+    "{record} 丢失了，没有任何应用看到错误")
+MESSAGE(head_lost_unheard,
+    "{record} is in no log, and {sender} neither resent it nor reported a failure",
+    "{record} 不在任何日志中，{sender} 既没有重发，也没有报告失败")
+MESSAGE(head_lost_unheard_real,
+    "{record} is in no log, and a recording cannot show whether {sender} handled the failure",
+    "{record} 不在任何日志中，从录制中看不出 {sender} 是否处理了这次失败")
+MESSAGE(head_dup_log, "{record} was sent once, but is in the log at {places}",
+    "{record} 只发送了一次，却出现在{places}")
+MESSAGE(head_dup_log_resent, "{record} is in the log more than once, at {places}",
+    "{record} 在日志中不止一份，位于{places}")
+MESSAGE(head_dup_delivery, "{record} was delivered to {who} more than once",
+    "{record} 不止一次投递给了{who}")
+MESSAGE(head_dup_effect, "{record} was processed more than once by {who}",
+    "{record} 被{who} 处理了不止一次")
+MESSAGE(head_dup_call, "The side effect of {record} happened more than once",
+    "{record} 的业务效果发生了不止一次")
+MESSAGE(head_order_log, "{record} was sent after {other}, but is ahead of it in {partition}",
+    "{record} 比 {other} 晚发送，在 {partition} 中却排在它前面")
+MESSAGE(head_order_key, "{record} took effect before {other}, an earlier record with the same key",
+    "{record} 比同一个键的更早消息 {other} 先生效")
+MESSAGE(head_order_global, "{record} took effect before {other}, which should have come first",
+    "{record} 比本应在前的 {other} 先生效")
+MESSAGE(head_inconsistent_offset,
+    "Clients saw both {record} and {other} at offset {first} of {partition}",
+    "客户端在 {partition} 的偏移量 {first} 上既看到了 {record}，又看到了 {other}")
+MESSAGE(head_phantom, "{record} was polled from {partition}, although it was never sent there",
+    "从 {partition} 拉取到了 {record}，但它从未发往那里")
+MESSAGE(head_failed_but_visible,
+    "{sender} was told that {record} was not written, but it is at {places}",
+    "{sender} 被告知 {record} 没有写入，它却位于{places}")
+MESSAGE(head_unseen,
+    "{record} is committed at offset {first} of {partition}, but {who} had not polled it when "
+    "the run ended",
+    "{record} 已提交在 {partition} 的偏移量 {first}，但运行结束时{who} 还没有拉取它")
+MESSAGE(head_nonmonotonic_poll,
+    "A poll of {who} went back from offset {first} to {last} of {partition}",
+    "{who} 的一次拉取从 {partition} 的偏移量 {first} 退回到了 {last}")
+MESSAGE(head_poll_skip,
+    "A poll of {who} jumped from offset {first} to {last} of {partition}, and skipped {record}",
+    "{who} 的一次拉取从 {partition} 的偏移量 {first} 跳到了 {last}，跳过了 {record}")
+MESSAGE(head_commit_ahead,
+    "Offset {last} of {partition} was committed for {who} before {record} (offset {first}) was "
+    "processed",
+    "{record}（偏移量 {first}）还没有处理，{who} 就提交了 {partition} 的偏移量 {last}")
+MESSAGE(head_ghost_effect,
+    "{record} is in {partition}, but its row is not in the database of {sender}",
+    "{record} 在 {partition} 中，但 {sender} 的数据库里没有对应的记录")
+MESSAGE(head_row_alone,
+    "{sender} committed the database row for {record}, but the record is in no log",
+    "{sender} 提交了 {record} 的数据库记录，但消息不在任何日志中")
+MESSAGE(head_plain_commit_regress,
+    "The committed offset of {who} in {partition} went back from {first} to {last}",
+    "{who} 在 {partition} 上已提交的偏移量从 {first} 退回到了 {last}")
+MESSAGE(head_plain_commit_ahead,
+    "Offset {last} of {partition} was committed for {who} before offset {first} was processed",
+    "偏移量 {first} 还没有处理，{who} 就提交了 {partition} 的偏移量 {last}")
+MESSAGE(head_plain_divergent,
+    "The replicas of {partition} differ between offsets {first} and {last}",
+    "{partition} 的各副本在偏移量 {first} 到 {last} 之间不一致")
+MESSAGE(head_plain_phantom,
+    "A record that no producer sent was polled from {partition} at offset {first}",
+    "从 {partition} 的偏移量 {first} 拉取到了一条没有生产者发送过的消息")
+MESSAGE(head_plain, "{check} is violated in {partition} at offset {first}",
+    "{partition} 的偏移量 {first} 违反了 {check}")
+MESSAGE(head_one_of, "1 of {count} such cases", "{count} 个同类情况之一")
+MESSAGE(head_failed_one, "{sender} failed to send {record}: {error}",
+    "{sender} 发送 {record} 失败：{error}")
+MESSAGE(head_failed, "{sender} failed to send {count} records, such as {record}: {error}",
+    "{sender} 有 {count} 条消息发送失败，例如 {record}：{error}")
+MESSAGE(head_unknown_one,
+    "{sender} gave up on {record} with {error}, and cannot tell whether it was written",
+    "{sender} 放弃了 {record}（{error}），无法确定是否已写入")
+MESSAGE(head_unknown,
+    "{sender} gave up on {count} records, such as {record}, with {error}, and cannot tell "
+    "whether they were written",
+    "{sender} 放弃了 {count} 条消息（{error}），例如 {record}，无法确定是否已写入")
+MESSAGE(head_stall_group,
+    "Group {who} made no progress for {length} (from {from}), although records were waiting",
+    "虽然有消息在等待，组 {who} 仍有 {length} 没有进展（从 {from} 起）")
+MESSAGE(head_stall_consumer,
+    "{who} made no progress for {length} (from {from}), although records were waiting",
+    "虽然有消息在等待，{who} 仍有 {length} 没有进展（从 {from} 起）")
+MESSAGE(head_stall_producer, "{who} received no acknowledgment for {length} (from {from})",
+    "{who} 有 {length} 没有收到任何确认（从 {from} 起）")
+MESSAGE(head_stall_partition,
+    "{who} committed no record for {length} (from {from}), although records were waiting",
+    "虽然有消息在等待，{who} 仍有 {length} 没有提交任何消息（从 {from} 起）")
+MESSAGE(head_unread,
+    "Records of topic {topic} were deleted before any consumer polled them ({count} in all)",
+    "主题 {topic} 的消息还没有被任何消费者拉取就被删除了（共 {count} 条）")
+MESSAGE(head_stopped, "{who} stopped with {error}", "{who} 因 {error} 而停止")
+MESSAGE(head_stopped_over_record, "{who} stopped at a record that it could not process",
+    "{who} 遇到无法处理的消息而停止")
+MESSAGE(head_not_reached, "The scenario expects a {kind} event, but none occurred",
+    "场景预期出现 {kind} 事件，但它没有发生")
+MESSAGE(head_not_judged, "{check} could not be evaluated: {reason}", "无法判定 {check}：{reason}")
+MESSAGE(head_invariant, "The invariant {invariant} was violated at {time}: {what}",
+    "不变量 {invariant} 在 {time} 被违反：{what}")
+MESSAGE(head_figure_missed, "{name} is {value}, but the scenario expects {expected}",
+    "{name} 是 {value}，而场景预期 {expected}")
+MESSAGE(head_figure, "{name} is {value}", "{name} 是 {value}")
+MESSAGE(head_vacuous, "A fault had no effect, so the run did not test what it was meant to",
+    "有故障没有产生任何影响，这次运行没有测到想测的内容")
+MESSAGE(head_nothing_found, "{check} found no violation", "{check} 没有发现违例")
+MESSAGE(head_no_failed, "No send failed", "没有发送失败")
+MESSAGE(head_no_stopped, "No application stopped with an error", "没有应用因错误而停止")
+MESSAGE(head_no_unread, "No record was deleted unread", "没有消息未读就被删除")
+MESSAGE(head_no_stall, "No client or partition stalled", "没有客户端或分区停滞")
+MESSAGE(head_no_vacuous, "Every fault had an effect", "每个故障都产生了影响")
+MESSAGE(head_other_findings, "You can ask about these findings with --check: {checks}",
+    "可以用 --check 查看这些发现：{checks}")
+MESSAGE(head_clean,
+    "Nothing went wrong in this run: no check or invariant was violated, no send failed, and "
+    "nothing stalled for long",
+    "这次运行没有出问题：没有检查或不变量被违反，没有发送失败，也没有长时间停滞")
+MESSAGE(head_clean_so_far, "Nothing had gone wrong when the run was stopped early",
+    "运行被提前停止时，还没有出现问题")
+MESSAGE(life_acknowledged,
+    "{record} was acknowledged. Writes by a leader: {writes}; readable at the end: {readable}; "
+    "polled by: {pollers}",
+    "{record} 得到了确认。Leader 写入次数：{writes}；结束时可读份数：{readable}；拉取者："
+    "{pollers}")
+MESSAGE(life_unacknowledged,
+    "{record} was not acknowledged. Writes by a leader: {writes}; readable at the end: "
+    "{readable}; polled by: {pollers}",
+    "{record} 没有得到确认。Leader 写入次数：{writes}；结束时可读份数：{readable}；拉取者："
+    "{pollers}")
+MESSAGE(life_unsent, "{record} never reached a producer's buffer",
+    "{record} 从未进入生产者的缓冲区")
+
+// The summary, and the results of reruns.
+MESSAGE(summary_facts, "{facts}", "{facts}")
+MESSAGE(summary_faults, "The cause is {faults}", "原因是{faults}")
+MESSAGE(summary_faults_and_facts, "The cause is {faults}: {facts}", "原因是{faults}：{facts}")
+MESSAGE(summary_no_fault, "No fault was needed: {facts}", "不需要任何故障：{facts}")
+MESSAGE(summary_fix, "A rerun with {change} prevents it", "改用 {change} 重新运行，问题不再出现")
+MESSAGE(summary_fix_but, "A rerun with {change} prevents it, but {effects}",
+    "改用 {change} 重新运行，问题不再出现，但 {effects}")
+MESSAGE(summary_reduced,
+    "No change that was tried prevents it, but with {change}, {measure} is {after} instead of "
+    "{before}",
+    "试过的改动都不能避免它，但改用 {change} 后，{measure} 从 {before} 变为 {after}")
+MESSAGE(summary_no_fix, "No change that was tried prevents it", "试过的改动都不能避免它")
+MESSAGE(why_no_fault, "No fault was needed: the configuration alone does it",
+    "不需要任何故障：仅凭配置就会如此")
+MESSAGE(why_no_fault_rerun,
+    "No fault was needed: the configuration alone does it. In a rerun without any fault, "
+    "{measure} is {after}",
+    "不需要任何故障：仅凭配置就会如此。去掉所有故障重新运行，{measure} 是 {after}")
+MESSAGE(why_fault_needed,
+    "It needed {fault}: in a rerun without that fault, {measure} is {after} instead of {before}",
+    "{fault}是必要条件：去掉它重新运行，{measure} 从 {before} 变为 {after}")
+MESSAGE(why_fault_contributes,
+    "It is partly due to {fault}: in a rerun without that fault, {measure} is {after} instead of "
+    "{before}",
+    "部分原因是{fault}：去掉它重新运行，{measure} 从 {before} 变为 {after}")
+MESSAGE(why_fault_suffices,
+    "One cause is {fault}, but not the only one: in a rerun without that fault, {measure} is "
+    "{after}",
+    "{fault}是原因之一，但不是唯一的：去掉它重新运行，{measure} 是 {after}")
+MESSAGE(why_fault_in_set, "It occurs with {fault}, which was not tested separately",
+    "它伴随{fault}出现，这个故障没有单独测试")
+MESSAGE(why_alternative, "It also occurs with only {faults}", "只保留{faults} 时也会出现")
+MESSAGE(why_irrelevant, "Not needed: {faults}", "不是必要条件：{faults}")
+MESSAGE(why_untested, "Not tested, to keep the explanation fast: {faults}",
+    "为了尽快给出解释，没有测试：{faults}")
+MESSAGE(why_not_minimal,
+    "The reruns were cut short to keep the explanation fast, so fewer faults may be enough",
+    "为了尽快给出解释，重新运行提前结束，所以也许更少的故障就够了")
+MESSAGE(why_not_rerun,
+    "The faults were not tested: the run is too large to repeat quickly, or this version does "
+    "not reproduce it",
+    "没有测试各个故障：这次运行太大，无法快速重复，或者当前版本无法重现它")
+MESSAGE(why_settings, "It depends on {settings}", "它取决于 {settings}")
+MESSAGE(why_guaranteed,
+    "This configuration guarantees that {check} is 0 ({reason}), so the violation fails the run",
+    "这个配置保证 {check} 为 0（{reason}），所以这次违例使运行不通过")
+MESSAGE(why_not_guaranteed, "Nothing guarantees that {check} is 0 here: {reason}",
+    "这里不保证 {check} 为 0：{reason}")
+MESSAGE(why_invariant, "An invariant must hold in every run, so the violation fails this one",
+    "不变量在每次运行中都必须成立，所以这次违例使运行不通过")
+MESSAGE(why_invariant_allowed, "The scenario allows this invariant to be violated (expect.broken)",
+    "场景允许违反这个不变量（expect.broken）")
+MESSAGE(why_recording,
+    "This is a recording of real clients. It shows their requests, not what the applications did "
+    "with the results, and it cannot be rerun to test a fault or a setting",
+    "这是真实客户端的录制。它只显示请求，不显示应用如何处理结果，"
+    "也无法通过重新运行来测试故障或设置")
+MESSAGE(why_shared_by_groups,
+    "The client.id {client} is used in the groups {groups}, and the checks treat it as one "
+    "consumer, so this may be a false alarm: give each consumer its own client.id",
+    "client.id {client} 同时用于组 {groups}，检查会把它当作一个消费者，所以这可能是误报："
+    "请给每个消费者单独的 client.id")
+MESSAGE(why_shared_by_producers,
+    "Several producers share a client.id, and the checks treat them as one. Give each producer "
+    "its own client.id",
+    "多个生产者共用一个 client.id，检查会把它们当作一个。请给每个生产者单独的 client.id")
+MESSAGE(tried_prevents,
+    "Tried on this very run: with {change}, {measure} is {after} instead of {before}",
+    "已在同一次运行上试过：改用 {change} 后，{measure} 从 {before} 变为 {after}")
+MESSAGE(tried_guaranteed, "That configuration guarantees it", "这个配置能保证这一点")
+MESSAGE(tried_not_guaranteed, "That is no guarantee for other runs: {reason}",
+    "但对其他运行没有保证：{reason}")
+MESSAGE(tried_cost, "Cost: {costs}", "代价：{costs}")
+MESSAGE(tried_no_cost, "Latency and availability were not noticeably worse",
+    "延迟和可用性没有明显变差")
+MESSAGE(tried_side_effects, "Side effect: {effects}", "附带影响：{effects}")
+MESSAGE(tried_rises, "{name} rises from {before} to {after}", "{name} 从 {before} 升到 {after}")
+MESSAGE(tried_avoids_fault,
+    "With {change}, {measure} is {after}, but that rerun proves little: {faults} no longer had "
+    "an effect",
+    "改用 {change} 后，{measure} 是 {after}，但这说明不了什么：{faults} 不再起作用")
+MESSAGE(tried_avoids_work,
+    "With {change}, {measure} is {after}, but only because fewer records were sent or consumed",
+    "改用 {change} 后，{measure} 是 {after}，但只是因为发送或消费的消息变少了")
+MESSAGE(tried_reduces, "Helps in part: with {change}, {measure} is {after} instead of {before}",
+    "部分有效：改用 {change} 后，{measure} 从 {before} 变为 {after}")
+MESSAGE(tried_useless, "Tried without success: {changes}", "试过但无效：{changes}")
+MESSAGE(tried_out_of_budget, "Changes that were not tried, to keep the explanation fast: {count}",
+    "为了尽快给出解释而没有尝试的改动：{count} 个")
+MESSAGE(measure_failed, "the number of failed sends", "发送失败的数量")
+MESSAGE(measure_stopped, "the number of stopped applications", "停止的应用数量")
+MESSAGE(measure_stall, "the stall", "停滞时间")
+MESSAGE(measure_not_judged, "the number of unevaluated checks", "无法判定的检查数量")
+MESSAGE(group_violations, "{check}: {count}{where}; {reason}", "{check}：{count}{where}；{reason}")
+MESSAGE(group_failed, "failed: {count} ({sender}); {error}", "failed：{count}（{sender}）；{error}")
+MESSAGE(group_other, "{check}: {text}", "{check}：{text}")
+MESSAGE(group_vacuous, "vacuous: A fault had no effect", "vacuous：有故障没有产生任何影响")
+MESSAGE(group_explained, "{text} (explained above)", "{text}（见上文）")
+
+// What a change does. The name is `change_` and the ID of a row in
+// sim/judge/cause/change_table.cpp.
+MESSAGE(change_acks_all,
+    "With acks=all, the leader responds only when every in-sync replica has the record",
+    "acks=all 时，所有同步副本都有了消息，Leader 才响应")
+MESSAGE(change_min_isr,
+    "A higher min.insync.replicas makes the leader reject writes while too few replicas are in "
+    "sync",
+    "提高 min.insync.replicas 后，同步副本太少时 Leader 会拒绝写入")
+MESSAGE(change_clean_election,
+    "Without unclean elections, a partition stays offline until an in-sync replica returns",
+    "禁用非同步选举后，分区会保持离线，直到同步副本恢复")
+MESSAGE(change_flush, "With flush.messages=1, every batch is fsynced before it is acknowledged",
+    "flush.messages=1 时，每个批次都先 fsync 再确认")
+MESSAGE(change_idempotence,
+    "An idempotent producer gives each batch a sequence number, so the leader detects duplicates "
+    "and gaps",
+    "幂等生产者给每个批次一个序列号，Leader 因此能发现重复和缺口")
+MESSAGE(change_one_in_flight, "With one request in flight, no batch can overtake a retry",
+    "同时只有一个请求时，任何批次都不能越过重试")
+MESSAGE(change_delivery_timeout,
+    "A longer delivery timeout lets the producer keep retrying until the partition recovers",
+    "投递超时更长时，生产者可以一直重试到分区恢复")
+MESSAGE(change_request_size, "The producer's max.request.size limits the size of a record",
+    "生产者的 max.request.size 限制消息的大小")
+MESSAGE(change_close_timeout, "Without a timeout, close() waits until every record has a result",
+    "不设超时的 close() 会等到每条消息都有结果")
+MESSAGE(change_report_failures,
+    "An application must check the result of every send(), in the callback or the future",
+    "应用必须在回调或 future 中检查每次 send() 的结果")
+MESSAGE(change_outbox,
+    "An outbox stores the record in the same database transaction as the row, and sends it "
+    "afterward",
+    "发件箱模式把消息和数据库记录存入同一个事务，之后再发送")
+MESSAGE(change_one_partition, "Only a single partition has one order for all records",
+    "只有单个分区才有全局唯一的顺序")
+MESSAGE(change_earliest,
+    "With auto.offset.reset=earliest, a consumer without a valid offset starts at the oldest "
+    "record",
+    "auto.offset.reset=earliest 时，没有有效偏移量的消费者从最早的消息开始")
+MESSAGE(change_commit_after,
+    "A consumer that commits after processing repeats records after a crash instead of losing "
+    "them",
+    "处理完再提交的消费者，宕机后只会重复消息，不会丢失")
+MESSAGE(change_commit_each_record, "A commit after each record leaves at most one record to repeat",
+    "每处理一条就提交，最多只会重复一条")
+MESSAGE(change_inbox, "A deduplication table with a unique key makes a repeated record harmless",
+    "带唯一键的去重表让重复的消息不再有害")
+MESSAGE(change_retry_errors, "An application that retries a failed record does not go past it",
+    "重试失败消息的应用不会越过那条消息")
+MESSAGE(change_workers_by_key, "Records with the same key then go to the same worker, in order",
+    "这样同一个键的消息会按顺序交给同一个线程")
+MESSAGE(change_poll_interval, "max.poll.interval.ms must be longer than the processing of one poll",
+    "max.poll.interval.ms 必须长于处理一次 poll 所需的时间")
+MESSAGE(change_fewer_poll_records, "A smaller max.poll.records shortens the time between two polls",
+    "减小 max.poll.records 可以缩短两次 poll 的间隔")
+MESSAGE(change_long_session,
+    "A longer session timeout gives a silent member more time, and delays the takeover from a "
+    "crashed one",
+    "会话超时更长时，沉默的成员有更多时间恢复，但接管宕机成员也更晚")
+MESSAGE(change_static_membership,
+    "A static member that restarts within its session timeout causes no rebalance",
+    "静态成员在会话超时之内重启，不会引起再均衡")
+MESSAGE(change_retention, "Retention limits how far a consumer can fall behind",
+    "保留策略决定消费者最多能落后多少")
+MESSAGE(change_log_append_time,
+    "With LogAppendTime, retention uses the broker's clock instead of the producer's",
+    "使用 LogAppendTime 时，保留策略依据 Broker 的时钟，而不是生产者的时钟")
+MESSAGE(change_tombstone_retention,
+    "A consumer that is offline for longer than delete.retention.ms can miss a tombstone",
+    "离线时间超过 delete.retention.ms 的消费者可能错过墓碑")
+
+// What a fault does. The name is `fault_` and the action's word in a scenario file.
+MESSAGE(fault_lose, "the loss of {target}", "丢失 {target}")
+MESSAGE(fault_delay, "a delay of {target}", "延迟 {target}")
+MESSAGE(fault_hold, "a hold on {target}", "扣留 {target}")
+MESSAGE(fault_answer, "the error {value} for {target}", "对 {target} 返回 {value}")
+MESSAGE(fault_cut, "a network cut between {first} and {second}",
+    "切断 {first} 与 {second} 之间的网络")
+MESSAGE(fault_partition, "a network partition that separates {first} from {second}",
+    "网络分区，把 {first} 与 {second} 隔开")
+MESSAGE(fault_one_way, "a one-way network cut from {first} to {second}",
+    "切断从 {first} 到 {second} 的单向网络")
+MESSAGE(fault_isolate, "the isolation of {target}", "隔离 {target}")
+MESSAGE(fault_slow, "a slow network between {first} and {second}",
+    "{first} 与 {second} 之间的网络变慢")
+MESSAGE(fault_crash, "a crash of {target}", "{target} 宕机")
+MESSAGE(fault_crash_at, "a crash of {target} during a disk write", "{target} 在写磁盘时宕机")
+MESSAGE(fault_power_loss, "a power loss on {target}", "{target} 断电")
+MESSAGE(fault_pause, "a pause of {target}", "{target} 暂停")
+MESSAGE(fault_shutdown, "a shutdown of {target}", "关闭 {target}")
+MESSAGE(fault_start, "the start of {target}", "启动 {target}")
+MESSAGE(fault_elect, "a leader election for {target}", "为 {target} 选举 Leader")
+MESSAGE(fault_disk_flush, "a disk flush on {target}", "{target} 刷盘")
+MESSAGE(fault_disk_full, "a full disk on {target}", "{target} 的磁盘写满")
+MESSAGE(fault_disk_slow, "a disk on {target} that is {value} times slower",
+    "{target} 的磁盘慢 {value} 倍")
+MESSAGE(fault_disk_error, "a disk error on {target}", "{target} 的磁盘出错")
+MESSAGE(fault_disk_stall, "a stalled disk on {target}", "{target} 的磁盘停滞")
+MESSAGE(fault_disk_lose_write, "a lost disk write on {target}", "{target} 的磁盘丢失一次写入")
+MESSAGE(fault_disk_misdirect, "a misdirected disk write on {target}", "{target} 的磁盘写错位置")
+MESSAGE(fault_disk_corrupt, "a flipped bit on the disk of {target}",
+    "{target} 的磁盘上一个比特翻转")
+MESSAGE(fault_cpu_slow, "a CPU on {target} that is {value} times slower",
+    "{target} 的 CPU 慢 {value} 倍")
+MESSAGE(fault_clock_skew, "a clock error of {value} on {target}", "{target} 的时钟偏差 {value}")
+MESSAGE(fault_clock_drift, "clock drift on {target}", "{target} 的时钟漂移")
+MESSAGE(fault_wipe, "a disk wipe on {target}", "清空 {target} 的磁盘")
+MESSAGE(fault_heal, "the end of other faults", "结束其他故障")
+MESSAGE(fault_scale, "a change in the number of {first} instances to {second}",
+    "把 {first} 的实例数改为 {second}")
+MESSAGE(fault_create_topic, "the creation of topic {target}", "创建主题 {target}")
+MESSAGE(fault_delete_topic, "the deletion of topic {target}", "删除主题 {target}")
+MESSAGE(fault_add_partitions, "the expansion of topic {first} to {second} partitions",
+    "把主题 {first} 扩到 {second} 个分区")
+MESSAGE(fault_delete_records, "the deletion of {first} below offset {second}",
+    "删除 {first} 中偏移量 {second} 之前的消息")
+MESSAGE(fault_reset_offsets, "an offset reset for group {first} in topic {second}",
+    "重置组 {first} 在主题 {second} 上的偏移量")
+MESSAGE(fault_set_quota, "a quota for {target}", "给 {target} 设置配额")
+MESSAGE(fault_send, "extra records from {target}", "{target} 额外发送消息")
+MESSAGE(fault_other, "{action} on {target}", "对 {target} 执行 {action}")
+
+// What the logs do not show.
+MESSAGE(logs_duplicate_silent,
+    "No broker logs the duplicate: to the leader, it is an ordinary batch",
+    "没有 Broker 会记录这次重复：对 Leader 来说，它只是一个普通的批次")
+MESSAGE(logs_loss_silent, "No log line reports that {record} was lost",
+    "没有任何日志说明 {record} 丢失了")
+MESSAGE(logs_order_silent, "No log line reports the reordering", "没有任何日志说明顺序错了")
+MESSAGE(logs_expired,
+    "The producer does not log records that expire. Only the callback or future of send() gets "
+    "\"TimeoutException: Expiring … record(s) for {partition}:… ms has passed since batch "
+    "creation\"",
+    "生产者不会为超时的消息写日志。只有 send() 的回调或 future 会得到“TimeoutException: Expiring "
+    "… record(s) for {partition}:… ms has passed since batch creation”")
+MESSAGE(logs_repeated, "(repeats: {count})", "（另有 {count} 次）")
+MESSAGE(logs_nothing, "At the default log level, nothing is logged about this",
+    "在默认日志级别下，不会留下任何相关日志")
+
+// Headings.
+MESSAGE(title_story, "What happened", "发生了什么")
+MESSAGE(title_marks, "(* marks the needed faults and the decisive steps)",
+    "（* 标出必要的故障和决定性的步骤）")
+MESSAGE(title_why, "Why", "为什么")
+MESSAGE(title_prevention, "What would have prevented it", "怎样可以避免")
+MESSAGE(title_groups, "All findings, by cause", "全部发现（按原因分组）")
+MESSAGE(title_logs, "What a real cluster would log", "真实集群的日志会显示什么")
+MESSAGE(title_metrics, "What its metrics would show (start → peak → end)",
+    "指标会显示什么（开始 → 最高 → 结束）")
+
+// Small words.
+MESSAGE(word_period, ".", "。")
+MESSAGE(word_sentences, "{first} {second}", "{first}{second}")
+MESSAGE(word_aside, " ({text})", "（{text}）")
+MESSAGE(word_comma, ", ", "、")
+MESSAGE(word_semicolon, "; ", "；")
+MESSAGE(word_and, " and ", " 和 ")
+MESSAGE(word_plus, ", plus ", "，加上 ")
+MESSAGE(word_none, "none", "无")
+MESSAGE(word_more, "more", "更多")
+MESSAGE(word_more_changes, "{count} more", "另外 {count} 个")
+MESSAGE(word_offset, "offset {offsets}", "偏移量 {offsets}")
+MESSAGE(word_offsets, "offsets {offsets}", "偏移量 {offsets}")
+MESSAGE(word_offsets_of, "{offsets} of {partition}", " {partition} 的{offsets}")
+MESSAGE(word_group, "group {group}", "组 {group}")
+MESSAGE(word_topic, "topic {topic}", "主题 {topic}")
+MESSAGE(word_the_cluster, "the cluster", "集群")
+MESSAGE(word_fault, "fault {number}", "故障 {number}")
+MESSAGE(word_named_fault, "fault {number} \"{id}\"", "故障 {number}“{id}”")
+MESSAGE(word_fired_once, "{what} at {time}", "{time} 时{what}")
+MESSAGE(word_fired_often, "{what}, {count} times from {time}", "{what}，从 {time} 起共 {count} 次")
+MESSAGE(word_messages, "messages", "报文")
+MESSAGE(word_requests, "requests", "请求")
+MESSAGE(word_responses, "responses", "响应")
+MESSAGE(word_one_request, "one {api} request", "一个 {api} 请求")
+MESSAGE(word_one_response, "one {api} response", "一个 {api} 响应")
+MESSAGE(word_request, "{api} request {id} from {from} to {to}",
+    "{from} 发给 {to} 的 {api} 请求 {id}")
+MESSAGE(word_response, "{api} response {id} from {from} to {to}",
+    "{from} 发给 {to} 的 {api} 响应 {id}")
+MESSAGE(word_from, " from {nodes}", "（{nodes} 发出）")
+MESSAGE(word_to, " to {nodes}", "（发往 {nodes}）")
+MESSAGE(word_after_retries, "{error} after retries for {retried}",
+    "{error}（此前因 {retried} 重试）")
+MESSAGE(word_unset, "no {key}", "不设 {key}")
+MESSAGE(word_settings_for, "{settings} for {owner}", "{owner} 的 {settings}")
+MESSAGE(word_variant, "the variant {name}", "变体 {name}")
+MESSAGE(word_base_scenario, "the base scenario", "基础场景")

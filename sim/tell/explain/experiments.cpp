@@ -1,0 +1,307 @@
+#include "sim/tell/explain/experiments.h"
+
+#include "sim/scenario/check_table.h"
+#include "sim/scenario/metric_names.h"
+#include "sim/tell/explain/contains.h"
+#include "sim/tell/report/figure_text.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+
+using FaultRole = cause::FaultRole::Role;
+using Result = cause::Attempt::Result;
+
+std::string_view role_name(FaultRole role) {
+    constexpr std::string_view names[] = {"needed",     "contributes", "redundant", "mitigates",
+                                          "irrelevant", "idle",        "untested"};
+    return names[static_cast<std::size_t>(role)];
+}
+
+std::string_view result_name(Result result) {
+    constexpr std::string_view names[] = {"prevents", "avoids-fault", "avoids-work", "reduces",
+                                          "does-not-help"};
+    return names[static_cast<std::size_t>(result)];
+}
+
+std::string cost_text(const cause::Cost& cost, const Words& words) {
+    const bool is_count = cost.kind == cause::Cost::Kind::failed_sends;
+    const auto value = [&](std::int64_t amount) {
+        return is_count ? std::to_string(amount) : duration_text(core::Duration{amount});
+    };
+    return words.say(Message::tried_rises,
+                     {{"name", is_count ? words.say(Message::measure_failed) : cost.metric},
+                      {"before", value(cost.before)},
+                      {"after", value(cost.after)}});
+}
+
+}  // namespace
+
+Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
+    : findings_(findings), words_(findings.words), harm_(harm) {
+    // What is missing from a run cannot be removed from it.
+    const bool is_absence =
+        harm.kind == cause::Harm::Kind::not_reached ||
+        (harm.kind == cause::Harm::Kind::figure && contains(check_names, harm.name));
+    is_testable_ = !is_absence && cause::measure(harm, findings.outcome) > 0;
+    if (!is_testable_) return;
+    const Explainable& what = findings.what;
+    if (what.reruns != nullptr) {
+        cause::Lab lab(*what.reruns, findings.outcome);
+        needed_ = cause::find_needed_faults(lab, harm);
+        preventions_ = cause::find_preventions(lab, harm, needed_, what.variants);
+    } else if (what.try_out) {
+        preventions_ = try_changes_by_callback(findings, harm);
+    }
+}
+
+bool Experiments::needs_no_fault() const {
+    if (!is_testable_ || words_.scenario.came.outside != nullptr) return false;
+    return needed_.tested ? needed_.sufficient.empty() : findings_.survey.firings.empty();
+}
+
+std::string Experiments::describe(std::int32_t fault) const {
+    const auto found = findings_.survey.firings.find(fault);
+    if (found == findings_.survey.firings.end()) return {};
+    const Firings& firings = found->second;
+    constexpr std::ptrdiff_t actions_max = 3;
+    std::vector<std::string> actions(
+        firings.actions.begin(),
+        firings.actions.begin() + std::min(std::ssize(firings.actions), actions_max));
+    if (actions.size() < firings.actions.size()) actions.push_back(words_.say(Message::word_more));
+    return words_.say(firings.count == 1 ? Message::word_fired_once : Message::word_fired_often,
+                      {{"what", words_.list(actions)},
+                       {"count", firings.count},
+                       {"time", duration_text(firings.time - core::Instant{})}});
+}
+
+std::string Experiments::main_faults() const {
+    std::vector<std::string> faults;
+    faults.reserve(needed_.sufficient.size());
+    for (const std::int32_t fault : needed_.sufficient)
+        faults.push_back(words_.fault(fault) + words_.aside(describe(fault)));
+    return faults.empty() ? std::string() : words_.list(faults);
+}
+
+std::string Experiments::fault_list(const std::vector<std::int32_t>& faults) const {
+    std::vector<std::string> names;
+    names.reserve(faults.size());
+    for (const std::int32_t fault : faults) names.push_back(words_.fault(fault));
+    return words_.list(names);
+}
+
+Arguments Experiments::measured(std::int64_t value) const {
+    return {{"measure", measure_name(harm_, words_)},
+            {"before", measure_text(harm_, cause::value_of(harm_, findings_.outcome))},
+            {"after", measure_text(harm_, value)}};
+}
+
+std::vector<Sentence> Experiments::fault_sentences() const {
+    std::vector<Sentence> sentences;
+    const auto add = [&](Message message, const Arguments& arguments) {
+        sentences.push_back({.text = words_.sentence(words_.say(message, arguments))});
+    };
+    if (needs_no_fault())
+        add(needed_.without_any && !findings_.survey.firings.empty() ? Message::why_no_fault_rerun
+                                                                     : Message::why_no_fault,
+            measured(needed_.without_any.value_or(0)));
+    if (!needed_.tested) {
+        if (is_testable_ && findings_.what.reruns != nullptr && !needs_no_fault())
+            add(Message::why_not_rerun, {});
+        return sentences;
+    }
+    std::vector<std::int32_t> irrelevant, untested;
+    for (const cause::FaultRole& one : needed_.faults) {
+        const bool is_main = contains(needed_.sufficient, one.fault);
+        if (!is_main && one.role == FaultRole::untested) untested.push_back(one.fault);
+        if (!is_main && one.role == FaultRole::irrelevant) irrelevant.push_back(one.fault);
+        if (!is_main && one.role != FaultRole::contributes && one.role != FaultRole::needed)
+            continue;
+        Message message = Message::why_fault_suffices;
+        if (one.role == FaultRole::needed) message = Message::why_fault_needed;
+        if (one.role == FaultRole::contributes) message = Message::why_fault_contributes;
+        if (one.role == FaultRole::untested || !one.without) message = Message::why_fault_in_set;
+        Arguments arguments = measured(one.without.value_or(0));
+        arguments.emplace_back("fault",
+                               words_.fault(one.fault) + words_.aside(describe(one.fault)));
+        add(message, arguments);
+        if (const auto fired = findings_.survey.firings.find(one.fault);
+            fired != findings_.survey.firings.end())
+            sentences.back().events = {fired->second.first};
+    }
+    if (!needed_.alternative.empty())
+        add(Message::why_alternative, {{"faults", fault_list(needed_.alternative)}});
+    if (!irrelevant.empty() && !needs_no_fault())
+        add(Message::why_irrelevant, {{"faults", fault_list(irrelevant)}});
+    if (!needed_.is_minimal)
+        add(Message::why_not_minimal, {});
+    else if (!untested.empty() && !needs_no_fault())
+        add(Message::why_untested, {{"faults", fault_list(untested)}});
+    return sentences;
+}
+
+/// `acks=all and retries=5 for shop`, with the settings of each owner together.
+std::string Experiments::settings_text(const cause::Change& change, bool as_they_were) const {
+    using Owner = cause::Setting::Owner;
+    std::vector<std::pair<std::string, std::vector<std::string>>> owners;
+    for (const cause::Setting& setting : change.settings) {
+        std::string owner = setting.target;
+        if (setting.owner == Owner::topic)
+            owner = words_.say(Message::word_topic, {{"topic", setting.target}});
+        if (owner.empty()) owner = words_.say(Message::word_the_cluster);
+        const std::string& value = as_they_were ? setting.was : setting.value;
+        if (owners.empty() || owners.back().first != owner) owners.push_back({owner, {}});
+        if (value.empty() || value == "null")
+            owners.back().second.push_back(words_.say(Message::word_unset, {{"key", setting.key}}));
+        else
+            owners.back().second.push_back(
+                setting.key + (setting.owner == Owner::application ? ": " : "=") + value);
+    }
+    std::vector<std::string> parts;
+    parts.reserve(owners.size());
+    for (const auto& [owner, settings] : owners)
+        parts.push_back(words_.say(Message::word_settings_for,
+                                   {{"settings", words_.list(settings)}, {"owner", owner}}));
+    return words_.join(parts, Message::word_plus);
+}
+
+std::string Experiments::describe(const cause::Change& change) const {
+    if (!change.variant) return settings_text(change, false);
+    if (change.variant->empty()) return words_.say(Message::word_base_scenario);
+    std::string title;
+    for (const scenario::VariantInfo& known : findings_.what.scenario.variants)
+        if (known.name == *change.variant) title = known.title.in(words_.language);
+    return words_.say(Message::word_variant, {{"name", *change.variant}}) + words_.aside(title);
+}
+
+std::optional<Sentence> Experiments::settings_that_mattered() const {
+    for (const cause::Attempt& attempt : preventions_.fixes)
+        if (!attempt.change.settings.empty())
+            return Sentence{
+                .text = words_.sentence(words_.say(
+                    Message::why_settings, {{"settings", settings_text(attempt.change, true)}}))};
+    return std::nullopt;
+}
+
+std::string Experiments::side_effects(const cause::Attempt& attempt) const {
+    std::vector<std::string> items;
+    items.reserve(attempt.side_effects.size());
+    for (const cause::SideEffect& effect : attempt.side_effects)
+        items.push_back(words_.say(Message::tried_rises,
+                                   {{"name", measure_name(effect.harm, words_)},
+                                    {"before", measure_text(effect.harm, effect.before)},
+                                    {"after", measure_text(effect.harm, effect.harm.amount)}}));
+    return words_.list(items);
+}
+
+std::string Experiments::fix() const {
+    std::string text;
+    const std::vector<cause::Attempt>& others = preventions_.others;
+    if (!preventions_.fixes.empty()) {
+        const cause::Attempt& best = preventions_.fixes.front();
+        words_.append(text,
+                      best.side_effects.empty() ? Message::summary_fix : Message::summary_fix_but,
+                      {{"change", describe(best.change)}, {"effects", side_effects(best)}});
+    } else if (const auto partial =
+                   std::ranges::find(others, Result::reduces, &cause::Attempt::result);
+               partial != others.end()) {
+        Arguments arguments = measured(partial->value);
+        arguments.emplace_back("change", describe(partial->change));
+        words_.append(text, Message::summary_reduced, arguments);
+    } else if (!others.empty()) {
+        words_.append(text, Message::summary_no_fix);
+    }
+    return text;
+}
+
+Sentence Experiments::tell_fix(const cause::Attempt& attempt) const {
+    std::string text;
+    Arguments arguments = measured(attempt.value);
+    arguments.emplace_back("change", describe(attempt.change));
+    words_.append(text, Message::tried_prevents, arguments);
+    for (const std::string_view row : attempt.change.rows)
+        if (const auto effect = find_message("change", row)) words_.append(text, *effect);
+    if (attempt.guaranteed)
+        words_.append(text, Message::tried_guaranteed);
+    else if (!attempt.reason.empty())
+        words_.append(text, Message::tried_not_guaranteed,
+                      {{"reason", in_words({.because = attempt.reason}, words_.language)}});
+    std::vector<std::string> costs;
+    costs.reserve(attempt.costs.size());
+    for (const cause::Cost& cost : attempt.costs) costs.push_back(cost_text(cost, words_));
+    if (!costs.empty())
+        words_.append(text, Message::tried_cost, {{"costs", words_.list(costs)}});
+    else if (attempt.side_effects.empty())
+        words_.append(text, Message::tried_no_cost);
+    if (!attempt.side_effects.empty())
+        words_.append(text, Message::tried_side_effects, {{"effects", side_effects(attempt)}});
+    return {.text = std::move(text)};
+}
+
+std::vector<Sentence> Experiments::change_sentences() const {
+    std::vector<Sentence> sentences;
+    const auto add = [&](Message message, const Arguments& arguments) {
+        sentences.push_back({.text = words_.sentence(words_.say(message, arguments))});
+    };
+    sentences.reserve(preventions_.fixes.size());
+    for (const cause::Attempt& attempt : preventions_.fixes) sentences.push_back(tell_fix(attempt));
+    std::vector<std::string> useless;
+    for (const cause::Attempt& attempt : preventions_.others) {
+        Arguments arguments = measured(attempt.value);
+        arguments.emplace_back("change", describe(attempt.change));
+        arguments.emplace_back("faults", fault_list(attempt.missed_faults));
+        switch (attempt.result) {
+            case Result::prevents: break;  // it contains a smaller fix
+            case Result::avoids_fault: add(Message::tried_avoids_fault, arguments); break;
+            case Result::avoids_work: add(Message::tried_avoids_work, arguments); break;
+            case Result::reduces: add(Message::tried_reduces, arguments); break;
+            case Result::does_not_help: useless.push_back(describe(attempt.change)); break;
+        }
+    }
+    constexpr std::size_t useless_max = 6;
+    if (useless.size() > useless_max) {
+        const auto more = static_cast<std::int64_t>(useless.size() - useless_max + 1);
+        useless.resize(useless_max);
+        useless.back() = words_.say(Message::word_more_changes, {{"count", more}});
+    }
+    if (!useless.empty())
+        add(Message::tried_useless, {{"changes", words_.join(useless, Message::word_semicolon)}});
+    if (preventions_.fixes.empty() && !preventions_.untried.empty())
+        add(Message::tried_out_of_budget, {{"count", std::ssize(preventions_.untried)}});
+    return sentences;
+}
+
+std::vector<FaultTrial> Experiments::fault_trials() const {
+    std::vector<FaultTrial> trials;
+    if (!needed_.tested) return trials;
+    for (const cause::FaultRole& one : needed_.faults)
+        trials.push_back({one.fault, describe(one.fault), std::string(role_name(one.role)),
+                          contains(needed_.sufficient, one.fault), one.without});
+    return trials;
+}
+
+std::vector<ChangeTrial> Experiments::change_trials() const {
+    std::vector<ChangeTrial> trials;
+    for (const std::vector<cause::Attempt>* attempts : {&preventions_.fixes, &preventions_.others})
+        for (const cause::Attempt& attempt : *attempts) {
+            ChangeTrial& trial = trials.emplace_back();
+            for (const cause::Setting& setting : attempt.change.settings)
+                trial.settings.push_back(setting.set);
+            trial.variant = attempt.change.variant;
+            trial.result = result_name(attempt.result);
+            trial.harm = {is_unread(harm_) ? harm_.name : question_for(harm_),
+                          cause::value_of(harm_, findings_.outcome), attempt.value};
+            trial.guaranteed = attempt.guaranteed;
+            for (const cause::Cost& cost : attempt.costs)
+                trial.costs.push_back(
+                    {cost.metric.empty() ? "failed" : cost.metric, cost.before, cost.after});
+            for (const cause::SideEffect& effect : attempt.side_effects)
+                trial.side_effects.push_back(
+                    {question_for(effect.harm), effect.before, effect.harm.amount});
+        }
+    return trials;
+}
+
+}  // namespace brokerscope::sim::narrative

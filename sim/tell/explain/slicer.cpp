@@ -1,0 +1,201 @@
+// Walks through a trace and applies the rule for each event.
+
+#include "sim/tell/explain/slicer.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+
+/// The aspects that the fate of the records leaves possible.
+unsigned possible_aspects(const std::vector<Fate>& fates) {
+    if (fates.empty()) return aspect::all;
+    unsigned aspects = aspect::all & ~(aspect::unwritten | aspect::erased | aspect::rewritten);
+    for (const Fate& fate : fates) {
+        if (!fate.acknowledged) aspects |= aspect::unwritten;
+        if (fate.readable.empty() && (fate.acknowledged || !fate.writes.empty()))
+            aspects |= aspect::erased;
+        if (fate.writes.size() > 1) aspects |= aspect::rewritten;
+    }
+    return aspects;
+}
+
+template <class Value>
+void add_all(std::set<Value>& to, const auto& values) {
+    to.insert(values.begin(), values.end());
+}
+
+bool reads_topic(const scenario::ConsumerSpec& consumer, std::string_view topic) {
+    return contains(consumer.subscribe, topic) ||
+           contains(consumer.assign, topic, &core::TopicPartition::topic);
+}
+
+}  // namespace
+
+Slicer::Slicer(TraceReader& reader, const Words& words, const Focus& focus)
+    : reader_(reader),
+      words_(words),
+      focus_(focus),
+      role_names_(reader.names()),
+      roles_(words.scenario, role_names_) {
+    slice_.trail = follow_records(reader, focus.records, focus.found_at);
+    const std::vector<Fate>& fates = slice_.trail.fates;
+    progress_.resize(fates.size());
+    aspects_ = focus.aspects & possible_aspects(fates);
+    constexpr unsigned of_log =
+        aspect::unwritten | aspect::erased | aspect::rewritten | aspect::delayed;
+    const bool was_retried =
+        std::ranges::any_of(fates, [](const Fate& fate) { return fate.attempts > 1; });
+    tells_log_ = (aspects_ & of_log) != 0 || ((aspects_ & aspect::reordered) != 0 && was_retried);
+    slice_.partitions = focus.partitions;
+    for (const Fate& fate : fates) {
+        if (fate.partition.topic != trace::Name{}) slice_.partitions.insert(fate.partition);
+        for (const Placement& write : fate.writes) slice_.partitions.insert(write.partition);
+    }
+    select_consumers();
+    select_nodes();
+}
+
+void Slicer::select_consumers() {
+    using Consumers = Focus::Consumers;
+    const Trail& trail = slice_.trail;
+    std::set<std::string> finished;
+    for (const scenario::Client& client : words_.scenario.clients) {
+        const trace::Name* node = words_.names.find(client.id);
+        if (node == nullptr || (!client.consumer && !client.is_real())) continue;
+        std::string group = client.consumer ? client.consumer->group() : "";
+        if (const auto joined = trail.groups.find(*node); joined != trail.groups.end())
+            group = words_.name(joined->second.front());
+        const bool is_named = group == focus_.consumer ||
+                              (client.id == focus_.consumer && (group.empty() || client.is_real()));
+        if (group.empty()) group = client.id;
+        const bool reads = std::ranges::any_of(slice_.partitions, [&](trace::Partition partition) {
+            return !client.consumer || reads_topic(*client.consumer, words_.name(partition.topic));
+        });
+        if (focus_.consumers == Consumers::named ? is_named
+                                                 : focus_.consumers != Consumers::none && reads)
+            members_[*node] = group;
+        if (focus_.consumers != Consumers::unfinished || trail.fates.empty()) continue;
+        const Fate& fate = trail.fates.front();
+        // A record that is in no log cannot be blamed on a consumer.
+        if (fate.readable.empty() || fate.processed_by.contains(*node) ||
+            (!processes(*node) && contains(fate.polled_by, *node)))
+            finished.insert(group);
+    }
+    std::erase_if(members_, [&](const auto& member) { return finished.contains(member.second); });
+}
+
+void Slicer::select_nodes() {
+    if (tells_log_) {
+        for (const trace::Partition partition : slice_.partitions)
+            add_all(brokers_, slice_.trail.replicas[partition]);
+        if (slice_.partitions.empty() && members_.empty()) add_all(brokers_, roles_.brokers());
+        add_all(brokers_, roles_.controllers());
+    }
+    slice_.nodes = focus_.nodes;
+    add_all(slice_.nodes, brokers_);
+    for (const auto& [node, group] : members_) slice_.nodes.insert(node);
+    for (const Fate& fate : slice_.trail.fates) slice_.nodes.insert(fate.id.client);
+}
+
+Arguments Slicer::with_record(Arguments arguments) const {
+    if (record_ == no_record) return arguments;
+    const Fate& current = slice_.trail.fates[record_];
+    arguments.emplace_back("record", current.label);
+    arguments.emplace_back("sender", words_.name(current.id.client));
+    arguments.emplace_back("at", offset_);
+    return arguments;
+}
+
+Step Slicer::step(Message message, const Arguments& arguments) const {
+    return {.place = place_,
+            .sentence = {.time = event_->time,
+                         .text = words_.state(message, with_record(arguments), event_).text,
+                         .events = {event_->id}},
+            .message = message,
+            .node = event_->node,
+            .record = record_};
+}
+
+void Slicer::tell(Message message, const Arguments& arguments, std::string variety) {
+    steps_.push_back(step(message, arguments));
+    steps_.back().variety = std::move(variety);
+}
+
+void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
+                  const Arguments& arguments) {
+    if ((aspects & aspects_) == 0) return;
+    // The loss of a replica is worth noting for each broker.
+    const trace::Name node = aspects == aspect::erased ? event_->node : trace::Name{};
+    if (!noted_.insert({message, record_, node}).second) return;
+    slice_.facts.push_back(
+        {place_, weight, words_.state(message, with_record(arguments), event_), {event_->id}});
+}
+
+void Slicer::for_each_record(const std::function<void()>& visit) {
+    for (record_ = 0; record_ < progress_.size(); ++record_) visit();
+    record_ = no_record;
+}
+
+bool Slicer::concerns(trace::Partition partition) const {
+    return slice_.partitions.contains(partition);
+}
+
+std::string Slicer::holders() {
+    std::vector<std::string> nodes;
+    for (const Replica& replica : progress().replicas)
+        if (!contains(nodes, words_.name(replica.node))) nodes.push_back(words_.name(replica.node));
+    return words_.list(nodes);
+}
+
+Slice Slicer::run() && {
+    const std::vector<Touch>& touches = slice_.trail.touches;
+    auto touch = touches.begin();
+    bool in_audit = false;
+    for (place_ = 0; place_ < reader_.size(); ++place_) {
+        const trace::Event& event = reader_.at(place_);
+        event_ = &event;
+        if (const auto* phase = std::get_if<trace::RunPhase>(&event.payload))
+            in_audit = phase->phase >= trace::Phase::audit;
+        if (const auto* audit = std::get_if<trace::AuditEnded>(&event.payload)) on(*audit);
+        if (in_audit || place_ > focus_.until) continue;
+        roles_.on_event(event);
+        const std::size_t told = steps_.size();
+        for (; touch != touches.end() && touch->place <= place_; ++touch) {
+            record_ = touch->record;
+            offset_ = touch->offset;
+            std::visit([this](const auto& fact) { about(fact); }, event.payload);
+        }
+        record_ = no_record;
+        std::visit([this](const auto& fact) { on(fact); }, event.payload);
+        // The cluster's startup sets up the state, but is not part of any story.
+        if (event.time < core::Instant{}) steps_.resize(told);
+    }
+    finish();
+    return std::move(slice_);
+}
+
+void Slicer::finish() {
+    note_order();
+    std::ranges::stable_sort(slice_.facts, {}, &Fact::place);
+    std::set<trace::EventId> decisive = focus_.decisive;
+    for (const Fact& fact : slice_.facts) add_all(decisive, fact.events);
+    for (Step& one : steps_) one.decisive = decisive.contains(one.sentence.events.back());
+    std::erase_if(steps_, [](const Step& one) { return one.sentence.text.empty(); });
+    const bool has_records = !progress_.empty();
+    const std::vector<Step> story =
+        condense(std::move(steps_), focus_.from, has_records ? 0 : focus_.until, words_);
+    for (const Step& one : story) slice_.steps.push_back(one.sentence);
+    slice_.steps.insert(slice_.steps.end(), ending_.begin(), ending_.end());
+    if (story.empty()) return;
+    const auto first = std::ranges::find(story, false, &Step::lasting);
+    slice_.from = first == story.end() ? story.front().place : first->place;
+    slice_.until = story.back().place;
+}
+
+Slice make_slice(TraceReader& reader, const Words& words, const Focus& focus) {
+    return Slicer(reader, words, focus).run();
+}
+
+}  // namespace brokerscope::sim::narrative

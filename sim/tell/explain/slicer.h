@@ -1,0 +1,256 @@
+#pragma once
+// The table from event kind to sentence, and the state that its rules share. Internal to
+// `make_slice`.
+
+#include "sim/events/roles.h"
+#include "sim/tell/explain/contains.h"
+#include "sim/tell/explain/slice.h"
+#include "sim/tell/explain/steps.h"
+
+#include <map>
+#include <tuple>
+
+namespace brokerscope::sim::narrative {
+
+class Slicer {
+public:
+    Slicer(TraceReader& reader, const Words& words, const Focus& focus);
+    Slice run() &&;
+
+private:
+    /// A record in one replica's log.
+    struct Replica {
+        trace::Name node;
+        trace::Partition partition;
+        core::Offset offset;
+        bool committed = false;
+    };
+    /// What one group has done with a record.
+    struct Reading {
+        trace::Partition partition;
+        core::Offset offset{-1};              ///< of the last poll; -1: never polled
+        std::map<trace::Name, bool> holders;  ///< who polled it, and whether they finished it
+        std::int32_t effects = 0;
+        // The first time that it was finished.
+        std::optional<Step> finished;
+        std::int32_t worker = 0;
+        core::Instant taken;
+    };
+    struct Progress {
+        std::int32_t sends = 0, attempts = 0;
+        bool pending = false;      ///< the producer has no final result yet
+        bool restarted = false;    ///< the producer's process ended after the last send
+        bool has_row = false;      ///< in the producer's database
+        bool was_removed = false;  ///< by retention, compaction or a deletion
+        core::Instant sent, written;
+        trace::Name awaits;                                ///< the broker of the request in flight
+        core::ErrorCode response = core::ErrorCode::none;  ///< to the last request
+        core::ErrorCode retried_for = core::ErrorCode::none;  ///< the first retry
+        std::int32_t rejections = 0;  ///< requests that were answered with an error
+        std::optional<trace::BatchAppended> first_write;
+        std::vector<Replica> replicas;
+        std::map<std::string, Reading> readings;  ///< by group
+        std::map<trace::Name, std::int32_t> calls;
+    };
+    struct Leadership {
+        core::BrokerId last_leader = core::no_broker;
+        trace::BrokerList isr;
+    };
+    /// One group's position in one partition.
+    struct Cursor {
+        core::Offset committed{-1};
+        std::optional<Step> commit;  ///< the last one, if it has not been told
+        trace::Name owner;
+        core::Offset position{-1};
+    };
+    struct Firing {
+        trace::FaultFired fact;
+        trace::EventId event;
+        core::Instant time;
+        std::optional<std::size_t> step;
+    };
+    struct Watched {
+        trace::Message message;
+        std::optional<std::size_t> record;  ///< none: an offset commit
+    };
+
+    // slicer.cpp
+    void select_consumers();
+    void select_nodes();
+    Fate& fate() { return slice_.trail.fates[record_]; }
+    Progress& progress() { return progress_[record_]; }
+    Arguments with_record(Arguments arguments) const;
+    Step step(Message message, const Arguments& arguments = {}) const;
+    /// Adds a step of the current record, or of the surroundings if the event is about no record.
+    void tell(Message message, const Arguments& arguments = {}, std::string variety = {});
+    /// Adds a fact if the harm has one of `aspects`. Only the first of a kind counts.
+    void note(unsigned aspects, std::int32_t weight, Message message,
+              const Arguments& arguments = {});
+    /// Calls `visit` with each record as the current one.
+    void for_each_record(const std::function<void()>& visit);
+    bool concerns(trace::Partition partition) const;
+    std::string holders();
+    void finish();
+
+    // slicer_world.cpp
+    bool follows(trace::Name node);
+    bool tell_node(Message message, const Arguments& arguments = {});
+    void interrupt(Message step, Message fact, bool ends_process);
+    const Firing* firing_behind() const;
+    bool hits_slice(const trace::FaultFired& fact);
+    bool is_our_log(trace::Name file) const;
+    void tell_message(const Watched& watched, Message message, Message fact, Arguments arguments);
+    void on(const trace::FaultFired&);
+    void on(const trace::FaultTouched&);
+    void on(const trace::FaultEnded&);
+    void on(const trace::MessageSent&);
+    void on(const trace::MessageDelivered&);
+    void on(const trace::MessageLost&);
+    void on(const trace::ConnectionOpened&);
+    void on(const trace::ConnectionClosed&);
+    void on(const trace::NodeStarted&);
+    void on(const trace::NodeStopped&);
+    void on(const trace::NodeCrashed&);
+    void on(const trace::NodePaused&);
+    void on(const trace::NodeResumed&);
+    void on(const trace::ApplicationStopped&);
+    void on(const trace::DiskLost&);
+    void on(const trace::DiskDamaged&);
+    void on(const trace::DiskFailed&);
+    void on(const trace::LogDirFailed&);
+    void on(const trace::ClientThrottled&);
+    void on(const trace::RequestRejected&);
+
+    // slicer_producer.cpp
+    void interrupt_sends(const std::string& event, bool ends_process);
+    void note_rejection(trace::Partition partition, core::ErrorCode error);
+    void note_unhandled();
+    void about(const trace::RecordMade&);
+    void about(const trace::RecordSent&);
+    void about(const trace::RecordRefused&);
+    void about(const trace::BatchSent&);
+    void about(const trace::BatchSplit&);
+    void about(const trace::MessageSent&);
+    void about(const trace::ProduceHandled&);
+    void about(const trace::ProduceAnswered&);
+    void about(const trace::BatchRetried&);
+    void about(const trace::BatchAcknowledged&);
+    void about(const trace::BatchFailed&);
+    void about(const trace::AlarmRaised&);
+    void about(const trace::RowWritten&);
+    void about(const trace::RowUndone&);
+    void about(const trace::CallMade&);
+    void about(const trace::CallAnswered&);
+    void about(const trace::CallRefused&);
+    void about(const trace::ServiceEffect&);
+    void on(const trace::ProducerIdentified&);
+
+    // slicer_log.cpp
+    void note_rewrite(const trace::BatchAppended& fact);
+    bool drop_from(trace::Partition partition, core::Offset end, Message step, Message fact);
+    void remove(trace::Partition partition, core::Offset from, core::Offset to, Message step,
+                Message fact, const Arguments& arguments);
+    Message unclean_reason(const trace::LeaderElected& fact) const;
+    void tell_broker(core::BrokerId broker, Message message);
+    void about(const trace::BatchAppended&);
+    void on(const trace::HwAdvanced&);
+    void on(const trace::LogTruncated&);
+    void on(const trace::LogRecovered&);
+    void on(const trace::LogStartAdvanced&);
+    void on(const trace::RecordsCompacted&);
+    void on(const trace::LogDeleted&);
+    void on(const trace::TopicDeleted&);
+    void on(const trace::TopicCreated&);
+    void on(const trace::ProducersExpired&);
+    void on(const trace::ReplicaOffline&);
+    void on(const trace::LeaderElected&);
+    void on(const trace::LeaderStarted&);
+    void on(const trace::FollowerStarted&);
+    void on(const trace::IsrShrunk&);
+    void on(const trace::IsrExpanded&);
+    void on(const trace::BrokerRegistered&);
+    void on(const trace::BrokerFenced&);
+    void on(const trace::BrokerUnfenced&);
+    void on(const trace::AuditEnded&);
+
+    // slicer_consumer.cpp
+    /// The group that `node` reads for; null if that group is not in the slice.
+    const std::string* group_of(trace::Name node) const;
+    bool is_our_group(trace::Name group) const;
+    bool processes(trace::Name node) const;
+    Reading* reading();
+    std::optional<core::Offset> offset_in(trace::Partition partition, const std::string& group);
+    void tell_commit(Cursor& cursor);
+    void interrupt_reading(trace::Name node, const std::string& event,
+                           std::optional<trace::Partition> partition = std::nullopt);
+    void finish_reading(Reading& reading, std::int32_t worker);
+    void note_reset(const trace::PositionReset& fact, const std::string& group);
+    void note_commit(const trace::OffsetsCommitted& fact, bool& tells);
+    void reject_commit(trace::Name client, trace::Partition partition, core::Offset offset,
+                       core::ErrorCode error);
+    void note_order();
+    void about(const trace::RecordPolled&);
+    void about(const trace::RecordTaken&);
+    void about(const trace::RecordEffect&);
+    void about(const trace::RecordProcessed&);
+    void about(const trace::RecordParked&);
+    void about(const trace::RecordDerived&);
+    void about(const trace::RecordRecognised&);
+    void on(const trace::RecordPolled&);
+    void on(const trace::RecordTaken&);
+    void on(const trace::PositionReset&);
+    void on(const trace::PartitionAcquired&);
+    void on(const trace::PartitionRevoked&);
+    void on(const trace::CommitSent&);
+    void on(const trace::OffsetsCommitted&);
+    void on(const trace::CommitRejected&);
+    void on(const trace::CommitAnswered&);
+    void on(const trace::OffsetsExpired&);
+    void on(const trace::PollOverdue&);
+    void on(const trace::MemberJoined&);
+    void on(const trace::MemberLeft&);
+    void on(const trace::GroupRebalancing&);
+    void on(const trace::GroupRebalanced&);
+
+    /// `about`: the event is one of the current record's. `on`: any event.
+    template <class Other>
+    void about(const Other&) {}
+    template <class Other>
+    void on(const Other&) {}
+
+    TraceReader& reader_;
+    const Words& words_;
+    const Focus& focus_;
+    trace::NameTable role_names_;
+    Roles roles_;
+    Slice slice_;
+    unsigned aspects_ = 0;
+    bool tells_log_ = false;  ///< requests, replication and brokers matter
+
+    Place place_ = 0;
+    const trace::Event* event_ = nullptr;
+    static constexpr std::size_t no_record = SIZE_MAX;
+    std::size_t record_ = no_record;
+    core::Offset offset_{-1};  ///< of the current record in the current event
+
+    std::vector<Step> steps_;
+    std::vector<Sentence> ending_;
+    std::set<std::tuple<Message, std::size_t, trace::Name>> noted_;
+    std::vector<Progress> progress_;
+    std::map<trace::Partition, Leadership> leadership_;
+    std::map<trace::Name, std::string> members_;  ///< with their groups
+    std::set<trace::Name> readers_;               ///< members that have read a partition of ours
+    std::set<trace::Name> brokers_;               ///< replicas, controllers and coordinators
+    std::map<std::pair<std::string, trace::Partition>, Cursor> cursors_;
+    std::set<trace::Name> auto_committing_;
+    std::map<std::int32_t, Firing> firings_;  ///< the last of each fault
+    std::map<trace::MessageId, Watched> watched_;
+    std::map<trace::Name, std::string> down_;  ///< with a clause that says how
+    std::set<trace::Name> halting_, wiped_, lost_unsynced_;
+    std::set<std::string> fenced_, registering_;
+    /// Of real clients.
+    std::map<trace::Name, std::int32_t> connections_;
+    std::set<trace::Name> in_group_;
+};
+
+}  // namespace brokerscope::sim::narrative

@@ -1,0 +1,402 @@
+// The rules for consumers and their group: polls, processing, positions, commits, membership.
+
+#include "sim/tell/explain/slicer.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::narrative {
+
+const std::string* Slicer::group_of(trace::Name node) const {
+    const auto member = members_.find(node);
+    return member == members_.end() ? nullptr : &member->second;
+}
+
+bool Slicer::is_our_group(trace::Name group) const {
+    return std::ranges::any_of(
+        members_, [&](const auto& member) { return member.second == words_.names.text(group); });
+}
+
+bool Slicer::processes(trace::Name node) const {
+    const scenario::Client* client = words_.scenario.client(words_.names.text(node));
+    return client != nullptr && !client->is_real() && client->consumer &&
+           client->consumer->process.given;
+}
+
+/// Of the current record by the current event's consumer; null if its group is not in the slice.
+Slicer::Reading* Slicer::reading() {
+    const std::string* group = group_of(event_->node);
+    return group == nullptr ? nullptr : &progress().readings[*group];
+}
+
+/// Where `group` meets the current record in `partition`; nothing if it is not there yet.
+std::optional<core::Offset> Slicer::offset_in(trace::Partition partition,
+                                              const std::string& group) {
+    const auto read = progress().readings.find(group);
+    if (read != progress().readings.end() && read->second.partition == partition)
+        return read->second.offset;
+    if (!progress().first_write) return std::nullopt;
+    for (const Replica& replica : progress().replicas)
+        if (replica.partition == partition) return replica.offset;
+    for (const Placement& write : fate().writes)
+        if (write.partition == partition) return write.offset;
+    return std::nullopt;
+}
+
+void Slicer::tell_commit(Cursor& cursor) {
+    if (cursor.commit) steps_.push_back(std::move(*cursor.commit));
+    cursor.commit.reset();
+}
+
+/// `node` stops reading, or is no longer entitled to. `event` says how.
+void Slicer::interrupt_reading(trace::Name node, const std::string& event,
+                               std::optional<trace::Partition> partition) {
+    const std::string* group = group_of(node);
+    if (group == nullptr) return;
+    for_each_record([&] {
+        const auto read = progress().readings.find(*group);
+        if (read == progress().readings.end()) return;
+        const Reading& state = read->second;
+        const auto holder = state.holders.find(node);
+        if (holder == state.holders.end() || partition.value_or(state.partition) != state.partition)
+            return;
+        Cursor& cursor = cursors_[{*group, state.partition}];
+        tell_commit(cursor);
+        offset_ = state.offset;
+        const Arguments arguments{
+            {"event", event}, {"member", words_.name(node)}, {"committed", cursor.committed}};
+        const bool is_unfinished = !holder->second && processes(node);
+        if (is_unfinished)
+            note(aspect::skipped | aspect::reordered | aspect::reread | aspect::delayed, 3,
+                 Message::fact_interrupted_unprocessed, arguments);
+        else if (cursor.committed <= state.offset)
+            note(aspect::reread, 3,
+                 cursor.committed < core::Offset{0}
+                     ? (holder->second ? Message::fact_interrupted_no_commit
+                                       : Message::fact_interrupted_polled_no_commit)
+                     : (holder->second ? Message::fact_interrupted_uncommitted
+                                       : Message::fact_interrupted_polled),
+                 arguments);
+    });
+}
+
+void Slicer::about(const trace::RecordPolled& fact) {
+    Reading* state = reading();
+    if (state == nullptr) return;
+    const bool is_again = state->offset >= core::Offset{0};
+    const bool is_other_copy =
+        is_again && (state->offset != offset_ || state->partition != fact.partition);
+    tell(is_again ? Message::step_polled_again : Message::step_polled);
+    if (is_other_copy)
+        note(aspect::rewritten, 2, Message::fact_copies_look_different, {{"first", state->offset}});
+    else if (is_again && !state->holders.empty() && !state->holders.contains(event_->node))
+        note(aspect::reread, 1, Message::fact_polled_by_two,
+             {{"first", words_.name(state->holders.begin()->first)}});
+    state->partition = fact.partition;
+    state->offset = offset_;
+    state->holders.try_emplace(event_->node, false);
+}
+
+void Slicer::on(const trace::RecordPolled& fact) {
+    const std::string* group = concerns(fact.partition) ? group_of(event_->node) : nullptr;
+    if (group == nullptr) return;
+    readers_.insert(event_->node);
+    cursors_[{*group, fact.partition}].position = fact.offset + fact.count;
+    if (focus_.decisive.contains(event_->id) && (steps_.empty() || steps_.back().place != place_))
+        tell(Message::step_polled_offset);
+}
+
+void Slicer::about(const trace::RecordTaken&) {
+    Reading* state = reading();
+    if (state == nullptr) return;
+    if (!state->finished) state->taken = event_->time;
+    if ((aspects_ & (aspect::reordered | aspect::skipped)) != 0 && focus_.aspects != aspect::all)
+        tell(Message::step_taken);
+}
+
+void Slicer::on(const trace::RecordTaken&) {
+    if (focus_.decisive.contains(event_->id) && (steps_.empty() || steps_.back().place != place_))
+        tell(Message::step_taken_offset);
+}
+
+void Slicer::finish_reading(Reading& state, std::int32_t worker) {
+    state.holders[event_->node] = true;
+    if (!state.finished) {
+        state.finished = steps_.back();
+        state.worker = worker;
+    }
+    const trace::Name owner = cursors_[{members_[event_->node], state.partition}].owner;
+    if (owner != trace::Name{} && owner != event_->node)
+        note(aspect::reread | aspect::reordered, 3, Message::fact_finished_after_handover,
+             {{"owner", words_.name(owner)}});
+}
+
+void Slicer::about(const trace::RecordEffect& fact) {
+    Reading* state = reading();
+    if (state == nullptr) return;
+    tell(state->effects++ > 0 ? Message::step_effect_again : Message::step_effect);
+    finish_reading(*state, fact.worker);
+}
+
+void Slicer::about(const trace::RecordProcessed& fact) {
+    Reading* state = reading();
+    if (state == nullptr) return;
+    if (fact.failed) {
+        tell(Message::step_processing_failed);
+        return note(aspect::skipped | aspect::reordered | aspect::delayed, 3,
+                    Message::fact_processing_failed);
+    }
+    // A side effect has a step already.
+    if (state->effects > 0) return;
+    tell(state->finished ? Message::step_processed_again : Message::step_processed);
+    finish_reading(*state, fact.worker);
+}
+
+void Slicer::about(const trace::RecordParked&) {
+    if (reading() == nullptr) return;
+    tell(Message::step_parked);
+    note(aspect::skipped | aspect::reordered | aspect::delayed, 2, Message::fact_parked);
+}
+
+void Slicer::about(const trace::RecordDerived&) {
+    if (reading() == nullptr) return;
+    tell(Message::step_dead_letter);
+    note(aspect::skipped | aspect::reordered | aspect::reread, 2, Message::fact_dead_letter);
+}
+
+void Slicer::about(const trace::RecordRecognised&) {
+    if (reading() == nullptr) return;
+    tell(Message::step_in_inbox);
+    note(aspect::skipped, 2, Message::fact_in_inbox);
+}
+
+void Slicer::note_reset(const trace::PositionReset& fact, const std::string& group) {
+    const std::optional<core::Offset> offset = offset_in(fact.partition, group);
+    if (!offset) return;
+    offset_ = *offset;
+    const bool was_polled = progress().readings.contains(group);
+    const bool goes_back = was_polled && fact.to <= offset_;
+    const bool is_done =
+        was_polled && (progress().readings[group].finished.has_value() || !processes(event_->node));
+    const bool goes_past = !is_done && fact.from <= offset_ && offset_ < fact.to;
+    if (!goes_back && !goes_past) return;
+    const std::string policy = words_.name(fact.policy);
+    const bool is_automatic = policy == "earliest" || policy == "latest";
+    const core::Offset committed = cursors_[{group, fact.partition}].committed;
+    Message how = Message::moved_by_seek;
+    if (words_.is_real(event_->node))
+        how = fact.to == committed ? Message::moved_to_committed : Message::moved_by_fetch;
+    else if (policy == "committed")
+        how = Message::moved_to_committed;
+    else if (policy == "truncation")
+        how = Message::moved_by_truncation;
+    else if (is_automatic && fact.from >= core::Offset{0})
+        how = Message::moved_out_of_range;
+    else if (is_automatic)
+        how = words_.group_of(event_->node).empty() ? Message::moved_without_group
+                                                    : Message::moved_without_commit;
+    const unsigned aspects = goes_back ? aspect::reread : aspect::skipped;
+    if (fact.from < core::Offset{0} && (is_automatic || policy == "committed") &&
+        committed >= core::Offset{0} && (is_automatic || fact.to < committed))
+        note(aspects, 3, Message::fact_commit_missing, {{"committed", committed}});
+    note(aspects, how == Message::moved_to_committed ? 2 : 3,
+         goes_back ? Message::fact_moved_back : Message::fact_moved_past,
+         {{"move", words_.state(how, {}, event_).clause}});
+}
+
+void Slicer::on(const trace::PositionReset& fact) {
+    const std::string* group = concerns(fact.partition) ? group_of(event_->node) : nullptr;
+    if (group == nullptr) return;
+    readers_.insert(event_->node);
+    Cursor& cursor = cursors_[{*group, fact.partition}];
+    cursor.position = fact.to;
+    const std::size_t facts = slice_.facts.size();
+    for_each_record([&] { note_reset(fact, *group); });
+    if (slice_.facts.size() > facts) tell_commit(cursor);
+    const std::string policy = words_.name(fact.policy);
+    Message message = Message::step_position_set;
+    if (policy == "committed") message = Message::step_position_committed;
+    if (policy == "earliest" || policy == "latest") message = Message::step_position_reset;
+    if (words_.is_real(event_->node)) message = Message::step_position_fetched;
+    tell(message);
+}
+
+void Slicer::on(const trace::PartitionAcquired& fact) {
+    const std::string* group = concerns(fact.partition) ? group_of(event_->node) : nullptr;
+    if (group == nullptr) return;
+    readers_.insert(event_->node);
+    cursors_[{*group, fact.partition}].owner = event_->node;
+    tell(Message::step_assigned);
+    steps_.back().lasting = true;
+}
+
+void Slicer::on(const trace::PartitionRevoked& fact) {
+    if (!concerns(fact.partition) || group_of(event_->node) == nullptr) return;
+    tell(fact.lost ? Message::step_partition_lost : Message::step_revoked);
+    const Message past = fact.lost ? Message::past_partition_lost : Message::past_revoked;
+    interrupt_reading(event_->node, words_.state(past, {}, event_).clause, fact.partition);
+}
+
+void Slicer::on(const trace::CommitSent& fact) {
+    if (fact.automatic)
+        auto_committing_.insert(event_->node);
+    else
+        auto_committing_.erase(event_->node);
+}
+
+void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
+    const std::string group = words_.name(fact.group);
+    const std::optional<core::Offset> offset = offset_in(fact.partition, group);
+    if (!offset) return;
+    offset_ = *offset;
+    const Cursor& cursor = cursors_[{group, fact.partition}];
+    if (fact.offset <= offset_ || cursor.committed > offset_) return;
+    tells = true;
+    const auto read = progress().readings.find(group);
+    const Arguments arguments{
+        {"how", words_.aside(auto_committing_.contains(fact.client) ? "enable.auto.commit" : "")}};
+    if (read == progress().readings.end())
+        note(aspect::skipped, members_.contains(fact.client) ? 1 : 3,
+             Message::fact_committed_unpolled, arguments);
+    else if (!read->second.finished && processes(fact.client))
+        note(aspect::skipped, 3, Message::fact_committed_unprocessed, arguments);
+}
+
+void Slicer::on(const trace::OffsetsCommitted& fact) {
+    if (!concerns(fact.partition) || !is_our_group(fact.group)) return;
+    brokers_.insert(event_->node);
+    Cursor& cursor = cursors_[{words_.name(fact.group), fact.partition}];
+    bool tells = focus_.decisive.contains(event_->id);
+    if (fact.offset == cursor.committed && !tells) return;
+    for_each_record([&] { note_commit(fact, tells); });
+    // A coordinator that loads a commit from its log does not know who sent it.
+    const bool is_loaded = fact.client == trace::Name{};
+    bool goes_back = fact.offset < cursor.committed;
+    if (goes_back && !progress_.empty()) {
+        record_ = 0;
+        const auto offset = offset_in(fact.partition, words_.name(fact.group));
+        goes_back = offset && fact.offset <= *offset && *offset < cursor.committed;
+        record_ = no_record;
+    }
+    if (goes_back && (!progress_.empty() || tells)) {
+        tell_commit(cursor);
+        if (!steps_.empty()) steps_.back().lasting = true;
+        note(aspect::reread, 3,
+             is_loaded ? Message::fact_commit_reloaded : Message::fact_commit_lower,
+             {{"before", cursor.committed}});
+    }
+    cursor.committed = fact.offset;
+    cursor.commit = step(is_loaded ? Message::step_commit_loaded : Message::step_commit);
+    if (tells || goes_back) tell_commit(cursor);
+}
+
+void Slicer::reject_commit(trace::Name client, trace::Partition partition, core::Offset offset,
+                           core::ErrorCode error) {
+    const std::string* group = concerns(partition) ? group_of(client) : nullptr;
+    if (group == nullptr || error == core::ErrorCode::none) return;
+    const Arguments arguments{{"member", words_.name(client)},
+                              {"meaning", words_.error(core::to_string(error))}};
+    bool matters = progress_.empty();
+    for_each_record([&] {
+        const std::optional<core::Offset> at = offset_in(partition, *group);
+        if (!at || offset <= *at || cursors_[{*group, partition}].committed > *at) return;
+        matters = true;
+        note(aspect::reread, 3, Message::fact_commit_failed, arguments);
+    });
+    if (matters) tell(Message::step_commit_failed, arguments, std::string(core::to_string(error)));
+}
+
+/// A simulated consumer reports the response itself.
+void Slicer::on(const trace::CommitRejected& fact) {
+    if (words_.is_real(fact.client))
+        reject_commit(fact.client, fact.partition, fact.offset, fact.error);
+}
+
+void Slicer::on(const trace::CommitAnswered& fact) {
+    reject_commit(event_->node, fact.partition, fact.offset, fact.error);
+}
+
+void Slicer::on(const trace::OffsetsExpired& fact) {
+    if (!concerns(fact.partition) || !is_our_group(fact.group)) return;
+    Cursor& cursor = cursors_[{words_.name(fact.group), fact.partition}];
+    tell_commit(cursor);
+    cursor.committed = core::Offset{-1};
+    tell(Message::step_offsets_expired);
+    note(aspect::reread | aspect::skipped, 3, Message::fact_offsets_expired);
+}
+
+void Slicer::on(const trace::PollOverdue&) {
+    if (group_of(event_->node) == nullptr || !follows(event_->node)) return;
+    tell(Message::step_poll_overdue);
+    interrupt_reading(event_->node, words_.state(Message::past_poll_overdue, {}, event_).clause);
+}
+
+void Slicer::on(const trace::MemberJoined& fact) {
+    if (!is_our_group(fact.group)) return;
+    brokers_.insert(event_->node);
+    in_group_.insert(fact.client);
+    if (progress_.empty()) tell(Message::step_joined, {}, words_.name(fact.client));
+}
+
+void Slicer::on(const trace::MemberLeft& fact) {
+    if (!is_our_group(fact.group) || !follows(fact.client)) return;
+    const std::string_view how = trace::name_of(fact.departure);
+    tell(find_message("step_member", how).value_or(Message::step_member_left), {},
+         words_.name(fact.client));
+    const Message past = find_message("past_member", how).value_or(Message::past_member_left);
+    interrupt_reading(fact.client, words_.state(past, {}, event_).clause);
+}
+
+void Slicer::on(const trace::GroupRebalancing& fact) {
+    if (!is_our_group(fact.group)) return;
+    const std::string_view why = trace::name_of(fact.why);
+    tell(find_message("step_rebalance", why).value_or(Message::step_rebalance_joined));
+}
+
+void Slicer::on(const trace::GroupRebalanced& fact) {
+    if (is_our_group(fact.group) && (aspects_ & aspect::delayed) != 0)
+        tell(Message::step_rebalanced);
+}
+
+/// Compares the two records of a reordering, from the producer to the worker.
+void Slicer::note_order() {
+    if ((aspects_ & aspect::reordered) == 0 || progress_.size() != 2 || steps_.empty()) return;
+    const Fate &early = slice_.trail.fates[0], &late = slice_.trail.fates[1];
+    if (early.writes.empty() || late.writes.empty()) return;
+    const Placement& first = early.readable.empty() ? early.writes.back() : early.readable.front();
+    const Placement& second = late.readable.empty() ? late.writes.back() : late.readable.front();
+    Arguments arguments{
+        {"early", early.label},
+        {"late", late.label},
+        {"early_at", first.offset},
+        {"late_at", second.offset},
+        {"early_in", words_.partition(first.partition)},
+        {"late_in", words_.partition(second.partition)},
+        {"error", core::to_string(progress_[1].retried_for)},
+        {"limit",
+         words_.setting_aside(late.id.client, "max.in.flight.requests.per.connection", "5")}};
+    const auto add = [&](Message message) {
+        slice_.facts.push_back({place_, 3, words_.state(message, arguments), {}});
+    };
+    if (first.partition != second.partition) return add(Message::order_partitions);
+    if (first.offset < second.offset) {
+        if (early.id.client != late.id.client) return add(Message::order_producers);
+        if (progress_[1].retried_for == core::ErrorCode::none || late.sends > 1)
+            return add(Message::order_in_log);
+        const std::optional<trace::BatchAppended>& write = progress_[0].first_write;
+        return add(write && write->producer_id.value < 0 ? Message::order_retry
+                                                         : Message::order_retry_idempotent);
+    }
+    if (progress_[0].readings.empty() || progress_[1].readings.empty()) return;
+    const Reading& a = progress_[0].readings.begin()->second;
+    const Reading& b = progress_[1].readings.begin()->second;
+    if (!a.finished || !b.finished) return;
+    arguments.emplace_back("early_by", words_.name(a.finished->node));
+    arguments.emplace_back("late_by", words_.name(b.finished->node));
+    arguments.emplace_back("took",
+                           duration_text(b.finished->sentence.time.value_or(b.taken) - b.taken));
+    if (a.finished->node != b.finished->node) return add(Message::order_consumers);
+    add(a.worker != b.worker && b.taken <= a.finished->sentence.time ? Message::order_workers
+                                                                     : Message::order_processing);
+}
+
+}  // namespace brokerscope::sim::narrative

@@ -1,0 +1,310 @@
+// The rules for logs and their leadership: writes, replication, truncation, retention, elections.
+
+#include "sim/judge/guarantee/promises.h"
+#include "sim/scenario/forms.h"
+#include "sim/tell/explain/slicer.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+
+/// A topic's retention setting; nothing if brokers override its default under another name.
+std::optional<std::string> retention_of(const Words& words, trace::Name topic,
+                                        std::string_view key) {
+    const std::string own = topic_setting(words.scenario, words.name(topic), key, "");
+    if (!own.empty()) return own;
+    for (const scenario::Broker& broker : words.scenario.cluster.brokers)
+        for (const auto& [name, value] : broker.config)
+            if (name.starts_with("log.retention.") && !name.contains("check"))
+                return name == "log." + std::string(key) ? std::optional(value) : std::nullopt;
+    return key == "retention.ms" ? std::optional<std::string>("604800000") : std::nullopt;
+}
+
+}  // namespace
+
+void Slicer::note_rewrite(const trace::BatchAppended& fact) {
+    const std::optional<trace::BatchAppended>& first = progress().first_write;
+    if (!first || progress().sends > 1) return;
+    Message why = Message::fact_producer_state_missing;
+    if (fact.producer_id.value < 0)
+        why = Message::fact_no_sequence;
+    else if (fact.producer_id != first->producer_id ||
+             fact.producer_epoch != first->producer_epoch ||
+             fact.base_sequence != first->base_sequence)
+        why = Message::fact_new_sequence;
+    note(aspect::rewritten, 3, why);
+}
+
+void Slicer::about(const trace::BatchAppended& fact) {
+    Progress& writing = progress();
+    const bool has_it = contains(writing.replicas, event_->node, &Replica::node);
+    writing.replicas.push_back({event_->node, fact.partition, offset_});
+    if (fact.role == trace::Role::follower) {
+        if (!tells_log_) return;
+        Step next = step(Message::step_replicated);
+        Step* last = steps_.empty() ? nullptr : &steps_.back();
+        if (last == nullptr || last->message != next.message || last->record != record_ ||
+            last->variety != std::to_string(offset_.value)) {
+            next.variety = std::to_string(offset_.value);
+            return steps_.push_back(std::move(next));
+        }
+        // Two followers in a row share a sentence.
+        next = step(Message::step_replicated_by_two, {{"other", words_.name(last->node)}});
+        next.sentence.events.insert(next.sentence.events.begin(), last->sentence.events.front());
+        *last = std::move(next);
+        return;
+    }
+    tell(writing.first_write ? Message::step_written_again : Message::step_written);
+    if (has_it) note_rewrite(fact);
+    if (fact.partition != fate().partition && focus_.found_at)
+        note(aspect::all, 3, Message::fact_wrong_partition,
+             {{"intended", words_.partition(fate().partition)}});
+    if (!writing.first_write) writing.written = event_->time;
+    if (!writing.first_write || !has_it) writing.first_write = fact;
+    for (const auto& [key, cursor] : cursors_)
+        if (key.second == fact.partition && std::max(cursor.position, cursor.committed) > offset_)
+            note(aspect::skipped, 3, Message::fact_written_behind_consumer,
+                 {{"who", words_.consumer(key.first)},
+                  {"position", std::max(cursor.position, cursor.committed)}});
+}
+
+void Slicer::on(const trace::HwAdvanced& fact) {
+    if (fact.role != trace::Role::leader || !concerns(fact.partition)) return;
+    for_each_record([&] {
+        for (Replica& replica : progress().replicas) {
+            if (replica.node != event_->node || replica.partition != fact.partition ||
+                replica.committed || replica.offset >= fact.hw)
+                continue;
+            for (Replica& other : progress().replicas)
+                other.committed = other.committed || other.offset == replica.offset;
+            if (tells_log_) tell(Message::step_committed);
+        }
+    });
+}
+
+/// The replica's log now ends at `end`. Returns whether that removed one of the records.
+bool Slicer::drop_from(trace::Partition partition, core::Offset end, Message step, Message fact) {
+    bool dropped = false;
+    for_each_record([&] {
+        const auto is_cut = [&](const Replica& replica) {
+            return replica.node == event_->node && replica.partition == partition &&
+                   replica.offset >= end;
+        };
+        std::vector<Replica>& replicas = progress().replicas;
+        const auto cut = std::ranges::find_if(replicas, is_cut);
+        if (cut == replicas.end()) return;
+        offset_ = cut->offset;
+        std::erase_if(replicas, is_cut);
+        dropped = true;
+        tell(step, {{"end", end}});
+        note(aspect::erased, replicas.empty() && fact != Message::fact_truncated ? 3 : 2, fact,
+             {{"end", end}});
+    });
+    return dropped;
+}
+
+void Slicer::on(const trace::LogTruncated& fact) {
+    if (!concerns(fact.partition)) return;
+    if (!drop_from(fact.partition, fact.to, Message::step_truncated_record,
+                   Message::fact_truncated))
+        tell(Message::step_truncated);
+}
+
+void Slicer::on(const trace::LogRecovered& fact) {
+    if (!concerns(fact.partition)) return;
+    Message why = Message::fact_lost_in_recovery;
+    if (lost_unsynced_.contains(event_->node)) why = Message::fact_lost_unsynced;
+    if (wiped_.contains(event_->node)) why = Message::fact_lost_to_wipe;
+    drop_from(fact.partition, fact.log_end_offset, Message::step_recovered_without, why);
+}
+
+void Slicer::on(const trace::FollowerStarted& fact) {
+    if (concerns(fact.partition))
+        drop_from(fact.partition, fact.log_end_offset, Message::step_recovered_without,
+                  wiped_.contains(event_->node) ? Message::fact_lost_to_wipe
+                                                : Message::fact_lost_in_recovery);
+}
+
+void Slicer::on(const trace::LeaderStarted& fact) {
+    if (!concerns(fact.partition)) return;
+    on(trace::FollowerStarted{.partition = fact.partition, .log_end_offset = fact.log_end_offset});
+    for_each_record([&] {
+        const Progress& writing = progress();
+        if (!writing.first_write || writing.first_write->partition != fact.partition ||
+            writing.was_removed || contains(writing.replicas, event_->node, &Replica::node))
+            return;
+        if (noted_.contains({Message::fact_leader_lacks, record_, trace::Name{}})) return;
+        tell(Message::step_leader_lacks);
+        note(aspect::erased | aspect::reordered, 3, Message::fact_leader_lacks);
+    });
+}
+
+/// Retention, compaction or a deletion removed [from, to) on purpose. All replicas do the same.
+void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset to, Message step,
+                    Message fact, const Arguments& arguments) {
+    if (!concerns(partition)) return;
+    for_each_record([&] {
+        Progress& writing = progress();
+        const auto gone = std::ranges::find_if(writing.replicas, [&](const Replica& replica) {
+            return replica.node == event_->node && replica.partition == partition &&
+                   from <= replica.offset && replica.offset < to;
+        });
+        if (gone == writing.replicas.end()) return;
+        offset_ = gone->offset;
+        writing.replicas.erase(gone);
+        if (std::exchange(writing.was_removed, true)) return;
+        const core::Duration age = event_->time - writing.written;
+        Arguments all = arguments;
+        all.emplace_back("age", duration_text(age));
+        tell(step, all);
+        note(aspect::erased | aspect::skipped | aspect::delayed, 3, fact, all);
+        const auto limit = retention_of(words_, partition.topic, "retention.ms");
+        if (fact == Message::fact_deleted_by_time && limit &&
+            age.ns / 1'000'000 < scenario::parse_integer(*limit).value_or(0))
+            note(aspect::erased | aspect::skipped | aspect::delayed, 3,
+                 Message::fact_retention_uses_timestamps);
+    });
+}
+
+void Slicer::on(const trace::LogStartAdvanced& fact) {
+    if (!concerns(fact.partition) || fact.reason == trace::StartMove::leader) return;
+    const std::string_view key = trace::name_of(fact.reason);
+    const auto value = retention_of(words_, fact.partition.topic, key);
+    Message why = Message::fact_deleted_on_request;
+    if (fact.reason == trace::StartMove::time) why = Message::fact_deleted_by_time;
+    if (fact.reason == trace::StartMove::size) why = Message::fact_deleted_by_size;
+    remove(fact.partition, fact.from, fact.log_start_offset, Message::step_deleted, why,
+           {{"setting", std::string(key) + (value ? "=" + *value : "")}});
+}
+
+void Slicer::on(const trace::RecordsCompacted& fact) {
+    remove(fact.partition, fact.from, fact.to, Message::step_compacted, Message::fact_compacted,
+           {});
+}
+
+void Slicer::on(const trace::LogDeleted& fact) {
+    remove(fact.partition, core::Offset{0}, fact.log_end_offset, Message::step_log_deleted,
+           Message::fact_log_deleted, {});
+}
+
+void Slicer::on(const trace::TopicDeleted& fact) {
+    if (!contains(slice_.partitions, fact.topic, &trace::Partition::topic)) return;
+    tell(Message::step_topic_deleted);
+    note(aspect::all, 3, Message::fact_topic_deleted);
+}
+
+void Slicer::on(const trace::TopicCreated& fact) {
+    if (contains(slice_.partitions, fact.topic, &trace::Partition::topic))
+        tell(Message::step_topic_created);
+}
+
+void Slicer::on(const trace::ProducersExpired& fact) {
+    if (!concerns(fact.partition) || !tells_log_) return;
+    tell(Message::step_producers_expired);
+    for_each_record([&] {
+        if (progress().pending) note(aspect::rewritten, 3, Message::fact_producers_expired);
+    });
+}
+
+void Slicer::on(const trace::ReplicaOffline& fact) {
+    if (concerns(fact.partition)) tell(Message::step_replica_offline);
+}
+
+/// The controller tries the last known leader first (KIP-966), and other replicas only if it may.
+Message Slicer::unclean_reason(const trace::LeaderElected& fact) const {
+    const Firing* firing = firing_behind();
+    if (firing != nullptr && words_.name(firing->fact.action) == scenario::Elect::word)
+        return Message::unclean_requested;
+    const std::string topic = words_.name(fact.partition.topic);
+    if (topic_setting(words_.scenario, topic, "unclean.leader.election.enable", "false") == "true")
+        return Message::unclean_enabled;
+    const auto known = leadership_.find(fact.partition);
+    const bool led_last = known != leadership_.end() && known->second.last_leader == fact.leader;
+    return led_last ? Message::unclean_last_leader : Message::unclean_requested;
+}
+
+void Slicer::on(const trace::LeaderElected& fact) {
+    if (!concerns(fact.partition)) return;
+    const Arguments arguments{{"broker", words_.broker(fact.leader)},
+                              {"isr", words_.brokers(fact.isr)},
+                              {"reason", words_.say(unclean_reason(fact))}};
+    Leadership& leadership = leadership_[fact.partition];
+    leadership.isr = fact.isr;
+    if (fact.leader == core::no_broker) return tell(Message::step_no_leader);
+    leadership.last_leader = fact.leader;
+    if (fact.first) return;
+    tell(fact.unclean ? Message::step_elected_unclean : Message::step_elected, arguments,
+         words_.broker(fact.leader));
+    const bool is_written = progress_.empty() || progress_.front().first_write.has_value();
+    if (fact.unclean && is_written)
+        note(aspect::erased | aspect::skipped, 3, Message::fact_elected_unclean, arguments);
+}
+
+void Slicer::on(const trace::IsrShrunk& fact) {
+    if (!concerns(fact.partition)) return;
+    leadership_[fact.partition].isr = fact.isr;
+    const std::string broker = words_.broker(fact.removed);
+    if (tells_log_)
+        tell(Message::step_isr_shrunk, {{"broker", broker}, {"isr", words_.brokers(fact.isr)}},
+             broker);
+}
+
+void Slicer::on(const trace::IsrExpanded& fact) {
+    if (!concerns(fact.partition)) return;
+    leadership_[fact.partition].isr = fact.isr;
+    const std::string broker = words_.broker(fact.added);
+    if (tells_log_)
+        tell(Message::step_isr_expanded, {{"broker", broker}, {"isr", words_.brokers(fact.isr)}},
+             broker);
+}
+
+void Slicer::tell_broker(core::BrokerId broker, Message message) {
+    const std::string name = words_.broker(broker);
+    const trace::Name* node = words_.names.find(name);
+    if (node != nullptr && follows(*node)) tell(message, {{"broker", name}}, name);
+}
+
+void Slicer::on(const trace::BrokerRegistered& fact) {
+    registering_.erase(words_.broker(fact.broker));
+}
+
+void Slicer::on(const trace::BrokerFenced& fact) {
+    fenced_.insert(words_.broker(fact.broker));
+    tell_broker(fact.broker, Message::step_fenced);
+}
+
+void Slicer::on(const trace::BrokerUnfenced& fact) {
+    fenced_.erase(words_.broker(fact.broker));
+    tell_broker(fact.broker, Message::step_unfenced);
+}
+
+void Slicer::on(const trace::AuditEnded& fact) {
+    if (!concerns(fact.partition) || focus_.until != no_place) return;
+    const auto conclude = [&](Message message, const Arguments& arguments) {
+        ending_.push_back({.text = words_.sentence(step(message, arguments).sentence.text),
+                           .events = {event_->id}});
+    };
+    if (fact.leader == core::no_broker) {
+        conclude(Message::end_unreadable, {});
+        std::vector<std::string> down;
+        for (const trace::Name replica : slice_.trail.replicas[fact.partition])
+            if (down_.contains(replica)) down.push_back(words_.name(replica));
+        if (!down.empty())
+            note(aspect::erased | aspect::delayed, 2, Message::fact_down_at_end,
+                 {{"brokers", words_.list(down)}});
+        return;
+    }
+    for_each_record([&] {
+        std::vector<core::Offset> offsets;
+        for (const Placement& at : fate().readable)
+            if (at.partition == fact.partition) offsets.push_back(at.offset);
+        if (!offsets.empty())
+            conclude(Message::end_readable, {{"offsets", words_.offsets(offsets)}});
+        else if (fate().partition == fact.partition && fate().readable.empty())
+            conclude(Message::end_not_readable, {});
+    });
+}
+
+}  // namespace brokerscope::sim::narrative

@@ -1,0 +1,245 @@
+// The rules for a record's way from send() to its result, and for direct calls and database rows.
+
+#include "sim/judge/guarantee/promises.h"
+#include "sim/tell/explain/slicer.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+
+using aspect::delayed, aspect::erased, aspect::reordered, aspect::rewritten, aspect::unpaired,
+    aspect::unwritten;
+using core::ErrorCode;
+
+const scenario::ProducerSpec* producer_called(const Words& words, trace::Name node) {
+    const scenario::Client* client = words.scenario.client(words.names.text(node));
+    return client != nullptr && client->producer && !client->is_real() ? &*client->producer
+                                                                       : nullptr;
+}
+
+}  // namespace
+
+void Slicer::interrupt_sends(const std::string& event, bool ends_process) {
+    for_each_record([&] {
+        Progress& sending = progress();
+        if (sending.pending && sending.awaits == event_->node)
+            note(unwritten | rewritten | reordered, 2, Message::fact_broker_interrupted,
+                 {{"event", event}});
+        if (fate().id.client != event_->node || !ends_process || place_ < fate().first) return;
+        if (sending.pending)
+            note(unwritten | rewritten | reordered | unpaired, 3,
+                 sending.attempts == 0 ? Message::fact_ended_in_buffer
+                                       : Message::fact_ended_in_flight,
+                 {{"event", event}});
+        else if (sending.has_row != (sending.sends > 0))
+            note(unpaired, 3,
+                 sending.has_row ? Message::fact_ended_before_send : Message::fact_ended_before_row,
+                 {{"event", event}});
+        sending.pending = false;
+        sending.restarted = true;
+    });
+}
+
+void Slicer::about(const trace::RecordMade&) {
+    if (fate().sends == 0) tell(Message::step_made);
+}
+
+void Slicer::about(const trace::RecordSent&) {
+    Progress& sending = progress();
+    sending.pending = true;
+    sending.sent = event_->time;
+    const bool restarted = std::exchange(sending.restarted, false);
+    if (sending.sends++ == 0) return tell(Message::step_sent);
+    const bool is_real = words_.is_real(event_->node);
+    tell(is_real ? Message::step_rebatched : Message::step_sent_again);
+    note(rewritten | reordered, 3,
+         is_real     ? Message::fact_rebatched
+         : restarted ? Message::fact_sent_after_restart
+                     : Message::fact_sent_again);
+}
+
+void Slicer::about(const trace::RecordRefused& fact) {
+    const std::string sender = words_.name(event_->node);
+    tell(Message::step_send_failed);
+    Message why = Message::fact_send_failed;
+    if (fact.error == ErrorCode::message_too_large) why = Message::fact_send_too_large;
+    if (fact.error == ErrorCode::request_timed_out) why = Message::fact_send_blocked;
+    note(unwritten | unpaired, 3, why,
+         {{"block", words_.setting(sender, "max.block.ms", "60000")},
+          {"request", words_.setting(sender, "max.request.size", "1048576")},
+          {"buffer", words_.setting(sender, "buffer.memory", "33554432")}});
+    note_unhandled();
+}
+
+void Slicer::note_unhandled() {
+    const scenario::ProducerSpec* producer = producer_called(words_, event_->node);
+    if (producer != nullptr && producer->on_failure == scenario::OnFailure::ignore)
+        note(unwritten | unpaired, 2, Message::fact_failure_ignored);
+}
+
+void Slicer::about(const trace::BatchSent& fact) {
+    Progress& sending = progress();
+    ++sending.attempts;
+    sending.awaits = fact.to;
+    sending.response = ErrorCode::none;
+    if (!tells_log_) return;
+    tell(fact.attempt > 1 ? Message::step_request_again : Message::step_request,
+         {{"acks", words_.setting_aside(event_->node, "acks", "all")}}, words_.name(fact.to));
+}
+
+void Slicer::about(const trace::BatchSplit&) {
+    tell(Message::step_split);
+    note(unwritten | reordered, 2, Message::fact_split);
+}
+
+void Slicer::about(const trace::MessageSent& fact) { watched_[fact.message] = {fact, record_}; }
+
+void Slicer::about(const trace::ProduceHandled& fact) {
+    if (fact.duplicate) tell(Message::step_deduplicated);
+}
+
+void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
+    const Leadership& leadership = leadership_[partition];
+    const std::string topic = words_.name(partition.topic);
+    const Arguments arguments{{"meaning", words_.error(core::to_string(error))},
+                              {"isr", words_.brokers(leadership.isr)},
+                              {"min", words_.min_isr(partition)}};
+    const bool is_written = contains(progress().replicas, event_->node, &Replica::node);
+    constexpr unsigned aspects = unwritten | reordered | delayed | unpaired;
+    if (error == ErrorCode::not_enough_replicas)
+        return note(aspects, 3, Message::fact_isr_too_small, arguments);
+    note(aspects | (is_written ? rewritten : 0), 3,
+         is_written ? Message::fact_error_after_write : Message::fact_rejected, arguments);
+    if (error == ErrorCode::invalid_record && !fate().has_key &&
+        topic_setting(words_.scenario, topic, "cleanup.policy", "delete").contains("compact"))
+        note(unwritten, 3, Message::fact_no_key, {{"topic", topic}});
+}
+
+void Slicer::about(const trace::ProduceAnswered& fact) {
+    Progress& sending = progress();
+    sending.response = fact.error;
+    if (fact.error != ErrorCode::none) {
+        ++sending.rejections;
+        tell(Message::step_error_response, {}, std::string(core::to_string(fact.error)));
+        return note_rejection(fact.partition, fact.error);
+    }
+    if (tells_log_) tell(Message::step_response);
+    const Arguments arguments{{"holders", holders()},
+                              {"acks", words_.setting_aside(fact.client, "acks", "all")},
+                              {"isr", words_.brokers(leadership_[fact.partition].isr)},
+                              {"min", words_.min_isr(fact.partition)}};
+    const std::size_t replicas = slice_.trail.replicas[fact.partition].size();
+    if (replicas == 1)
+        note(erased, 2, Message::fact_acked_single_replica);
+    else if (std::ranges::none_of(sending.replicas, &Replica::committed))
+        note(erased, 3, Message::fact_acked_uncommitted, arguments);
+    else if (sending.replicas.size() < replicas)
+        note(erased, 2, Message::fact_acked_small_isr, arguments);
+    else
+        note(erased, 1, Message::fact_acked_everywhere, arguments);
+}
+
+void Slicer::about(const trace::BatchRetried& fact) {
+    Progress& sending = progress();
+    if (sending.retried_for == ErrorCode::none) sending.retried_for = fact.error;
+    sending.awaits = {};
+    tell(Message::step_retry, {}, std::string(core::to_string(fact.error)));
+    if (sending.response == ErrorCode::none && !sending.replicas.empty())
+        note(rewritten, 3, Message::fact_retried_unanswered, {{"holders", holders()}});
+    else if (sending.response == ErrorCode::none)
+        note(rewritten, 2, Message::fact_retried);
+}
+
+void Slicer::about(const trace::BatchAcknowledged&) {
+    progress().pending = false;
+    const bool waits = words_.setting(words_.name(event_->node), "acks", "all") != "0";
+    if (offset_ >= core::Offset{0}) return tell(Message::step_acknowledged);
+    tell(Message::step_acknowledged_no_offset);
+    if (!waits) note(erased, 3, Message::fact_acks_zero);
+}
+
+void Slicer::about(const trace::BatchFailed& fact) {
+    Progress& sending = progress();
+    sending.pending = false;
+    // A real client's own view is unknown, but every request that it sent and its response are.
+    const bool is_certain = fact.outcome == trace::Outcome::failed ||
+                            (words_.is_real(event_->node) && fate().writes.empty() &&
+                             sending.rejections == sending.attempts);
+    if (record_ == 0) slice_.failed_for_certain = is_certain;
+    if (words_.is_real(event_->node)) {
+        tell(Message::step_abandoned);
+        return note(unwritten, 2,
+                    is_certain ? Message::fact_abandoned_after_error : Message::fact_abandoned);
+    }
+    tell(is_certain ? Message::step_failed : Message::step_failed_unknown);
+    const std::string sender = words_.name(event_->node);
+    const scenario::ProducerSpec* producer = producer_called(words_, event_->node);
+    const std::string retries = words_.setting(sender, "retries", "2147483647");
+    Message why = Message::fact_not_retriable;
+    if (producer != nullptr && producer->close_timeout &&
+        fact.error == ErrorCode::unknown_server_error)
+        why = Message::fact_closed;
+    else if (retries == std::to_string(sending.attempts - 1))
+        why = Message::fact_no_retries_left;
+    else if (fact.error == ErrorCode::request_timed_out || core::is_retriable(fact.error))
+        why = sending.attempts == 0 ? Message::fact_expired_in_buffer : Message::fact_expired;
+    const core::Duration close =
+        producer != nullptr ? producer->close_timeout.value_or(core::Duration{}) : core::Duration{};
+    note(unwritten | unpaired | rewritten | reordered, 2, why,
+         {{"retries", retries},
+          {"close", duration_text(close)},
+          {"meaning", words_.error(core::to_string(fact.error))},
+          {"elapsed", duration_text(event_->time - sending.sent)},
+          {"timeout", words_.setting(sender, "delivery.timeout.ms", "120000")}});
+    note_unhandled();
+}
+
+void Slicer::about(const trace::AlarmRaised&) { tell(Message::step_alarm); }
+
+void Slicer::on(const trace::ProducerIdentified&) {
+    for_each_record([&] {
+        if (fate().id.client == event_->node && progress().pending && progress().attempts > 0)
+            tell(Message::step_new_producer_epoch);
+    });
+}
+
+void Slicer::about(const trace::RowWritten&) {
+    if (event_->node != fate().id.client) return;
+    progress().has_row = true;
+    tell(Message::step_row_written);
+    if (fate().readable.empty()) note(unpaired, 2, Message::fact_row_alone);
+}
+
+void Slicer::about(const trace::RowUndone&) {
+    if (event_->node != fate().id.client && group_of(event_->node) == nullptr) return;
+    tell(Message::step_row_undone);
+    if (event_->node == fate().id.client) note(unpaired, 3, Message::fact_row_undone);
+}
+
+void Slicer::about(const trace::CallMade& fact) {
+    slice_.nodes.insert(fact.service);
+    brokers_.insert(fact.service);
+    progress().pending = true;
+    ++progress().attempts;
+    tell(Message::step_call, {}, words_.name(fact.service));
+    if (progress().calls[fact.service]++ > 0) note(aspect::all, 3, Message::fact_called_again);
+}
+
+void Slicer::about(const trace::CallAnswered& fact) {
+    progress().pending = false;
+    if (fact.error == ErrorCode::none) return tell(Message::step_call_succeeded);
+    tell(Message::step_call_failed, {}, words_.name(fact.service));
+    note(aspect::all, 2, Message::fact_call_failed);
+    note_unhandled();
+}
+
+void Slicer::about(const trace::CallRefused&) {
+    tell(Message::step_call_rejected);
+    note(aspect::all, 3, Message::fact_call_rejected);
+}
+
+void Slicer::about(const trace::ServiceEffect&) { tell(Message::step_service_effect); }
+
+}  // namespace brokerscope::sim::narrative

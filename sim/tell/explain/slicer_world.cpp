@@ -1,0 +1,331 @@
+// The rules for faults, messages, connections, processes and disks.
+
+#include "sim/events/log_file.h"
+#include "sim/tell/explain/slicer.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+
+/// Actions whose effect on a process is an event of that process.
+bool acts_on_process(std::string_view word) {
+    constexpr std::string_view words[] = {scenario::Crash::word, scenario::PowerLoss::word,
+                                          scenario::Pause::word, scenario::Start::word,
+                                          scenario::Wipe::word};
+    return contains(words, word);
+}
+
+}  // namespace
+
+/// Whether what happens to `node` right now belongs to the slice.
+bool Slicer::follows(trace::Name node) {
+    if (brokers_.contains(node) || readers_.contains(node) || focus_.nodes.contains(node) ||
+        focus_.decisive.contains(event_->id))
+        return true;
+    if (members_.contains(node) && (aspects_ & (aspect::delayed | aspect::skipped)) != 0)
+        return true;
+    for (std::size_t i = 0; i < progress_.size(); ++i) {
+        const Fate& one = slice_.trail.fates[i];
+        const bool is_open = progress_[i].pending || place_ < one.last_send || one.sends == 0 ||
+                             (aspects_ & aspect::unpaired) != 0;
+        if (one.id.client == node && is_open) return true;
+    }
+    return false;
+}
+
+const Slicer::Firing* Slicer::firing_behind() const {
+    for (const auto& [number, firing] : firings_)
+        if (firing.event == event_->cause) return &firing;
+    return nullptr;
+}
+
+/// Tells an event of a node, and names the fault that caused it in place of that fault's own step.
+bool Slicer::tell_node(Message message, const Arguments& arguments) {
+    const Firing* firing = firing_behind();
+    const bool is_needed = firing != nullptr && focus_.needed_faults.contains(firing->fact.fault);
+    const bool is_client = words_.scenario.client(words_.name(event_->node)) != nullptr;
+    if (!follows(event_->node) && (!is_needed || is_client)) return false;
+    tell(message, arguments);
+    if (firing == nullptr) return true;
+    Step& told = steps_.back();
+    told.sentence.text += words_.aside(words_.fault(firing->fact.fault));
+    told.sentence.events.insert(told.sentence.events.begin(), firing->event);
+    told.needed = is_needed;
+    if (is_needed) told.variety = std::to_string(firing->fact.fault);
+    if (firing->step && acts_on_process(words_.name(firing->fact.action)))
+        steps_[*firing->step].sentence.text.clear();
+    return true;
+}
+
+/// Whether a fault names a node of the slice, and no client that is not part of it.
+bool Slicer::hits_slice(const trace::FaultFired& fact) {
+    const scenario::Action* action = action_of(fact, words_);
+    if (action == nullptr || acts_on_process(words_.name(fact.action))) return false;
+    const std::vector<const scenario::NodeRefs*> sides = nodes_of(*action);
+    if (const trace::Name target = fact.target; contains(roles_.brokers(), target))
+        return follows(target);
+    const auto is_hit = [&](const scenario::NodeRefs* side) {
+        return std::ranges::any_of(roles_.resolve(*side, nullptr),
+                                   [&](trace::Name node) { return follows(node); });
+    };
+    return !sides.empty() && std::ranges::all_of(sides, is_hit);
+}
+
+void Slicer::on(const trace::FaultFired& fact) {
+    Firing& firing = firings_[fact.fault] = {fact, event_->id, event_->time, std::nullopt};
+    const bool is_needed = focus_.needed_faults.contains(fact.fault);
+    if (!is_needed && !focus_.decisive.contains(event_->id) && !hits_slice(fact)) return;
+    firing.step = steps_.size();
+    tell(Message::step_fault, {{"name", words_.fault(fact.fault)}, {"what", words_.action(fact)}},
+         std::to_string(fact.fault));
+    steps_.back().needed = is_needed;
+}
+
+void Slicer::on(const trace::FaultEnded& fact) {
+    const auto firing = firings_.find(fact.fault);
+    if (firing == firings_.end()) return;
+    const std::optional<std::size_t> step = firing->second.step;
+    if (step && !steps_[*step].sentence.text.empty())
+        tell(Message::step_fault_ended, {{"name", words_.fault(fact.fault)}},
+             std::to_string(fact.fault));
+}
+
+void Slicer::tell_message(const Watched& watched, Message message, Message fact,
+                          Arguments arguments) {
+    const trace::Message& sent = watched.message;
+    const bool is_request = sent.kind == trace::Kind::request;
+    record_ = watched.record.value_or(no_record);
+    arguments.emplace_back("message",
+                           words_.say(is_request ? Message::word_request : Message::word_response,
+                                      {{"api", core::to_string(sent.api)},
+                                       {"id", sent.correlation_id},
+                                       {"from", words_.name(sent.from)},
+                                       {"to", words_.name(sent.to)}}));
+    tell(message, arguments, std::string(trace::name_of(sent.kind)));
+    using namespace aspect;
+    if (watched.record)
+        note(unwritten | rewritten | reordered | delayed | (is_request ? erased : 0),
+             fact == Message::fact_message_answered ? 3 : 2, fact, arguments);
+    else
+        note(reread, 2, fact, arguments);
+    record_ = no_record;
+}
+
+void Slicer::on(const trace::FaultTouched& fact) {
+    const auto watched = watched_.find(fact.message);
+    const auto firing = firings_.find(fact.fault);
+    if (fact.what != trace::Touched::message || watched == watched_.end() ||
+        firing == firings_.end())
+        return;
+    const scenario::Action* action = action_of(firing->second.fact, words_);
+    const auto* answer = action == nullptr ? nullptr : std::get_if<scenario::Answer>(&action->what);
+    const std::string word = words_.name(firing->second.fact.action);
+    const bool delays = word == scenario::Delay::word || word == scenario::Hold::word;
+    if (answer == nullptr && !delays && word != scenario::Lose::word) return;
+    const Watched hit = watched->second;
+    Arguments arguments{{"name", words_.fault(fact.fault)}};
+    if (answer != nullptr) {
+        arguments.emplace_back("meaning", words_.error(core::to_string(answer->error)));
+        const bool is_request = hit.message.kind == trace::Kind::request;
+        tell_message(hit, is_request ? Message::step_intercepted : Message::step_replaced,
+                     Message::fact_message_answered, arguments);
+        if (hit.record) progress_[*hit.record].response = answer->error;
+        if (hit.record && is_request) ++progress_[*hit.record].rejections;
+    } else if (delays) {
+        tell_message(hit, Message::step_message_delayed, Message::fact_message_delayed, arguments);
+    } else {
+        watched_.erase(watched);
+        tell_message(hit, Message::step_message_dropped, Message::fact_message_lost, arguments);
+        if (hit.record) progress_[*hit.record].response = core::ErrorCode::none;
+    }
+    Step& told = steps_.back();
+    told.sentence.events.insert(told.sentence.events.begin(), firing->second.event);
+    told.needed = focus_.needed_faults.contains(fact.fault);
+    told.variety = std::to_string(fact.fault);
+    if (const auto step = firing->second.step; step && firing->second.time == event_->time)
+        steps_[*step].sentence.text.clear();
+}
+
+void Slicer::on(const trace::MessageLost& fact) {
+    const auto watched = watched_.find(fact.message);
+    if (watched == watched_.end()) return;
+    if (const auto record = watched->second.record) progress_[*record].response = {};
+    tell_message(watched->second, Message::step_message_lost, Message::fact_message_lost, {});
+}
+
+void Slicer::on(const trace::MessageSent& fact) {
+    const bool is_request = fact.kind == trace::Kind::request;
+    if (fact.api == core::ApiKey::leave_group) in_group_.erase(fact.from);
+    if (fact.api == core::ApiKey::offset_commit) {
+        const trace::Name client = is_request ? fact.from : fact.to;
+        const std::string* group = group_of(client);
+        const bool is_open =
+            group != nullptr && (progress_.empty() || progress_.front().readings.contains(*group));
+        if (is_open && readers_.contains(client)) watched_[fact.message] = {fact, std::nullopt};
+    }
+    // A registration that the controller accepts is an event of its own.
+    const bool is_rejection = fact.api == core::ApiKey::broker_registration && !is_request &&
+                              registering_.erase(words_.name(fact.to)) > 0;
+    if (is_rejection && !fenced_.contains(words_.name(fact.to)) && follows(fact.to))
+        tell(Message::step_registration_rejected, {}, words_.name(fact.to));
+}
+
+void Slicer::on(const trace::MessageDelivered& fact) {
+    if (fact.api == core::ApiKey::broker_registration && fact.kind == trace::Kind::request)
+        registering_.insert(words_.name(fact.from));
+    if (!watched_.empty()) watched_.erase(fact.message);
+}
+
+void Slicer::on(const trace::ConnectionOpened& fact) {
+    if (fact.from == event_->node && members_.contains(fact.from)) ++connections_[fact.from];
+}
+
+void Slicer::on(const trace::ConnectionClosed& fact) {
+    if (fact.from != event_->node) return;
+    const bool was_open =
+        fact.reason == trace::CloseCause::orderly || fact.reason == trace::CloseCause::reset;
+    // The end of a real client's process shows only in its connections.
+    if (was_open && members_.contains(fact.from) && --connections_[fact.from] == 0 &&
+        words_.is_real(fact.from) && in_group_.contains(fact.from)) {
+        tell(Message::step_disconnected);
+        interrupt_reading(fact.from, words_.state(Message::past_disconnected, {}, event_).clause);
+    }
+    if (fact.reason == trace::CloseCause::orderly || !tells_log_) return;
+    for_each_record([&] {
+        const Progress& sending = progress();
+        if (fate().id.client != fact.from) return;
+        if (was_open && sending.pending && sending.awaits == fact.to)
+            tell(Message::step_connection_lost);
+        if (was_open || !(sending.pending || (fate().sends == 0 && place_ > fate().first))) return;
+        const bool is_refused = fact.reason == trace::CloseCause::refused;
+        tell(is_refused ? Message::step_connection_refused : Message::step_connection_timed_out, {},
+             words_.name(fact.to));
+        note(aspect::unwritten, 1,
+             is_refused ? Message::fact_connection_refused : Message::fact_connection_timed_out);
+    });
+}
+
+void Slicer::interrupt(Message step, Message fact, bool ends_process) {
+    const trace::Name node = event_->node;
+    const std::string event = words_.state(fact, {}, event_).clause;
+    tell_node(step);
+    if (ends_process) down_[node] = event;
+    for_each_record([&] {
+        const std::vector<Replica>& replicas = progress().replicas;
+        if (!replicas.empty() && std::ranges::all_of(replicas, [&](const Replica& replica) {
+                return replica.node == node;
+            }))
+            note(aspect::erased | aspect::reordered, 2, Message::fact_only_holder_interrupted,
+                 {{"event", event}});
+    });
+    interrupt_sends(event, ends_process);
+    interrupt_reading(node, event);
+    if (!ends_process) return;
+    if (const std::string* group = group_of(node))
+        for (Progress& one : progress_)
+            if (const auto reading = one.readings.find(*group); reading != one.readings.end())
+                reading->second.holders.erase(node);
+}
+
+void Slicer::on(const trace::NodeCrashed& fact) {
+    lost_unsynced_.erase(event_->node);
+    if (fact.power) return interrupt(Message::step_power_lost, Message::past_power_lost, true);
+    interrupt(Message::step_crashed, Message::past_crashed, true);
+}
+
+void Slicer::on(const trace::NodeStopped&) {
+    // Every real client is stopped when its recording ends.
+    if (words_.is_real(event_->node)) return;
+    if (halting_.erase(event_->node) > 0)
+        return interrupt(Message::step_halted, Message::past_halted, true);
+    interrupt(Message::step_exited, Message::past_exited, true);
+}
+
+void Slicer::on(const trace::NodePaused&) {
+    interrupt(Message::step_paused, Message::past_paused, false);
+}
+
+void Slicer::on(const trace::NodeResumed&) { tell_node(Message::step_resumed); }
+
+void Slicer::on(const trace::NodeStarted&) {
+    if (down_.erase(event_->node) > 0)
+        tell_node(Message::step_restarted);
+    else if (event_->time > core::Instant{} && !words_.is_real(event_->node))
+        tell_node(Message::step_started);
+}
+
+void Slicer::on(const trace::ApplicationStopped& fact) {
+    if (!follows(event_->node) && !members_.contains(event_->node)) return;
+    const Arguments arguments{{"meaning", words_.error(core::to_string(fact.error))}};
+    const bool has_error = fact.error != core::ErrorCode::none;
+    tell(has_error ? Message::step_stopped : Message::step_stopped_over_record);
+    note(aspect::all & ~aspect::erased, 3,
+         has_error ? Message::fact_stopped : Message::fact_stopped_over_record, arguments);
+}
+
+bool Slicer::is_our_log(trace::Name file) const {
+    return std::ranges::any_of(slice_.partitions, [&](trace::Partition partition) {
+        return segment_base(words_.names.text(file), words_.names.text(partition.topic),
+                            partition.index)
+            .has_value();
+    });
+}
+
+void Slicer::on(const trace::DiskLost& fact) {
+    const std::string_view file = words_.names.text(fact.file);
+    if (file.empty() || file.ends_with('/')) {
+        wiped_.insert(event_->node);
+        tell_node(Message::step_wiped);
+        // With several log directories, the restart shows which logs were on the wiped one.
+        for_each_record([&] {
+            std::vector<Replica>& replicas = progress().replicas;
+            const auto is_here = [&](const Replica& one) { return one.node == event_->node; };
+            if (!file.empty() || std::erase_if(replicas, is_here) == 0) return;
+            note(aspect::erased, replicas.empty() ? 3 : 2,
+                 replicas.empty() ? Message::fact_last_replica_wiped : Message::fact_wiped);
+        });
+    } else if (fact.bytes > 0 && is_our_log(fact.file)) {
+        wiped_.erase(event_->node);
+        lost_unsynced_.insert(event_->node);
+        if (tells_log_) tell(Message::step_unsynced_lost);
+    }
+}
+
+void Slicer::on(const trace::DiskDamaged& fact) {
+    if (!is_our_log(fact.file)) return;
+    const std::string damage = words_.say(
+        find_message("damage", trace::name_of(fact.how)).value_or(Message::damage_flipped));
+    tell(Message::step_disk_damaged, {{"damage", damage}});
+    note(aspect::erased | aspect::skipped | aspect::delayed, 3, Message::fact_disk_damaged,
+         {{"damage", damage}});
+}
+
+void Slicer::on(const trace::DiskFailed& fact) {
+    if (!follows(event_->node)) return;
+    const bool is_full = fact.refusal == trace::DiskRefusal::full;
+    tell(is_full ? Message::step_disk_full : Message::step_disk_error);
+    note(aspect::unwritten | aspect::delayed, is_full ? 3 : 2,
+         is_full ? Message::fact_disk_full : Message::fact_disk_error);
+}
+
+void Slicer::on(const trace::LogDirFailed& fact) {
+    if (fact.halts)
+        halting_.insert(event_->node);
+    else if (follows(event_->node))
+        tell(Message::step_log_dir_failed);
+}
+
+void Slicer::on(const trace::ClientThrottled& fact) {
+    if (follows(fact.client) && (aspects_ & (aspect::unwritten | aspect::delayed)) != 0)
+        tell(Message::step_throttled);
+}
+
+void Slicer::on(const trace::RequestRejected& fact) {
+    if (!follows(fact.client)) return;
+    tell(Message::step_request_rejected);
+    note(aspect::unwritten | aspect::delayed, 2, Message::fact_request_rejected);
+}
+
+}  // namespace brokerscope::sim::narrative

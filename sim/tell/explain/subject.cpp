@@ -1,0 +1,412 @@
+#include "sim/tell/explain/subject.h"
+
+#include "core/base/printable.h"
+#include "sim/judge/trace/event_text.h"
+#include "sim/scenario/check_table.h"
+#include "sim/scenario/metric_names.h"
+#include "sim/tell/explain/contains.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+
+using Kind = cause::Harm::Kind;
+using Stalled = cause::Stall::Subject;
+
+constexpr std::string_view producer_counts[] = {"sent", "acked", "failed", "unknown", "alarms"};
+constexpr std::string_view other_counts[] = {"polled", "processed", "retries", "elections",
+                                             "rebalances"};
+
+/// What must have happened to a record for a check to count it.
+unsigned aspects_of(std::string_view check) {
+    using namespace aspect;
+    constexpr std::pair<Check, unsigned> table[] = {
+        {Check::lost_acked, erased},
+        {Check::lost_delivery, skipped},
+        {Check::lost_effect, skipped},
+        {Check::lost_silent, erased | skipped},
+        {Check::lost_unheard, unwritten | erased},
+        {Check::dup_log, rewritten},
+        {Check::dup_delivery, reread | rewritten},
+        {Check::dup_effect, reread | rewritten},
+        {Check::order_log, reordered},
+        {Check::order_key, reordered},
+        {Check::order_global, reordered},
+        {Check::inconsistent_offset, erased},
+        {Check::failed_but_visible, unwritten},
+        {Check::unseen, delayed},
+        {Check::divergent, erased},
+        {Check::nonmonotonic_poll, reread},
+        {Check::poll_skip, skipped},
+        {Check::commit_regress, reread},
+        {Check::commit_ahead, skipped},
+        {Check::ghost_effect, unpaired | unwritten | erased}};
+    for (const auto& [known, aspects] : table)
+        if (check == known) return aspects;
+    return all;
+}
+
+/// The scenario was written to show this harm.
+bool is_expected(const Findings& findings, const cause::Harm& harm) {
+    const CheckRow* row = harm.kind == Kind::check ? findings.row_of(harm) : nullptr;
+    return row != nullptr && row->expected && !row->expected->holds(0, 0);
+}
+
+/// A harm for something that can be asked about although nothing is wrong with it.
+std::optional<cause::Harm> harm_on_request(const Findings& findings, std::string_view name) {
+    if (name == "stall" && !findings.outcome.stalls.empty())
+        return cause::harm_of(findings.outcome.stalls.front());
+    for (const CheckRow& row : findings.what.report.checks) {
+        if (row.name != name) continue;
+        if (row.found > 0 && !row.witnesses.empty())
+            return cause::Harm{.name = row.name,
+                               .scope = row.scope.value_or(""),
+                               .amount = row.found,
+                               .example = row.witnesses.front()};
+        if (row.status == Status::not_judged)
+            return cause::Harm{.kind = Kind::not_judged, .name = row.name, .amount = 1};
+    }
+    if (name == "failed" || (!contains(producer_counts, name) && !contains(other_counts, name) &&
+                             scenario::find_metric_fault(name)))
+        return std::nullopt;
+    return cause::Harm{.kind = Kind::figure, .name = std::string(name)};
+}
+
+class Locator {
+public:
+    explicit Locator(const Findings& findings)
+        : findings_(findings), reader_(findings.what.reader), words_(findings.words) {}
+
+    Subject locate(const cause::Harm& harm, const std::optional<CheckRow::Seen>& example) && {
+        switch (harm.kind) {
+            case Kind::check: violation(harm, example ? example : harm.example); break;
+            case Kind::invariant: invariant(harm); break;
+            case Kind::not_judged: unreadable(); break;
+            case Kind::figure: figure(harm); break;
+            case Kind::stopped: stop(harm.who); break;
+            case Kind::failed_sends: failure(findings_.failure_of(harm.who)); break;
+            case Kind::stall: stall(harm.stall ? &*harm.stall : nullptr); break;
+            case Kind::not_reached: break;
+        }
+        return std::move(subject_);
+    }
+
+private:
+    Focus& focus(unsigned aspects) {
+        subject_.has_story = true;
+        subject_.focus.aspects = aspects;
+        return subject_.focus;
+    }
+    std::optional<Place> place_of(trace::EventId event) {
+        const auto place = reader_.resolve(event, {});
+        return place ? std::optional(static_cast<Place>(*place)) : std::nullopt;
+    }
+    void add_partition(std::string_view name) {
+        if (const auto partition = find_partition(name, words_.names))
+            subject_.focus.partitions.insert(*partition);
+    }
+    void add_record_at(trace::Partition partition, core::Offset offset, Place until) {
+        subject_.focus.partitions.insert(partition);
+        if (const auto record = record_written_at(reader_, partition, offset, until))
+            subject_.focus.records.push_back(*record);
+    }
+    void name_consumer(const std::string& name) {
+        if (name.empty()) return;
+        subject_.focus.consumers = Focus::Consumers::named;
+        subject_.focus.consumer = name;
+    }
+    std::string scope_of(trace::Name client) const {
+        const std::string group = words_.group_of(client);
+        return group.empty() ? words_.name(client) : group;
+    }
+
+    void violation(const cause::Harm& harm, const std::optional<CheckRow::Seen>& example);
+    void witness(const cause::Harm& harm, Place place);
+    void borrow_consumer();
+    void find_wait();
+    void invariant(const cause::Harm& harm);
+    void unreadable();
+    void figure(const cause::Harm& harm);
+    void metric(const cause::Harm& harm);
+    void stop(const std::string& client);
+    void failure(const FailureGroup* group);
+    void stall(const cause::Stall* stall);
+
+    const Findings& findings_;
+    TraceReader& reader_;
+    const Words& words_;
+    Subject subject_;
+};
+
+void Locator::violation(const cause::Harm& harm, const std::optional<CheckRow::Seen>& example) {
+    if (!example) return;
+    subject_.example = *example;
+    Focus& about = focus(aspects_of(harm.name));
+    for (const std::string& label : example->records)
+        if (const auto record = parse_record(label, words_.names)) about.records.push_back(*record);
+    if (about.records.empty()) add_partition(example->partition);
+    name_consumer(example->consumer);
+    if (const auto place =
+            example->event ? place_of(trace::EventId{*example->event}) : std::nullopt)
+        witness(harm, *place);
+    if (harm.name == Check::lost_silent) borrow_consumer();
+    find_wait();
+}
+
+/// Adds what only the event that shows a violation can say.
+void Locator::witness(const cause::Harm& harm, Place place) {
+    Focus& about = subject_.focus;
+    const trace::Event event = reader_.at(place);
+    const std::vector<std::int64_t>& offsets = subject_.example.offsets;
+    const auto* poll = std::get_if<trace::RecordPolled>(&event.payload);
+    const auto* commit = std::get_if<trace::OffsetsCommitted>(&event.payload);
+    if (const auto* row = std::get_if<trace::RowWritten>(&event.payload);
+        row && about.records.empty())
+        about.records.push_back({row->client, row->record});
+    if (about.records.empty())
+        add_partition(field(event, "partition", words_.names).value_or(harm.scope));
+    if (poll != nullptr && about.consumer.empty()) name_consumer(scope_of(event.node));
+    if (poll != nullptr && harm.name == Check::phantom && !offsets.empty())
+        about.found_at = {poll->partition, core::Offset{offsets.front()}, poll->epoch};
+    if (poll != nullptr && harm.name == Check::poll_skip && !offsets.empty()) {
+        about.records.clear();
+        add_record_at(poll->partition, core::Offset{offsets.front()}, place);
+    }
+    if (commit != nullptr && harm.name == Check::commit_ahead && !offsets.empty())
+        add_record_at(commit->partition, core::Offset{offsets.front()}, place);
+    if (commit != nullptr) name_consumer(words_.name(commit->group));
+    if (poll == nullptr && commit == nullptr &&
+        !std::holds_alternative<trace::RecordEffect>(event.payload) &&
+        !std::holds_alternative<trace::RecordProcessed>(event.payload)) {
+        if (about.records.empty()) about.from = 0;
+        return;
+    }
+    about.decisive.insert(event.id);
+    if (harm.name != Check::inconsistent_offset) about.until = place;
+    if (about.records.empty()) about.from = place;
+}
+
+/// A silent loss is a loss that another check counts, too. That check knows the consumer.
+void Locator::borrow_consumer() {
+    subject_.focus.consumers = Focus::Consumers::unfinished;
+    for (const CheckRow& row : findings_.what.report.checks) {
+        if (row.name != Check::lost_delivery && row.name != Check::lost_effect) continue;
+        for (const CheckRow::Seen& seen : row.witnesses) {
+            if (seen.records != subject_.example.records) continue;
+            subject_.focus.aspects = aspect::skipped;
+            return name_consumer(seen.consumer);
+        }
+    }
+}
+
+/// The time for which the first record waited: for a consumer, or else for its acknowledgment.
+void Locator::find_wait() {
+    const Focus& about = subject_.focus;
+    using namespace aspect;
+    if (about.records.empty() || (about.aspects & (delayed | unwritten | rewritten)) == 0) return;
+    const Trail trail = follow_records(reader_, {about.records.front()});
+    const Fate& fate = trail.fates.front();
+    if (trail.touches.empty()) return;
+    cause::Stall wait{.subject = Stalled::producer, .name = words_.name(fate.id.client)};
+    if (fate.partition.topic != trace::Name{}) wait.partition = words_.partition(fate.partition);
+    wait.from = wait.to = reader_.at(fate.first).time;
+    for (const Touch& touch : trail.touches)
+        if (const trace::Event& event = reader_.at(touch.place); event.node == fate.id.client)
+            wait.to = event.time;
+    if (about.aspects == delayed && !about.consumer.empty()) {
+        const bool is_group = words_.consumer(about.consumer) != about.consumer;
+        wait.subject = is_group ? Stalled::group : Stalled::consumer;
+        wait.name = about.consumer;
+        wait.from = wait.to;
+        wait.to = findings_.survey.end;
+    } else if (wait.length() < core::seconds(1) || (fate.acknowledged && fate.writes.size() < 2)) {
+        return;
+    }
+    subject_.waiting = wait;
+}
+
+void Locator::invariant(const cause::Harm& harm) {
+    const std::vector<InvariantRow>& rows = findings_.what.report.invariants;
+    const auto row = std::ranges::find(rows, harm.name, &InvariantRow::name);
+    if (row == rows.end() || !row->first) return;
+    const trace::EventId shown = row->first->event;
+    const std::optional<Place> place = place_of(shown);
+    if (!place) return;
+    Focus& about = focus(aspect::erased);
+    const trace::Event event = reader_.at(*place);
+    add_partition(field(event, "partition", words_.names).value_or(""));
+    name_consumer(field(event, "group", words_.names).value_or(""));
+    about.from = 0;
+    about.until = *place;
+    about.decisive.insert(shown);
+}
+
+void Locator::unreadable() {
+    if (findings_.survey.unreadable.empty()) return;
+    focus(aspect::erased | aspect::delayed).partitions = {findings_.survey.unreadable.front()};
+    subject_.focus.from = 0;
+}
+
+/// A count or metric has no story of its own. Tells that of the harm that moves it most.
+void Locator::figure(const cause::Harm& harm) {
+    const Survey& survey = findings_.survey;
+    if (is_unread(harm) || harm.name == "polled" || harm.name == "processed") {
+        for (const UnreadRecords& unread : survey.unread) {
+            if (!harm.topic.empty() && words_.name(unread.partition.topic) != harm.topic) continue;
+            focus(aspect::skipped).consumers = Focus::Consumers::all;
+            return add_record_at(unread.partition, unread.first, no_place);
+        }
+        for (const cause::Harm& other : findings_.harms)
+            if (other.kind == Kind::check && !other.who.empty())
+                return violation(other, other.example);
+        return failure(findings_.failure_of(""));
+    }
+    if (contains(producer_counts, harm.name)) return failure(findings_.failure_of(harm.scope));
+    if (harm.name == "retries" && survey.first_retried) {
+        focus(aspect::reordered | aspect::rewritten | aspect::delayed).records = {
+            *survey.first_retried};
+    } else if (!scenario::find_metric_fault(harm.name)) {
+        metric(harm);
+    }
+}
+
+void Locator::metric(const cause::Harm& harm) {
+    const bool of_consumers =
+        harm.name.starts_with("consume.") || harm.name.starts_with("stopped.");
+    const bool of_producers = harm.name.starts_with("produce.") || harm.name.starts_with("append.");
+    const auto partition = scenario::metric_partition(harm.name);
+    // A stall explains a time only if it accounts for much of it.
+    const bool is_time = scenario::metric_unit(harm.name) == scenario::MetricUnit::time;
+    const core::Duration least =
+        is_time ? core::Duration{cause::value_of(harm, findings_.outcome) / 2} : core::seconds(1);
+    for (const cause::Stall& one : findings_.outcome.stalls) {
+        const bool is_consumer = one.subject == Stalled::group || one.subject == Stalled::consumer;
+        const bool fits = of_consumers ? is_consumer : !is_consumer && (of_producers || partition);
+        if (fits && one.length() >= least &&
+            (!partition || one.partition == core::to_string(*partition)))
+            return stall(&one);
+    }
+}
+
+void Locator::stop(const std::string& client) {
+    const trace::Name* node = words_.names.find(client);
+    const Survey& survey = findings_.survey;
+    if (node == nullptr || !survey.stops.contains(*node)) return;
+    const Place place = survey.stops.at(*node);
+    const FailureGroup* failed = findings_.failure_of(client);
+    for (const FailureGroup& earlier : survey.failures)
+        if (earlier.example.client == *node && earlier.first < failed->first) failed = &earlier;
+    if (failed != nullptr) {
+        failure(failed);
+    } else {
+        focus(aspect::delayed);
+        name_consumer(scope_of(*node));
+        subject_.focus.from = 0;
+        if (const auto last = survey.last_failed.find(*node); last != survey.last_failed.end())
+            add_record_at(last->second.partition, last->second.offset, place);
+    }
+    subject_.focus.nodes.insert(*node);
+    subject_.focus.until = place;
+}
+
+void Locator::failure(const FailureGroup* group) {
+    if (group == nullptr) return;
+    subject_.failure = group;
+    focus(aspect::unwritten).records = {group->example};
+    find_wait();
+}
+
+void Locator::stall(const cause::Stall* stall) {
+    if (stall == nullptr) return;
+    Focus& about = focus(aspect::delayed);
+    subject_.waiting = *stall;
+    add_partition(stall->partition);
+    if (stall->subject == Stalled::group || stall->subject == Stalled::consumer)
+        name_consumer(stall->name);
+    const trace::Name* node = words_.names.find(stall->name);
+    if (stall->subject == Stalled::producer && node != nullptr) about.nodes.insert(*node);
+    about.from = static_cast<Place>(reader_.lower_bound(stall->from));
+    about.until =
+        place_of(stall->last).value_or(static_cast<Place>(reader_.lower_bound(stall->to)));
+}
+
+}  // namespace
+
+Findings::Findings(const Explainable& explainable, std::string_view language)
+    : what(explainable),
+      words{
+          what.reader.names(),
+          // Edits are faults only in the scenario that is rerun.
+          what.reruns != nullptr && what.reruns->edits > 0 ? what.reruns->scenario : what.scenario,
+          language},
+      survey(survey_trace(what.reader, words)),
+      outcome{what.report, cause::find_stalls(what.reader, words.scenario)},
+      harms(cause::harms_of(outcome)) {
+    if (survey.unread.empty()) return;
+    cause::Harm unread{.kind = Kind::figure,
+                       .name = "polled",
+                       .topic = words.name(survey.unread.front().partition.topic)};
+    for (const UnreadRecords& records : survey.unread)
+        if (words.name(records.partition.topic) == unread.topic) unread.amount += records.count;
+    unread.expected = {.relation = scenario::Comparison::Relation::at_least,
+                       .value = what.report.counts.polled + unread.amount};
+    harms.insert(std::ranges::find(harms, Kind::stall, &cause::Harm::kind), std::move(unread));
+}
+
+const FailureGroup* Findings::failure_of(std::string_view client) const {
+    for (const FailureGroup& group : survey.failures)
+        if (client.empty() || words.names.text(group.example.client) == client) return &group;
+    return nullptr;
+}
+
+const CheckRow* Findings::row_of(const cause::Harm& harm) const {
+    const CheckRow* found = nullptr;
+    for (const CheckRow& row : what.report.checks)
+        if (row.name == harm.name && (found == nullptr || row.scope.value_or("") == harm.scope))
+            found = &row;
+    return found;
+}
+
+bool is_unread(const cause::Harm& harm) { return harm.kind == Kind::figure && !harm.topic.empty(); }
+
+std::string question_for(const cause::Harm& harm) {
+    if (is_unread(harm)) return "unread";
+    return harm.kind == Kind::stopped ? "stopped" : harm.name;
+}
+
+std::expected<std::optional<cause::Harm>, std::string> choose_harm(const Findings& findings,
+                                                                   std::string_view check) {
+    const std::vector<cause::Harm>& harms = findings.harms;
+    const auto first = [&](const std::function<bool(const cause::Harm&)>& fits) {
+        const auto found = std::ranges::find_if(harms, fits);
+        return found == harms.end() ? std::nullopt : std::optional(*found);
+    };
+    if (check.empty()) {
+        if (auto harm = first([&](const cause::Harm& one) { return one.fails_run; })) return harm;
+        if (auto harm = first([&](const cause::Harm& one) { return is_expected(findings, one); }))
+            return harm;
+        return first([](const cause::Harm&) { return true; });
+    }
+    if (auto harm = first([&](const cause::Harm& one) { return question_for(one) == check; }))
+        return harm;
+    if (check == "unknown" || check == "alarms")
+        if (auto harm =
+                first([](const cause::Harm& one) { return one.kind == Kind::failed_sends; }))
+            return harm;
+    if (auto harm = harm_on_request(findings, check)) return harm;
+    constexpr std::string_view others[] = {"failed", "stopped", "unread", "stall", "vacuous"};
+    if (contains(check_names, check) || contains(invariant_names, check) || contains(others, check))
+        return std::nullopt;
+    return std::unexpected("there is no check \"" + core::printable(check) +
+                           "\". --check takes a check, an invariant, a count, a metric, or one of "
+                           "failed, stopped, unread, stall and vacuous");
+}
+
+Subject subject_of(const Findings& findings, const cause::Harm& harm,
+                   const std::optional<CheckRow::Seen>& example) {
+    return Locator(findings).locate(harm, example);
+}
+
+}  // namespace brokerscope::sim::narrative

@@ -1,0 +1,87 @@
+#include "sim/tell/explain/waits.h"
+
+#include "sim/tell/explain/contains.h"
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+
+Message message_for(const cause::Wait& wait) {
+    using For = cause::Wait::For;
+    switch (wait.reason) {
+        case For::member_to_rejoin: return Message::wait_member_to_rejoin;
+        case For::session_timeout: return Message::wait_session_timeout;
+        case For::rebalance: return Message::wait_rebalance;
+        case For::no_member: return Message::wait_no_member;
+        case For::coordinator:
+            return wait.whom.empty() ? Message::wait_no_coordinator : Message::wait_coordinator;
+        case For::processing: return wait.offset ? Message::wait_processing : Message::wait_busy;
+        case For::failing_record: return Message::wait_failing_record;
+        case For::no_leader: return Message::wait_no_leader;
+        case For::leader: return Message::wait_leader;
+        case For::follower: return Message::wait_follower;
+        case For::min_isr: return Message::wait_min_isr;
+        case For::controller: return Message::wait_controller;
+        case For::fencing: return Message::wait_fencing;
+        case For::registration: return Message::wait_registration;
+        case For::down: return Message::wait_down;
+        case For::stopped: return Message::wait_stopped;
+        case For::paused: return Message::wait_paused;
+        case For::network: return Message::wait_network;
+        case For::slow_node: return Message::wait_slow_node;
+        case For::throttled: return Message::wait_throttled;
+        case For::response: return Message::wait_response;
+        case For::retries: return Message::wait_retries;
+    }
+    return Message::wait_down;
+}
+
+struct WaitTeller {
+    TraceReader& reader;
+    const Words& words;
+    std::vector<Fact> facts;
+
+    /// `is_main`: `waits` explain the longest wait, or the longest reason for it.
+    void add(const std::vector<cause::Wait>& waits, core::Duration whole, bool is_main, int depth) {
+        constexpr std::size_t waits_max = 3;
+        constexpr int depth_max = 3;
+        for (std::size_t i = 0; i < waits.size() && i < waits_max && depth <= depth_max; ++i) {
+            const cause::Wait& wait = waits[i];
+            if (i > 0 && wait.length().ns < whole.ns / 10) break;
+            tell(wait, is_main && i == 0 ? 3 : 2);
+            add(wait.because, wait.length(), is_main && i == 0, depth + 1);
+        }
+    }
+
+    void tell(const cause::Wait& wait, std::int32_t weight) {
+        std::vector<std::string> details;
+        if (!wait.value.empty())
+            details.push_back(wait.setting.empty() ? wait.value : wait.setting + '=' + wait.value);
+        else if (!wait.setting.empty())
+            details.push_back(wait.setting);
+        if (wait.fault) details.push_back(words.fault(*wait.fault));
+        const Statement statement =
+            words.state(message_for(wait),
+                        {{"who", wait.who},
+                         {"whom", wait.whom},
+                         {"request", wait.request},
+                         {"partition", wait.partition},
+                         {"offset", wait.offset.value_or(-1)},
+                         {"length", duration_text(wait.length())},
+                         {"details", words.aside(words.join(details, Message::word_comma))}});
+        if (contains(facts, statement.text, [](const Fact& fact) { return fact.statement.text; }))
+            return;
+        facts.push_back(
+            {static_cast<Place>(reader.lower_bound(wait.from)), weight, statement, wait.events});
+    }
+};
+
+}  // namespace
+
+std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, const Words& words) {
+    WaitTeller teller{reader, words, {}};
+    teller.add(cause::find_waits(reader, words.scenario, stall), stall.length(), true, 0);
+    return std::move(teller.facts);
+}
+
+}  // namespace brokerscope::sim::narrative
