@@ -166,6 +166,12 @@ void keyed_partitioner(Draft& d) {
             d.set(producer, "partitioner.class", "null");
     }
 }
+void java_partitioner(Draft& d) {
+    for (const auto& producer : d.producers)
+        if (producer.client->profile.starts_with("librdkafka") &&
+            (d.producers.size() > 1 || producer.get("partitioner") == "random"))
+            d.set(producer, "partitioner", "murmur2_random");
+}
 void one_partition(Draft& d) {
     for (const scenario::Topic* topic : d.topics)
         if (!topic->later && topic->replicas.empty() && topic->grown == 0)
@@ -483,6 +489,7 @@ constexpr ChangeRow table_rows[] = {
     {"segment-size", segment_size, {.loss = 8, .unheard = 7, .failure = 9, .slow_write = 9}},
     {"producer-expiration", producer_expiration, {.duplicate = 9, .log_order = 6}},
     {"keyed-partitioner", keyed_partitioner, {.key_order = 9}},
+    {"java-partitioner", java_partitioner, {.key_order = 8}},
     {"one-partition", one_partition, {.key_order = 3}},
     {"no-linger", no_linger, {.unheard = 2, .slow_write = 5}},
     {"batching", batching, {.slow_write = 5}},
