@@ -6,13 +6,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace brokerscope::sim {
 
 namespace {
 
-/// Counts what a rerun costs, in about microseconds of CPU time, and finds its stalls.
+/// Counts what a rerun costs, in about microseconds of CPU time, and finds its stalls and errors.
 class RerunListener final : public trace::EventSink {
 public:
     explicit RerunListener(const scenario::Scenario& scenario) : stalls(scenario) {}
@@ -32,11 +33,16 @@ public:
         } else if (std::holds_alternative<trace::RowWritten>(event.payload) ||
                    std::holds_alternative<trace::DiskSynced>(event.payload)) {
             nanoseconds_ += per_durable_write;
+        } else if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload)) {
+            failures[{event.node, failed->error}] += failed->count;
+        } else if (const auto* refused = std::get_if<trace::RecordRefused>(&event.payload)) {
+            failures[{event.node, refused->error}] += refused->count;
         }
     }
     std::uint64_t work() const { return static_cast<std::uint64_t>(nanoseconds_ / 1000); }
 
     cause::StallFinder stalls;
+    std::map<std::pair<trace::Name, core::ErrorCode>, std::int64_t> failures;
 
 private:
     // Fitted to the CPU time of random scenarios. `per_run` includes preparing the scenario.
@@ -70,6 +76,9 @@ cause::Rerun rerun(scenario::Scenario scenario, std::uint64_t work_max,
     if (!run.boot_error().empty()) return {.end = End::no_boot, .work = listener.work()};
     cause::Rerun made{.outcome = {run.report(), listener.stalls.stalls()}, .work = listener.work()};
     made.outcome.report.events = run.events();
+    for (const auto& [key, count] : listener.failures)
+        made.outcome.failures[{std::string(run.world().names().text(key.first)),
+                               std::string(core::to_string(key.second))}] = count;
     return made;
 }
 

@@ -73,6 +73,16 @@ std::int64_t sum_over_clients(const Harm& harm, const Report& report, const Coun
     return sum;
 }
 
+std::int64_t failed_sends_in(const Harm& harm, const Outcome& outcome) {
+    const std::int64_t all = sum_over_clients(harm, outcome.report, [](const ClientRow& client) {
+        return client.counts.failed + client.counts.unknown;
+    });
+    if (harm.reason.empty()) return all;
+    if (outcome.failures.empty()) return std::min(all, harm.amount);
+    const auto same = outcome.failures.find({harm.who, harm.reason});
+    return std::max(same == outcome.failures.end() ? 0 : same->second, all - harm.others);
+}
+
 /// The check failed because it found fewer violations than the scenario expects.
 bool finds_too_few(const CheckRow& row, const Report& report) {
     if (row.holds || !row.expected || row.status == Status::not_judged) return false;
@@ -227,10 +237,7 @@ std::int64_t measure(const Harm& harm, const Outcome& outcome) {
             return sum_over_clients(harm, report, [](const ClientRow& client) {
                 return client.stopped_by.empty() ? 0 : 1;
             });
-        case Harm::Kind::failed_sends:
-            return sum_over_clients(harm, report, [](const ClientRow& client) {
-                return client.counts.failed + client.counts.unknown;
-            });
+        case Harm::Kind::failed_sends: return failed_sends_in(harm, outcome);
         case Harm::Kind::stall: {
             const std::int64_t length = stall_in(harm, outcome);
             return length <= harm.amount / 4 ? 0 : length;

@@ -5,6 +5,7 @@
 #include "sim/judge/verdict/report.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,6 +16,8 @@ namespace brokerscope::sim::cause {
 struct Outcome {
     Report report;
     std::vector<Stall> stalls;
+    /// Failed sends by client and error name. Only reruns need to have them.
+    std::map<std::pair<std::string, std::string>, std::int64_t> failures = {};
 };
 
 struct Harm {
@@ -41,11 +44,12 @@ struct Harm {
     /// check: the topic.
     std::string topic;
     /// check: why these violations are allowed or forbidden (`Promise::because`).
+    /// failed_sends: the error; `harms_of` sets no such limit.
     std::string reason;
 
     std::int64_t amount = 0;  ///< in the original run
-    /// check: violations within the same limits that have another reason. A rerun in which they
-    /// grow has only changed the reason of this harm.
+    /// check, failed_sends: how many within the same limits have another reason. A rerun in which
+    /// they grow has only changed the reason of this harm.
     std::int64_t others = 0;
     bool fails_run = false;                        ///< the verdict does not accept it
     std::optional<scenario::Comparison> expected;  ///< figure

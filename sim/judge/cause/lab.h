@@ -37,7 +37,7 @@ struct Reruns {
 
 class Lab {
 public:
-    static constexpr std::uint64_t default_budget = 1'000'000;
+    static constexpr std::uint64_t default_budget = 850'000;
 
     /// Both outlive the lab. `original` is the outcome of the run that `reruns` repeats.
     Lab(const Reruns& reruns, const Outcome& original, std::uint64_t budget = default_budget);

@@ -225,7 +225,10 @@ private:
 }  // namespace
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm) {
-    return FaultSearch(lab, harm).search();
+    // A fault is the cause of an error even if the same sends would have failed with another one.
+    Harm exact = harm;
+    if (harm.kind == Harm::Kind::failed_sends) exact.others = INT64_MAX;
+    return FaultSearch(lab, exact).search();
 }
 
 scenario::Scenario without_faults(scenario::Scenario scenario,

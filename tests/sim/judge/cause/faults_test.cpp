@@ -85,6 +85,23 @@ faults:
     EXPECT_EQ(needed.without_any, 2);
 }
 
+TEST(NeededFaults, TellsSendsThatFailWithDifferentErrorsApart) {
+    Experiment run(R"(
+cluster: {brokers: 1, topics: {orders: {config: {max.message.bytes: 100B}}}}
+clients:
+  shop:
+    producer: {request.timeout.ms: 500, delivery.timeout.ms: 1000}
+    send: {topic: orders, count: 2, every: 3s, size: 1KiB}
+faults: [{at: 2s, do: {isolate: shop}, for: 5s}]
+expect: {}
+)");
+    EXPECT_THAT(run.needed("failed").sufficient, IsEmpty());
+    Harm timeouts = run.harm("failed");
+    timeouts.reason = "REQUEST_TIMED_OUT";
+    timeouts.amount = timeouts.others = 1;
+    EXPECT_THAT(find_needed_faults(run.lab, timeouts).sufficient, ElementsAre(0));
+}
+
 TEST(NeededFaults, FindsOneFaultAmongManyWithFewReruns) {
     std::string faults;
     for (int i = 0; i < 32; ++i)
