@@ -1,8 +1,8 @@
-// What `explain` tells: the whole story of a lost answer, and the key facts of others.
+// What `explain` says: one explanation in full, and the key facts of many others.
 
 #include "tests/support/shell.h"
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include <cstdlib>
 #include <fstream>
@@ -13,16 +13,32 @@
 namespace brokerscope::test {
 namespace {
 
-/// The words alone: without event ids, times and line ends, which a change elsewhere may move.
+using testing::HasSubstr;
+using testing::Not;
+
+/// The text on one line, without event numbers and times, which a change elsewhere may move.
 std::string words_of(const std::string& text) {
-    static const std::regex ids(R"(#\d+)"), times(R"(\d+\.\d{3} m?s)"), stamps(R"(:\d\d,\d{3}\])"),
-        waits(R"(\d+ms)"), gaps(R"(\s+)");
-    std::string words = std::regex_replace(text, ids, "#");
-    words = std::regex_replace(words, times, "at");
+    static const std::regex ids(R"( ?\[#[#\d\s]*\])"), times(R"(\d+\.\d+ [um]?s\b)"),
+        stamps(R"(:\d\d,\d{3}\])"), waits(R"(\d+ ?ms)"), gaps(R"(\s+)");
+    std::string words = std::regex_replace(text, gaps, " ");
+    words = std::regex_replace(words, ids, "");
+    words = std::regex_replace(words, times, "T");
     words = std::regex_replace(words, stamps, "]");
-    words = std::regex_replace(words, waits, "ms");
-    words = std::regex_replace(words, gaps, " ");
-    return std::regex_replace(words, std::regex(R"(([.:]) )"), "$1\n");
+    return std::regex_replace(words, waits, "T");
+}
+
+/// From one heading to the next.
+std::string part(const std::string& text, const std::string& from, const std::string& to) {
+    const std::size_t start = text.find(from);
+    return start == std::string::npos ? "" : text.substr(start, text.find(to, start) - start);
+}
+std::string story_of(const std::string& text) { return part(text, " What happened ", " Why "); }
+std::string why_of(const std::string& text) { return part(text, " Why ", " What would have "); }
+
+void expect_facts(const std::string& text, std::initializer_list<const char*> facts,
+                  std::initializer_list<const char*> absent = {}) {
+    for (const char* fact : facts) EXPECT_THAT(text, HasSubstr(fact));
+    for (const char* fact : absent) EXPECT_THAT(text, Not(HasSubstr(fact)));
 }
 
 class Explain : public ::testing::Test {
@@ -30,17 +46,18 @@ protected:
     std::string explain(const std::string& arguments) {
         const Output output = run_brokerscope("explain " + arguments, folder_.path());
         EXPECT_EQ(output.exit, 0) << output.text;
+        EXPECT_FALSE(std::regex_search(output.text, std::regex(R"(\{[a-z_]+\})"))) << output.text;
         return words_of(output.text);
+    }
+    std::string sample(const std::string& arguments) {
+        return explain(BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/explain/" + arguments);
     }
     TemporaryFolder folder_;
 };
 
-void expect_facts(const std::string& text, std::initializer_list<const char*> facts) {
-    for (const char* fact : facts) EXPECT_NE(text.find(fact), std::string::npos) << fact << text;
-}
-
-TEST_F(Explain, a_lost_answer_is_told_as_written) {
-    const std::string text = explain("dup-lost-response");
+TEST_F(Explain, a_lost_response_in_full) {
+    const std::string text =
+        std::regex_replace(explain("dup-lost-response"), std::regex(R"(\. )"), ".\n");
     const std::string path =
         std::string(BROKERSCOPE_SOURCE_DIR) + "/tests/cli/explain-dup-lost-response.txt";
     if (std::getenv("BROKERSCOPE_REWRITE") != nullptr) std::ofstream(path) << text;
@@ -49,77 +66,177 @@ TEST_F(Explain, a_lost_answer_is_told_as_written) {
     EXPECT_EQ(text, golden);
 }
 
-TEST_F(Explain, a_loss_names_who_had_the_record_and_who_did_not) {
+TEST_F(Explain, json_has_the_summary_and_the_experiments) {
+    expect_facts(explain("dup-lost-response --json"),
+                 {R"("headline": "shop/3 was sent once)", R"("summary": "shop/3 was sent once)",
+                  R"("needed_faults": [ 0 ])", R"("role": "needed")", R"("result": "prevents")",
+                  R"("costs": [)", R"("check": "dup-effect")", R"("explained": true)"});
+}
+
+TEST_F(Explain, chinese_has_every_part) {
+    expect_facts(explain("dup-lost-response --lang zh"),
+                 {"只发送了一次", "发生了什么", "为什么", "enable.idempotence=true"}, {"Why"});
+}
+
+TEST_F(Explain, a_loss_names_the_needed_faults_and_who_had_the_record) {
     expect_facts(explain("loss-acks1-crash"),
-                 {"lost-acked", "crashes broker-1", "it never had offset", "acks=all",
-                  "Truncating to offset"});
+                 {"It needed fault 2 (a crash of broker-1", "Not needed: fault 1",
+                  "when it was only on broker-1", "* T broker-2 starts leading orders/0 without",
+                  "acks=all", "Cost: produce.latency", "Truncating to offset"});
 }
 
-TEST_F(Explain, the_election_stands_on_the_chain_from_the_crash_to_the_loss) {
-    const std::string text = explain("loss-acks1-crash");
-    EXPECT_NE(text.find("* at The controller makes broker-2 leader"), std::string::npos) << text;
+TEST_F(Explain, a_skipped_record_is_followed_until_its_consumer_passes_it) {
+    expect_facts(explain("offsets-new-partition-latest"),
+                 {"billing resets its position in orders/1 to offset 40",
+                  "Found no committed offset for partition orders-1"});
 }
 
-TEST_F(Explain, a_record_that_was_skipped_is_followed_until_its_reader_goes_past_it) {
-    const std::string text = explain("offsets-new-partition-latest");
-    expect_facts(text, {"billing sets its position in orders/1 to 40",
-                        "Found no committed offset for partition orders-1",
-                        "Resetting offset for partition orders-1 to position FetchPosition{"});
-    EXPECT_EQ(text.find("Whoever came next"), std::string::npos) << "nobody came next";
-}
-
-TEST_F(Explain, an_overtaken_retry_names_the_window) {
+TEST_F(Explain, an_overtaken_retry_names_the_requests_in_flight) {
     expect_facts(explain("order-retry-inflight"),
                  {"order-log", "NOT_ENOUGH_REPLICAS", "max.in.flight.requests.per.connection",
-                  "The variant idempotence"});
+                  "enable.idempotence=true"});
 }
 
-TEST_F(Explain, a_failure_nobody_heard_of_names_the_application) {
-    expect_facts(
-        explain("loss-unhandled-failure --variant ignored"),
-        {"lost-unheard", "on.failure", "Expiring … record(s) for orders-0:", "request timeout"});
+TEST_F(Explain, an_ignored_failure_names_the_application) {
+    expect_facts(explain("loss-unhandled-failure --variant ignored"),
+                 {"lost-unheard", "on.failure: ignore", "Expiring … record(s) for orders-0:"});
 }
 
-TEST_F(Explain, after_a_power_loss_of_all_a_sync_for_each_batch_is_tried) {
-    std::ofstream(folder_.path() + "/dark.yaml") << R"(scenario: dark
-title: The room goes dark
-cluster:
-  brokers: 3
-  config: {min.insync.replicas: 2}
-  topics: {orders: {partitions: 1}}
-clients:
-  shop: {producer: {linger.ms: 0}, send: {topic: orders, count: 10, every: 20ms}}
-  billing: {consumer: {group.id: billing}, subscribe: orders, process: {}}
-faults: [{at: 500ms, do: {power-loss: {node: brokers, keep: none}}, for: 3s}]
-expect: {lost-acked: 10}
+TEST_F(Explain, an_unclean_election_has_its_reason) {
+    expect_facts(why_of(explain("repl-unclean-election")), {"unclean.leader.election.enable=true"});
+    const std::string text = sample("loss-excuses-itself.yaml");
+    expect_facts(why_of(text), {"last known leader", "only in the page cache of broker-1"});
+    expect_facts(text, {"Tried on this very run: with flush.messages=1"});
+}
+
+TEST_F(Explain, a_reused_offset_is_no_duplicate_delivery) {
+    expect_facts(explain("repl-unclean-election --check dup-delivery"),
+                 {"dup-delivery found no violation", "lost-acked"}, {"more than once"});
+}
+
+TEST_F(Explain, another_group_is_never_mentioned) {
+    const std::string text = sample("explain-other-group.yaml");
+    expect_facts(story_of(text) + why_of(text), {"No fault was needed"}, {"stats"});
+    expect_facts(text, {"auto.offset.reset=earliest for billing"});
+}
+
+TEST_F(Explain, a_fix_applies_to_all_instances) {
+    expect_facts(sample("explain-no-remedy-for-instances.yaml"),
+                 {"Tried on this very run", "auto.offset.reset=earliest"});
+}
+
+TEST_F(Explain, an_early_commit_names_the_offset_and_the_record) {
+    expect_facts(sample("explain-commit-ahead.yaml"),
+                 {"billing committed offset 1 before shop/1 (offset 0) was processed"});
+}
+
+TEST_F(Explain, a_stopped_application_is_no_error_of_the_system) {
+    expect_facts(sample("assignor-changed-in-a-rollout.yaml"),
+                 {"new stopped with INCONSISTENT_GROUP_PROTOCOL"}, {"error of the system"});
+}
+
+TEST_F(Explain, a_missed_metric_says_who_waited_for_whom) {
+    expect_facts(sample("rebalance-waits-for-the-slowest.yaml"),
+                 {"for a-busy to rejoin (max.poll.interval.ms=", "static-members"});
+}
+
+TEST_F(Explain, a_stall_can_be_asked_about) {
+    expect_facts(sample("side-second-owner-reads-again.yaml --check stall"),
+                 {"Group workers made no progress", "session.timeout.ms"});
+}
+
+TEST_F(Explain, a_crashed_controller_is_part_of_the_story) {
+    const std::string text = sample("side-broker-and-voter-die.yaml");
+    expect_facts(story_of(text), {"controller-1 crashes"});
+    expect_facts(why_of(text), {"controller-1 was unavailable"}, {"slow to copy"});
+}
+
+TEST_F(Explain, the_most_common_failure_comes_first) {
+    expect_facts(explain(BROKERSCOPE_SOURCE_DIR "/tests/cli/reports/isr-flapping.yaml"),
+                 {"after retries for NOT_ENOUGH_REPLICAS (explained above)"});
+}
+
+TEST_F(Explain, equal_bytes_are_different_records) {
+    expect_facts(sample("side-equal-records.yaml --record feeder/3"), {"offset 1 of jobs/0"},
+                 {"again", "repeats", "duplicate", "jobs/1"});
+}
+
+TEST_F(Explain, wiped_disks_are_named) {
+    const std::string text = sample("side-every-copy-gone.yaml");
+    expect_facts(why_of(text), {"The disk of broker-3 was wiped", "last replica"});
+}
+
+TEST_F(Explain, a_full_disk_is_named_and_logged) {
+    const std::string text = sample("side-no-room-anywhere.yaml");
+    expect_facts(why_of(text), {"The disk of broker-1 was full"});
+    expect_facts(text, {"No space left on device"});
+}
+
+TEST_F(Explain, records_deleted_unread_are_a_harm) {
+    expect_facts(sample("side-old-clock.yaml"),
+                 {"deleted before any consumer polled", "It needed fault 0 (a clock error",
+                  "LogAppendTime"});
+    expect_facts(sample("side-old-clock.yaml --record sensor/1"), {"retention.ms", "timestamp"});
+}
+
+TEST_F(Explain, two_members_that_each_read_a_record_are_told_apart) {
+    expect_facts(sample("side-second-owner-reads-again.yaml"),
+                 {"After worker had processed", "worker-2 resumed at the committed offset"},
+                 {"same consumer", "twice"});
+}
+
+TEST_F(Explain, an_invariant_names_its_faults) {
+    expect_facts(sample("invariants-off-by-a-bit.yaml --check I-truehw"),
+                 {"The invariant I-truehw was violated", "a disk wipe on broker-3"});
+}
+
+TEST_F(Explain, a_check_that_was_not_evaluated_says_why) {
+    std::ofstream(folder_.path() + "/down.yaml") << R"(scenario: down
+title: The only replica stays down
+cluster: {brokers: 2, topics: {orders: {replicas: [[1]]}}}
+clients: {shop: {send: {topic: orders, count: 3}}}
+faults: [{at: 2s, do: {crash: broker-1}, for: ever}]
+expect: {lost-acked: 0}
 )";
-    expect_facts(explain("dark.yaml"),
-                 {"Tried on this very run", R"(cluster.topics.orders.config."flush.messages"=1)"});
+    expect_facts(explain("down.yaml"), {"lost-acked could not be evaluated", "broker-1 crashes",
+                                        "orders/0 cannot be read"});
 }
 
-TEST_F(Explain, who_only_joins_is_not_called_slow) {
-    std::ofstream(folder_.path() + "/joins.yaml") << R"(scenario: joins
-title: A replica is about to join, and the controller does not answer
-cluster:
-  brokers: 3
-  topics: {orders: {partitions: 1, replicas: [[1, 2, 3]]}}
+TEST_F(Explain, a_record_without_a_key_is_told_and_not_its_neighbor) {
+    std::ofstream(folder_.path() + "/keyless.yaml") << R"(scenario: keyless
+title: One record of a batch has no key
+cluster: {brokers: 1, topics: {prices: {config: {cleanup.policy: compact}}}}
 clients:
   shop:
-    producer: {linger.ms: 0, retries: 0, request.timeout.ms: 5000, delivery.timeout.ms: 6000}
-    send: {topic: orders, count: 150, every: 100ms}
-faults:
-  - {at: 1s, do: {shutdown: broker-3}, for: 3s}
-  - {when: {isr.proposed: {}}, do: {cut: [broker-1, [broker-3, controller-1]]}, for: 1min}
-expect: {unknown: ">= 1"}
+    producer: {linger.ms: 500}
+    send: [{topic: prices, count: 2, key: "k{n}"}, {topic: prices, count: 1, start: 200ms}]
+expect: {}
 )";
-    const std::string text = explain("joins.yaml --check unknown");
-    expect_facts(text, {"It still waited for broker-3, caught up a moment before"});
-    EXPECT_EQ(text.find("slow to copy"), std::string::npos);
+    expect_facts(explain("keyless.yaml"), {"INVALID_RECORD", "shop/3 has no key"});
 }
 
-TEST_F(Explain, a_clean_run_needs_no_explanation) {
-    expect_facts(explain("dup-lost-response --variant idempotence"),
-                 {"Nothing is to be explained"});
+TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {
+    for (const char* question : {"", " --check failed", " --check lost-unheard"}) {
+        expect_facts(sample(std::string("refused-invoice.trace") + question),
+                     {"billing was told that billing/3 was rejected", "recording of real clients"},
+                     {"no response", "cannot tell whether", "reported a failure"});
+        expect_facts(sample(std::string("too-large.trace") + question),
+                     {"rejected shop/2 with MESSAGE_TOO_LARGE"}, {"cannot tell whether"});
+    }
+}
+
+TEST_F(Explain, a_recording_shows_a_consumer_that_vanished) {
+    expect_facts(sample("../commits-first.trace"),
+                 {"billing commits offset 3", "without a LeaveGroup request",
+                  "resumed at the committed offset 3"});
+}
+
+TEST_F(Explain, a_recording_warns_of_a_shared_client_id) {
+    expect_facts(sample("two-groups.trace"), {"give each consumer its own client.id"});
+}
+
+TEST_F(Explain, a_clean_run_says_so_and_an_unknown_name_is_an_error) {
+    expect_facts(explain("dup-lost-response --variant idempotence"), {"Nothing went wrong"});
     EXPECT_EQ(run_brokerscope("explain dup-lost-response --check nothing", folder_.path()).exit, 2);
     EXPECT_EQ(run_brokerscope("explain dup-lost-response --record shop/99", folder_.path()).exit,
               2);

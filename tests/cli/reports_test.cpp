@@ -37,37 +37,37 @@ TEST_P(ReportedFailure, is_judged_and_explained) {
 INSTANTIATE_TEST_SUITE_P(
     Public, ReportedFailure,
     testing::Values(
-        Reported{"acks0-then-close", {"Nothing is to be explained"}},
+        Reported{"acks0-then-close", {"Nothing went wrong"}},
         Reported{"auto-commit-thread-pool", {"while its workers have records"}},
-        Reported{"begin-where-it-likes", {"report itself went to offset 4 of orders/0 (seek)"}},
+        Reported{"begin-where-it-likes", {"moved to offset 14 with a seek"}},
         Reported{"close-within-no-time",
-                 {"closed its producer and gave it 0 ms", "Proceeding to force close the producer",
-                  "close.timeout\"=null, lost-unheard is 0"}},
-        Reported{"exit-without-flush", {"Call flush() or close() before the end"}},
+                 {"closed its producer and waited only 0 s", "Proceeding to force close the producer",
+                  "lost-unheard is 0 instead of 3"}},
+        Reported{"exit-without-flush", {"still in the producer's buffer, script crashed"}},
         Reported{"isr-flapping",
-                 {"waited for broker-3, still in sync", "UnderMinIsrPartitionCount",
+                 {"smaller than min.insync.replicas=2", "UnderMinIsrPartitionCount",
                   "IsrShrinksPerSec"}},
         Reported{"latest-before-first-commit",
-                 {"began where auto.offset.reset=latest says",
-                  "has lost-delivery 0: flow auto.offset.reset=earliest"}},
-        Reported{"min-auto-create", {"Nothing is to be explained"}},
-        Reported{"min-fenced-twin", {"Nothing is to be explained"}},
-        Reported{"min-isr-above-copies", {"Nothing is to be explained"}},
-        Reported{"min-isr-cap", {"answers p: NOT_ENOUGH_REPLICAS"}},
-        Reported{"min-nothing-wrong", {"Nothing is to be explained"}},
+                 {"auto.offset.reset=latest started it",
+                  "auto.offset.reset=earliest for flow"}},
+        Reported{"min-auto-create", {"Nothing went wrong"}},
+        Reported{"min-fenced-twin", {"Nothing went wrong"}},
+        Reported{"min-isr-above-copies", {"Nothing went wrong"}},
+        Reported{"min-isr-cap", {"responds to p with NOT_ENOUGH_REPLICAS"}},
+        Reported{"min-nothing-wrong", {"Nothing went wrong"}},
         Reported{"min-poll-interval",
-                 {"all that max.poll.interval.ms allows", "consumer poll timeout has expired",
-                  "came too late and was refused (UNKNOWN_MEMBER_ID)",
-                  "\"max.poll.interval.ms\"=3600000, dup-effect is 0"}},
-        Reported{"min-vacuous", {"It tried to connect to broker-1, and nobody answered"}},
+                 {"exceeded max.poll.interval.ms", "consumer poll timeout has expired",
+                  "failed with UNKNOWN_MEMBER_ID",
+                  "dup-effect is 0 instead of 2"}},
+        Reported{"min-vacuous", {"web could not reach broker-1"}},
         Reported{"no-retries-broker-dies", {"retries=0", "on.failure: ignore"}},
-        Reported{"one-group-two-topics", {"Nothing is to be explained"}},
+        Reported{"one-group-two-topics", {"Nothing went wrong"}},
         Reported{"one-long-job", {"max.poll.interval.ms"}},
-        Reported{"stop-on-error", {"which its group had committed"}},
-        Reported{"stop-over-a-record", {"stops over a record that fails"}},
-        Reported{"tombstone-missed", {"longer than delete.retention.ms", "had removed shop/2"}},
+        Reported{"stop-on-error", {"before sales/3 (offset 2) was processed"}},
+        Reported{"stop-over-a-record", {"stops, because it cannot process a record"}},
+        Reported{"tombstone-missed", {"older than delete.retention.ms", "Compaction removed shop/2"}},
         Reported{"too-large-and-unheard", {"larger than max.request.size"}},
-        Reported{"twice-around-a-rebalance", {"refused"}}),
+        Reported{"twice-around-a-rebalance", {"commit"}}),
     [](const auto& param) {
         return std::regex_replace(param.param.scenario, std::regex("-"), "_");
     });
@@ -80,14 +80,14 @@ TEST(ReportOfAHealthyRun, speaks_of_one_order_over_all_only_where_somebody_asks)
     EXPECT_THAT(report("-v"), Not(HasSubstr("order-global")));
     EXPECT_THAT(report("--set clients.p.send.number=n"), HasSubstr("order-global"));
     EXPECT_THAT(report("--set 'expect.\"order-global\"=\">= 1\"'"), HasSubstr("order-global"));
-    EXPECT_THAT(run_brokerscope("explain min-nothing-wrong.yaml --check order-global", folder).text,
-                HasSubstr("never between two"));
+    EXPECT_THAT(run_brokerscope("explain --json min-nothing-wrong.yaml --check order-global", folder).text,
+                HasSubstr("keeps order only within a partition"));
 }
 
 TEST(ExplainVacuous, says_what_the_trigger_waited_for) {
     const TemporaryFolder folder;
     const Output told = run_brokerscope("explain dup-lost-response --check vacuous", folder.path());
-    EXPECT_THAT(told.text, HasSubstr("Nothing is to be explained"));
+    EXPECT_THAT(told.text, HasSubstr("Every fault had an effect"));
 }
 
 }  // namespace

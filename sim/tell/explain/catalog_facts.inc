@@ -239,8 +239,8 @@ MESSAGE(fact_in_inbox, "{node} skipped {record}, because its ID was in the dedup
 MESSAGE(fact_commit_missing,
     "{node} did not get back offset {committed}, which its group had committed earlier",
     "{node} 没有取回所在的组先前提交的偏移量 {committed}")
-MESSAGE(fact_moved_back, "{move}, so {record} (offset {at}) was delivered again",
-    "{move}，因此 {record}（偏移量 {at}）被再次投递")
+MESSAGE(fact_moved_back, "{move}, and {record} (offset {at}) was delivered again",
+    "{move}，{record}（偏移量 {at}）被再次投递")
 MESSAGE(fact_moved_past, "{move}, past {record} (offset {at})",
     "{move}，越过了 {record}（偏移量 {at}）")
 MESSAGE(moved_to_committed, "{node} resumed at the committed offset {to}",

@@ -132,16 +132,15 @@ MESSAGE(head_clean,
     "这次运行没有出问题：没有检查或不变量被违反，没有发送失败，也没有长时间停滞")
 MESSAGE(head_clean_so_far, "Nothing had gone wrong when the run was stopped early",
     "运行被提前停止时，还没有出现问题")
-MESSAGE(life_acknowledged,
-    "{record} was acknowledged. Writes by a leader: {writes}; readable at the end: {readable}; "
-    "polled by: {pollers}",
-    "{record} 得到了确认。Leader 写入次数：{writes}；结束时可读份数：{readable}；拉取者："
-    "{pollers}")
-MESSAGE(life_unacknowledged,
-    "{record} was not acknowledged. Writes by a leader: {writes}; readable at the end: "
-    "{readable}; polled by: {pollers}",
-    "{record} 没有得到确认。Leader 写入次数：{writes}；结束时可读份数：{readable}；拉取者："
-    "{pollers}")
+MESSAGE(life_acknowledged, "{record} was acknowledged, and {end}", "{record} 得到了确认，{end}")
+MESSAGE(life_unacknowledged, "{record} was not acknowledged, and {end}",
+    "{record} 没有得到确认，{end}")
+MESSAGE(life_readable, "is in the log at the end of the run", "运行结束时在日志中")
+MESSAGE(life_duplicated, "is in the log {count} times at the end of the run",
+    "运行结束时在日志中有 {count} 份")
+MESSAGE(life_gone, "cannot be read at the end of the run", "运行结束时无法读到")
+MESSAGE(life_polled, "It was polled by {pollers}", "{pollers} 拉取过它")
+MESSAGE(life_unpolled, "No consumer polled it", "没有消费者拉取过它")
 MESSAGE(life_unsent, "{record} never reached a producer's buffer",
     "{record} 从未进入生产者的缓冲区")
 
@@ -149,6 +148,11 @@ MESSAGE(life_unsent, "{record} never reached a producer's buffer",
 MESSAGE(summary_facts, "{facts}", "{facts}")
 MESSAGE(summary_faults, "The cause is {faults}", "原因是{faults}")
 MESSAGE(summary_faults_and_facts, "The cause is {faults}: {facts}", "原因是{faults}：{facts}")
+MESSAGE(summary_with_faults, "It occurs with {faults}", "它伴随{faults}出现")
+MESSAGE(summary_with_faults_and_facts, "It occurs with {faults}: {facts}",
+    "它伴随{faults}出现：{facts}")
+MESSAGE(summary_guaranteed_by, "A configuration with {change} guarantees that it does not happen",
+    "使用 {change} 的配置能保证它不发生")
 MESSAGE(summary_no_fault, "No fault was needed: {facts}", "不需要任何故障：{facts}")
 MESSAGE(summary_fix, "A rerun with {change} prevents it", "改用 {change} 重新运行，问题不再出现")
 MESSAGE(summary_fix_but, "A rerun with {change} prevents it, but {effects}",
@@ -188,7 +192,7 @@ MESSAGE(why_not_rerun,
     "The faults were not tested: the run is too large to repeat quickly, or this version does "
     "not reproduce it",
     "没有测试各个故障：这次运行太大，无法快速重复，或者当前版本无法重现它")
-MESSAGE(why_settings, "It depends on {settings}", "它取决于 {settings}")
+MESSAGE(why_settings, "The configuration that mattered: {settings}", "起作用的配置：{settings}")
 MESSAGE(why_guaranteed,
     "This configuration guarantees that {check} is 0 ({reason}), so the violation fails the run",
     "这个配置保证 {check} 为 0（{reason}），所以这次违例使运行不通过")
@@ -209,9 +213,10 @@ MESSAGE(why_shared_by_groups,
     "client.id {client} 同时用于组 {groups}，检查会把它当作一个消费者，所以这可能是误报："
     "请给每个消费者单独的 client.id")
 MESSAGE(why_shared_by_producers,
-    "Several producers share a client.id, and the checks treat them as one. Give each producer "
-    "its own client.id",
-    "多个生产者共用一个 client.id，检查会把它们当作一个。请给每个生产者单独的 client.id")
+    "One client.id had several producer IDs. If those were different producers and not restarts, "
+    "give each its own client.id, because the checks treat them as one",
+    "一个 client.id 用过多个生产者 ID。如果它们是不同的生产者而不是重启，请给每个生产者单独的 "
+    "client.id，因为检查会把它们当作一个")
 MESSAGE(tried_prevents,
     "Tried on this very run: with {change}, {measure} is {after} instead of {before}",
     "已在同一次运行上试过：改用 {change} 后，{measure} 从 {before} 变为 {after}")
@@ -227,6 +232,10 @@ MESSAGE(tried_avoids_fault,
     "With {change}, {measure} is {after}, but that rerun proves little: {faults} no longer had "
     "an effect",
     "改用 {change} 后，{measure} 是 {after}，但这说明不了什么：{faults} 不再起作用")
+MESSAGE(tried_guaranteed_anyway,
+    "With {change}, {measure} is {after}. In that rerun {faults} no longer had an effect, but "
+    "the configuration guarantees the result",
+    "改用 {change} 后，{measure} 是 {after}。那次运行中{faults} 不再起作用，但这个配置能保证结果")
 MESSAGE(tried_avoids_work,
     "With {change}, {measure} is {after}, but only because fewer records were sent or consumed",
     "改用 {change} 后，{measure} 是 {after}，但只是因为发送或消费的消息变少了")
@@ -430,7 +439,11 @@ MESSAGE(word_from, " from {nodes}", "（{nodes} 发出）")
 MESSAGE(word_to, " to {nodes}", "（发往 {nodes}）")
 MESSAGE(word_after_retries, "{error} after retries for {retried}",
     "{error}（此前因 {retried} 重试）")
-MESSAGE(word_unset, "no {key}", "不设 {key}")
+MESSAGE(word_unset, "{key} unset", "不设 {key}")
+MESSAGE(word_all_fixes, "all of Kafka's fixes", "Kafka 的全部修复")
+MESSAGE(word_missing_fixes, "missing Kafka fixes (without)", "缺少 Kafka 的修复（without）")
+MESSAGE(word_in_send, "{error} from send()", "send() 返回 {error}")
+MESSAGE(word_maybe_written, "{error}, possibly written", "{error}，可能已写入")
 MESSAGE(word_settings_for, "{settings} for {owner}", "{owner} 的 {settings}")
 MESSAGE(word_variant, "the variant {name}", "变体 {name}")
 MESSAGE(word_base_scenario, "the base scenario", "基础场景")

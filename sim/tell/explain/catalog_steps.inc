@@ -6,6 +6,8 @@
 MESSAGE(step_made, "{node} creates {record}", "{node} 生成 {record}")
 MESSAGE(step_sent, "{node} calls send() for {record} ({partition})",
     "{node} 调用 send() 发送 {record}（{partition}）")
+MESSAGE(step_sent_real, "{node} sends {record} to {partition}",
+    "{node} 把 {record} 发往 {partition}")
 MESSAGE(step_sent_again, "{node} calls send() for {record} again ({partition})",
     "{node} 再次调用 send() 发送 {record}（{partition}）")
 MESSAGE(step_rebatched, "{node} puts {record} into a new batch", "{node} 把 {record} 放入新的批次")

@@ -37,6 +37,30 @@ std::string cost_text(const cause::Cost& cost, const Words& words) {
                       {"after", value(cost.after)}});
 }
 
+/// The faults that change which clients run.
+std::vector<std::int32_t> starts_in(const scenario::Scenario& scenario) {
+    std::vector<std::int32_t> starts;
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i)
+        if (const std::string_view word = scenario::name_of(scenario.faults[i].action);
+            word == scenario::Scale::word || word == scenario::Start::word)
+            starts.push_back(static_cast<std::int32_t>(i));
+    return starts;
+}
+
+/// Reruns in which `faults` are never removed. `reruns` outlives the result.
+cause::Reruns keeping(const cause::Reruns& reruns, const std::vector<std::int32_t>& faults) {
+    cause::Reruns kept = reruns;
+    if (faults.empty()) return kept;
+    kept.run = [&reruns, faults](scenario::Scenario scenario, std::uint64_t work_max) {
+        for (const std::int32_t fault : faults)
+            if (const auto at = static_cast<std::size_t>(fault);
+                at < scenario.faults.size() && scenario.variant == reruns.scenario.variant)
+                scenario.faults[at] = reruns.scenario.faults[at];
+        return reruns.run(scenario, work_max);
+    };
+    return kept;
+}
+
 }  // namespace
 
 Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
@@ -49,8 +73,14 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
     if (!is_testable_) return;
     const Explainable& what = findings.what;
     if (what.reruns != nullptr) {
-        cause::Lab lab(*what.reruns, findings.outcome);
+        // Without a consumer, every record is unread. Faults that start one are part of the setup.
+        const std::vector<std::int32_t> setup =
+            is_unread(harm) ? starts_in(what.reruns->scenario) : std::vector<std::int32_t>{};
+        const cause::Reruns reruns = keeping(*what.reruns, setup);
+        cause::Lab lab(reruns, findings.outcome);
         needed_ = cause::find_needed_faults(lab, harm);
+        std::erase_if(needed_.faults,
+                      [&](const cause::FaultRole& one) { return contains(setup, one.fault); });
         preventions_ = cause::find_preventions(lab, harm, needed_, what.variants);
     } else if (what.try_out) {
         preventions_ = try_changes_by_callback(findings, harm);
@@ -153,7 +183,10 @@ std::string Experiments::settings_text(const cause::Change& change, bool as_they
         if (owner.empty()) owner = words_.say(Message::word_the_cluster);
         const std::string& value = as_they_were ? setting.was : setting.value;
         if (owners.empty() || owners.back().first != owner) owners.push_back({owner, {}});
-        if (value.empty() || value == "null")
+        if (setting.key == "without")
+            owners.back().second.push_back(
+                words_.say(as_they_were ? Message::word_missing_fixes : Message::word_all_fixes));
+        else if (value.empty() || value == "null")
             owners.back().second.push_back(words_.say(Message::word_unset, {{"key", setting.key}}));
         else
             owners.back().second.push_back(
@@ -200,10 +233,21 @@ std::string Experiments::fix() const {
     std::string text;
     const std::vector<cause::Attempt>& others = preventions_.others;
     if (!preventions_.fixes.empty()) {
-        const cause::Attempt& best = preventions_.fixes.front();
+        // The summary prefers a fix without side effects, and settings to the name of a variant.
+        const cause::Attempt& best =
+            *std::ranges::min_element(preventions_.fixes, {}, [](const cause::Attempt& one) {
+                return std::pair(!one.side_effects.empty(), one.change.variant.has_value());
+            });
         words_.append(text,
                       best.side_effects.empty() ? Message::summary_fix : Message::summary_fix_but,
                       {{"change", describe(best.change)}, {"effects", side_effects(best)}});
+    } else if (const auto safe = std::ranges::find_if(
+                   others,
+                   [](const cause::Attempt& one) {
+                       return one.result == Result::avoids_fault && one.guaranteed;
+                   });
+               safe != others.end()) {
+        words_.append(text, Message::summary_guaranteed_by, {{"change", describe(safe->change)}});
     } else if (const auto partial =
                    std::ranges::find(others, Result::reduces, &cause::Attempt::result);
                partial != others.end()) {
@@ -254,7 +298,11 @@ std::vector<Sentence> Experiments::change_sentences() const {
         arguments.emplace_back("faults", fault_list(attempt.missed_faults));
         switch (attempt.result) {
             case Result::prevents: break;  // it contains a smaller fix
-            case Result::avoids_fault: add(Message::tried_avoids_fault, arguments); break;
+            case Result::avoids_fault:
+                add(attempt.guaranteed ? Message::tried_guaranteed_anyway
+                                       : Message::tried_avoids_fault,
+                    arguments);
+                break;
             case Result::avoids_work: add(Message::tried_avoids_work, arguments); break;
             case Result::reduces: add(Message::tried_reduces, arguments); break;
             case Result::does_not_help: useless.push_back(describe(attempt.change)); break;

@@ -95,8 +95,8 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     const bool is_background = (subject.focus.aspects & aspect::rewritten) != 0;
     for (Fact& wait : waits) wait.weight -= is_background ? 1 : 0;
     const Place start = waits.empty() ? 0 : waits.front().place;
-    const auto before = std::ranges::find_if(
-        facts, [&](const Fact& fact) { return fact.place > start && fact.weight < 3; });
+    const auto before =
+        std::ranges::find_if(facts, [&](const Fact& fact) { return fact.place > start; });
     facts.insert(before, waits.begin(), waits.end());
     return facts;
 }
@@ -187,11 +187,14 @@ bool Explainer::tell_life(std::string_view label) {
         if (!contains(pollers, words_.name(node))) pollers.push_back(words_.name(node));
     Message outcome = fate.acknowledged ? Message::life_acknowledged : Message::life_unacknowledged;
     if (fate.sends == 0) outcome = Message::life_unsent;
+    Message end = fate.readable.empty() ? Message::life_gone : Message::life_readable;
+    if (fate.readable.size() > 1) end = Message::life_duplicated;
     add_to_summary(outcome, {{"record", fate.label},
-                             {"writes", std::ssize(fate.writes)},
-                             {"readable", std::ssize(fate.readable)},
-                             {"pollers", words_.list(pollers)}});
+                             {"end", words_.say(end, {{"count", std::ssize(fate.readable)}})}});
     made_.headline = made_.summary;
+    if (!fate.writes.empty())
+        add_to_summary(pollers.empty() ? Message::life_unpolled : Message::life_polled,
+                       {{"pollers", words_.list(pollers)}});
     const std::vector<Fact> deciding = weightiest(facts, SIZE_MAX, 3);
     if (deciding.empty()) return true;
     add_to_summary(Message::summary_facts, {{"facts", in_one_sentence(deciding, false)}});
@@ -221,7 +224,11 @@ void Explainer::tell_harm(const cause::Harm& harm) {
 
     const std::string faults = experiments.main_faults();
     const Arguments cause{{"faults", faults}, {"facts", in_one_sentence(facts, true)}};
-    if (!faults.empty())
+    if (!faults.empty() && !needed.is_minimal)
+        add_to_summary(
+            facts.empty() ? Message::summary_with_faults : Message::summary_with_faults_and_facts,
+            cause);
+    else if (!faults.empty())
         add_to_summary(facts.empty() ? Message::summary_faults : Message::summary_faults_and_facts,
                        cause);
     else if (experiments.needs_no_fault())
@@ -236,7 +243,8 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     made_.why = experiments.fault_sentences();
     tell_facts(facts);
     if (const auto settings = experiments.settings_that_mattered()) made_.why.push_back(*settings);
-    if (what_.scenario.came.producers_share_a_name) add_why(Message::why_shared_by_producers);
+    if (what_.scenario.came.producers_share_a_name && subject.focus.consumer.empty())
+        add_why(Message::why_shared_by_producers);
     if (!subject.has_story && harm.fails_run)
         std::ranges::copy(explain_vacuous_faults(what_, words_), std::back_inserter(made_.why));
     tell_guarantee(harm, fix.empty() && !is_recording());

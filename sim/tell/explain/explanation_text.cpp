@@ -101,8 +101,10 @@ public:
         const std::string variant = explanation.variant.empty() ? "" : " · " + explanation.variant;
         text_ += strong(explanation.scenario) +
                  core::printable(variant + "  " + explanation.title) + "\n\n";
-        if (!explanation.check.empty()) text_ += strong(explanation.check) + ": ";
-        const std::size_t column = explanation.check.empty() ? 0 : explanation.check.size() + 2;
+        const bool has_label = !explanation.check.empty() &&
+                               !explanation.headline.starts_with(explanation.check + ' ');
+        if (has_label) text_ += strong(explanation.check) + ": ";
+        const std::size_t column = has_label ? explanation.check.size() + 2 : 0;
         text_ += wrap(explanation.summary.empty() ? explanation.headline : explanation.summary,
                       column, 0);
     }

@@ -70,6 +70,14 @@ std::string failure_cause(const FailureGroup& group, const Words& words) {
                      {{"error", error}, {"retried", core::to_string(group.retried_for)}});
 }
 
+/// Also tells apart groups that have the same error.
+std::string failure_kind(const FailureGroup& group, const Words& words) {
+    const std::string cause = failure_cause(group, words);
+    if (group.in_send) return words.say(Message::word_in_send, {{"error", cause}});
+    if (!group.unknown || words.is_real(group.example.client)) return cause;
+    return words.say(Message::word_maybe_written, {{"error", cause}});
+}
+
 std::string failure_text(const FailureGroup& group, bool is_certain, const Words& words) {
     const bool is_one = group.count == 1;
     Message message = is_one ? Message::head_failed_one : Message::head_failed;
@@ -192,7 +200,7 @@ std::vector<HarmGroup> groups_of(const Findings& findings, const cause::Harm* ex
                 sends.text =
                     words.say(Message::group_failed, {{"count", failed.count},
                                                       {"sender", harm.who},
-                                                      {"error", failure_cause(failed, words)}});
+                                                      {"error", failure_kind(failed, words)}});
             }
             continue;
         }

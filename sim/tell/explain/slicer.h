@@ -40,6 +40,7 @@ private:
         std::int32_t sends = 0, attempts = 0;
         bool pending = false;      ///< the producer has no final result yet
         bool restarted = false;    ///< the producer's process ended after the last send
+        bool send_failed = false;  ///< send() itself failed
         bool has_row = false;      ///< in the producer's database
         bool was_removed = false;  ///< by retention, compaction or a deletion
         core::Instant sent, written;

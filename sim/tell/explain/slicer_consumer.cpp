@@ -66,8 +66,8 @@ void Slicer::interrupt_reading(trace::Name node, const std::string& event,
             {"event", event}, {"member", words_.name(node)}, {"committed", cursor.committed}};
         const bool is_unfinished = !holder->second && processes(node);
         if (is_unfinished)
-            note(aspect::skipped | aspect::reordered | aspect::reread | aspect::delayed, 3,
-                 Message::fact_interrupted_unprocessed, arguments);
+            note(aspect::skipped | aspect::reordered | aspect::reread | aspect::delayed,
+                 partition ? 2 : 3, Message::fact_interrupted_unprocessed, arguments);
         else if (cursor.committed <= state.offset)
             note(aspect::reread, 3,
                  cursor.committed < core::Offset{0}
@@ -85,7 +85,7 @@ void Slicer::about(const trace::RecordPolled& fact) {
     const bool is_again = state->offset >= core::Offset{0};
     const bool is_other_copy =
         is_again && (state->offset != offset_ || state->partition != fact.partition);
-    tell(is_again ? Message::step_polled_again : Message::step_polled);
+    tell(is_again && !is_other_copy ? Message::step_polled_again : Message::step_polled);
     if (is_other_copy)
         note(aspect::rewritten, 2, Message::fact_copies_look_different, {{"first", state->offset}});
     else if (is_again && !state->holders.empty() && !state->holders.contains(event_->node))
@@ -198,7 +198,7 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
     if (fact.from < core::Offset{0} && (is_automatic || policy == "committed") &&
         committed >= core::Offset{0} && (is_automatic || fact.to < committed))
         note(aspects, 3, Message::fact_commit_missing, {{"committed", committed}});
-    note(aspects, how == Message::moved_to_committed ? 2 : 3,
+    note(aspects, how == Message::moved_to_committed || progress().was_removed ? 2 : 3,
          goes_back ? Message::fact_moved_back : Message::fact_moved_past,
          {{"move", words_.state(how, {}, event_).clause}});
 }

@@ -51,8 +51,8 @@ void Slicer::about(const trace::RecordSent&) {
     sending.pending = true;
     sending.sent = event_->time;
     const bool restarted = std::exchange(sending.restarted, false);
-    if (sending.sends++ == 0) return tell(Message::step_sent);
     const bool is_real = words_.is_real(event_->node);
+    if (sending.sends++ == 0) return tell(is_real ? Message::step_sent_real : Message::step_sent);
     tell(is_real ? Message::step_rebatched : Message::step_sent_again);
     note(rewritten | reordered, 3,
          is_real     ? Message::fact_rebatched
@@ -62,6 +62,7 @@ void Slicer::about(const trace::RecordSent&) {
 
 void Slicer::about(const trace::RecordRefused& fact) {
     const std::string sender = words_.name(event_->node);
+    progress().send_failed = true;
     tell(Message::step_send_failed);
     Message why = Message::fact_send_failed;
     if (fact.error == ErrorCode::message_too_large) why = Message::fact_send_too_large;
@@ -187,7 +188,7 @@ void Slicer::about(const trace::BatchFailed& fact) {
         why = sending.attempts == 0 ? Message::fact_expired_in_buffer : Message::fact_expired;
     const core::Duration close =
         producer != nullptr ? producer->close_timeout.value_or(core::Duration{}) : core::Duration{};
-    note(unwritten | unpaired | rewritten | reordered, 2, why,
+    note(unwritten | unpaired | rewritten | reordered, (aspects_ & unwritten) != 0 ? 3 : 2, why,
          {{"retries", retries},
           {"close", duration_text(close)},
           {"meaning", words_.error(core::to_string(fact.error))},

@@ -44,6 +44,8 @@ const Slicer::Firing* Slicer::firing_behind() const {
 /// Tells an event of a node, and names the fault that caused it in place of that fault's own step.
 bool Slicer::tell_node(Message message, const Arguments& arguments) {
     const Firing* firing = firing_behind();
+    // A restart at the end of a fault is no part of the harm.
+    if (firing != nullptr && firing->time != event_->time) firing = nullptr;
     const bool is_needed = firing != nullptr && focus_.needed_faults.contains(firing->fact.fault);
     const bool is_client = words_.scenario.client(words_.name(event_->node)) != nullptr;
     if (!follows(event_->node) && (!is_needed || is_client)) return false;
@@ -54,7 +56,8 @@ bool Slicer::tell_node(Message message, const Arguments& arguments) {
     told.sentence.events.insert(told.sentence.events.begin(), firing->event);
     told.needed = is_needed;
     if (is_needed) told.variety = std::to_string(firing->fact.fault);
-    if (firing->step && acts_on_process(words_.name(firing->fact.action)))
+    if (firing->step &&
+        (acts_on_process(words_.name(firing->fact.action)) || message == Message::step_started))
         steps_[*firing->step].sentence.text.clear();
     return true;
 }
@@ -198,7 +201,8 @@ void Slicer::on(const trace::ConnectionClosed& fact) {
         if (fate().id.client != fact.from) return;
         if (was_open && sending.pending && sending.awaits == fact.to)
             tell(Message::step_connection_lost);
-        if (was_open || !(sending.pending || (fate().sends == 0 && place_ > fate().first))) return;
+        const bool is_blocked = fate().sends == 0 && place_ > fate().first && !sending.send_failed;
+        if (was_open || !(sending.pending || is_blocked)) return;
         const bool is_refused = fact.reason == trace::CloseCause::refused;
         tell(is_refused ? Message::step_connection_refused : Message::step_connection_timed_out, {},
              words_.name(fact.to));
@@ -238,9 +242,10 @@ void Slicer::on(const trace::NodeCrashed& fact) {
 void Slicer::on(const trace::NodeStopped&) {
     // Every real client is stopped when its recording ends.
     if (words_.is_real(event_->node)) return;
-    if (halting_.erase(event_->node) > 0)
-        return interrupt(Message::step_halted, Message::past_halted, true);
-    interrupt(Message::step_exited, Message::past_exited, true);
+    if (halting_.erase(event_->node) == 0)
+        return interrupt(Message::step_exited, Message::past_exited, true);
+    interrupt(Message::step_halted, Message::past_halted, true);
+    if (follows(event_->node)) note(aspect::unwritten | aspect::delayed, 2, Message::past_halted);
 }
 
 void Slicer::on(const trace::NodePaused&) {

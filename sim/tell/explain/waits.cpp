@@ -48,7 +48,9 @@ struct WaitTeller {
         for (std::size_t i = 0; i < waits.size() && i < waits_max && depth <= depth_max; ++i) {
             const cause::Wait& wait = waits[i];
             if (i > 0 && wait.length().ns < whole.ns / 10) break;
-            tell(wait, is_main && i == 0 ? 3 : 2);
+            // That a node was down adds little to the wait that it explains.
+            const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down;
+            tell(wait, is_obvious ? 1 : is_main && i == 0 ? 3 : 2);
             add(wait.because, wait.length(), is_main && i == 0, depth + 1);
         }
     }

@@ -40,8 +40,12 @@ std::string refs_text(const scenario::NodeRefs& refs, const Words& words) {
 
 std::vector<std::string> sides_of(const scenario::Action& action, const Words& words) {
     std::vector<std::string> sides;
-    for (const scenario::NodeRefs* refs : nodes_of(action))
-        sides.push_back(refs_text(*refs, words));
+    const std::vector<const scenario::NodeRefs*> all = nodes_of(action);
+    sides.reserve(all.size());
+    for (const scenario::NodeRefs* refs : all) {
+        const std::string text = refs_text(*refs, words);
+        sides.push_back(all.size() > 1 && refs->size() > 1 ? '[' + text + ']' : text);
+    }
     return sides;
 }
 
@@ -66,15 +70,17 @@ std::string filter_text(const scenario::MessageFilter& filter, const Words& word
     return api + words.say(kind) + from + to;
 }
 
-/// The parts of a fault's target, which the trace separates with commas.
+/// The parts of a fault's target, which the trace separates with commas outside parentheses.
 std::vector<std::string> target_parts(std::string_view target) {
-    std::vector<std::string> parts;
-    for (std::size_t comma = target.find(", "); comma != std::string_view::npos;
-         comma = target.find(", ")) {
-        parts.emplace_back(target.substr(0, comma));
-        target.remove_prefix(comma + 2);
+    std::vector<std::string> parts(1);
+    int depth = 0;
+    for (const char letter : target) {
+        depth += (letter == '(' ? 1 : 0) - (letter == ')' ? 1 : 0);
+        if (letter == ',' && depth == 0)
+            parts.emplace_back();
+        else if (letter != ' ' || !parts.back().empty())
+            parts.back() += letter;
     }
-    parts.emplace_back(target);
     return parts;
 }
 
@@ -250,7 +256,9 @@ std::int32_t Words::min_isr(trace::Partition partition) const {
     return static_cast<std::int32_t>(scenario::parse_integer(asked).value_or(1));
 }
 
-std::string duration_text(core::Duration duration) { return value_text("_ns", duration.ns); }
+std::string duration_text(core::Duration duration) {
+    return duration.ns == 0 ? "0 s" : value_text("_ns", duration.ns);
+}
 
 std::optional<trace::Partition> find_partition(std::string_view text,
                                                const trace::NameTable& names) {
