@@ -41,15 +41,14 @@ INSTANTIATE_TEST_SUITE_P(
         Reported{"auto-commit-thread-pool", {"while its workers have records"}},
         Reported{"begin-where-it-likes", {"moved to offset 14 with a seek"}},
         Reported{"close-within-no-time",
-                 {"closed its producer and waited only 0 s", "Proceeding to force close the producer",
-                  "lost-unheard is 0 instead of 3"}},
+                 {"closed its producer and waited only 0 s",
+                  "Proceeding to force close the producer", "lost-unheard is 0 instead of 3"}},
         Reported{"exit-without-flush", {"still in the producer's buffer, script crashed"}},
         Reported{"isr-flapping",
                  {"smaller than min.insync.replicas=2", "UnderMinIsrPartitionCount",
                   "IsrShrinksPerSec"}},
         Reported{"latest-before-first-commit",
-                 {"auto.offset.reset=latest started it",
-                  "auto.offset.reset=earliest for flow"}},
+                 {"auto.offset.reset=latest started it", "auto.offset.reset=earliest for flow"}},
         Reported{"min-auto-create", {"Nothing went wrong"}},
         Reported{"min-fenced-twin", {"Nothing went wrong"}},
         Reported{"min-isr-above-copies", {"Nothing went wrong"}},
@@ -57,15 +56,15 @@ INSTANTIATE_TEST_SUITE_P(
         Reported{"min-nothing-wrong", {"Nothing went wrong"}},
         Reported{"min-poll-interval",
                  {"exceeded max.poll.interval.ms", "consumer poll timeout has expired",
-                  "failed with UNKNOWN_MEMBER_ID",
-                  "dup-effect is 0 instead of 2"}},
+                  "failed with UNKNOWN_MEMBER_ID", "dup-effect is 0 instead of 2"}},
         Reported{"min-vacuous", {"web could not reach broker-1"}},
         Reported{"no-retries-broker-dies", {"retries=0", "on.failure: ignore"}},
         Reported{"one-group-two-topics", {"Nothing went wrong"}},
         Reported{"one-long-job", {"max.poll.interval.ms"}},
         Reported{"stop-on-error", {"before sales/3 (offset 2) was processed"}},
         Reported{"stop-over-a-record", {"stops, because it cannot process a record"}},
-        Reported{"tombstone-missed", {"older than delete.retention.ms", "Compaction removed shop/2"}},
+        Reported{"tombstone-missed",
+                 {"older than delete.retention.ms", "Compaction removed shop/2"}},
         Reported{"too-large-and-unheard", {"larger than max.request.size"}},
         Reported{"twice-around-a-rebalance", {"commit"}}),
     [](const auto& param) {
@@ -80,8 +79,9 @@ TEST(ReportOfAHealthyRun, speaks_of_one_order_over_all_only_where_somebody_asks)
     EXPECT_THAT(report("-v"), Not(HasSubstr("order-global")));
     EXPECT_THAT(report("--set clients.p.send.number=n"), HasSubstr("order-global"));
     EXPECT_THAT(report("--set 'expect.\"order-global\"=\">= 1\"'"), HasSubstr("order-global"));
-    EXPECT_THAT(run_brokerscope("explain --json min-nothing-wrong.yaml --check order-global", folder).text,
-                HasSubstr("keeps order only within a partition"));
+    EXPECT_THAT(
+        run_brokerscope("explain --json min-nothing-wrong.yaml --check order-global", folder).text,
+        HasSubstr("keeps order only within a partition"));
 }
 
 TEST(ExplainVacuous, says_what_the_trigger_waited_for) {

@@ -245,6 +245,8 @@ MESSAGE(tried_useless, "Tried without success: {changes}", "试过但无效：{c
 MESSAGE(tried_out_of_budget, "Changes that were not tried, to keep the explanation fast: {count}",
     "为了尽快给出解释而没有尝试的改动：{count} 个")
 MESSAGE(measure_failed, "the number of failed sends", "发送失败的数量")
+MESSAGE(measure_failed_with, "the number of sends that fail with {error}",
+    "因 {error} 而失败的发送数量")
 MESSAGE(measure_stopped, "the number of stopped applications", "停止的应用数量")
 MESSAGE(measure_stall, "the stall", "停滞时间")
 MESSAGE(measure_not_judged, "the number of unevaluated checks", "无法判定的检查数量")

@@ -189,9 +189,12 @@ cause::Preventions narrative::try_changes_by_callback(const Findings& findings,
         const std::optional<Report> report = findings.what.try_out(sets);
         if (!report) continue;
         const cause::Outcome outcome{*report, {}};
+        const cause::Harm whole{.kind = harm.kind, .name = harm.name, .who = harm.who};
+        // Nor does it show the errors of failed sends.
+        const cause::Harm& measured = harm.kind == cause::Harm::Kind::failed_sends ? whole : harm;
         cause::Attempt attempt{.change = std::move(change),
-                               .value = cause::value_of(harm, outcome)};
-        const bool prevents = cause::measure(harm, outcome) == 0;
+                               .value = cause::value_of(measured, outcome)};
+        const bool prevents = cause::measure(measured, outcome) == 0;
         if (prevents) attempt.result = cause::Attempt::Result::prevents;
         (prevents ? found.fixes : found.others).push_back(std::move(attempt));
     }

@@ -214,11 +214,15 @@ void Explainer::tell_vacuous() {
 
 void Explainer::tell_harm(const cause::Harm& harm) {
     made_.check = question_for(harm);
-    const Experiments experiments(findings_, harm);
+    const cause::Harm tested = findings_.narrowed(harm);
+    const Experiments experiments(findings_, tested);
     const cause::NeededFaults& needed = experiments.needed();
     Subject subject = subject_of(findings_, harm, needed.example);
     subject.focus.needed_faults = {needed.sufficient.begin(), needed.sufficient.end()};
     std::vector<Fact> facts = tell_story(subject);
+    // What a fault did cannot be the reason for a harm that also occurs without faults.
+    if (experiments.needs_no_fault())
+        std::erase_if(facts, [](const Fact& fact) { return fact.blames_fault; });
     if (const std::optional<Fact> warning = shared_client_id(subject)) facts = {*warning};
     made_.summary = made_.headline = headline_of(findings_, harm, subject, slice_);
 

@@ -226,7 +226,10 @@ std::vector<HarmGroup> groups_of(const Findings& findings, const cause::Harm* ex
 
 std::string measure_name(const cause::Harm& harm, const Words& words) {
     switch (harm.kind) {
-        case HarmKind::failed_sends: return words.say(Message::measure_failed);
+        case HarmKind::failed_sends:
+            return words.say(
+                harm.reason.empty() ? Message::measure_failed : Message::measure_failed_with,
+                {{"error", harm.reason}});
         case HarmKind::stopped: return words.say(Message::measure_stopped);
         case HarmKind::stall: return words.say(Message::measure_stall);
         case HarmKind::not_judged: return words.say(Message::measure_not_judged);

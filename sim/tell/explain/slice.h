@@ -51,6 +51,7 @@ struct Fact {
     std::int32_t weight = 1;  ///< 1: background; 2: a step toward the harm; 3: the deciding step
     Statement statement;
     std::vector<trace::EventId> events;
+    bool blames_fault = false;  ///< it names a fault, or the node that a fault took down
 };
 
 struct Slice {

@@ -344,6 +344,10 @@ Findings::Findings(const Explainable& explainable, std::string_view language)
       survey(survey_trace(what.reader, words)),
       outcome{what.report, cause::find_stalls(what.reader, words.scenario)},
       harms(cause::harms_of(outcome)) {
+    for (const FailureGroup& group : survey.failures)
+        if (!group.is_call)
+            outcome.failures[{words.name(group.example.client),
+                              std::string(core::to_string(group.error))}] += group.count;
     if (survey.unread.empty()) return;
     cause::Harm unread{.kind = Kind::figure,
                        .name = "polled",
@@ -359,6 +363,18 @@ const FailureGroup* Findings::failure_of(std::string_view client) const {
     for (const FailureGroup& group : survey.failures)
         if (client.empty() || words.names.text(group.example.client) == client) return &group;
     return nullptr;
+}
+
+cause::Harm Findings::narrowed(cause::Harm harm) const {
+    const FailureGroup* group = harm.kind == Kind::failed_sends ? failure_of(harm.who) : nullptr;
+    if (group == nullptr || group->is_call) return harm;
+    const std::string error(core::to_string(group->error));
+    const std::int64_t count = outcome.failures.at({harm.who, error});
+    if (count >= harm.amount) return harm;
+    harm.reason = error;
+    harm.others = harm.amount - count;
+    harm.amount = count;
+    return harm;
 }
 
 const CheckRow* Findings::row_of(const cause::Harm& harm) const {

@@ -22,6 +22,8 @@ struct Findings {
 
     /// The first of a client's failure groups; any client's if `client` is empty.
     const FailureGroup* failure_of(std::string_view client) const;
+    /// Limits failed sends to their most common error, which is the one that is told.
+    cause::Harm narrowed(cause::Harm harm) const;
     const CheckRow* row_of(const cause::Harm& harm) const;
 };
 

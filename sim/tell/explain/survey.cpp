@@ -43,7 +43,7 @@ private:
         for (FailureGroup& known : survey_.failures) {
             if (known.example.client != failure.example.client || known.error != failure.error ||
                 known.retried_for != failure.retried_for || known.in_send != failure.in_send ||
-                known.unknown != failure.unknown)
+                known.is_call != failure.is_call || known.unknown != failure.unknown)
                 continue;
             known.count += failure.count;
             return;
@@ -119,7 +119,10 @@ private:
     }
     void on(const trace::CallAnswered& fact) {
         if (fact.error != core::ErrorCode::none)
-            add({.example = record(fact.record.value), .error = fact.error, .count = 1});
+            add({.example = record(fact.record.value),
+                 .error = fact.error,
+                 .is_call = true,
+                 .count = 1});
     }
     void on(const trace::RecordPolled& fact) {
         std::vector<Range>& polled = polled_[fact.partition];

@@ -18,6 +18,7 @@ struct FailureGroup {
     /// The error of the last retry, if it differs: the reason behind a delivery timeout.
     core::ErrorCode retried_for = core::ErrorCode::none;
     bool in_send = false;  ///< send() itself failed
+    bool is_call = false;  ///< a direct call to a service, not a send
     bool unknown = false;  ///< the records may have been written
     std::int64_t count = 0;
     Place first = no_place;

@@ -74,7 +74,10 @@ struct WaitTeller {
         if (contains(facts, statement.text, [](const Fact& fact) { return fact.statement.text; }))
             return;
         facts.push_back(
-            {static_cast<Place>(reader.lower_bound(wait.from)), weight, statement, wait.events});
+            {static_cast<Place>(reader.lower_bound(wait.from)), weight, statement, wait.events,
+             wait.fault || std::ranges::any_of(wait.because, [](const cause::Wait& one) {
+                 return one.fault.has_value();
+             })});
     }
 };
 
