@@ -144,9 +144,12 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
     if (left * 2 > harm.amount) return attempt;
     const auto row = std::ranges::find(after.report.checks, harm.name, &CheckRow::name);
     const bool has_row = harm.kind == Harm::Kind::check && row != after.report.checks.end();
-    // No violations in a log that cannot be read prove nothing.
-    const bool is_blind = has_row && row->status == Status::not_judged &&
-                          measure({.kind = Harm::Kind::not_judged, .name = harm.name}, before) == 0;
+    // No violations in a log that can no longer be read prove nothing.
+    const bool was_blind =
+        (!before.report.unreadable.empty() &&
+         std::ranges::includes(before.report.unreadable, after.report.unreadable)) ||
+        measure({.kind = Harm::Kind::not_judged, .name = harm.name}, before) > 0;
+    const bool is_blind = has_row && row->status == Status::not_judged && !was_blind;
     if (has_row) {
         const Promise promise =
             row->configured.given ? row->configured : promise_for(harm, changed, after);

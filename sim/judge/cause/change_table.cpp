@@ -345,7 +345,7 @@ void commit_each_record(Draft& d) {
 }
 void commit_with_output(Draft& d) {
     for (const auto& consumer : d.consumers)
-        if (consumer.process().sink && !consumer.spec->seek)
+        if (consumer.process().sink && !consumer.spec->seek && consumer.process().fails.empty())
             set_commit(d, consumer, {.when = When::with_output});
 }
 void rescan(Draft& d) {
@@ -527,7 +527,7 @@ constexpr ChangeRow table_rows[] = {
     {"park-key", park_key, {.unprocessed = 4, .key_order = 6, .slow_read = 7}},
     {"workers-by-key", workers_by_key, {.key_order = 9}},
     {"one-worker", one_worker, {.unprocessed = 3, .key_order = 6}},
-    {"more-workers", more_workers, {.skip = 1, .slow_read = 4}},
+    {"more-workers", more_workers, {.slow_read = 4}},
 
     {"retention", retention, {.loss = 3, .skip = 8, .duplicate = 2}},
     {"log-append-time", log_append_time, {.skip = 9, .failure = 9}},
@@ -546,6 +546,7 @@ constexpr ChangeCombination table_combinations[] = {
     {{"idempotence", "inbox"}, {.repeated_effect = 3}},
     {{"retries", "delivery-timeout"}, {.failure = 6}},
     {{"broker-session", "request-timeout"}, {.slow_write = 6}},
+    {{"replication-factor", "broker-session"}, {.failure = 2, .slow_write = 6}},
     {{"delivery-timeout", "max-block"}, {.failure = 4}},
     {{"request-size", "message-size", "segment-size"}, {.failure = 8}},
     {{"report-failures", "resend-on-restart"}, {.unheard = 7}},

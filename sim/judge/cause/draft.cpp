@@ -31,8 +31,7 @@ Topics topics_read(const scenario::Client& client) {
 
 /// Whether the harm names this client, or its group.
 bool is_named(const Harm& harm, const scenario::Client& client) {
-    const std::string& who =
-        harm.who.empty() && harm.kind == Harm::Kind::figure ? harm.scope : harm.who;
+    const std::string& who = harm.who.empty() ? harm.scope : harm.who;
     return !who.empty() &&
            (client.id == who || (client.consumer && client.consumer->group() == who));
 }
@@ -65,9 +64,9 @@ Draft::Draft(const scenario::Scenario& original, const Outcome& result, const Ha
     bool names_producer = false, names_consumer = false;
     for (const scenario::Client& client : scenario.clients) {
         if (!is_named(harm, client)) continue;
-        // For a check, the name is that of a group or consumer.
-        names_producer |=
-            client.producer.has_value() && harm.kind != Harm::Kind::check && client.id == harm.who;
+        // For a check, `who` is a group or consumer.
+        names_producer |= client.producer.has_value() &&
+                          client.id == (harm.kind == Harm::Kind::check ? harm.scope : harm.who);
         names_consumer |= client.consumer.has_value();
     }
     std::set<std::string_view> producing, consuming;

@@ -96,8 +96,10 @@ void add_violations(const CheckRow& row, const Report& report, std::vector<Harm>
     const std::size_t first = harms.size();
     for (const auto& kind : row.kinds) {
         if (!scope.empty() && kind.scope != scope) continue;
+        // These checks count per producer, and each producer has its own remedy.
+        const bool is_producer = row.name == Check::lost_unheard || row.name == Check::ghost_effect;
         Harm harm{.name = row.name,
-                  .scope = scope,
+                  .scope = is_producer ? kind.scope : scope,
                   .who = kind.first.consumer,
                   .topic = std::string(topic_of(kind.first.partition)),
                   .reason = kind.promise.because,
@@ -105,8 +107,8 @@ void add_violations(const CheckRow& row, const Report& report, std::vector<Harm>
                   .example = kind.first};
         const bool is_known =
             std::ranges::any_of(std::span(harms).subspan(first), [&](const Harm& other) {
-                return other.who == harm.who && other.topic == harm.topic &&
-                       other.reason == harm.reason;
+                return other.scope == harm.scope && other.who == harm.who &&
+                       other.topic == harm.topic && other.reason == harm.reason;
             });
         if (is_known) continue;
         const auto [same, all] = count_violations(harm, report);

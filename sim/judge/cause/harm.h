@@ -36,7 +36,7 @@ struct Harm {
     std::string name;
 
     // What the harm is limited to. Empty means no limit.
-    /// check, figure: the scope that `expect` names.
+    /// check, figure: the scope that `expect` names, or the producer if the check counts by it.
     std::string scope;
     /// check: the group, or the consumer without one. failed_sends, stopped: the client.
     /// stall: `Stall::name`.

@@ -41,7 +41,10 @@ void note_topic_changes(const scenario::Action& action, std::vector<scenario::To
 
 class FaultSearch {
 public:
-    FaultSearch(Lab& lab, const Harm& harm) : lab_(lab), harm_(harm) {
+    FaultSearch(Lab& lab, const Harm& harm)
+        : lab_(lab), harm_(harm), has_one_reason_(harm.others == 0) {
+        // A fault is a cause even if, without it, something else would have done similar harm.
+        harm_.others = INT64_MAX;
         const std::vector<FaultRow>& rows = lab.original().report.faults;
         for (std::size_t i = 0; i < lab.scenario().faults.size(); ++i) {
             const auto fault = static_cast<std::int32_t>(i);
@@ -67,8 +70,9 @@ public:
         const Outcome* calm = with_only({});
         if (calm != nullptr) found_.without_any = value_of(harm_, *calm);
         const bool needs_faults = !keeps_half(calm);
-        const bool is_same = calm != nullptr && !differs(measure(harm_, *calm));
-        if (!is_same && suspects_.size() <= tested_singly_max) test_singly(suspects_);
+        const bool adds_nothing =
+            calm != nullptr && measure(harm_, *calm) >= harm_.amount - harm_.amount / 10;
+        if (!adds_nothing && suspects_.size() <= tested_singly_max) test_singly(suspects_);
         if (needs_faults) find_sets();
         if (needs_faults || suspects_.empty()) add_repairs();
         found_.tested = calm != nullptr || has_role(Role::needed);
@@ -197,7 +201,7 @@ private:
             for (const auto& kind : row.kinds)
                 if (kind.promise.because == harm_.reason) add(kind.first);
             // Witnesses carry no reason, so they qualify only if there is no other.
-            if (harm_.others == 0) std::ranges::for_each(row.witnesses, add);
+            if (has_one_reason_) std::ranges::for_each(row.witnesses, add);
         }
         return examples;
     }
@@ -215,7 +219,8 @@ private:
     }
 
     Lab& lab_;
-    const Harm& harm_;
+    Harm harm_;
+    bool has_one_reason_;
     Faults idle_, repairs_, suspects_;
     Faults essential_;  ///< without any one of them, less than half of the harm is left
     bool is_cut_short_ = false;
@@ -225,10 +230,7 @@ private:
 }  // namespace
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm) {
-    // A fault is the cause of an error even if the same sends would have failed with another one.
-    Harm exact = harm;
-    if (harm.kind == Harm::Kind::failed_sends) exact.others = INT64_MAX;
-    return FaultSearch(lab, exact).search();
+    return FaultSearch(lab, harm).search();
 }
 
 scenario::Scenario without_faults(scenario::Scenario scenario,

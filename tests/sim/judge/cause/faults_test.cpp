@@ -102,6 +102,19 @@ expect: {}
     EXPECT_THAT(find_needed_faults(run.lab, timeouts).sufficient, ElementsAre(0));
 }
 
+TEST(NeededFaults, DoesNotMistakeViolationsWithAnotherReasonForTheSameHarm) {
+    Experiment run(plain_shop(lose_third_response));
+    // Stands in for a run that has as many duplicates without the fault, for another reason.
+    run.reruns.run = [&](const scenario::Scenario&, std::uint64_t) {
+        Rerun relabeled{.outcome = run.outcome};
+        for (CheckRow& row : relabeled.outcome.report.checks)
+            for (CheckRow::Kind& kind : row.kinds) kind.promise.because = "another reason";
+        return relabeled;
+    };
+    EXPECT_THAT(run.needed("dup-log").sufficient, ElementsAre(0));
+    EXPECT_THAT(run.preventions(run.harm("dup-log")).fixes, IsEmpty());
+}
+
 TEST(NeededFaults, FindsOneFaultAmongManyWithFewReruns) {
     std::string faults;
     for (int i = 0; i < 32; ++i)

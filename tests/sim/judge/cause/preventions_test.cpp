@@ -82,6 +82,21 @@ expect: {}
     EXPECT_TRUE(found.fixes.front().guaranteed);
 }
 
+TEST(Preventions, ChangesOnlyTheProducerThatLostRecords) {
+    Experiment run(R"(
+cluster: {brokers: 1, topics: {orders: {}}}
+clients:
+  shop: {send: {topic: orders, count: 3, every: 1s}}
+  web: {send: {topic: orders, count: 3, every: 1s}, on.failure: ignore}
+faults: [{when: {record.sent: {node: shop}, nth: 2}, do: {crash: shop}, for: 1s}]
+expect: {}
+)");
+    const Preventions found = run.preventions(run.harm("lost-unheard"));
+    ASSERT_FALSE(found.fixes.empty());
+    EXPECT_THAT(sets_of(found.fixes.front()),
+                testing::ElementsAre("clients.shop.\"on.restart\"=resend"));
+}
+
 TEST(Preventions, ReportsTheHarmThatAFixIntroduces) {
     Experiment run(R"(
 cluster: {config: {min.insync.replicas: 2}, topics: {orders: {replication.factor: 3}}}
