@@ -517,7 +517,7 @@ constexpr ChangeRow table_rows[] = {
     {"consumer-request-timeout", consumer_request_timeout, {.slow_read = 6}},
     {"fetch-wait", fetch_wait, {.slow_read = 5}},
 
-    {"commit-after", commit_after, {.skip = 6, .unprocessed = 9, .redelivery = 7, .key_order = 5}},
+    {"commit-after", commit_after, {.skip = 6, .unprocessed = 8, .redelivery = 7, .key_order = 5}},
     {"commit-each-record", commit_each_record, {.unprocessed = 3, .redelivery = 6}},
     {"commit-with-output", commit_with_output, {.unprocessed = 5, .redelivery = 5}},
     {"commit-on-revoke", commit_on_revoke, {.redelivery = 8}},
@@ -552,7 +552,7 @@ constexpr ChangeCombination table_combinations[] = {
     {{"report-failures", "resend-on-restart"}, {.unheard = 7}},
     {{"earliest", "retention"}, {.skip = 7}},
     {{"earliest", "commit-after"}, {.skip = 6}},
-    {{"commit-after", "retry-errors"}, {.unprocessed = 8}},
+    {{"commit-after", "retry-errors"}, {.unprocessed = 7}},
     {{"keyed-partitioner", "workers-by-key"}, {.key_order = 7}},
     {{"one-partition", "one-worker"}, {.key_order = 2}},
 };
