@@ -282,6 +282,9 @@ MESSAGE(fact_commit_failed, "The commit of offset {offset} by {member} failed wi
 MESSAGE(fact_offsets_expired,
     "The committed offset of group {group} expired (offsets.retention.minutes)",
     "组 {group} 已提交的偏移量过期了（offsets.retention.minutes）")
+MESSAGE(fact_offsets_deleted, "The committed offset of group {group} was deleted with the topic",
+    "组 {group} 已提交的偏移量随主题一起被删除")
+MESSAGE(fact_then, "After that, {event}", "此后，{event}")
 
 // The order of two records. {early} came first, and {late} should have.
 MESSAGE(order_partitions,

@@ -92,13 +92,14 @@ MESSAGE(head_unknown,
     "whether they were written",
     "{sender} 放弃了 {count} 条消息（{error}），例如 {record}，无法确定是否已写入")
 MESSAGE(head_stall_group,
-    "Group {who} made no progress for {length} (from {from}), although records were waiting",
-    "虽然有消息在等待，组 {who} 仍有 {length} 没有进展（从 {from} 起）")
+    "Group {who} made no progress{where} for {length} (from {from}), although records were "
+    "waiting",
+    "虽然有消息在等待，组 {who} {where}仍有 {length} 没有进展（从 {from} 起）")
 MESSAGE(head_stall_consumer,
-    "{who} made no progress for {length} (from {from}), although records were waiting",
-    "虽然有消息在等待，{who} 仍有 {length} 没有进展（从 {from} 起）")
-MESSAGE(head_stall_producer, "{who} received no acknowledgment for {length} (from {from})",
-    "{who} 有 {length} 没有收到任何确认（从 {from} 起）")
+    "{who} made no progress{where} for {length} (from {from}), although records were waiting",
+    "虽然有消息在等待，{who} {where}仍有 {length} 没有进展（从 {from} 起）")
+MESSAGE(head_stall_producer, "{who} received no acknowledgment{where} for {length} (from {from})",
+    "{who} {where}有 {length} 没有收到任何确认（从 {from} 起）")
 MESSAGE(head_stall_partition,
     "{who} committed no record for {length} (from {from}), although records were waiting",
     "虽然有消息在等待，{who} 仍有 {length} 没有提交任何消息（从 {from} 起）")
@@ -249,6 +250,7 @@ MESSAGE(measure_failed_with, "the number of sends that fail with {error}",
     "因 {error} 而失败的发送数量")
 MESSAGE(measure_stopped, "the number of stopped applications", "停止的应用数量")
 MESSAGE(measure_stall, "the stall", "停滞时间")
+MESSAGE(measure_such, "the number of such {check} cases", "这类 {check} 的数量")
 MESSAGE(measure_not_judged, "the number of unevaluated checks", "无法判定的检查数量")
 MESSAGE(group_violations, "{check}: {count}{where}; {reason}", "{check}：{count}{where}；{reason}")
 MESSAGE(group_failed, "failed: {count} ({sender}); {error}", "failed：{count}（{sender}）；{error}")
@@ -424,6 +426,7 @@ MESSAGE(word_offsets_of, "{offsets} of {partition}", " {partition} 的{offsets}"
 MESSAGE(word_group, "group {group}", "组 {group}")
 MESSAGE(word_topic, "topic {topic}", "主题 {topic}")
 MESSAGE(word_the_cluster, "the cluster", "集群")
+MESSAGE(word_on_partition, " on {partition}", "在 {partition} 上")
 MESSAGE(word_fault, "fault {number}", "故障 {number}")
 MESSAGE(word_named_fault, "fault {number} \"{id}\"", "故障 {number}“{id}”")
 MESSAGE(word_fired_once, "{what} at {time}", "{time} 时{what}")

@@ -220,8 +220,8 @@ MESSAGE(step_commit_failed,
     "The commit of offset {offset} of {partition} by {member} fails with {error}",
     "{member} 提交 {partition} 的偏移量 {offset} 失败：{error}")
 MESSAGE(step_offsets_expired,
-    "The committed offset {offset} of {partition} expires for group {group}",
-    "组 {group} 在 {partition} 上已提交的偏移量 {offset} 过期")
+    "The coordinator removes the committed offset {offset} of {partition} for group {group}",
+    "协调器删除组 {group} 在 {partition} 上已提交的偏移量 {offset}")
 MESSAGE(step_poll_overdue,
     "{node} leaves group {group}: it has not called poll() for {interval_ms} ms "
     "(max.poll.interval.ms)",

@@ -123,7 +123,11 @@ std::string Experiments::fault_list(const std::vector<std::int32_t>& faults) con
 }
 
 Arguments Experiments::measured(std::int64_t value) const {
-    return {{"measure", measure_name(harm_, words_)},
+    // Reruns count only the violations that have the same consumer, topic and reason.
+    const bool is_part = harm_.kind == cause::Harm::Kind::check &&
+                         std::ranges::count(findings_.harms, harm_.name, &cause::Harm::name) > 1;
+    return {{"measure", is_part ? words_.say(Message::measure_such, {{"check", harm_.name}})
+                                : measure_name(harm_, words_)},
             {"before", measure_text(harm_, cause::value_of(harm_, findings_.outcome))},
             {"after", measure_text(harm_, value)}};
 }
@@ -210,12 +214,18 @@ std::string Experiments::describe(const cause::Change& change) const {
 }
 
 std::optional<Sentence> Experiments::settings_that_mattered() const {
-    for (const cause::Attempt& attempt : preventions_.fixes)
-        if (!attempt.change.settings.empty())
-            return Sentence{
-                .text = words_.sentence(words_.say(
-                    Message::why_settings, {{"settings", settings_text(attempt.change, true)}}))};
-    return std::nullopt;
+    // The best fix may change more than this run needed, in order to give a guarantee.
+    const cause::Change* smallest = nullptr;
+    for (const std::vector<cause::Attempt>* attempts : {&preventions_.fixes, &preventions_.others})
+        for (const cause::Attempt& attempt : *attempts) {
+            const std::size_t size = attempt.change.settings.size();
+            if (attempt.result == Result::prevents && size > 0 &&
+                (smallest == nullptr || size < smallest->settings.size()))
+                smallest = &attempt.change;
+        }
+    if (smallest == nullptr) return std::nullopt;
+    return Sentence{.text = words_.sentence(words_.say(
+                        Message::why_settings, {{"settings", settings_text(*smallest, true)}}))};
 }
 
 std::string Experiments::side_effects(const cause::Attempt& attempt) const {

@@ -95,9 +95,13 @@ std::string stall_text(const cause::Stall& stall, const Words& words) {
     if (stall.subject == Of::group) message = Message::head_stall_group;
     if (stall.subject == Of::producer) message = Message::head_stall_producer;
     if (stall.subject == Of::partition) message = Message::head_stall_partition;
-    return words.say(message, {{"who", stall.name},
-                               {"length", duration_text(stall.length())},
-                               {"from", duration_text(stall.from - core::Instant{})}});
+    return words.say(
+        message, {{"who", stall.name},
+                  {"where", stall.partition.empty() ? ""
+                                                    : words.say(Message::word_on_partition,
+                                                                {{"partition", stall.partition}})},
+                  {"length", duration_text(stall.length())},
+                  {"from", duration_text(stall.from - core::Instant{})}});
 }
 
 /// For every kind of harm but a check's violations and failed sends.

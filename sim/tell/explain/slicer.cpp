@@ -129,8 +129,11 @@ void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
     // The loss of a replica is worth noting for each broker.
     const trace::Name node = aspects == aspect::erased ? event_->node : trace::Name{};
     if (!noted_.insert({message, record_, node}).second) return;
-    slice_.facts.push_back(
-        {place_, weight, words_.state(message, with_record(arguments), event_), {event_->id}});
+    slice_.facts.push_back({place_,
+                            weight,
+                            words_.state(message, with_record(arguments), event_),
+                            {event_->id},
+                            firing_behind() != nullptr});
 }
 
 void Slicer::for_each_record(const std::function<void()>& visit) {

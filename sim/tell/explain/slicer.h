@@ -248,6 +248,7 @@ private:
     std::map<trace::MessageId, Watched> watched_;
     std::map<trace::Name, std::string> down_;  ///< with a clause that says how
     std::set<trace::Name> halting_, wiped_, lost_unsynced_;
+    std::set<trace::Name> deleted_topics_;
     std::set<std::string> fenced_, registering_;
     /// Of real clients.
     std::map<trace::Name, std::int32_t> connections_;

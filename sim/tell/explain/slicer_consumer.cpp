@@ -64,6 +64,7 @@ void Slicer::interrupt_reading(trace::Name node, const std::string& event,
         offset_ = state.offset;
         const Arguments arguments{
             {"event", event}, {"member", words_.name(node)}, {"committed", cursor.committed}};
+        const std::size_t facts = slice_.facts.size();
         const bool is_unfinished = !holder->second && processes(node);
         if (is_unfinished)
             note(aspect::skipped | aspect::reordered | aspect::reread | aspect::delayed,
@@ -76,6 +77,8 @@ void Slicer::interrupt_reading(trace::Name node, const std::string& event,
                      : (holder->second ? Message::fact_interrupted_uncommitted
                                        : Message::fact_interrupted_polled),
                  arguments);
+        if (slice_.facts.size() == facts && cursor.committed <= state.offset)
+            note(aspect::reread | aspect::reordered, 2, Message::fact_then, arguments);
     });
 }
 
@@ -321,7 +324,9 @@ void Slicer::on(const trace::OffsetsExpired& fact) {
     tell_commit(cursor);
     cursor.committed = core::Offset{-1};
     tell(Message::step_offsets_expired);
-    note(aspect::reread | aspect::skipped, 3, Message::fact_offsets_expired);
+    note(aspect::reread | aspect::skipped, 3,
+         deleted_topics_.contains(fact.partition.topic) ? Message::fact_offsets_deleted
+                                                        : Message::fact_offsets_expired);
 }
 
 void Slicer::on(const trace::PollOverdue&) {

@@ -191,6 +191,7 @@ void Slicer::on(const trace::LogDeleted& fact) {
 
 void Slicer::on(const trace::TopicDeleted& fact) {
     if (!contains(slice_.partitions, fact.topic, &trace::Partition::topic)) return;
+    deleted_topics_.insert(fact.topic);
     tell(Message::step_topic_deleted);
     note(aspect::all, 3, Message::fact_topic_deleted);
 }
@@ -239,7 +240,7 @@ void Slicer::on(const trace::LeaderElected& fact) {
          words_.broker(fact.leader));
     const bool is_written = progress_.empty() || progress_.front().first_write.has_value();
     if (fact.unclean && is_written)
-        note(aspect::erased | aspect::skipped, 3, Message::fact_elected_unclean, arguments);
+        note(aspect::erased, 3, Message::fact_elected_unclean, arguments);
 }
 
 void Slicer::on(const trace::IsrShrunk& fact) {

@@ -47,8 +47,9 @@ bool Slicer::tell_node(Message message, const Arguments& arguments) {
     // A restart at the end of a fault is no part of the harm.
     if (firing != nullptr && firing->time != event_->time) firing = nullptr;
     const bool is_needed = firing != nullptr && focus_.needed_faults.contains(firing->fact.fault);
-    const bool is_client = words_.scenario.client(words_.name(event_->node)) != nullptr;
-    if (!follows(event_->node) && (!is_needed || is_client)) return false;
+    const bool is_server =
+        contains(roles_.brokers(), event_->node) || contains(roles_.controllers(), event_->node);
+    if (!follows(event_->node) && !(is_needed && is_server)) return false;
     tell(message, arguments);
     if (firing == nullptr) return true;
     Step& told = steps_.back();
@@ -201,7 +202,12 @@ void Slicer::on(const trace::ConnectionClosed& fact) {
         if (fate().id.client != fact.from) return;
         if (was_open && sending.pending && sending.awaits == fact.to)
             tell(Message::step_connection_lost);
-        const bool is_blocked = fate().sends == 0 && place_ > fate().first && !sending.send_failed;
+        // An attempt to connect can time out after the send() that waited for it has failed.
+        const bool outlived =
+            fact.reason == trace::CloseCause::timed_out &&
+            !noted_.contains({Message::fact_connection_timed_out, record_, trace::Name{}});
+        const bool is_blocked =
+            fate().sends == 0 && place_ > fate().first && (!sending.send_failed || outlived);
         if (was_open || !(sending.pending || is_blocked)) return;
         const bool is_refused = fact.reason == trace::CloseCause::refused;
         tell(is_refused ? Message::step_connection_refused : Message::step_connection_timed_out, {},

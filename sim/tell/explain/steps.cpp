@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
 namespace brokerscope::sim::narrative {
@@ -70,7 +71,13 @@ std::vector<Step> condense(std::vector<Step> steps, Place from, Place until, con
     std::vector<bool> kept = without_repeats(steps);
     limit_surroundings(steps, kept);
     std::vector<Step> story;
+    std::set<std::string> injected;
     for (std::size_t i = 0; i < steps.size();) {
+        if (steps[i].message == Message::step_fault && kept[i]) injected.insert(steps[i].variety);
+        if (steps[i].message == Message::step_fault_ended && !injected.contains(steps[i].variety)) {
+            ++i;
+            continue;
+        }
         std::size_t end = i;
         while (end < steps.size() && !kept[end]) ++end;
         if (end - i < 2) {

@@ -101,7 +101,7 @@ private:
         for (std::int32_t i = fact.count;
              fact.error == core::ErrorCode::invalid_record && i-- > 0;) {
             const auto number = static_cast<std::size_t>(failed.records.record_at(i));
-            if (number > 0 && number < keyed.size() && !keyed[number])
+            if (number > 0 && (number >= keyed.size() || !keyed[number]))
                 example = failed.records.record_at(i);
         }
         add({.example = record(example),

@@ -199,6 +199,12 @@ private:
         fate().readable.push_back(*at);
         touch(at->offset);
     }
+    /// A fetch returns a whole batch, also its records below the log start offset.
+    void on(const trace::AuditEnded& fact) {
+        std::erase_if(fate().readable, [&](const Placement& at) {
+            return at.partition == fact.partition && at.offset < fact.log_start_offset;
+        });
+    }
     template <class Other>
     void on(const Other&) {}
 

@@ -33,7 +33,7 @@ struct Fate {
     RecordId id;
     std::string label;           ///< `shop/3`
     trace::Partition partition;  ///< of its last send; no topic if it never reached a batch
-    bool has_key = true;
+    bool has_key = false;
     std::int32_t sends = 0;     ///< calls of send()
     std::int32_t attempts = 0;  ///< Produce requests
     bool acknowledged = false;
