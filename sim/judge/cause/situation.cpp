@@ -230,6 +230,10 @@ bool Situation::on_client_event(const trace::Event& event) {
             node.failing.erase(failing);
     } else if (const auto* learned = std::get_if<trace::LeaderLearned>(&event.payload)) {
         nodes_[event.node].known_leaders[learned->partition] = broker(learned->leader.value);
+    } else if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
+        // The first leader that a client learns of has no event.
+        nodes_[event.node].known_leaders.try_emplace(sent->partition,
+                                                     logs_[sent->partition].leader);
     } else if (std::holds_alternative<trace::BatchSent>(event.payload)) {
         nodes_[event.node].has_sent_batch = true;
     } else if (const auto* retried = std::get_if<trace::BatchRetried>(&event.payload)) {

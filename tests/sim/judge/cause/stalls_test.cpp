@@ -144,6 +144,23 @@ expect: {}
     EXPECT_EQ(shop.chain({For::response, For::network}).whom, "controller-1");
 }
 
+TEST(Stalls, AProducerKeepsConnectingToAFormerLeaderWithoutPower) {
+    Stalled shop(R"(
+cluster:
+  config: {broker.session.timeout.ms: 2000, broker.heartbeat.interval.ms: 500}
+  topics: {orders: {replicas: [[2, 1, 3]]}}
+clients:
+  shop:
+    producer: {bootstrap.servers: "broker-1:9092"}
+    send: {topic: orders, start: 2s}
+faults: [{at: 1s, do: {power-loss: broker-2}, for: 60s}]
+expect: {}
+)",
+                 "shop");
+    EXPECT_EQ(shop.chain({For::down}).whom, "broker-2");
+    EXPECT_GT(shop.chain({For::down}).length(), core::seconds(5));
+}
+
 TEST(Stalls, IdleTimeIsNoStall) {
     const Experiment run(R"(
 cluster: {brokers: 1, topics: {orders: {}}}
