@@ -426,6 +426,7 @@ MESSAGE(word_offsets_of, "{offsets} of {partition}", " {partition} 的{offsets}"
 MESSAGE(word_group, "group {group}", "组 {group}")
 MESSAGE(word_topic, "topic {topic}", "主题 {topic}")
 MESSAGE(word_the_cluster, "the cluster", "集群")
+MESSAGE(word_at_least, "at least {length}", "至少 {length}")
 MESSAGE(word_on_partition, " on {partition}", "在 {partition} 上")
 MESSAGE(word_fault, "fault {number}", "故障 {number}")
 MESSAGE(word_named_fault, "fault {number} \"{id}\"", "故障 {number}“{id}”")

@@ -27,6 +27,9 @@ MESSAGE(step_response, "{node} responds to {client}: {record} is at offset {at}"
     "{node} 响应 {client}：{record} 位于偏移量 {at}")
 MESSAGE(step_error_response, "{node} responds to {client} with {error}",
     "{node} 向 {client} 返回 {error}")
+MESSAGE(step_rejected_silently,
+    "{node} rejects {record} with {error}. With acks=0 there is no response",
+    "{node} 拒绝 {record}（{error}）。acks=0 时没有响应")
 MESSAGE(step_retry, "{node} will retry {record}: attempt {attempt} failed with {error}",
     "第 {attempt} 次尝试失败（{error}），{node} 将重试 {record}")
 MESSAGE(step_acknowledged, "{node} receives the acknowledgment for {record} (offset {at})",

@@ -223,7 +223,8 @@ std::optional<Sentence> Experiments::settings_that_mattered() const {
                 (smallest == nullptr || size < smallest->settings.size()))
                 smallest = &attempt.change;
         }
-    if (smallest == nullptr) return std::nullopt;
+    // Of several changes together, no single one was shown to matter.
+    if (smallest == nullptr || smallest->rows.size() > 1) return std::nullopt;
     return Sentence{.text = words_.sentence(words_.say(
                         Message::why_settings, {{"settings", settings_text(*smallest, true)}}))};
 }

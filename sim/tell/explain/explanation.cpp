@@ -84,7 +84,8 @@ std::string Explainer::in_one_sentence(const std::vector<Fact>& facts, bool as_c
 std::vector<Fact> Explainer::tell_story(Subject& subject) {
     if (!subject.has_story) return {};
     std::vector<Fact> waits;
-    if (subject.waiting) waits = wait_facts(what_.reader, *subject.waiting, words_);
+    if (subject.waiting)
+        waits = wait_facts(what_.reader, *subject.waiting, words_, subject.focus.irrelevant_faults);
     for (const Fact& wait : waits)
         subject.focus.decisive.insert(wait.events.begin(), wait.events.end());
     slice_ = make_slice(what_.reader, words_, subject.focus);
@@ -219,10 +220,11 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     const cause::NeededFaults& needed = experiments.needed();
     Subject subject = subject_of(findings_, harm, needed.example);
     subject.focus.needed_faults = {needed.sufficient.begin(), needed.sufficient.end()};
+    for (const cause::FaultRole& one : needed.faults)
+        if (experiments.needs_no_fault() || (one.role == cause::FaultRole::Role::irrelevant &&
+                                             !contains(needed.sufficient, one.fault)))
+            subject.focus.irrelevant_faults.insert(one.fault);
     std::vector<Fact> facts = tell_story(subject);
-    // What a fault did cannot be the reason for a harm that also occurs without faults.
-    if (experiments.needs_no_fault())
-        std::erase_if(facts, [](const Fact& fact) { return fact.blames_fault; });
     if (const std::optional<Fact> warning = shared_client_id(subject)) facts = {*warning};
     made_.summary = made_.headline = headline_of(findings_, harm, subject, slice_);
 

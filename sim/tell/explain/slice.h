@@ -42,6 +42,8 @@ struct Focus {
     Place from = no_place;  ///< where the slice starts, unless a record or needed fault is earlier
     Place until = no_place;
     std::set<std::int32_t> needed_faults;
+    /// The harm also occurs without these, so nothing that they did is a reason for it.
+    std::set<std::int32_t> irrelevant_faults;
     std::set<trace::EventId> decisive;  ///< events to include in any case
 };
 
@@ -51,7 +53,6 @@ struct Fact {
     std::int32_t weight = 1;  ///< 1: background; 2: a step toward the harm; 3: the deciding step
     Statement statement;
     std::vector<trace::EventId> events;
-    bool blames_fault = false;  ///< it names a fault, or the node that a fault took down
 };
 
 struct Slice {

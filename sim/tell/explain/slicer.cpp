@@ -126,14 +126,13 @@ void Slicer::tell(Message message, const Arguments& arguments, std::string varie
 void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
                   const Arguments& arguments) {
     if ((aspects & aspects_) == 0) return;
+    const Firing* firing = firing_behind();
+    if (firing != nullptr && focus_.irrelevant_faults.contains(firing->fact.fault)) return;
     // The loss of a replica is worth noting for each broker.
     const trace::Name node = aspects == aspect::erased ? event_->node : trace::Name{};
     if (!noted_.insert({message, record_, node}).second) return;
-    slice_.facts.push_back({place_,
-                            weight,
-                            words_.state(message, with_record(arguments), event_),
-                            {event_->id},
-                            firing_behind() != nullptr});
+    slice_.facts.push_back(
+        {place_, weight, words_.state(message, with_record(arguments), event_), {event_->id}});
 }
 
 void Slicer::for_each_record(const std::function<void()>& visit) {

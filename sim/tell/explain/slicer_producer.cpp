@@ -99,6 +99,12 @@ void Slicer::about(const trace::MessageSent& fact) { watched_[fact.message] = {f
 
 void Slicer::about(const trace::ProduceHandled& fact) {
     if (fact.duplicate) tell(Message::step_deduplicated);
+    if (fact.error == ErrorCode::none ||
+        words_.setting(words_.name(fact.client), "acks", "all") != "0")
+        return;
+    tell(Message::step_rejected_silently);
+    note(erased, 3, Message::fact_rejected,
+         {{"meaning", words_.error(core::to_string(fact.error))}});
 }
 
 void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {

@@ -39,53 +39,67 @@ Message message_for(const cause::Wait& wait) {
 struct WaitTeller {
     TraceReader& reader;
     const Words& words;
+    const std::set<std::int32_t>& irrelevant_faults;
     std::vector<Fact> facts;
 
-    /// `is_main`: `waits` explain the longest wait, or the longest reason for it.
-    void add(const std::vector<cause::Wait>& waits, core::Duration whole, bool is_main, int depth) {
+    bool is_irrelevant(const cause::Wait& wait) const {
+        if (wait.fault) return irrelevant_faults.contains(*wait.fault);
+        return !wait.because.empty() && wait.because.front().fault &&
+               is_irrelevant(wait.because.front());
+    }
+
+    /// `waits` explain the time from `from` to `to`. `is_main`: that is the stall, its longest
+    /// wait, or the longest reason for that.
+    void add(const std::vector<cause::Wait>& waits, core::Instant from, core::Instant to,
+             bool is_main, int depth) {
         constexpr std::size_t waits_max = 3;
         constexpr int depth_max = 3;
-        for (std::size_t i = 0; i < waits.size() && i < waits_max && depth <= depth_max; ++i) {
-            const cause::Wait& wait = waits[i];
-            if (i > 0 && wait.length().ns < whole.ns / 10) break;
+        std::size_t told = 0;
+        for (const cause::Wait& wait : waits) {
+            if (is_irrelevant(wait)) continue;
+            if (depth > depth_max || told == waits_max ||
+                (told > 0 && wait.length().ns < (to - from).ns / 10))
+                break;
+            const bool is_first = is_main && told == 0;
+            ++told;
             // That a node was down adds little to the wait that it explains.
             const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down;
-            tell(wait, is_obvious ? 1 : is_main && i == 0 ? 3 : 2);
-            add(wait.because, wait.length(), is_main && i == 0, depth + 1);
+            // A wait is cut to the time that it explains, and may have lasted longer.
+            tell(wait, is_obvious ? 1 : is_first ? 3 : 2, wait.from <= from || wait.to >= to);
+            add(wait.because, wait.from, wait.to, is_first, depth + 1);
         }
     }
 
-    void tell(const cause::Wait& wait, std::int32_t weight) {
+    void tell(const cause::Wait& wait, std::int32_t weight, bool is_cut) {
+        const std::string length = duration_text(wait.length());
         std::vector<std::string> details;
         if (!wait.value.empty())
             details.push_back(wait.setting.empty() ? wait.value : wait.setting + '=' + wait.value);
         else if (!wait.setting.empty())
             details.push_back(wait.setting);
         if (wait.fault) details.push_back(words.fault(*wait.fault));
-        const Statement statement =
-            words.state(message_for(wait),
-                        {{"who", wait.who},
-                         {"whom", wait.whom},
-                         {"request", wait.request},
-                         {"partition", wait.partition},
-                         {"offset", wait.offset.value_or(-1)},
-                         {"length", duration_text(wait.length())},
-                         {"details", words.aside(words.join(details, Message::word_comma))}});
+        const Statement statement = words.state(
+            message_for(wait),
+            {{"who", wait.who},
+             {"whom", wait.whom},
+             {"request", wait.request},
+             {"partition", wait.partition},
+             {"offset", wait.offset.value_or(-1)},
+             {"length", is_cut ? words.say(Message::word_at_least, {{"length", length}}) : length},
+             {"details", words.aside(words.join(details, Message::word_comma))}});
         if (contains(facts, statement.text, [](const Fact& fact) { return fact.statement.text; }))
             return;
         facts.push_back(
-            {static_cast<Place>(reader.lower_bound(wait.from)), weight, statement, wait.events,
-             wait.fault || std::ranges::any_of(wait.because, [](const cause::Wait& one) {
-                 return one.fault.has_value();
-             })});
+            {static_cast<Place>(reader.lower_bound(wait.from)), weight, statement, wait.events});
     }
 };
 
 }  // namespace
 
-std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, const Words& words) {
-    WaitTeller teller{reader, words, {}};
-    teller.add(cause::find_waits(reader, words.scenario, stall), stall.length(), true, 0);
+std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, const Words& words,
+                             const std::set<std::int32_t>& irrelevant_faults) {
+    WaitTeller teller{reader, words, irrelevant_faults, {}};
+    teller.add(cause::find_waits(reader, words.scenario, stall), stall.from, stall.to, true, 0);
     return std::move(teller.facts);
 }
 
