@@ -2,6 +2,7 @@
 
 #include "gui/engine/entity_ref.h"
 #include "sim/judge/trace/carriers.h"
+#include "sim/judge/view/batch_records.h"
 #include "sim/judge/view/record_at.h"
 
 #include <fmt/format.h>
@@ -280,7 +281,8 @@ void Workspace::light() {
     for (const sim::ReplicaView& replica : view.replicas())
         for (std::size_t i = 0; i < replica.log.size(); ++i) {
             const sim::LogBatch& batch = replica.log[i];
-            const trace::ContentHash sent = recording().index().as_sent(batch.content);
+            const trace::ContentHash sent =
+                sim::identity_of(recording().index(), replica.partition, batch);
             for (const sim::RecordInBatch& place : followed_batches_)
                 if (place.content == sent && place.index < batch.count)
                     lit_.insert(recordId(textOf(replica.partition, names), names.text(replica.node),

@@ -2,6 +2,7 @@
 
 #include "gui/engine/entity_ref.h"
 #include "gui/models/cluster_facts.h"
+#include "sim/judge/trace/batch_identity.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/trace/packed_event.h"
 #include "sim/tell/scene/event_sentence.h"
@@ -381,14 +382,15 @@ void Finder::carried(std::size_t sent) {
         if (edge.from == sim::no_place) continue;
         const trace::Event source = playback_.reader().at(edge.from);
         if (const auto* batch = std::get_if<trace::BatchSent>(&source.payload)) {
-            load.parts.push_back({toQt(scene::records_of(batch->content, 0, batch->count, teller)),
-                                  say({"%1, attempt %2, %3 bytes", "%1，第 %2 次，%3 字节"})
-                                      .arg(partition(batch->partition))
-                                      .arg(batch->attempt)
-                                      .arg(batch->bytes),
-                                  partitionId(textOf(batch->partition, names_)),
-                                  source.id,
-                                  {}});
+            load.parts.push_back(
+                {toQt(scene::records_of(sim::identity_of(index_, source), 0, batch->count, teller)),
+                 say({"%1, attempt %2, %3 bytes", "%1，第 %2 次，%3 字节"})
+                     .arg(partition(batch->partition))
+                     .arg(batch->attempt)
+                     .arg(batch->bytes),
+                 partitionId(textOf(batch->partition, names_)),
+                 source.id,
+                 {}});
         } else if (const auto* answer = std::get_if<trace::ProduceAnswered>(&source.payload)) {
             const bool good = answer->error == core::ErrorCode::none;
             load.parts.push_back({partition(answer->partition),
@@ -466,7 +468,9 @@ void Finder::record(const EntityRef& ref) {
     const std::size_t at = replica->log.lower_bound(ref.offset);
     if (at >= replica->log.size() || replica->log[at].base > ref.offset) return;
     const sim::LogBatch& batch = replica->log[at];
-    const auto known = index_.record_at(batch.content, batch.base, ref.offset);
+    const auto known = index_.record_at(
+        sim::identity_of(index_, ref.partition, batch.base, batch.epoch, batch.content), batch.base,
+        ref.offset);
     if (known) found_.name = toQt(sim::to_string(*known, names_));
     const std::string partition_text = textOf(ref.partition, names_);
     add({"Offset", "offset"}, ref.offset.value);
