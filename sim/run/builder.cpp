@@ -388,7 +388,8 @@ Judgement judgement_of(const scenario::Scenario& scenario, trace::NameTable& nam
             .divergences = invariants.divergences(),
             .held_back = invariants.held_back(),
             .let_go = invariants.let_go(),
-            .compacted = invariants.compacted()};
+            .compacted = invariants.compacted(),
+            .deleted = invariants.deleted()};
 }
 
 void set_groups(const scenario::Scenario& scenario, trace::NameTable& names,

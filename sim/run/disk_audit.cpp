@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 namespace brokerscope::sim {
 
@@ -148,7 +149,9 @@ std::vector<std::string> audit_disks(World& world, const scenario::Scenario& sce
 std::vector<Unread> batches_on_disks(World& world, const scenario::Scenario& scenario,
                                      const ClientHistory& history) {
     std::vector<Unread> found;
-    for (PartitionIndex index = 0; index < history.partitions().size(); ++index) {
+    std::set<PartitionIndex> used;
+    for (const BatchState& batch : history.batches()) used.insert(batch.partition);
+    for (const PartitionIndex index : used) {
         if (history.audit()[index].readable || history.is_deleted(index)) continue;
         const trace::Partition partition = history.partitions()[index];
         const core::TopicPartition name{std::string(world.names().text(partition.topic)),

@@ -32,7 +32,8 @@ struct DiskFinding {
 std::vector<DiskFinding> audit_replicas(World& world, const scenario::Scenario& scenario,
                                         const Invariants& invariants);
 
-/// For each partition that the audit could not read: the intact batches on any broker's disk.
+/// For each partition that clients wrote to and the audit could not read: the intact batches on any
+/// broker's disk.
 std::vector<Unread> batches_on_disks(World& world, const scenario::Scenario& scenario,
                                      const ClientHistory& history);
 

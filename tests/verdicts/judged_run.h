@@ -14,7 +14,7 @@ class JudgedRun {
 public:
     JudgedRun(const std::string& path, const std::string& options)
         : command_("run '" + path + "' " + options) {
-        const Output output = run_brokerscope(command_ + " --json");
+        const Output output = run_brokerscope(command_ + " --json 2>/dev/null");
         exit = output.exit;
         json = nlohmann::json::parse(output.text, nullptr, false);
         EXPECT_TRUE(json.is_object()) << output.text;

@@ -68,7 +68,7 @@ TEST_F(OwnFacts, failures_of_its_own_partition_do_not_excuse_a_record_that_was_n
 
 TEST_F(OwnFacts, an_expectation_for_one_scope_does_not_cover_the_others) {
     const JudgedRun result =
-        run(false_acknowledgment(""), "--set 'expect={lost-acked: {clicks/0: 0}}'");
+        run(false_acknowledgment(""), "--set 'expect={lost-acked: {clicks: 0}}'");
     EXPECT_EQ(result.check("lost-acked")["scope"], "orders/0");
     EXPECT_EQ(result.exit, 1);
 }
@@ -97,6 +97,15 @@ TEST_F(OwnFacts, a_check_that_nobody_asked_for_is_reported_as_not_judged_and_doe
     const JudgedRun result = run(only_replica_down, "--set 'expect={}'");
     EXPECT_EQ(result.exit, 0);
     EXPECT_THAT(result.text(), testing::ContainsRegex("lost-acked.*: not judged, because"));
+}
+
+TEST_F(OwnFacts, a_healthy_run_leaves_nothing_unjudged) {
+    for (const char* scenario : {"group-basics", "compaction-tombstone", "retention-replay"})
+        for (const char* list : {"checks", "invariants"}) {
+            const JudgedRun result(scenario, "");
+            for (const nlohmann::json& row : result.json.at(list))
+                EXPECT_NE(row.at("status"), "not-judged") << scenario << ": " << row;
+        }
 }
 
 TEST_F(OwnFacts, at_least_once_is_inconclusive_if_the_run_ends_before_the_consumer_does) {

@@ -17,7 +17,8 @@ void CheckResult::add(const std::string& scope, Witness witness, std::int64_t co
     found += count;
     if (!scope.empty()) by_scope[scope] += count;
     witness.scope = scope;
-    Tally& tally = kinds[{scope, witness.consumer, witness.partition, std::move(allowance)}];
+    Tally& tally = kinds[{scope, witness.consumer, witness.partition, witness.topic,
+                          witness.producer, std::move(allowance)}];
     if (tally.count == 0) tally.first = witness;
     tally.count += count;
     if (witnesses.size() < witnesses_max) witnesses.push_back(std::move(witness));
@@ -35,16 +36,7 @@ void Evidence::for_each_in(const std::vector<std::vector<Reading>>& readings, au
 
 Evidence::Evidence(const Judgement& judgement)
     : history(judgement.history), names(judgement.names), allow_(judgement.allow) {
-    for (const ClientState& client : history.clients()) copies_.emplace_back(client.records.size());
-    for (PartitionIndex partition = 0; partition < history.partitions().size(); ++partition)
-        for_each_entry(partition, [&](const LogEntry& entry) {
-            if (!entry.record) return;
-            Copies& copies =
-                copies_[entry.record.client][static_cast<std::size_t>(entry.record.n - 1)];
-            if (copies.count++ > 0) return;
-            copies.first = entry.offset;
-            copies.first_partition = partition;
-        });
+    copies_ = count_copies(false);
     let_go_ = readings_of(judgement.let_go);
     const auto note = [this](core::Offset, RecordSlot record) {
         if (record) unread_.insert(record);
@@ -53,6 +45,48 @@ Evidence::Evidence(const Judgement& judgement)
     for_each_in(let_go_, note);
     note_superseded(judgement.compacted);
     note_hidden(judgement.stored);
+    for_each_in(readings_of(judgement.deleted), note);
+    note_written(judgement);
+}
+
+std::vector<std::vector<Copies>> Evidence::count_copies(bool with_removed) const {
+    std::vector<std::vector<Copies>> all;
+    all.reserve(history.clients().size());
+    for (const ClientState& client : history.clients()) all.emplace_back(client.records.size());
+    for (PartitionIndex partition = 0; partition < history.partitions().size(); ++partition) {
+        const auto count = [&](const LogEntry& entry) {
+            if (!entry.record) return;
+            Copies& copies = all[entry.record.client][static_cast<std::size_t>(entry.record.n - 1)];
+            if (copies.count++ > 0) return;
+            copies.first = entry.offset;
+            copies.first_partition = partition;
+        };
+        if (with_removed)
+            for_each_written(partition, count);
+        else
+            for_each_entry(partition, count);
+    }
+    return all;
+}
+
+void Evidence::note_written(const Judgement& judgement) {
+    written_ = readings_of(judgement.deleted);
+    std::vector<std::vector<Reading>> compacted = readings_of(judgement.compacted);
+    bool has_removed = false;
+    for (PartitionIndex partition = 0; partition < written_.size(); ++partition) {
+        std::vector<Reading>& all = written_[partition];
+        const std::vector<Reading>& audited = history.audit()[partition].batches;
+        if (all.empty()) all = std::move(compacted[partition]);
+        if (all.empty()) {
+            // The audit reads whole batches, so it may start below the log start offset.
+            for (const Reading& reading : let_go_[partition])
+                if (audited.empty() || reading.offset < audited.front().offset)
+                    all.push_back(reading);
+            if (!all.empty()) all.insert(all.end(), audited.begin(), audited.end());
+        }
+        has_removed |= !all.empty();
+    }
+    if (has_removed) occurrences_ = count_copies(true);
 }
 
 void Evidence::note_hidden(const std::optional<std::vector<Unread>>& stored) {
@@ -80,15 +114,25 @@ bool Evidence::may_be_hidden(RecordSlot record) const {
 
 void Evidence::add(CheckResults& results, Check check, const std::string& scope, Witness witness,
                    std::int64_t count) const {
+    if (witness.partition != core::FlatMap::none)
+        witness.topic = history.partitions()[witness.partition].topic;
+    if (const RecordSlot record = witness.records.empty() ? RecordSlot{} : witness.records.back()) {
+        witness.producer = history.clients()[record.client].name;
+        const RecordState& state = history.state(record);
+        if (witness.topic == trace::Name{} && !state.called &&
+            state.partition < history.partitions().size())
+            witness.topic = history.partitions()[state.partition].topic;
+    }
     Allowance allowance = allow_ ? allow_(check, scope, witness) : Allowance{};
     results[check_name(check)].add(scope, std::move(witness), count, std::move(allowance));
 }
 
 void Evidence::add_gap(CheckResults& results, std::initializer_list<Check> checks,
-                       const std::string& scope, PartitionIndex partition) const {
+                       const std::string& scope, PartitionIndex partition,
+                       const std::string& consumer) const {
     for (const Check check : checks)
         results[check_name(check)].gaps.insert(
-            {scope, CheckResult::Gap::Why::unreadable_partition, partition_name(partition)});
+            {CheckResult::Gap::Why::unreadable_partition, scope, consumer, partition});
 }
 
 /// Of a key in a log that is compacted only the last record has to stay, and not for ever if it is
@@ -121,12 +165,17 @@ std::vector<std::vector<Reading>> Evidence::readings_of(const std::vector<Unread
     std::vector<std::vector<Reading>> readings(history.partitions().size());
     // A topic that was re-created has several entries with one name. The last is its current log.
     std::map<trace::Partition, PartitionIndex> current;
-    for (PartitionIndex partition = 0; partition < readings.size(); ++partition)
+    std::map<std::pair<trace::Partition, trace::EventId>, PartitionIndex> former;
+    for (PartitionIndex partition = 0; partition < readings.size(); ++partition) {
         current[history.partitions()[partition]] = partition;
+        if (history.is_deleted(partition))
+            former[{history.partitions()[partition], history.deleted_at(partition)}] = partition;
+    }
     for (const Unread& batch : batches) {
         const auto known = current.find(batch.partition);
         if (known == current.end()) continue;
-        const PartitionIndex partition = known->second;
+        const auto deleted = former.find({batch.partition, batch.event});
+        const PartitionIndex partition = deleted == former.end() ? known->second : deleted->second;
         readings[partition].push_back({.offset = batch.base_offset,
                                        .count = batch.count,
                                        .batch_offset = batch.base_offset,

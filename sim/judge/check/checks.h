@@ -42,8 +42,9 @@ struct Witness {
     PartitionIndex earlier_partition = core::FlatMap::none;
     trace::EventId earlier_event = trace::no_event;
     Removed removed = Removed::no;  ///< from the log, before the final audit
-    trace::Name table;              ///< of a dual write
-    std::string scope;              ///< set by `CheckResult::add`
+    trace::Name topic;     ///< empty if it has none; for a dual write, also the table's name
+    trace::Name producer;  ///< of the last of `records`
+    std::string scope;     ///< set by `CheckResult::add`
 };
 
 struct CheckResult {
@@ -54,6 +55,8 @@ struct CheckResult {
         std::string scope;
         std::string consumer;
         PartitionIndex partition = core::FlatMap::none;
+        trace::Name topic;
+        trace::Name producer;
         Allowance allowance;
         friend auto operator<=>(const Kind&, const Kind&) = default;
     };
@@ -63,10 +66,16 @@ struct CheckResult {
     };
     /// Why part of the run could not be examined. `found` is then a lower bound.
     struct Gap {
-        enum class Why : std::uint8_t { unreadable_partition, no_consumer };
-        std::string scope;  ///< empty: all
+        enum class Why : std::uint8_t {
+            unreadable_partition,
+            no_consumer,
+            unconsumed,          ///< records were still waiting when the run ended
+            deleted_unconsumed,  ///< or were deleted before the consumer got to them
+        };
         Why why = Why::unreadable_partition;
-        std::string subject;  ///< the partition or the group
+        std::string scope;     ///< as a violation there would have it
+        std::string consumer;  ///< empty: it is not about one
+        PartitionIndex partition = core::FlatMap::none;
         friend auto operator<=>(const Gap&, const Gap&) = default;
     };
 
@@ -133,6 +142,8 @@ struct Judgement {
     std::vector<Unread> let_go;           ///< likewise
     /// Committed batches of logs that were compacted: of a key only the last record has to stay.
     std::vector<Unread> compacted;
+    /// What topics held when they were deleted. `event` is the deletion.
+    std::vector<Unread> deleted;
     /// For partitions that the audit could not read: the batches on any broker's disk. Nothing if
     /// the disks were not examined.
     std::optional<std::vector<Unread>> stored;

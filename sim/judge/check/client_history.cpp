@@ -61,10 +61,11 @@ std::optional<core::ErrorCode> ClientHistory::stopped_by(trace::Name node) const
     return found == stopped_by_.end() ? std::nullopt : std::optional(found->second);
 }
 
-bool ClientHistory::is_deleted(PartitionIndex at) const {
-    const auto current = partition_of_.find(partitions_[at]);
-    return current == partition_of_.end() || current->second != at ||
-           deleted_.contains(partitions_[at]);
+bool ClientHistory::is_deleted(PartitionIndex at) const { return deleted_at_.contains(at); }
+
+trace::EventId ClientHistory::deleted_at(PartitionIndex at) const {
+    const auto found = deleted_at_.find(at);
+    return found == deleted_at_.end() ? trace::no_event : found->second;
 }
 
 std::optional<BatchIndex> ClientHistory::batch_at(PartitionIndex at, core::Offset base_offset,
@@ -179,9 +180,12 @@ void ClientHistory::on(const trace::Event&, const trace::LeaderElected& fact) {
     elected_[fact.partition] = fact.leader;
 }
 
-void ClientHistory::on(const trace::Event&, const trace::TopicDeleted& fact) {
-    for (const auto& [name, at] : partition_of_)
-        if (name.topic == fact.topic) deleted_.insert(name);
+void ClientHistory::on(const trace::Event& event, const trace::TopicDeleted& fact) {
+    for (const auto& [name, at] : partition_of_) {
+        if (name.topic != fact.topic) continue;
+        deleted_.insert(name);
+        deleted_at_.try_emplace(at, event.id);
+    }
 }
 
 /// The first leader after a deletion: from here on the name means another log.
@@ -390,7 +394,12 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordPolled& fac
 
 void ClientHistory::on(const trace::Event& event, const trace::PositionReset& fact) {
     auto& progress = scope(event.node).partitions[partition(fact.partition)];
+    const bool is_subscriber = std::ranges::any_of(
+        progress.resets, [](const PositionReset& reset) { return reset.to < core::Offset{0}; });
     progress.resets.push_back({event.node, fact.from, fact.to, event.id, fact.policy});
+    // A member with a manual assignment owns its partition once it has a position.
+    if (progress.reader.owner == trace::Name{} && !is_subscriber)
+        progress.reader.acquire(member(event.node));
     progress.reader.reset(member(event.node), fact.to);
 }
 

@@ -200,6 +200,8 @@ public:
     std::optional<core::ErrorCode> stopped_by(trace::Name node) const;
     /// Was this partition deleted with its topic?
     bool is_deleted(PartitionIndex partition) const;
+    /// The event that deleted it, or `no_event`.
+    trace::EventId deleted_at(PartitionIndex partition) const;
 
     const std::vector<ClientState>& clients() const { return clients_; }
     const std::vector<trace::Partition>& partitions() const { return partitions_; }
@@ -328,6 +330,7 @@ private:
     std::map<trace::Name, ClientIndex> client_of_;
     std::map<trace::Partition, PartitionIndex> partition_of_;
     std::set<trace::Partition> deleted_;  ///< and not made again
+    std::map<PartitionIndex, trace::EventId> deleted_at_;
     std::map<trace::Partition, std::vector<PartitionIndex>> former_;
     std::map<std::pair<trace::Name, trace::Partition>, PartitionIndex> read_by_;
     std::map<trace::Name, std::size_t> scope_of_;

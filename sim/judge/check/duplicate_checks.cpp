@@ -9,13 +9,14 @@ namespace brokerscope::sim {
 
 namespace {
 
-/// Extra copies of a record in the final logs; each extra copy is one witness.
+/// Extra copies of a record in the logs, even if they were removed later; each extra copy is one
+/// witness.
 void judge_copies(const Evidence& evidence, CheckResults& results) {
     for (PartitionIndex partition = 0; partition < evidence.history.partitions().size();
          ++partition)
-        evidence.for_each_entry(partition, [&](const LogEntry& entry) {
-            if (!entry.record || evidence.copies(entry.record).count < 2) return;
-            const Copies& copies = evidence.copies(entry.record);
+        evidence.for_each_written(partition, [&](const LogEntry& entry) {
+            if (!entry.record || evidence.occurrences(entry.record).count < 2) return;
+            const Copies& copies = evidence.occurrences(entry.record);
             if (copies.is_first(partition, entry.offset)) return;
             evidence.add(results, Check::dup_log, evidence.partition_name(partition),
                          {.records = {entry.record},

@@ -77,6 +77,26 @@ public:
                                         visit(LogEntry{offset, record, reading.event});
                                     });
     }
+    /// Everything that the partition's log has kept as committed, in order: what can still be read,
+    /// and what retention, compaction or the deletion of its topic has removed since.
+    const std::vector<Reading>& written(PartitionIndex partition) const {
+        return written_[partition].empty() ? history.audit()[partition].batches
+                                           : written_[partition];
+    }
+    void for_each_written(PartitionIndex partition, auto&& visit) const {
+        for (const Reading& reading : written(partition)) {
+            if (reading.control) continue;
+            history.for_each_record(partition, reading,
+                                    [&](core::Offset offset, RecordSlot record) {
+                                        visit(LogEntry{offset, record, reading.event});
+                                    });
+        }
+    }
+    /// A record's places in `written`.
+    const Copies& occurrences(RecordSlot record) const {
+        if (occurrences_.empty()) return copies(record);
+        return occurrences_[record.client][static_cast<std::size_t>(record.n - 1)];
+    }
     /// A tombstone that compaction took, and where records of its key lay before it: who has read
     /// one of those, and comes for the tombstone too late, keeps what was deleted.
     struct Deletion {
@@ -110,7 +130,8 @@ public:
              std::int64_t count = 1) const;
     /// Notes that `checks` could not examine an unreadable partition.
     void add_gap(CheckResults& results, std::initializer_list<Check> checks,
-                 const std::string& scope, PartitionIndex partition) const;
+                 const std::string& scope, PartitionIndex partition,
+                 const std::string& consumer = "") const;
 
     /// Calls `visit(record, state)` for every business record, client by client.
     void for_each_record(auto&& visit) const {
@@ -123,6 +144,8 @@ public:
 
 private:
     void note_superseded(const std::vector<Unread>& committed);
+    void note_written(const Judgement& judgement);
+    std::vector<std::vector<Copies>> count_copies(bool with_removed) const;
     void note_hidden(const std::optional<std::vector<Unread>>& stored);
     std::vector<std::vector<Reading>> readings_of(const std::vector<Unread>& batches) const;
     void for_each_in(const std::vector<std::vector<Reading>>& readings, auto&& visit) const;
@@ -130,7 +153,9 @@ private:
     std::vector<std::vector<Copies>> copies_;
     std::vector<std::vector<Reading>> let_go_;  ///< by partition
     std::vector<std::vector<Deletion>> deletions_;
-    std::set<RecordSlot> unread_;  ///< held back, or let go
+    std::vector<std::vector<Reading>> written_;     ///< by partition; empty if nothing was removed
+    std::vector<std::vector<Copies>> occurrences_;  ///< likewise
+    std::set<RecordSlot> unread_;                   ///< held back, or let go
     bool disks_examined_ = false;
     std::set<RecordSlot> stored_;      ///< on a disk, in an unreadable partition
     std::vector<bool> hides_records_;  ///< by partition

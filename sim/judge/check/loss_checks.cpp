@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -16,7 +18,8 @@ void judge_acked(const Evidence& evidence, CheckResults& results, Lost& lost) {
     evidence.for_each_record([&](RecordSlot record, const RecordState& state) {
         if (state.acked == trace::no_event || evidence.is_kept(record)) return;
         if (state.called) return;  // it was never to lie in a log
-        if (evidence.history.is_deleted(state.partition)) return;
+        // A leader that has not heard of its topic's deletion still acknowledges records.
+        if (state.acked > evidence.history.deleted_at(state.partition)) return;
         const std::string partition = evidence.partition_name(state.partition);
         if (evidence.may_be_hidden(record))
             return evidence.add_gap(results, {Check::lost_acked}, partition, state.partition);
@@ -71,23 +74,60 @@ public:
     void judge(PartitionIndex partition) {
         if (evidence_.may_hide_records(partition)) {
             evidence_.add_gap(results_, {Check::lost_delivery, Check::unseen, Check::poll_skip},
-                              scope_.name, partition);
+                              scope_.name, partition, scope_.name);
             if (scope_.rule.processes)
-                evidence_.add_gap(results_, {Check::lost_effect}, scope_.effect_name(), partition);
+                evidence_.add_gap(results_, {Check::lost_effect}, scope_.effect_name(), partition,
+                                  scope_.name);
         }
         const auto* progress = progress_of(scope_, partition);
         partition_ = partition;
         position_ = progress == nullptr ? core::Offset{0} : progress->reader.position;
         settled_ =
             progress != nullptr && scope_.rule.is_group ? progress->reader.committed : position_;
+        // Deleted records can come back with a leader that had not yet heard of the deletion.
+        std::set<std::pair<core::Offset, RecordSlot>> deleted;
+        evidence_.for_each_let_go(partition, [&](const LogEntry& entry) {
+            if (entry.record && evidence_.copies(entry.record).count > 0)
+                deleted.emplace(entry.offset, entry.record);
+        });
         evidence_.for_each_entry(partition, [&](const LogEntry& entry) {
             if (entry.offset >= position_) return add_unseen(entry);
-            judge_passed(entry, Witness::Removed::no);
+            if (!deleted.contains({entry.offset, entry.record}))
+                judge_passed(entry, Witness::Removed::no);
         });
         if (progress != nullptr) judge_removed(*progress);
+        if (evidence_.history.is_deleted(partition))
+            evidence_.for_each_written(partition, [&](const LogEntry& entry) {
+                if (entry.offset < position_ && was_polled(entry.offset))
+                    judge_passed(entry, Witness::Removed::no);
+                note_unconsumed(entry, Why::deleted_unconsumed);
+            });
+        evidence_.for_each_let_go(partition, [&](const LogEntry& entry) {
+            note_unconsumed(entry, Why::deleted_unconsumed);
+        });
     }
 
 private:
+    using Why = CheckResult::Gap::Why;
+
+    bool was_polled(core::Offset offset) const {
+        return scope_.polled.times(partition_, offset) > 0;
+    }
+
+    void add_gap(Check check, Why why) {
+        if (!gaps_.emplace(partition_, check, why).second) return;
+        const std::string scope = check == Check::lost_effect ? scope_.effect_name() : scope_.name;
+        results_[check_name(check)].gaps.insert({why, scope, scope_.name, partition_});
+    }
+
+    /// A record that is neither consumed nor counted as lost leaves the question open.
+    void note_unconsumed(const LogEntry& entry, Why why) {
+        if (!entry.record) return;
+        if (!polled_.has(entry.record)) add_gap(Check::lost_delivery, why);
+        if (scope_.rule.processes && !effects_.has(evidence_.history.origin(entry.record)))
+            add_gap(Check::lost_effect, why);
+    }
+
     void mark_handled(const ScopeState& state) {
         for (const auto& [partition, progress] : state.partitions)
             for (const Reading& reading : progress.polled)
@@ -116,43 +156,52 @@ private:
     }
 
     void add_unseen(const LogEntry& entry) {
+        note_unconsumed(entry, Why::unconsumed);
         if (!scope_.rule.begins_at_start && position_ < core::Offset{0}) return;
         if (has_consumer_) return add(Check::unseen, scope_.name, entry, Witness::Removed::no);
-        results_[check_name(Check::unseen)].gaps.insert(
-            {scope_.name, CheckResult::Gap::Why::no_consumer, scope_.name});
+        add_gap(Check::unseen, Why::no_consumer);
     }
 
-    /// A record below the consumer's position.
+    /// A record below the consumer's position. `removed` says if its removal made the consumer miss
+    /// it.
     void judge_passed(const LogEntry& entry, Witness::Removed removed) {
-        const bool was_skipped = entry.record ? polled_.mark(entry.record)
-                                              : scope_.polled.times(partition_, entry.offset) == 0;
+        const bool was_skipped =
+            entry.record ? polled_.mark(entry.record) : !was_polled(entry.offset);
         if (was_skipped) {
             add(Check::lost_delivery, scope_.name, entry, removed);
             if (entry.record) lost_.insert(entry.record);
         }
-        if (entry.offset >= settled_ || !scope_.rule.processes) return;
+        if (!scope_.rule.processes) return;
+        if (entry.offset >= settled_ && !was_skipped)
+            return note_unconsumed(entry, Why::unconsumed);
         const RecordSlot record = evidence_.history.origin(entry.record);
         if (!record || !effects_.mark(record)) return;
-        add(Check::lost_effect, scope_.effect_name(), entry,
-            was_skipped ? removed : Witness::Removed::no);
+        add(Check::lost_effect, scope_.effect_name(), entry, removed);
         lost_.insert(record);
     }
 
     /// Records that retention or compaction removed count only if the consumer had started before
     /// them.
     void judge_removed(const ScopeState::PartitionProgress& progress) {
-        const auto was_polled = [&](core::Offset offset) {
-            return scope_.polled.times(partition_, offset) > 0;
+        const auto was_reset_past = [&](core::Offset offset) {
+            return std::ranges::any_of(progress.resets, [&](const PositionReset& reset) {
+                return reset.from <= offset && offset < reset.to &&
+                       evidence_.names.text(reset.policy) != "committed";
+            });
         };
         evidence_.for_each_let_go(partition_, [&](const LogEntry& entry) {
-            if (entry.offset < position_ &&
-                (progress.passed_over(entry.offset) || was_polled(entry.offset)))
+            if (entry.offset >= position_) return;
+            if (was_polled(entry.offset) && !was_reset_past(entry.offset))
+                judge_passed(entry, Witness::Removed::no);
+            else if (was_polled(entry.offset) || progress.passed_over(entry.offset))
                 judge_passed(entry, Witness::Removed::by_retention);
         });
-        for (const Evidence::Deletion& deletion : evidence_.deletions(partition_))
-            if (deletion.entry.offset < position_ &&
-                std::ranges::any_of(deletion.before, was_polled))
-                judge_passed(deletion.entry, Witness::Removed::by_compaction);
+        for (const Evidence::Deletion& deletion : evidence_.deletions(partition_)) {
+            const bool knows_key = std::ranges::any_of(
+                deletion.before, [&](core::Offset offset) { return was_polled(offset); });
+            if (!knows_key || deletion.entry.offset >= position_) continue;
+            judge_passed(deletion.entry, Witness::Removed::by_compaction);
+        }
     }
 
     const Evidence& evidence_;
@@ -161,6 +210,7 @@ private:
     Lost& lost_;
     RecordMarks polled_;   ///< or already counted as skipped
     RecordMarks effects_;  ///< or already counted as lost
+    std::set<std::tuple<PartitionIndex, Check, Why>> gaps_;
     bool has_consumer_ = true;
     PartitionIndex partition_ = 0;
     core::Offset position_;
@@ -181,7 +231,8 @@ void judge_silent(const Evidence& evidence, const std::vector<Scope>& scopes, co
     }
     for (const Check source : {Check::lost_acked, Check::lost_delivery, Check::lost_effect})
         for (const CheckResult::Gap& gap : results[check_name(source)].gaps)
-            results[check_name(Check::lost_silent)].gaps.insert({"", gap.why, gap.subject});
+            if (gap.why == CheckResult::Gap::Why::unreadable_partition)
+                results[check_name(Check::lost_silent)].gaps.insert(gap);
 }
 
 }  // namespace

@@ -135,9 +135,9 @@ void add_inversions(const std::vector<Standing>& places, const PairCounter& coun
 
 using Session = std::pair<ClientIndex, std::uint32_t>;
 
-/// Calls `visit(session, standing)` for the first copy of each record in a partition's final log.
+/// Calls `visit(session, standing)` for the first copy of each record in a partition's log.
 void for_each_first_copy(const Evidence& evidence, PartitionIndex partition, auto&& visit) {
-    for (const Reading& reading : evidence.history.audit()[partition].batches) {
+    for (const Reading& reading : evidence.written(partition)) {
         const auto batch =
             evidence.history.batch_at(partition, reading.batch_offset, reading.content);
         if (!batch || reading.control) continue;
@@ -146,7 +146,7 @@ void for_each_first_copy(const Evidence& evidence, PartitionIndex partition, aut
             const core::Offset offset = reading.offset + i;
             const RecordSlot record = evidence.history.record_in(
                 *batch, static_cast<std::int32_t>(offset - reading.batch_offset));
-            if (record && evidence.copies(record).is_first(partition, offset))
+            if (record && evidence.occurrences(record).is_first(partition, offset))
                 visit(Session{state.client, state.life},
                       Standing{record, 0, partition, offset, reading.event});
         }

@@ -15,12 +15,13 @@ void judge_rows_without_record(const Evidence& evidence, const TableRule& rule,
     for (const auto& [id, row] : evidence.history.own_rows()) {
         if (id.table != rule.topic || id.client != rule.client || row.written == trace::no_event)
             continue;
-        Witness witness{.event = row.written, .table = rule.topic};
+        Witness witness{.event = row.written, .topic = rule.topic};
         const RecordSlot record = evidence.history.record_of(id.client, id.number);
         if (record) {  // else it was never sent
             const RecordState& state = evidence.history.state(record);
             if (evidence.is_kept(record)) continue;
-            if (state.acked != trace::no_event && evidence.history.is_deleted(state.partition))
+            if (state.acked != trace::no_event &&
+                state.acked > evidence.history.deleted_at(state.partition))
                 continue;
             if (evidence.may_be_hidden(record)) {
                 evidence.add_gap(results, {Check::ghost_effect}, producer, state.partition);
@@ -49,7 +50,7 @@ void judge_records_without_row(const Evidence& evidence, const TableRule& rule,
         Witness witness{.records = {record},
                         .partition = state.partition,
                         .event = row == rows.end() ? state.sent : row->second.undone,
-                        .table = rule.topic};
+                        .topic = rule.topic};
         if (evidence.copies(record).count > 0) witness.offsets = {evidence.copies(record).first};
         evidence.add(results, Check::ghost_effect, producer, std::move(witness));
     });

@@ -8,8 +8,6 @@
 
 namespace brokerscope::sim {
 
-namespace {
-
 bool is_about_consumers(Check check) {
     return std::ranges::any_of(
         std::array{Check::lost_delivery, Check::lost_effect, Check::dup_effect, Check::order_key,
@@ -18,15 +16,13 @@ bool is_about_consumers(Check check) {
         [&](Check one) { return one == check; });
 }
 
-}  // namespace
-
 Allowances::Allowances(const scenario::Scenario& scenario, const ClientHistory& history,
                        const trace::NameTable& names, const Circumstances& circumstances,
                        const RunEnding& ending)
     : run_(scenario, history, names, circumstances, ending),
       terms_(scenario, [this](const scenario::Client& client) {
           return !client.dormant || client.is_real() ||
-                 run_.incidents.process_ends.contains(run_.name_of(client.id));
+                 run_.incidents.first_starts.contains(run_.name_of(client.id));
       }) {
     producers_.reserve(history.clients().size());
     for (const ClientState& client : history.clients())
@@ -50,6 +46,23 @@ std::vector<trace::Name> Allowances::nodes_of(const GroupTerms& group) const {
 
 trace::Partition Allowances::name_of(PartitionIndex partition) const {
     return run_.history.partitions()[partition];
+}
+
+/// For a violation in the log, the deletion must come before the record's last write.
+Allowance Allowances::topic_deleted(const Case& one) const {
+    if (run_.incidents.topic_deletions.empty()) return {};
+    std::vector<trace::Name> clients;
+    if (one.group != nullptr)
+        clients = nodes_of(*one.group);
+    else if (one.producer != nullptr)
+        clients.push_back(run_.name_of(one.producer->name));
+    trace::EventId event = one.witness.event;
+    if (one.group == nullptr && one.record) {
+        const std::vector<RunRecord::Write> writes = run_.writes_of(one.record, one.partition);
+        const bool is_acked = run_.history.state(one.record).acked != trace::no_event;
+        event = writes.empty() || !is_acked ? trace::no_event : writes.back().batch->event;
+    }
+    return run_.deleted(one.partition, clients, event);
 }
 
 Allowance Allowances::of(Check check, const std::string& scope, const Witness& witness) const {
@@ -109,7 +122,7 @@ Allowance Allowances::decide(Check check, const std::string& scope, const Case& 
         default:  // nonmonotonic-poll and poll-skip
             if (!group.polls_in_order.empty()) return {group.polls_in_order, group.name};
     }
-    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    if (Allowance deleted = topic_deleted(one)) return deleted;
     return run_.rewritten(partition, std::nullopt, one.witness.event);
 }
 
@@ -121,14 +134,14 @@ Allowance Allowances::of_any(Check check, std::string_view scope) const {
         routes.emplace(batch.partition, batch.client);
     for (const auto& [partition, client] : routes) {
         const std::string producer(run_.names.text(run_.history.clients()[client].name));
-        const Witness witness{.table = name_of(partition).topic};
+        const Witness witness{.topic = name_of(partition).topic};
         Case one{.witness = witness,
                  .record = {client, 0},
                  .producer = producers_[client],
                  .partition = partition,
                  .is_hypothetical = true};
         if (!is_about_consumers(check)) {
-            if (!scope.empty() && scope != producer &&
+            if (!scope.empty() && scope != producer && scope != run_.topic_of(partition) &&
                 scope != run_.partition_name(name_of(partition)))
                 continue;
             if (Allowance allowance = decide(check, producer, one)) return allowance;

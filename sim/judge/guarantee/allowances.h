@@ -11,6 +11,9 @@
 
 namespace brokerscope::sim {
 
+/// Is each violation of this check about one group or consumer?
+bool is_about_consumers(Check check);
+
 class Allowances {
 public:
     /// All arguments must outlive it.
@@ -46,6 +49,8 @@ private:
     const ProducerTerms* producer_of(RecordSlot record) const;
     std::vector<trace::Name> nodes_of(const GroupTerms& group) const;
     trace::Partition name_of(PartitionIndex partition) const;
+
+    Allowance topic_deleted(const Case& one) const;
 
     // allowances_loss.cpp
     Allowance lost_acked(const Case& one) const;

@@ -50,9 +50,11 @@ Allowance Allowances::inconsistent_offset(const Case& one) const {
 
 /// A record that its producer had not gotten into a log when the run ended.
 Allowance Allowances::unsent(trace::Name producer, const Case& one) const {
+    if (one.producer != nullptr && !one.producer->sends_promptly.empty())
+        return {one.producer->sends_promptly, one.producer->name};
     std::vector<trace::Partition> needed;
     if (one.partition != core::FlatMap::none) {
-        if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+        if (Allowance deleted = topic_deleted(one)) return deleted;
         needed.push_back(name_of(one.partition));
     }
     return run_.unfinished(std::array{producer}, needed);
@@ -91,7 +93,7 @@ Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
         return {group.starts_at_earliest, group.name};
     if (Allowance reset = run_.offsets_reset(group, one.partition, true, trace::no_event))
         return reset;
-    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    if (Allowance deleted = topic_deleted(one)) return deleted;
     return run_.rewritten(partition, offset, trace::no_event);
 }
 
@@ -124,7 +126,7 @@ Allowance Allowances::lost_effect(const GroupTerms& group, const Case& one) cons
 
 Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
     if (!group.polls_in_order.empty()) return {group.polls_in_order, group.name};
-    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    if (Allowance deleted = topic_deleted(one)) return deleted;
     const trace::Partition partition = name_of(one.partition);
     std::vector<trace::Name> clients = nodes_of(group);
     bool has_reader = false;
@@ -134,6 +136,7 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
         has_reader |= reads(*group.members[i], run_.topic_of(one.partition), partition.index) &&
                       run_.history.is_running(clients[i]) && !run_.history.stopped_by(clients[i]);
     }
+    if (!group.fetches_promptly.empty()) return {group.fetches_promptly, group.name};
     if (!has_reader && !one.is_hypothetical) return {because::no_consumer, group.name};
     std::vector<trace::Partition> needed{partition};
     if (group.is_group) needed.push_back(run_.offsets_partition(group));
@@ -154,7 +157,7 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
 Allowance Allowances::ghost_effect(const std::string& name, const Case& one) const {
     const ProducerTerms* producer = terms_.producer(name);
     if (producer == nullptr) return {};
-    const auto table = producer->dual_writes.find(run_.names.text(one.witness.table));
+    const auto table = producer->dual_writes.find(run_.names.text(one.witness.topic));
     if (table == producer->dual_writes.end()) return {};
     if (!table->second.empty()) return {table->second, name};
     const trace::Name node = run_.name_of(name);

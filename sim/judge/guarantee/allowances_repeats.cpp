@@ -31,7 +31,9 @@ Allowance Allowances::written_twice(const Case& one) const {
     constexpr std::array kinds{Kind::retry_forgotten, Kind::retry_renumbered,
                                Kind::producer_expired};
     if (Allowance broken = run_.sequence_broken(one.record, one.partition, kinds)) return broken;
-    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    Case in_log = one;
+    in_log.group = nullptr;
+    if (Allowance deleted = topic_deleted(in_log)) return deleted;
     // The producer's state is lost with its records.
     return run_.destroyed(one.record, one.partition);
 }
@@ -40,7 +42,7 @@ Allowance Allowances::written_twice(const Case& one) const {
 Allowance Allowances::moved_back(const GroupTerms& group, const Case& one) const {
     const trace::EventId event = one.witness.event;
     if (!group.follows_commits.empty()) return {group.follows_commits, group.name};
-    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    if (Allowance deleted = topic_deleted(one)) return deleted;
     if (Allowance lost = run_.offsets_lost(group, one.partition, event)) return lost;
     return run_.rewritten(name_of(one.partition), std::nullopt, event);
 }
@@ -93,9 +95,13 @@ Allowance Allowances::written_late(const Case& one) const {
     if (!producer.in_order.empty()) return {producer.in_order, producer.name};
     if (one.record && run_.history.state(one.record).sends > 1 && !producer.sends_once.empty())
         return {producer.sends_once, producer.name};
+    if (one.record && run_.history.state(one.record).unknown && !producer.retries_once.empty())
+        return {because::abandoned_request, producer.name};
     constexpr std::array kinds{SequenceBreak::Kind::first_batch_overtaken};
     if (Allowance broken = run_.sequence_broken(one.record, one.partition, kinds)) return broken;
-    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    Case in_log = one;
+    in_log.group = nullptr;
+    if (Allowance deleted = topic_deleted(in_log)) return deleted;
     return run_.destroyed(one.record, one.partition);
 }
 
@@ -108,7 +114,7 @@ Allowance Allowances::spread_over_partitions(Check check, const GroupTerms& grou
     const bool by_key = check == Check::order_key;
     if (early.topic != late.topic)
         return {by_key ? because::keys_in_several_topics : because::several_topics, group.name};
-    if (Allowance deleted = run_.deleted(one.partition)) return deleted;
+    if (Allowance deleted = topic_deleted(one)) return deleted;
     if (!by_key) return {because::several_partitions, topic};
     const ProducerTerms* other = producer_of(one.witness.records.front());
     for (const ProducerTerms* producer : {one.producer, other})

@@ -99,6 +99,8 @@ inline constexpr std::string_view ends_unsettled =
     "the run ends before the cluster and clients have settled";
 inline constexpr std::string_view endless_fault = "a fault never ends";
 
+inline constexpr std::string_view waits_too_long =
+    "a client is configured to wait longer than the run lasts";
 inline constexpr std::string_view producer_down = "the producer was not running at the end";
 inline constexpr std::string_view record_rejected =
     "the record was rejected, and the application raised an alarm";
@@ -106,6 +108,8 @@ inline constexpr std::string_view no_consumer = "no consumer was running at the 
 
 // Why something was not judged.
 inline constexpr std::string_view partition_unreadable = "a partition could not be read at the end";
+inline constexpr std::string_view unconsumed =
+    "records were still waiting to be consumed when the run ended";
 inline constexpr std::string_view stopped_early = "the run was stopped before it ended";
 
 // Real clients.
@@ -136,6 +140,8 @@ inline constexpr std::string_view epoch_bump =
     "a producer epoch bump gave unacknowledged batches new sequence numbers";
 inline constexpr std::string_view deleted_before_read =
     "records were deleted before they were consumed";
+inline constexpr std::string_view abandoned_request =
+    "a request that the producer had given up on was written late";
 inline constexpr std::string_view request_from_before_crash =
     "a request sent before a crash was written late";
 inline constexpr std::string_view poll_interval_exceeded =

@@ -33,8 +33,12 @@ void note_incident(const trace::Event& event, const trace::ProducersExpired& fac
         {.kind = SequenceBreak::Kind::producer_expired, .event = event.id});
 }
 
+void note_incident(const trace::Event& event, const trace::TopicDeleted& fact, Incidents& all) {
+    all.topic_deletions[fact.topic].push_back(event.id);
+}
+
 void note_incident(const trace::Event& event, const trace::NodeStarted&, Incidents& all) {
-    all.process_ends[event.node];
+    all.first_starts.try_emplace(event.node, event.id);
 }
 
 void note_incident(const trace::Event& event, const trace::NodeStopped&, Incidents& all) {
@@ -74,8 +78,12 @@ void CircumstanceFinder::note_phase(const trace::Event& event, trace::Phase next
     const bool timed_out =
         phase_ == trace::Phase::settle && event.time - phase_since_ >= settle_limit;
     for (std::uint32_t node = 0; timed_out && node < last_work_.size(); ++node) {
-        const std::optional<core::Instant> last = last_work_[node];
-        if (!last || event.time - *last >= longest_work) continue;
+        std::optional<core::Instant> last = last_work_[node];
+        if (const auto until = throttled_until_.find(trace::Name{node});
+            until != throttled_until_.end())
+            last = std::max(last.value_or(until->second), until->second);
+        const bool is_processing = node < in_progress_.size() && in_progress_[node] > 0;
+        if (!is_processing && (!last || event.time - *last >= longest_work)) continue;
         circumstances.cut_off_at_work = true;
         circumstances.incidents.busy_at_end.insert(trace::Name{node});
     }
@@ -111,6 +119,27 @@ void CircumstanceFinder::note_work(const trace::Event& event, Circumstances& cir
     circumstances.incidents.polled_late.insert(event.node);
 }
 
+/// A client is also busy while a worker holds a record, and while a broker throttles it.
+void CircumstanceFinder::note_waiting(const trace::Event& event) {
+    const trace::Payload& payload = event.payload;
+    if (const auto* throttled = std::get_if<trace::ClientThrottled>(&payload)) {
+        const std::size_t node = throttled->client.value;
+        if (last_work_.size() <= node) last_work_.resize(node + 1);
+        throttled_until_[throttled->client] =
+            event.time + core::milliseconds(throttled->throttle_time_ms);
+        return;
+    }
+    const bool starts = std::holds_alternative<trace::RecordTaken>(payload);
+    const bool ends = std::holds_alternative<trace::RecordProcessed>(payload);
+    const bool exits = std::holds_alternative<trace::NodeCrashed>(payload) ||
+                       std::holds_alternative<trace::NodeStopped>(payload);
+    if (!starts && !ends && !exits) return;
+    if (in_progress_.size() <= event.node.value)
+        in_progress_.resize(event.node.value + std::size_t{1});
+    std::int32_t& count = in_progress_[event.node.value];
+    count = exits ? 0 : std::max(0, count + (starts ? 1 : -1));
+}
+
 void CircumstanceFinder::note_commit(const trace::MessageDelivered& message,
                                      Circumstances& circumstances) {
     if (message.api != core::ApiKey::offset_commit || message.kind != trace::Kind::request) return;
@@ -126,6 +155,7 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
     note_damage(event, circumstances);
     if (std::holds_alternative<trace::PollOverdue>(event.payload)) overdue_.insert(event.node);
     if (is_work(event.payload)) note_work(event, circumstances);
+    note_waiting(event);
     if (const auto* next = std::get_if<trace::RunPhase>(&event.payload))
         note_phase(event, next->phase, circumstances);
     if (const auto* message = std::get_if<trace::MessageDelivered>(&event.payload))

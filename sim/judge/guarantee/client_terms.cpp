@@ -3,6 +3,7 @@
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/terms.h"
+#include "sim/scenario/key_hash.h"
 
 #include <algorithm>
 #include <charconv>
@@ -17,6 +18,11 @@ void unless(Obstacle& obstacle, bool holds, std::string_view why) {
     if (!holds && obstacle.empty()) obstacle = why;
 }
 
+bool waits_long(const scenario::Settings& config, std::string_view name) {
+    return core::milliseconds(std::min<std::int64_t>(number_or(config, name, 0), INT32_MAX)) * 2 >
+           settle_limit;
+}
+
 void weigh_library(const scenario::Client& client, const scenario::Settings& config,
                    ProducerTerms& terms) {
     const std::string acks = setting_or(config, "acks", "all");
@@ -29,6 +35,7 @@ void weigh_library(const scenario::Client& client, const scenario::Settings& con
                                number_or(config, "retries", 1) != 0;
     unless(terms.durable, !is_idempotent || client.profile != "librdkafka-1.8",
            because::old_librdkafka);
+    unless(terms.sends_promptly, !waits_long(config, "linger.ms"), because::waits_too_long);
     unless(terms.retries_once, is_idempotent, because::no_idempotence);
     unless(terms.in_order, is_idempotent || in_flight == 1, because::several_in_flight);
     unless(terms.keeps_keys_together,
@@ -130,14 +137,15 @@ void weigh_processing(const scenario::Process& process, GroupTerms& terms) {
     terms.has_dead_letters |= process.on_error == OnError::dead_letter;
 }
 
-/// An inbox works only if all members that process records share it.
+/// An inbox works only if all members that process records share it, as the instances of one client
+/// do.
 void weigh_inbox(GroupTerms& terms) {
-    std::set<std::string> tables;
+    std::set<std::pair<std::string, std::string>> tables;
     for (const scenario::Client* member : terms.members) {
         if (!member->consumer || !member->consumer->process.given) continue;
         const std::optional<scenario::Sink>& sink = member->consumer->process.sink;
         if (!sink || sink->inbox != scenario::Sink::Inbox::insert_first) return;
-        tables.insert(sink->table);
+        tables.emplace(member->family, sink->table);
         if (const std::optional<core::Duration> ttl = sink->ttl)
             terms.inbox_ttl = std::min(terms.inbox_ttl.value_or(*ttl), *ttl);
     }
@@ -151,6 +159,10 @@ void weigh_reading(const scenario::Client& client, const scenario::ConsumerSpec&
         terms.topics.insert(partition.topic);
     unless(terms.starts_at_earliest, resets_to_earliest(client),
            consumer.seek ? because::consumer_seeks : because::reset_not_earliest);
+    unless(terms.fetches_promptly,
+           !waits_long(consumer.config, "fetch.max.wait.ms") &&
+               !waits_long(consumer.config, "metadata.max.age.ms"),
+           because::waits_too_long);
     unless(terms.follows_commits, !client.is_real(), because::real_client_commits);
     unless(terms.follows_commits, !consumer.seek, because::consumer_seeks);
     unless(terms.polls_in_order, !client.is_real(), because::real_client_seeks);
@@ -188,7 +200,7 @@ std::optional<ProducerTerms> producer_terms(const scenario::Scenario& scenario,
     if (client.producer) {
         weigh_library(client, client.producer->config, terms);
         weigh_application(scenario, *client.producer, terms);
-        terms.key_hash = client.profile.starts_with("librdkafka") ? "crc32" : "murmur2";
+        terms.key_hash = name_of(scenario::key_hash_of(client.producer->config));
         if (client.is_real()) weigh_real_producer(scenario, terms);
         return terms;
     }

@@ -89,7 +89,10 @@ struct Incidents {
     std::optional<Hit> damaged_controller;
     std::map<trace::Name, trace::EventId> wiped;
 
-    /// For each node that has started: how its processes ended, in order.
+    std::map<trace::Name, std::vector<trace::EventId>> topic_deletions;
+
+    std::map<trace::Name, trace::EventId> first_starts;
+    /// For each node: how its processes ended, in order.
     std::map<trace::Name, std::vector<ProcessEnd>> process_ends;
     std::set<trace::Name> polled_late;        ///< exceeded max.poll.interval.ms, and continued
     std::set<trace::Name> commits_overtaken;  ///< their commits arrived out of order

@@ -21,7 +21,10 @@ void RenumberingFinder::on_written(const trace::Event& event, const trace::Batch
     const Producer producer{batch.partition, batch.producer_id};
     const Numbers numbers{batch.producer_epoch, batch.base_sequence};
     Written& written = written_.try_emplace(producer, Written{numbers, numbers}).first->second;
-    if (written.first.epoch != numbers.epoch) written.first = numbers;
+    if (written.first.epoch != numbers.epoch) {
+        written_before_.insert_or_assign({producer, written.first.epoch}, written);
+        written.first = numbers;
+    }
     written.last = numbers;
     if (renumbered_.contains({producer, numbers}))
         note_renumbered(event, batch.partition, batch.producer_id, circumstances);
@@ -66,9 +69,13 @@ void RenumberingFinder::on_sent(const trace::Event& event, const trace::BatchSen
     if (!is_for_gap) return;
     const Numbers numbers{before.producer_epoch, before.base_sequence};
     renumbered_.insert({producer, numbers});
-    const auto written = written_.find(producer);
-    if (written != written_.end() && written->second.first <= numbers &&
-        numbers <= written->second.last)
+    const auto has_batch = [&](const auto& all, const auto& key) {
+        const auto written = all.find(key);
+        return written != all.end() && written->second.first <= numbers &&
+               numbers <= written->second.last;
+    };
+    if (has_batch(written_, producer) ||
+        has_batch(written_before_, std::pair(producer, numbers.epoch)))
         note_renumbered(event, sent.partition, sent.producer_id, circumstances);
 }
 

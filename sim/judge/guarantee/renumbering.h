@@ -45,6 +45,8 @@ private:
 
     std::map<trace::Name, int> starts_;
     std::map<Producer, Written> written_;
+    /// The same for its earlier epochs.
+    std::map<std::pair<Producer, core::ProducerEpoch>, Written> written_before_;
     /// Batches without an outcome, as they were sent last.
     std::map<std::pair<trace::Name, trace::BatchNumber>, trace::BatchSent> sent_;
     /// The last epoch in which the producer left a gap.

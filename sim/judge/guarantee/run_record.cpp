@@ -54,8 +54,9 @@ RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory
     for (const scenario::Controller& controller : scenario.cluster.controllers)
         servers_.insert(name_of(controller.id));
     for (const scenario::Service& service : scenario.services) servers_.insert(name_of(service.id));
-    for (PartitionIndex partition = 0; partition < history.partitions().size(); ++partition)
-        if (history.is_deleted(partition)) deleted_.insert(history.partitions()[partition]);
+    if (incidents.topic_deletions.empty()) return;
+    for (const LeaderWrite& write : incidents.writes)
+        first_writes_.try_emplace(write.partition.topic, write.event);
 }
 
 std::string RunRecord::partition_name(trace::Partition partition) const {
@@ -209,14 +210,22 @@ Allowance RunRecord::offsets_reset(const GroupTerms& group, PartitionIndex parti
     return {};
 }
 
-Allowance RunRecord::deleted(PartitionIndex partition) const {
-    // A topic that comes back may have more partitions than before.
+Allowance RunRecord::deleted(PartitionIndex partition, std::span<const trace::Name> clients,
+                             trace::EventId event) const {
     const trace::Name topic = history.partitions()[partition].topic;
-    const auto first = deleted_.lower_bound({topic, 0});
-    const bool was_deleted =
-        (first != deleted_.end() && first->topic == topic) ||
-        incidents.faults_fired.contains({name_of(scenario::DeleteTopic::word), topic});
-    if (!was_deleted) return {};
+    const auto deletions = incidents.topic_deletions.find(topic);
+    if (deletions == incidents.topic_deletions.end()) return {};
+    const auto next = std::ranges::upper_bound(deletions->second, event);
+    if (next == deletions->second.begin()) return {};
+    const auto is_earlier = [last = *std::prev(next)](const auto& events, trace::Name name) {
+        const auto found = events.find(name);
+        return found != events.end() && found->second < last;
+    };
+    const bool matters =
+        is_earlier(first_writes_, topic) || std::ranges::any_of(clients, [&](trace::Name client) {
+            return is_earlier(incidents.first_starts, client);
+        });
+    if (!matters) return {};
     return {because::topic_deleted, std::string(names.text(topic))};
 }
 

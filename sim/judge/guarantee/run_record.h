@@ -72,8 +72,10 @@ public:
     /// Before `event`, a fault reset the group's offsets for the partition's topic.
     Allowance offsets_reset(const GroupTerms& group, PartitionIndex partition, bool forward,
                             trace::EventId event) const;
-    /// The partition's topic was deleted at some time.
-    Allowance deleted(PartitionIndex partition) const;
+    /// Before `event`, the partition's topic was deleted while it had records, or while one of
+    /// these clients may have known it.
+    Allowance deleted(PartitionIndex partition, std::span<const trace::Name> clients,
+                      trace::EventId event) const;
     /// While the record was in flight, its producer's sequence numbers stopped working.
     Allowance sequence_broken(RecordSlot record, PartitionIndex partition,
                               std::span<const SequenceBreak::Kind> kinds) const;
@@ -110,7 +112,7 @@ private:
     std::vector<LogLoss> losses_;
     std::map<trace::Partition, std::vector<std::size_t>> losses_of_;
     std::set<trace::Name> servers_;
-    std::set<trace::Partition> deleted_;
+    std::map<trace::Name, trace::EventId> first_writes_;  ///< of topics that were deleted
     /// Built on demand: most runs have no violation.
     mutable std::map<PartitionIndex, WriteIndex> writes_;
     mutable std::map<trace::Partition, std::vector<const LeaderWrite*>> writes_by_name_;

@@ -92,7 +92,7 @@ std::vector<const ProducerTerms*> Terms::producers_for(const GroupTerms& group) 
     return found;
 }
 
-/// Checks that concern producers and logs. Their scope is a producer or a partition.
+/// Checks that concern producers and logs. Their scope is a producer, a topic or a partition.
 void Terms::search_log_check(Check check, std::string_view scope, Search& search) const {
     const std::string_view scope_topic = scope.substr(0, scope.rfind('/'));
     for (const auto& [name, producer] : producers_) {

@@ -33,6 +33,7 @@ struct ProducerTerms {
     Obstacle in_order;          ///< the client library's retries overtake nothing
     Obstacle resends_in_order;  ///< nor do the application's
     Obstacle handles_failures;
+    Obstacle sends_promptly;  ///< no setting makes it wait longer than a run gets to settle
     Obstacle keeps_keys_together;
     Obstacle uses_send_order;  ///< no `number` defines another order
 };
@@ -51,6 +52,7 @@ struct GroupTerms {
     /// It auto-commits records that still fail if it is shut down.
     bool commits_failing_on_close = false;
 
+    Obstacle fetches_promptly;  ///< no setting makes it wait longer than a run gets to settle
     Obstacle starts_at_earliest;
     Obstacle follows_commits;    ///< it resumes where its group committed
     Obstacle polls_in_order;     ///< it never moves its own position between polls
@@ -78,7 +80,7 @@ public:
 
     enum class Of : std::uint8_t { clients, clients_and_topics };
     /// The first setting that keeps a check from being guaranteed. With a `scope`, as in `expect`,
-    /// only that group, side effect, producer or partition counts.
+    /// only that group, side effect, producer or topic counts.
     Allowance obstacle(Check check, std::string_view scope, Of of) const;
     /// The setting that guarantees a check when there is no obstacle.
     std::string_view basis(Check check) const;

@@ -226,14 +226,18 @@ void Invariants::on(const trace::Event&, const trace::TopicCreated& fact) {
 
 /// What its replicas still do concerns nobody. A topic of that name that is made later has nothing
 /// of it but the rules.
-void Invariants::on(const trace::Event&, const trace::TopicDeleted& fact) {
+void Invariants::on(const trace::Event& event, const trace::TopicDeleted& fact) {
     for (auto& [partition, model] : models_) {
         if (partition.topic != fact.topic) continue;
         for (const auto& [node, replica] : model.replicas) {
             // A broker whose disk was wiped has no log left to delete.
-            const bool is_wiped = replica.storage_lost && std::ranges::any_of(replica.hits, [](const Hit& hit) { return hit.kind == Hit::Kind::wipe; });
+            const bool is_wiped =
+                replica.storage_lost && std::ranges::any_of(replica.hits, [](const Hit& hit) {
+                    return hit.kind == Hit::Kind::wipe;
+                });
             if (!is_wiped) doomed_.insert({partition, node});
         }
+        note_deleted(partition, model, event.id);
         PartitionModel fresh;
         fresh.min_insync_replicas = model.min_insync_replicas;
         fresh.unclean_elections = model.unclean_elections;

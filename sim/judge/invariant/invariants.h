@@ -69,7 +69,8 @@ struct PartitionRule {
 
 class Invariants {
 public:
-    explicit Invariants(const trace::NameTable& names) : names_(names), owners_(names), responses_(names) {}
+    explicit Invariants(const trace::NameTable& names)
+        : names_(names), owners_(names), responses_(names) {}
 
     /// `others`: of partitions that no rule names, as of __consumer_offsets.
     void set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others = {});
@@ -137,6 +138,8 @@ public:
     std::vector<Unread> let_go() const;
     /// All that was committed to logs of which some records may be gone.
     std::vector<Unread> compacted() const;
+    /// What topics held when they were deleted.
+    const std::vector<Unread>& deleted() const { return deleted_; }
     /// Compares all replicas below both their high watermarks, as they stand now.
     std::vector<Divergence> divergences() const;
 
@@ -230,6 +233,8 @@ private:
 
     bool has_converged(trace::Partition partition, const PartitionModel& model) const;
     bool knows_of_deleted_topics() const;
+    void note_deleted(trace::Partition partition, const PartitionModel& model,
+                      trace::EventId event);
     static bool is_canonical(const PartitionModel& model, const TracedLog& log, core::Offset to);
     void adopt(PartitionModel& model, const Replica& leader, core::Offset true_hw);
     void take_up(const trace::Event&, trace::Partition, Replica&, core::Offset log_end,
@@ -289,6 +294,8 @@ private:
     Circumstances circumstances_;
     CircumstanceFinder circumstance_finder_;
     RenumberingFinder renumbering_finder_;
+    std::vector<Unread> deleted_;
+    std::vector<Unread> deleted_held_back_;  ///< what `held_back` had for those topics
     std::vector<Break> breaks_;
     std::array<std::int64_t, invariant_names.size()> counts_{};
 };

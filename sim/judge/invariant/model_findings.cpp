@@ -32,8 +32,24 @@ std::vector<Unread> Invariants::compacted() const {
     return found;
 }
 
+/// What the leader has beyond the committed log is not lost either. Without a leader, any replica
+/// could have been the next.
+void Invariants::note_deleted(trace::Partition partition, const PartitionModel& model,
+                              trace::EventId event) {
+    const auto add = [&](std::vector<Unread>& list, const TracedLog::Batch& batch) {
+        list.push_back({partition, batch.base, batch.count, batch.content, event});
+    };
+    for (const TracedLog::Batch& batch : model.let_go_before) add(deleted_held_back_, batch);
+    for (const TracedLog::Batch& batch : model.canonical.batches()) add(deleted_, batch);
+    const std::optional<trace::Name> leader = leader_of(partition);
+    for (const auto& [node, replica] : model.replicas)
+        for (const TracedLog::Batch& batch : replica.log.batches())
+            if (batch.base >= model.canonical.end() && leader.value_or(node) == node)
+                add(deleted_held_back_, batch);
+}
+
 std::vector<Unread> Invariants::held_back() const {
-    std::vector<Unread> found;
+    std::vector<Unread> found = deleted_held_back_;
     for (const auto& [partition, model] : models_)
         for (const TracedLog::Batch& batch : model.let_go_before)
             found.push_back({partition, batch.base, batch.count, batch.content});

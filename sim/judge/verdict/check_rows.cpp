@@ -2,12 +2,13 @@
 
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
+#include "sim/judge/verdict/scope_filter.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <functional>
-#include <set>
+#include <ranges>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -44,20 +45,32 @@ public:
     }
 
     void add_rows(Check check, std::vector<CheckRow>& rows) const {
-        std::set<std::string> named;
+        std::vector<ScopeFilter> covered;
         for (const scenario::Expectation& expectation : scenario_.expect.checks) {
             if (expectation.name != check) continue;
-            named.insert(expectation.scope);
-            rows.push_back(make_row(check, expectation.scope, expectation.must));
+            covered.push_back(filter_for(expectation.scope));
+            rows.push_back(make_row(check, covered.back(), expectation.must));
         }
-        if (named.empty()) return rows.push_back(make_row(check, "", std::nullopt));
-        if (named.contains("") || facts_.allowances == nullptr) return;
-        for (const auto& [kind, tally] : result_of(check).kinds)
-            if (!kind.allowance && named.insert(kind.scope).second)
-                rows.push_back(make_row(check, kind.scope, std::nullopt));
+        if (covered.empty()) return rows.push_back(make_row(check, filter_for(""), std::nullopt));
+        if (facts_.allowances == nullptr) return;
+        for (const CheckResult::Kind& kind : result_of(check).kinds | std::views::keys) {
+            const auto selects = [&](const ScopeFilter& scope) { return scope.selects(kind); };
+            if (kind.allowance || std::ranges::any_of(covered, selects)) continue;
+            covered.push_back(filter_for(kind.scope));
+            rows.push_back(make_row(check, covered.back(), std::nullopt));
+        }
     }
 
 private:
+    ScopeFilter filter_for(const std::string& scope) const {
+        return {scenario_, facts_.history, facts_.names, scope};
+    }
+
+    std::string partition_name(PartitionIndex partition) const {
+        const trace::Partition name = facts_.history.partitions()[partition];
+        return fmt::format("{}/{}", facts_.names.text(name.topic), name.index);
+    }
+
     const CheckResult& result_of(Check check) const { return facts_.checks.at(check_name(check)); }
 
     Promise promise_for(Check check, const Allowance& allowance) const {
@@ -74,39 +87,40 @@ private:
                                   facts_.names.text(facts_.history.clients()[record.client].name),
                                   record.n)
                     : "?");
-        if (witness.partition != core::FlatMap::none) {
-            const trace::Partition name = facts_.history.partitions()[witness.partition];
-            seen.partition = fmt::format("{}/{}", facts_.names.text(name.topic), name.index);
-        }
+        if (witness.partition != core::FlatMap::none)
+            seen.partition = partition_name(witness.partition);
         for (const core::Offset offset : witness.offsets) seen.offsets.push_back(offset.value);
         if (witness.event != trace::no_event) seen.event = witness.event.value;
         return seen;
     }
 
-    void add_findings(Check check, const std::string& scope, CheckRow& row) const {
+    void add_findings(Check check, const ScopeFilter& scope, CheckRow& row) const {
         const CheckResult& result = result_of(check);
         for (const auto& [kind, tally] : result.kinds) {
-            if (!scope.empty() && kind.scope != scope) continue;
+            if (!scope.selects(kind)) continue;
             row.found += tally.count;
             row.kinds.push_back({kind.scope, tally.count, promise_for(check, kind.allowance),
                                  seen_as(tally.first)});
         }
         std::ranges::stable_sort(row.kinds, std::greater{}, &CheckRow::Kind::count);
         for (const Witness& witness : result.witnesses)
-            if (scope.empty() || witness.scope == scope) row.witnesses.push_back(seen_as(witness));
+            if (scope.selects(witness)) row.witnesses.push_back(seen_as(witness));
         if (row.witnesses.empty() && !row.kinds.empty()) row.witnesses = {row.kinds.front().first};
     }
 
-    void add_guarantee(Check check, const std::string& scope, CheckRow& row) const {
+    void add_guarantee(Check check, const ScopeFilter& scope, CheckRow& row) const {
         const Allowances* allowances = facts_.allowances;
-        row.configured =
-            promise_for(check, allowances == nullptr ? Allowance{}
-                                                     : allowances->by_configuration(check, scope));
+        row.configured = promise_for(
+            check, allowances == nullptr
+                       ? Allowance{}
+                       : allowances->by_configuration(check, scope.for_guarantee(check)));
         const auto forbidden = std::ranges::find_if(
             row.kinds, [](const CheckRow::Kind& kind) { return kind.promise.given; });
         if (row.kinds.empty()) {
-            row.promise = promise_for(
-                check, allowances == nullptr ? Allowance{} : allowances->of_any(check, scope));
+            row.promise =
+                promise_for(check, allowances == nullptr
+                                       ? Allowance{}
+                                       : allowances->of_any(check, scope.for_guarantee(check)));
         } else if (forbidden == row.kinds.end()) {
             row.promise = row.kinds.front().promise;
         } else {
@@ -129,43 +143,55 @@ private:
         if (row.witnesses.size() > CheckResult::witnesses_max) row.witnesses.pop_back();
     }
 
-    /// A consumer that was still catching up when the run ended has not shown whether it loses the
-    /// remaining records.
-    std::optional<Promise> cut_short(Check check, const std::string& scope) const {
-        if (check != Check::lost_delivery && check != Check::lost_effect) return std::nullopt;
-        for (const auto& [kind, tally] : result_of(Check::unseen).kinds) {
-            const std::string_view why = kind.allowance.because;
-            if (why != because::ends_unsettled && why != because::still_busy_at_end) continue;
-            const auto is_member = [&](const scenario::Client& client) {
-                if (!client.consumer) return false;
-                const scenario::Process& process = client.consumer->process;
-                return (client.consumer->group() == kind.consumer || client.id == kind.consumer) &&
-                       (check == Check::lost_delivery || process.given) &&
-                       (scope.empty() || scope == kind.consumer || scope == process.effect);
-            };
-            if (std::ranges::any_of(scenario_.clients, is_member))
-                return promise_for(check, kind.allowance);
-        }
-        return std::nullopt;
+    Promise reason_for(const CheckResult::Gap& gap) const {
+        using Why = CheckResult::Gap::Why;
+        if (gap.why == Why::unreadable_partition)
+            return {.because = std::string(because::partition_unreadable),
+                    .subject = partition_name(gap.partition)};
+        std::string_view why = because::no_consumer;
+        if (gap.why == Why::unconsumed) why = because::unconsumed;
+        if (gap.why == Why::deleted_unconsumed) why = because::deleted_before_read;
+        return {.because = std::string(why), .subject = gap.consumer};
+    }
+
+    /// A consumer has skipped nothing if it stopped with an error, or if records were deleted
+    /// before it started. Those records leave only the guarantee of at-least-once delivery open.
+    bool matters(Check check, const CheckResult::Gap& gap) const {
+        using Why = CheckResult::Gap::Why;
+        const auto has_stopped = [&](const ScopeState& scope) {
+            return facts_.names.text(scope.name) == gap.consumer && !scope.stopped.empty();
+        };
+        const bool is_no_skip =
+            (gap.why == Why::deleted_unconsumed && !facts_.history.is_deleted(gap.partition)) ||
+            (gap.why == Why::unconsumed &&
+             std::ranges::any_of(facts_.history.scopes(), has_stopped));
+        const auto needs_delivery = [](const std::string& guarantee) {
+            return guarantee == "at-least-once" || guarantee == "effectively-once";
+        };
+        return !is_no_skip || (check == Check::lost_effect &&
+                               std::ranges::any_of(scenario_.expect.guarantees, needs_delivery));
     }
 
     /// Why there may be more violations than were found.
-    std::optional<Promise> gap_in(Check check, const std::string& scope) const {
+    std::optional<Promise> gap_in(Check check, const ScopeFilter& scope) const {
         if (facts_.incomplete) return Promise{.because = std::string(because::stopped_early)};
-        for (const CheckResult::Gap& gap : result_of(check).gaps) {
-            if (!scope.empty() && !gap.scope.empty() && gap.scope != scope) continue;
-            const bool is_unreadable = gap.why == CheckResult::Gap::Why::unreadable_partition;
-            return Promise{.because = std::string(is_unreadable ? because::partition_unreadable
-                                                                : because::no_consumer),
-                           .subject = gap.subject};
-        }
-        return cut_short(check, scope);
+        for (const CheckResult::Gap& gap : result_of(check).gaps)
+            if (matters(check, gap) && scope.selects(gap)) return reason_for(gap);
+        const bool needs_consumer =
+            check == Check::lost_delivery || check == Check::lost_effect || check == Check::unseen;
+        if (!needs_consumer || !facts_.history.scopes().empty() ||
+            facts_.history.counts().acked == 0)
+            return std::nullopt;
+        for (const scenario::Client& client : scenario_.clients)
+            if (client.consumer && client.dormant)
+                return Promise{.because = std::string(because::no_consumer), .subject = client.id};
+        return std::nullopt;
     }
 
-    CheckRow make_row(Check check, const std::string& scope,
+    CheckRow make_row(Check check, const ScopeFilter& scope,
                       const std::optional<scenario::Comparison>& must) const {
         CheckRow row{.name = std::string(check_name(check)), .expected = must};
-        if (!scope.empty()) row.scope = scope;
+        if (!scope.name().empty()) row.scope = scope.name();
         add_findings(check, scope, row);
         add_guarantee(check, scope, row);
         const std::int64_t sent = facts_.history.counts().sent;

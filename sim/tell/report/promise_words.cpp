@@ -86,7 +86,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::outbox_resends, "发件箱会重发消息"},
     {because::no_outbox, "数据库行和消息是分开写入的"},
     {because::commits_last_record, "消费者提交的是最后处理的偏移量，而不是下一个"},
-    {because::inbox_expires, "收件箱的记录会过期"},
+    {because::inbox_expires, "去重表的记录会过期"},
     {because::key_hashes_differ, "各生产者的分区器对键的哈希方式不同"},
     {because::producer_down, "运行结束时生产者没有在运行"},
     {because::record_rejected, "消息被拒绝，应用已报警"},
@@ -98,20 +98,37 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::producer_expired, "broker 已让生产者的状态过期（producer.id.expiration.ms）"},
     {because::offsets_expired, "已提交的偏移量过期了（offsets.retention.minutes）"},
     {because::database_wiped, "应用的磁盘被清空了"},
-    {because::inbox, "收件箱过滤掉重复消息"},
+    {because::inbox, "去重表过滤掉重复消息"},
     {because::outbox, "发件箱把数据库行和消息一起写入"},
+    {because::unconsumed, "运行结束时还有消息等待消费"},
+    {because::waits_too_long, "客户端配置的等待时间比整个运行还长"},
+    {because::abandoned_request, "生产者已放弃的请求后来才被写入"},
     {because::single_path, "一个生产者、一个分区、一个线程"},
 };
 
-std::string failure_text(const Promise::Failure& failure, bool in_chinese) {
+/// `broker-2 and broker-3 crashed, broker-1 lost power`.
+std::string failures_text(const std::vector<Promise::Failure>& failures, bool in_chinese) {
     constexpr std::pair<std::string_view, std::string_view> verbs[] = {
-        {"crashed", "崩溃"},
+        {"crashed", "宕机"},
         {"lost power", "断电"},
-        {"was wiped", "磁盘被清空"},
+        {"lost all data", "磁盘被清空"},
         {"lost a log directory", "日志目录故障"},
         {"had corrupted data", "数据损坏"}};
-    const auto& [english, translated] = verbs[static_cast<std::size_t>(failure.kind)];
-    return fmt::format("{} {}", failure.node, in_chinese ? translated : english);
+    std::string text;
+    for (auto first = failures.begin(); first != failures.end();) {
+        const auto end = std::find_if(first, failures.end(), [&](const Promise::Failure& next) {
+            return next.kind != first->kind;
+        });
+        if (!text.empty()) text += in_chinese ? "；" : "; ";
+        for (auto failure = first; failure != end; ++failure) {
+            if (failure != first) text += in_chinese ? "、" : failure + 1 == end ? " and " : ", ";
+            text += failure->node;
+        }
+        const auto& [english, translated] = verbs[static_cast<std::size_t>(first->kind)];
+        text += fmt::format(" {}", in_chinese ? translated : english);
+        first = end;
+    }
+    return text;
 }
 
 }  // namespace
@@ -123,12 +140,8 @@ std::string in_words(const Promise& promise, std::string_view language) {
     std::string text =
         in_chinese && known != std::end(chinese) ? std::string(known->second) : promise.because;
     std::string details = promise.subject;
-    for (const Promise::Failure& failure : promise.failures) {
-        const bool is_first = &failure == &promise.failures.front();
-        if (!details.empty() && is_first) details += in_chinese ? "：" : ": ";
-        if (!is_first) details += in_chinese ? "，" : ", ";
-        details += failure_text(failure, in_chinese);
-    }
+    if (!details.empty() && !promise.failures.empty()) details += in_chinese ? "：" : ": ";
+    details += failures_text(promise.failures, in_chinese);
     if (details.empty()) return text;
     return in_chinese ? fmt::format("{}（{}）", text, details)
                       : fmt::format("{} ({})", text, details);

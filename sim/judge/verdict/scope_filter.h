@@ -1,0 +1,41 @@
+#pragma once
+// Which violations an expectation with a scope is about, as in `lost-acked: {orders: 0}`.
+//
+// A scope is a side effect, a topic, a client or a family of clients. A consumer stands for its
+// whole group, and in a check about logs for the topics that it reads. If a name could mean several
+// of these, a check about consumers takes the consumer or the side effect.
+
+#include "sim/judge/check/checks.h"
+#include "sim/scenario/scenario.h"
+
+#include <set>
+#include <string>
+
+namespace brokerscope::sim {
+
+class ScopeFilter {
+public:
+    /// An empty `scope` selects everything. `history` and `names` must outlive the filter.
+    ScopeFilter(const scenario::Scenario& scenario, const ClientHistory& history,
+                const trace::NameTable& names, std::string scope);
+
+    const std::string& name() const { return scope_; }
+    bool selects(const CheckResult::Kind& kind) const;
+    bool selects(const Witness& witness) const;
+    /// True if a violation that the gap hides could be selected.
+    bool selects(const CheckResult::Gap& gap) const;
+    /// The scope under which the settings for this check are looked up; empty for all of them.
+    std::string for_guarantee(Check check) const;
+
+private:
+    const ClientHistory& history_;
+    const trace::NameTable& names_;
+    std::string scope_;
+    std::set<std::string, std::less<>> consumers_;    ///< groups, and consumers without one
+    std::set<std::string, std::less<>> read_topics_;  ///< by those
+    std::set<std::string, std::less<>> producers_;
+    std::string service_effect_;
+    bool is_effect_ = false;
+};
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,13 @@
+# inconclusive
+scenario: consumer-stays-down
+title: The only consumer stays down after 5 records
+cluster:
+  brokers: 3
+  config: {min.insync.replicas: 2}
+  topics: {orders: {replication.factor: 3}}
+clients:
+  shop: {producer: {linger.ms: 0}, send: {topic: orders, count: 20, every: 200ms, start: 5s}}
+  billing: {consumer: {group.id: billing, auto.offset.reset: earliest}, subscribe: [orders], process: {effect: charge, commit: after}}
+faults:
+  - {when: {record.effect: {record: shop/5}}, do: {crash: billing}, for: ever}
+expect: {guarantee: at-least-once}

@@ -1,0 +1,14 @@
+# not-as-expected
+scenario: duplicate-in-a-deleted-topic
+title: A duplicate in a topic that is deleted later
+cluster:
+  brokers: 3
+  config: {min.insync.replicas: 2}
+  topics: {orders: {replication.factor: 3}}
+clients:
+  shop: {producer: {linger.ms: 0, enable.idempotence: false}, send: {topic: orders, count: 20, every: 100ms, start: 1s}}
+  billing: {consumer: {group.id: billing, auto.offset.reset: earliest}, subscribe: [orders], process: {effect: charge, commit: after}}
+faults:
+  - {when: {message.sent: {api: Produce, kind: response}, nth: 3}, do: lose}
+  - {at: 20s, do: {delete-topic: orders}}
+expect: {dup-log: 0}

@@ -1,0 +1,14 @@
+# not-as-expected
+scenario: loss-in-a-topic-that-is-deleted-later
+title: A false ack, and the topic is deleted a minute later
+cluster:
+  brokers: 3
+  config: {min.insync.replicas: 2}
+  topics: {orders: {replication.factor: 3}}
+clients:
+  shop: {producer: {linger.ms: 0}, send: {topic: orders, count: 20, every: 100ms, start: 1s}}
+  billing: {consumer: {group.id: billing, auto.offset.reset: earliest}, subscribe: [orders], process: {effect: charge, commit: after}}
+faults:
+  - {when: {message.sent: {api: Produce, kind: request, from: shop}, nth: 20}, do: {answer: DUPLICATE_SEQUENCE_NUMBER}}
+  - {at: 60s, do: {delete-topic: orders}}
+expect: {guarantee: at-least-once}

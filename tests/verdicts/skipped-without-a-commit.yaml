@@ -1,0 +1,11 @@
+# not-as-expected
+scenario: skipped-without-a-commit
+title: The consumer starts at the end
+cluster:
+  brokers: 3
+  config: {min.insync.replicas: 2}
+  topics: {orders: {replication.factor: 3}}
+clients:
+  shop: {producer: {linger.ms: 0}, send: {topic: orders, count: 20, every: 100ms, start: 1s}}
+  billing: {consumer: {group.id: billing, auto.offset.reset: latest}, subscribe: [orders], start: 10s, process: {effect: charge, commit: after}}
+expect: {guarantee: at-least-once}
