@@ -117,7 +117,8 @@ void Replication::on(const trace::Event& event, const trace::LeaderStarted& fact
               .runs = true};
     state.epoch = std::max(state.epoch, fact.epoch);
     // What it does not have is gone.
-    if (is_leader(state, leader)) state.committed = std::min(state.committed, leader.log_end);
+    if (is_leader(state, leader))
+        state.committed = std::max(std::min(state.committed, leader.log_end), leader.hw);
 }
 
 void Replication::on(const trace::Event& event, const trace::FollowerStarted& fact) {

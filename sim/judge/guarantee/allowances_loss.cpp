@@ -33,6 +33,17 @@ bool reads(const scenario::Client& client, std::string_view topic, std::int32_t 
            });
 }
 
+/// A static leader that restarts keeps the old assignment, and takes the topic's current partitions
+/// for the ones that it assigned (KIP-814; ConsumerCoordinator.onLeaderElected).
+bool may_miss_added_partition(const RunRecord& run, const scenario::Client& member,
+                              trace::Partition partition) {
+    const scenario::Topic* topic = run.scenario.topic(run.names.text(partition.topic));
+    return topic != nullptr && partition.index >= topic->partitions && member.consumer &&
+           member.consumer->config.contains("group.instance.id") &&
+           setting_or(member.consumer->config, "group.protocol", "classic") == "classic" &&
+           run.end_after(run.name_of(member.id), trace::EventId{0}) != nullptr;
+}
+
 }  // namespace
 
 Allowance Allowances::lost_acked(const Case& one) const {
@@ -133,6 +144,8 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
     for (std::size_t i = 0; i < clients.size(); ++i) {
         if (run_.incidents.polled_late.contains(clients[i]))
             return {because::poll_interval_exceeded, group.members[i]->id};
+        if (may_miss_added_partition(run_, *group.members[i], partition))
+            return {because::static_member_restarted, group.members[i]->id};
         has_reader |= reads(*group.members[i], run_.topic_of(one.partition), partition.index) &&
                       run_.history.is_running(clients[i]) && !run_.history.stopped_by(clients[i]);
     }

@@ -28,8 +28,9 @@ Allowance Allowances::written_twice(const Case& one) const {
     if (producer.is_real && run_.circumstances.with_new_epoch.contains(run_.name_of(producer.name)))
         return {because::epoch_bump, producer.name};
     using Kind = SequenceBreak::Kind;
+    // A batch that overtook the first makes the producer bump its epoch, and is then resent too.
     constexpr std::array kinds{Kind::retry_forgotten, Kind::retry_renumbered,
-                               Kind::producer_expired};
+                               Kind::first_batch_overtaken, Kind::producer_expired};
     if (Allowance broken = run_.sequence_broken(one.record, one.partition, kinds)) return broken;
     Case in_log = one;
     in_log.group = nullptr;
@@ -44,7 +45,11 @@ Allowance Allowances::moved_back(const GroupTerms& group, const Case& one) const
     if (!group.follows_commits.empty()) return {group.follows_commits, group.name};
     if (Allowance deleted = topic_deleted(one)) return deleted;
     if (Allowance lost = run_.offsets_lost(group, one.partition, event)) return lost;
-    return run_.rewritten(name_of(one.partition), std::nullopt, event);
+    if (!one.record) return run_.rewritten(name_of(one.partition), std::nullopt, event);
+    // A loss moves a consumer back only over records that existed by then, or were part of it.
+    if (Allowance lost = run_.destroyed(one.record, one.partition)) return lost;
+    return run_.rewritten(name_of(one.partition), std::nullopt, event,
+                          run_.history.state(one.record).sent);
 }
 
 Allowance Allowances::inbox_failed(const GroupTerms& group, const Case& one) const {

@@ -45,10 +45,15 @@ void weigh_library(const scenario::Client& client, const scenario::Settings& con
            because::partitioner_ignores_keys);
 }
 
-void weigh_send(const scenario::Scenario& scenario, const scenario::Send& send,
-                ProducerTerms& terms) {
+void weigh_send(const scenario::Scenario& scenario, const scenario::ProducerSpec& producer,
+                const scenario::Send& send, ProducerTerms& terms) {
+    // librdkafka's default partitioner treats an empty key as no key.
+    const bool spreads_empty_keys =
+        setting_or(producer.config, "partitioner", "") == "consistent_random";
     if (!send.topic.empty()) terms.topics.insert(send.topic);
     if (!send.topic.empty() && send.key) terms.keyed_topics.insert(send.topic);
+    unless(terms.keeps_keys_together, !spreads_empty_keys || !send.key || !send.key->text().empty(),
+           because::partitioner_ignores_keys);
     unless(terms.uses_send_order, !send.number, because::order_across_producers);
     const scenario::Topic* topic = scenario.topic(send.topic);
     unless(terms.keeps_keys_together,
@@ -70,12 +75,12 @@ void weigh_application(const scenario::Scenario& scenario, const scenario::Produ
            because::application_resends_after_restart);
     unless(terms.handles_failures, producer.on_failure != scenario::OnFailure::ignore,
            because::application_ignores_failures);
-    for (const scenario::Send& send : producer.send) weigh_send(scenario, send, terms);
+    for (const scenario::Send& send : producer.send) weigh_send(scenario, producer, send, terms);
     for (const scenario::Fault& fault : scenario.faults)
         may_be(fault.action, [&](const scenario::Action& action) {
             const auto* more = std::get_if<scenario::SendMore>(&action.what);
             if (more != nullptr && scenario.node_called(more->client) == terms.name)
-                weigh_send(scenario, more->entry, terms);
+                weigh_send(scenario, producer, more->entry, terms);
             return false;
         });
 }

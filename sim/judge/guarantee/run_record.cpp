@@ -167,10 +167,11 @@ Allowance RunRecord::destroyed(RecordSlot record, PartitionIndex partition) cons
 }
 
 Allowance RunRecord::rewritten(trace::Partition partition, std::optional<core::Offset> offset,
-                               trace::EventId event) const {
+                               trace::EventId event, trace::EventId since) const {
     if (const auto losses = losses_of_.find(partition); losses != losses_of_.end())
         for (const std::size_t index : losses->second) {
             const LogLoss& loss = losses_[index];
+            if (loss.event < since) continue;
             const bool is_probe = !offset && event == trace::no_event;
             if (is_probe ? loss.lost_records
                          : loss.event < event && offset.value_or(loss.from) >= loss.from)

@@ -63,9 +63,9 @@ public:
     /// The record was written to the partition, and then lost with its replicas or corrupted.
     Allowance destroyed(RecordSlot record, PartitionIndex partition) const;
     /// Before `event`, the partition lost committed records at or below `offset`, or a corrupted
-    /// replica led it. Without an offset, any loss counts.
+    /// replica led it. Without an offset, any loss counts; one before `since` does not.
     Allowance rewritten(trace::Partition partition, std::optional<core::Offset> offset,
-                        trace::EventId event) const;
+                        trace::EventId event, trace::EventId since = trace::EventId{0}) const;
     /// Before `event`, the group's committed offset for the partition was lost or expired.
     Allowance offsets_lost(const GroupTerms& group, PartitionIndex partition,
                            trace::EventId event) const;

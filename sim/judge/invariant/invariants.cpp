@@ -389,6 +389,9 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
     // Its log is the reference now, whatever was allowed.
     model.is_led_uncleanly = false;
     replica.mark_complete();
+    // It may have advanced its high watermark in an earlier epoch, after it had been replaced.
+    if (fact.hw > model.true_hw)
+        on(event, trace::HwAdvanced{.partition = fact.partition, .hw = fact.hw});
 }
 
 void Invariants::on(const trace::Event& event, const trace::FollowerStarted& fact) {

@@ -34,6 +34,8 @@ std::optional<std::string> ResponseOrder::on_event(const trace::Event& event) {
         const bool was_decided = std::ranges::find(due, id) != due.end();
         const std::int32_t oldest = due.empty() ? id : due.front();
         std::erase_if(due, [&](std::int32_t one) { return one <= id; });
+        // A request from the client's previous process may have the ID of one that is done.
+        known->second.first_request = id + (id < INT32_MAX ? 1 : 0);
         if (was_decided && oldest < id)
             return fmt::format("{} responded to Produce request {} from {}, but not to request {}",
                                names_.text(response->from), id, names_.text(response->to), oldest);
