@@ -108,6 +108,8 @@ public:
     Recorder& recorder() { return observers_.recorder(); }
     const ClientHistory& history() { return observers_.history(); }
     const Invariants& invariants() { return observers_.invariants(); }
+    /// What faults still affected when the audit started.
+    const Impairments& impairments() const { return impairments_; }
     const DiskFigures& disks() const { return disks_; }
 
     /// The verdict on what happened so far; `incomplete` if the run has not ended. Runs the

@@ -1,7 +1,8 @@
 brokerscope_library(sim/session
-    SOURCES library.cpp recording.cpp replay.cpp served_run.cpp session.cpp stored_ledger.cpp
-            stored_run.cpp trial.cpp version.cpp
-    DEPENDS sim/run sim/tell/report sim/judge/view sim/judge/trace sim/world/fault
+    SOURCES library.cpp recording.cpp replay.cpp served_run.cpp session.cpp stored_ending.cpp
+            stored_ledger.cpp stored_run.cpp trial.cpp version.cpp
+    DEPENDS sim/judge/guarantee
+            sim/run sim/tell/report sim/judge/view sim/judge/trace sim/world/fault
             sim/world/database sim/scenario core/record sim/judge/cause
     LIBRARIES fmt::fmt)
 target_compile_definitions(sim_session PRIVATE

@@ -1,10 +1,12 @@
 #include "sim/session/stored_run.h"
 
+#include "sim/judge/guarantee/allowances.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/run/builder.h"
 #include "sim/run/guest_recording.h"
 #include "sim/run/run.h"
 #include "sim/session/release_0_1_0.h"
+#include "sim/session/stored_ending.h"
 #include "sim/session/stored_ledger.h"
 #include "sim/session/version.h"
 
@@ -98,16 +100,21 @@ std::map<std::string, MetricValues> read_others(const TraceHeader& header) {
 /// All that listens to a run for its report, fed from a trace.
 class Judge {
 public:
-    /// `names` is the trace's own table.
-    Judge(const scenario::Scenario& scenario, trace::NameTable& names)
+    /// `names` is the trace's own table. Without `ending`, a guarantee applies to the whole run or
+    /// not at all.
+    Judge(const scenario::Scenario& scenario, trace::NameTable& names,
+          std::optional<StoredEnding> ending)
         : scenario_(scenario),
           names_(names),
+          ending_(std::move(ending)),
           invariants_(names),
           metrics_(names),
           ledger_(scenario),
           kinds_seen_(trace::kind_count, false) {
         set_groups(scenario, names, history_);
         invariants_.set_rules(partition_rules(scenario, names), rule_of_internal_topics(scenario));
+        if (!scenario.cluster.fixes.has(core::Fix::kip_966))
+            invariants_.expect_no_eligible_leader_replicas();
         if (scenario.came.outside ||
             std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) {
                 return asks_unclean_election(fault.action);
@@ -124,6 +131,7 @@ private:
 
     const scenario::Scenario& scenario_;
     trace::NameTable& names_;
+    std::optional<StoredEnding> ending_;
     ClientHistory history_;
     Invariants invariants_;
     Metrics metrics_;
@@ -164,7 +172,9 @@ void Judge::enter(const trace::Event& event, trace::Phase phase) {
     const bool had_time = phase_ == trace::Phase::settle &&
                           scenario_.settle == scenario::Settle::all &&
                           !has_endless_fault(scenario_.faults);
-    if (phase == trace::Phase::audit && had_time && !invariants_.replicas_are_equal())
+    if (phase == trace::Phase::audit && ending_)
+        judge_convergence(scenario_, ending_->impairments, names_, event, invariants_);
+    else if (phase == trace::Phase::audit && had_time && !invariants_.replicas_are_equal())
         invariants_.add_unsettled(event.id, event.time);
     if (phase == trace::Phase::story) story_ = event.id;
     if (phase_ == trace::Phase::story)
@@ -185,7 +195,24 @@ Report Judge::report(const LoadedTrace& trace) {
         reached_duration_ = *reached == "true";
     MetricValues metrics = metrics_.values(now_);
     read_figures(trace.header, metrics);
-    const Judgement judgement = judgement_of(scenario_, names_, history_, invariants_);
+    RunEnding ending{.settled = has_ended && scenario_.settle != scenario::Settle::none,
+                     .impairments = {},
+                     .writable = invariants_.writable(),
+                     .losses = invariants_.losses_without_leader()};
+    Judgement judgement = judgement_of(scenario_, names_, history_, invariants_);
+    std::optional<Allowances> allowances;
+    if (ending_) {
+        for (const DiskFinding& found : ending_->exempt)
+            invariants_.add_stored_fault(found.partition, found.node, last_, now_, found.what);
+        ending.impairments = ending_->impairments;
+        judgement.stored = ending_->batches;
+        const Allowances& allowed =
+            allowances.emplace(scenario_, history_, names_, invariants_.circumstances(), ending);
+        judgement.allow = [&allowed](Check check, const std::string& scope,
+                                     const Witness& witness) {
+            return allowed.of(check, scope, witness);
+        };
+    }
     return make_report(scenario_, {.history = history_,
                                    .invariants = invariants_,
                                    .names = names_,
@@ -199,7 +226,8 @@ Report Judge::report(const LoadedTrace& trace) {
                                    .events = trace.store->hash().events,
                                    .end = now_,
                                    .reached_duration = reached_duration_,
-                                   .incomplete = !has_ended});
+                                   .incomplete = !has_ended,
+                                   .allowances = allowances ? &*allowances : nullptr});
 }
 
 }  // namespace
@@ -264,7 +292,11 @@ std::expected<StoredRun, std::string> open_run(const std::string& path) {
 
 Report judge(const StoredRun& stored) {
     const scenario::Scenario whole = with_acts(stored.scenario);
-    Judge judge(whole, *stored.trace.names);
+    std::optional<StoredEnding> ending = read_ending(stored.trace.header, *stored.trace.names);
+    // If all faults end, nothing is impaired at the end.
+    if (!ending && !is_by_release_0_1_0(stored.trace.header) && !has_endless_fault(whole.faults))
+        ending.emplace();
+    Judge judge(whole, *stored.trace.names, std::move(ending));
     TraceReader reader(*stored.trace.store);
     for (std::size_t place = 0; place < reader.size(); ++place) judge.on_event(reader.at(place));
     return judge.report(stored.trace);
@@ -283,6 +315,7 @@ void add_findings(Run& run, TraceHeader& header) {
                 row.first_effect ? static_cast<std::int64_t>(row.first_effect->value) : -1));
     for (const auto& [name, value] : run.untraced_figures())
         header.more.emplace_back(figure_key, fmt::format("{} {}", value, name));
+    add_ending(run, header);
     if (!run.has_ended()) return;
     for (const auto& [variant, figures] : run.figures_of_others())
         for (const auto& [name, value] : figures)

@@ -55,6 +55,15 @@ TEST(StoredRun, has_the_report_of_its_run) {
     EXPECT_EQ(to_json(judge(begun), {}, 1), report);
 }
 
+TEST(StoredRun, has_the_report_of_a_run_with_endless_faults_or_unreadable_partitions) {
+    const std::string folder = BROKERSCOPE_SOURCE_DIR "/tests/sim/session/endings/";
+    for (const char* name : {"unreadable-partition", "consumer-isolated", "flipped-bit"}) {
+        std::string report;
+        const StoredRun run = stored(folder + name + ".yaml", core::Instant::never(), &report);
+        EXPECT_EQ(to_json(judge(run), {}, 1), report) << name;
+    }
+}
+
 TEST(StoredRun, comes_out_the_same_again) {
     const auto whole = replay(stored("dup-lost-response", core::Instant::never()));
     ASSERT_TRUE(whole.has_value());
