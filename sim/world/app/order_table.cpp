@@ -85,8 +85,11 @@ void OrderTable::relay() {
     if (!may_have_unsent_ || !database()) return;
     const auto messages = database_->unsent(looked_up_to_, relay_messages);
     if (!messages) return;
+    may_have_unsent_ = false;
     for (const OutboxMessage& message : *messages) {
-        if (!in_flight_.contains(message.id.number) && !send(message)) return;
+        if (!in_flight_.contains(message.id.number) && !send(message)) may_have_unsent_ = true;
+        // send() can also report that earlier messages failed, which moves the cursor back to them.
+        if (may_have_unsent_) return;
         looked_up_to_ = message.place;
     }
     may_have_unsent_ = std::ssize(*messages) == relay_messages;
