@@ -3,7 +3,7 @@
 #include "core/broker/broker.h"
 #include "core/controller/controller.h"
 #include "sim/judge/guarantee/allowances.h"
-#include "sim/judge/guarantee/because.h"
+#include "sim/run/convergence.h"
 #include "sim/run/disk_audit.h"
 #include "sim/run/process_of.h"
 #include "sim/world/app/auditor.h"
@@ -221,32 +221,12 @@ void Run::begin_settling() {
     look_again();
 }
 
-/// Replicas must converge unless a fault still affects the brokers or the controller.
-void Run::judge_convergence(trace::EventId now) {
-    Invariants& invariants = observers_.invariants();
-    const auto is_server = [&](trace::Name node) {
-        const std::string_view name = world_.names().text(node);
-        return scenario_.client(name) == nullptr && scenario_.service(name) == nullptr;
-    };
-    std::optional<trace::Name> impaired;
-    for (const auto& [from, to] : impairments_.links)
-        if (is_server(from) && is_server(to)) impaired = from;
-    for (const auto* nodes : {&impairments_.degraded, &impairments_.down})
-        for (const trace::Name node : *nodes)
-            if (is_server(node)) impaired = node;
-    const bool had_time = scenario_.settle == scenario::Settle::all;
-    if (had_time && !impaired) return invariants.judge_convergence(now, world_.now());
-    if (!impaired && invariants.replicas_are_equal()) return;
-    invariants.leave_unjudged(
-        Invariant::conv,
-        {.because = std::string(had_time ? because::endless_fault : because::ends_unsettled),
-         .subject = impaired ? std::string(world_.names().text(*impaired)) : ""});
-}
-
 void Run::begin_audit() {
     disks_.end();
     impairments_ = injector_->impairments();
-    judge_convergence(enter(trace::Phase::audit));
+    const trace::EventId began = enter(trace::Phase::audit);
+    judge_convergence(scenario_, impairments_, world_.names(), began, world_.now(),
+                      observers_.invariants());
     for (const scenario::Broker& broker : scenario_.cluster.brokers)
         world_.call(world_.node(broker.id),
                     [](core::Handler& handler) { as<core::Broker>(handler).emit_digests(); });

@@ -138,7 +138,6 @@ private:
     void begin_story();
     void begin_settling();
     void begin_audit();
-    void judge_convergence(trace::EventId now);
     std::vector<core::Endpoint> brokers_in_touch();
     std::vector<std::string> groups_with_offsets() const;
     void judge_disks(trace::EventId ended);

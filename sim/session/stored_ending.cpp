@@ -1,7 +1,5 @@
 #include "sim/session/stored_ending.h"
 
-#include "sim/judge/guarantee/because.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -114,28 +112,6 @@ std::optional<StoredEnding> read_ending(const TraceHeader& header, const trace::
         }
     }
     return ending;
-}
-
-void judge_convergence(const scenario::Scenario& scenario, const Impairments& impairments,
-                       const trace::NameTable& names, const trace::Event& audit,
-                       Invariants& invariants) {
-    const auto is_server = [&](trace::Name node) {
-        const std::string_view name = names.text(node);
-        return scenario.client(name) == nullptr && scenario.service(name) == nullptr;
-    };
-    std::optional<trace::Name> impaired;
-    for (const auto& [from, to] : impairments.links)
-        if (is_server(from) && is_server(to)) impaired = from;
-    for (const auto* nodes : {&impairments.degraded, &impairments.down})
-        for (const trace::Name node : *nodes)
-            if (is_server(node)) impaired = node;
-    const bool had_time = scenario.settle == scenario::Settle::all;
-    if (had_time && !impaired) return invariants.judge_convergence(audit.id, audit.time);
-    if (!impaired && invariants.replicas_are_equal()) return;
-    invariants.leave_unjudged(
-        Invariant::conv,
-        {.because = std::string(had_time ? because::endless_fault : because::ends_unsettled),
-         .subject = impaired ? std::string(names.text(*impaired)) : ""});
 }
 
 }  // namespace brokerscope::sim

@@ -24,9 +24,4 @@ void add_ending(Run& run, TraceHeader& header);
 /// Nothing if the header has no ending. `names` is the trace's own table.
 std::optional<StoredEnding> read_ending(const TraceHeader& header, const trace::NameTable& names);
 
-/// Checks Q-conv when the audit starts, unless the run did not settle or a server is impaired.
-void judge_convergence(const scenario::Scenario& scenario, const Impairments& impairments,
-                       const trace::NameTable& names, const trace::Event& audit,
-                       Invariants& invariants);
-
 }  // namespace brokerscope::sim

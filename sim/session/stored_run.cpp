@@ -1,8 +1,10 @@
 #include "sim/session/stored_run.h"
 
 #include "sim/judge/guarantee/allowances.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/run/builder.h"
+#include "sim/run/convergence.h"
 #include "sim/run/guest_recording.h"
 #include "sim/run/run.h"
 #include "sim/session/release_0_1_0.h"
@@ -100,8 +102,8 @@ std::map<std::string, MetricValues> read_others(const TraceHeader& header) {
 /// All that listens to a run for its report, fed from a trace.
 class Judge {
 public:
-    /// `names` is the trace's own table. Without `ending`, a guarantee applies to the whole run or
-    /// not at all.
+    /// `names` is the trace's own table. Traces of 0.1.0 have no `ending`: any fault with
+    /// `for: ever` then counts as active, and an unreadable partition is not judged.
     Judge(const scenario::Scenario& scenario, trace::NameTable& names,
           std::optional<StoredEnding> ending)
         : scenario_(scenario),
@@ -173,9 +175,13 @@ void Judge::enter(const trace::Event& event, trace::Phase phase) {
                           scenario_.settle == scenario::Settle::all &&
                           !has_endless_fault(scenario_.faults);
     if (phase == trace::Phase::audit && ending_)
-        judge_convergence(scenario_, ending_->impairments, names_, event, invariants_);
-    else if (phase == trace::Phase::audit && had_time && !invariants_.replicas_are_equal())
-        invariants_.add_unsettled(event.id, event.time);
+        judge_convergence(scenario_, ending_->impairments, names_, event.id, event.time,
+                          invariants_);
+    else if (phase == trace::Phase::audit && had_time)
+        invariants_.judge_convergence(event.id, event.time);
+    else if (phase == trace::Phase::audit)
+        invariants_.leave_unjudged(Invariant::conv,
+                                   {.because = std::string(because::ends_unsettled)});
     if (phase == trace::Phase::story) story_ = event.id;
     if (phase_ == trace::Phase::story)
         reached_duration_ = event.time >= core::Instant{0} + scenario_.duration;
@@ -200,19 +206,18 @@ Report Judge::report(const LoadedTrace& trace) {
                      .writable = invariants_.writable(),
                      .losses = invariants_.losses_without_leader()};
     Judgement judgement = judgement_of(scenario_, names_, history_, invariants_);
-    std::optional<Allowances> allowances;
     if (ending_) {
         for (const DiskFinding& found : ending_->exempt)
             invariants_.add_stored_fault(found.partition, found.node, last_, now_, found.what);
         ending.impairments = ending_->impairments;
         judgement.stored = ending_->batches;
-        const Allowances& allowed =
-            allowances.emplace(scenario_, history_, names_, invariants_.circumstances(), ending);
-        judgement.allow = [&allowed](Check check, const std::string& scope,
-                                     const Witness& witness) {
-            return allowed.of(check, scope, witness);
-        };
+    } else if (scenario_.settle != scenario::Settle::all || has_endless_fault(scenario_.faults)) {
+        ending.settled = false;
     }
+    const Allowances allowances(scenario_, history_, names_, invariants_.circumstances(), ending);
+    judgement.allow = [&](Check check, const std::string& scope, const Witness& witness) {
+        return allowances.of(check, scope, witness);
+    };
     return make_report(scenario_, {.history = history_,
                                    .invariants = invariants_,
                                    .names = names_,
@@ -227,7 +232,7 @@ Report Judge::report(const LoadedTrace& trace) {
                                    .end = now_,
                                    .reached_duration = reached_duration_,
                                    .incomplete = !has_ended,
-                                   .allowances = allowances ? &*allowances : nullptr});
+                                   .allowances = &allowances});
 }
 
 }  // namespace

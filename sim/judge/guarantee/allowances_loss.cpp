@@ -186,6 +186,9 @@ Allowance Allowances::ghost_effect(const std::string& name, const Case& one) con
     }
     if (!run_.history.is_running(node) || run_.history.stopped_by(node))
         return {because::producer_down, name};
+    // A topic that was re-created may lack the record's partition.
+    if (run_.incidents.topic_deletions.contains(one.witness.topic))
+        return {because::topic_deleted, table->first};
     return unsent(node, one);
 }
 
