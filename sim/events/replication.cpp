@@ -149,7 +149,8 @@ void Replication::on(const trace::Event& event, const trace::HwLowered& fact) {
 void Replication::on(const trace::Event& event, const trace::LogTruncated& fact) {
     Replica& cut = replica(change(fact.partition), event.node);
     cut.log_end = fact.to;
-    cut.hw = std::min(cut.hw, fact.to);
+    // A follower that is behind its leader's log start offset starts over there.
+    cut.hw = fact.to > fact.from ? fact.hw : std::min(cut.hw, fact.to);
 }
 
 void Replication::on(const trace::Event& event, const trace::LogRecovered& fact) {

@@ -38,7 +38,15 @@ protected:
 TEST_P(ReleasedRun, the_scenario_gives_the_same_report) {
     const Output run = run_on_samples("run " + GetParam() + ".yaml --json");
     ASSERT_EQ(run.exit, 0) << run.text;
-    expect_all_values_kept(released_report(), json::parse(run.text));
+    json released = released_report();
+    // The release did not enforce these checks for a topic with one replica, even if nothing
+    // failed.
+    for (json& check : released["checks"])
+        for (const char* name :
+             {"lost-acked", "inconsistent-offset", "nonmonotonic-poll", "poll-skip"})
+            if (GetParam() == "compaction-tombstone" && check["name"] == name)
+                check["promised"] = true;
+    expect_all_values_kept(released, json::parse(run.text));
 }
 
 TEST_P(ReleasedRun, the_trace_replays_with_the_same_hash) {

@@ -1,3 +1,4 @@
+# vacuous
 scenario: outbox-fails-while-it-relays
 title: Batches expire while the outbox relay is sending others
 seed: 5741

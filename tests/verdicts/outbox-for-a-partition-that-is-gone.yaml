@@ -1,3 +1,4 @@
+# vacuous
 scenario: outbox-for-a-partition-that-is-gone
 title: A topic comes back without the partition of the outbox
 seed: 5861

@@ -236,10 +236,28 @@ void Process::free_connection(End end) {
 }
 
 void Process::release_effects(Lane& lane) {
+    // Responses on one connection leave in the order of their requests, even if the input that
+    // produced the earlier one takes longer.
+    const auto lane_ahead_of = [&](const Effect& effect) -> Lane* {
+        const auto* own = std::get_if<Send>(&effect);
+        if (own == nullptr || own->frame.info.kind != core::FrameKind::response) return nullptr;
+        for (Lane& other : lanes_) {
+            if (&other == &lane) continue;
+            for (const Effect& pending : other.effects)
+                if (const auto* send = std::get_if<Send>(&pending);
+                    send != nullptr && send->connection == own->connection &&
+                    send->frame.info.correlation_id < own->frame.info.correlation_id)
+                    return &other;
+        }
+        return nullptr;
+    };
     // A fault may kill this process as one of its messages leaves; the rest then never does.
     for (Effect& effect : lane.effects) {
         if (killed_) return;
-        apply(lane, effect);
+        if (Lane* ahead = lane_ahead_of(effect))
+            ahead->effects.push_back(std::move(effect));
+        else
+            apply(lane, effect);
     }
     lane.effects.clear();
 }
