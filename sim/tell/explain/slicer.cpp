@@ -180,6 +180,15 @@ Slice Slicer::run() && {
 
 void Slicer::finish() {
     note_order();
+    // An early acknowledgment did not cause the loss of a record that was committed later.
+    if (contains(steps_, Message::step_committed, &Step::message))
+        std::erase_if(slice_.facts, [&](const Fact& fact) {
+            if (fact.place >= reader_.size()) return false;
+            const auto* response =
+                std::get_if<trace::ProduceAnswered>(&reader_.at(fact.place).payload);
+            return fact.weight == 3 && response != nullptr &&
+                   response->error == core::ErrorCode::none;
+        });
     std::ranges::stable_sort(slice_.facts, {}, &Fact::place);
     std::set<trace::EventId> decisive = focus_.decisive;
     for (const Fact& fact : slice_.facts) add_all(decisive, fact.events);
