@@ -98,6 +98,17 @@ TEST_P(EarlierTrace, is_judged_by_its_stored_events_as_it_was) {
     for (OrderedJson& check : was["checks"])
         for (const char* name : {"order-log", "order-key", "order-global", "commit-regress"})
             if (are_records_gone && check["name"] == name) check["promised"] = false;
+    for (OrderedJson& check : was["checks"]) {
+        // It let a broker's crash excuse a producer, and a dead-letter topic the order of another.
+        if (are_records_gone && check["name"] == "lost-unheard") check["promised"] = true;
+        if (GetParam() == std::string_view("flow-poison-pill") && check["name"] == "order-global")
+            check["promised"] = true;
+        // It counted new records at reused offsets as duplicate deliveries.
+        if (are_records_gone && check["name"] == "dup-delivery") {
+            check["found"] = 0;
+            check["witnesses"] = OrderedJson::array();
+        }
+    }
     // It counted a topic as unavailable from time 0 on, whenever it was made.
     std::vector<std::string> later;
     if (GetParam() == std::string_view("group-basics"))

@@ -93,9 +93,9 @@ TEST(ReportedVerdicts, a_retry_after_the_producer_expired_may_be_a_duplicate) {
 TEST(ReportedVerdicts, an_allowed_loss_names_the_failures_that_allow_it) {
     const JudgedRun run = reported("loss-excuses-itself");
     EXPECT_EQ(run.check("lost-acked")["found"], 10);
-    EXPECT_THAT(run.check("lost-acked").value("reason", ""),
-                AllOf(HasSubstr("broker-2 and broker-3 crashed"),
-                      HasSubstr("broker-1 lost power")));
+    EXPECT_THAT(
+        run.check("lost-acked").value("reason", ""),
+        AllOf(HasSubstr("broker-2 and broker-3 crashed"), HasSubstr("broker-1 lost power")));
     EXPECT_EQ(run.invariant("I-truehw")["status"], "not-judged");
     EXPECT_EQ(run.exit, 0);
 }

@@ -105,7 +105,10 @@ void take_back_for_faults(Promises& promises, const Scenario& scenario) {
                 because::too_many_disks_lost);
     for (const scenario::Fault& fault : scenario.faults)
         take_if(asks_unclean_election(fault.action), durability, because::unclean_election);
-    take_if(has_fault<scenario::DeleteTopic>(scenario),
+    const bool is_deleted_by_client =
+        scenario.came.outside &&
+        std::ranges::any_of(scenario.cluster.topics, &scenario::Topic::deleted);
+    take_if(is_deleted_by_client || has_fault<scenario::DeleteTopic>(scenario),
             {Check::lost_delivery, Check::lost_effect, Check::lost_unheard, Check::dup_effect,
              Check::order_log, Check::order_key, Check::order_global, Check::unseen,
              Check::nonmonotonic_poll, Check::poll_skip, Check::commit_regress},

@@ -27,7 +27,7 @@ private:
         trace::LinkId connection;
         std::int32_t first_request = 0;  ///< by correlation ID
         std::int32_t last_request = 0;
-        std::vector<std::int32_t> due;   ///< responses that are decided, but not sent
+        std::vector<std::int32_t> due;  ///< responses that are decided, but not sent
     };
 
     const trace::NameTable& names_;

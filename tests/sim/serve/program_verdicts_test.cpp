@@ -183,7 +183,8 @@ TEST_F(Programs, are_promised_no_more_than_the_settings_of_their_own_topic_allow
     wait(core::seconds(40));
     const CheckRow lost = judged("lost-acked");
     EXPECT_EQ(lost.found, 1);
-    EXPECT_EQ(lost.promise.because, "min.insync.replicas is 1");
+    EXPECT_EQ(lost.configured.because, "min.insync.replicas is 1");
+    EXPECT_EQ(lost.promise.because, "unclean.leader.election.enable=true");
 }
 
 TEST_F(Programs, may_let_topics_grow_and_go) {
@@ -192,7 +193,8 @@ TEST_F(Programs, may_let_topics_grow_and_go) {
     EXPECT_EQ(act("do: {create-topic: {topic: letters}}"), "");
     EXPECT_EQ(act("do: {add-partitions: {topic: letters, to: 2}}"), "");
     tell_all(1, core::DeleteTopicsRequest{.topic_names = {"orders"}});
-    EXPECT_EQ(judged("order-log").promise.because, "a topic is deleted");
+    EXPECT_EQ(judged("order-log").found, 0);
+    EXPECT_EQ(promises_of(run->judged_scenario()).at("order-log").because, "a topic is deleted");
 }
 
 TEST_F(Programs, may_call_themselves_anything) {
@@ -214,7 +216,8 @@ TEST_F(Programs, may_end_a_fault_by_its_id_or_never) {
     EXPECT_TRUE(run->world().has_process(run->world().node("broker-2")));
     EXPECT_EQ(act("do: {isolate: broker-3}, for: ever"), "");
     send(1, test::frame(7, 1, test::order("never on broker 3")));
-    EXPECT_EQ(judged("unseen").promise.because, "a fault never ends");
+    EXPECT_EQ(judged("unseen").found, 0);
+    EXPECT_EQ(run->report().invariants.back().reason.because, "a fault never ends");
 }
 
 }  // namespace
