@@ -28,10 +28,7 @@ Bilingual wordsOf(sim::RunVerdict verdict) {
         case sim::RunVerdict::incomplete:
             return {"The run was stopped before it finished.", "运行在结束之前被停止。"};
         case sim::RunVerdict::inconclusive:
-            return {
-                "A check that the scenario asks for could not be judged, so this run does not "
-                "pass.",
-                "场景要求的某项检查无法判定，因此这次运行不算通过。"};
+            return {"A required check could not be judged.", "场景要求的某项检查无法判定。"};
     }
     return {};
 }
@@ -121,7 +118,7 @@ void VerdictModel::describe(const sim::CheckRow& check, Row& row) const {
         row.result = check.expected ? workspace_.say({"! as expected", "! 符合预期"})
                                     : workspace_.say({"! allowed", "! 允许发生"});
     else if (!why.isEmpty())
-        row.result = workspace_.say({"✓ held, not guaranteed", "✓ 成立，但不保证"});
+        row.result = workspace_.say({"✓ in this run", "✓ 仅本次"});
 }
 
 void VerdictModel::addCheck(const sim::CheckRow& check) {

@@ -100,8 +100,8 @@ void VerdictPanel::retranslate() {
 }
 
 void VerdictPanel::retheme() {
-    fitTable(*table_,
-             {u"dup-delivery (billing)"_s, u"may be violated"_s, u"violated ×10"_s, u"✓ passed"_s});
+    fitTable(*table_, {u"dup-delivery (billing)"_s, u"may be violated"_s, u"violated ×10"_s,
+                       u"! as expected"_s});
     tell();
 }
 
