@@ -393,6 +393,7 @@ private:
         }
         if (!client.subscribes) {
             std::vector<std::string> partitions;
+            partitions.reserve(static_cast<std::size_t>(count));
             for (std::int64_t i = 0; i < count; ++i)
                 partitions.push_back(fmt::format("{}/{}", topic.name, i));
             return fmt::format("    assign: [{}]\n", fmt::join(partitions, ", "));

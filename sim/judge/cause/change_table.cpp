@@ -309,9 +309,9 @@ void same_assignor(Draft& d) {
         const auto first = std::ranges::find_if(d.scenario.clients, [&](const auto& client) {
             return client.consumer && client.consumer->group() == consumer.spec->group();
         });
-        if (consumer.is_classic() && first != d.scenario.clients.end() && first->consumer)
-            d.set(consumer, key,
-                  in_force(core::ConfigRole::consumer, first->consumer->config, key));
+        if (!consumer.is_classic() || first == d.scenario.clients.end()) continue;
+        if (const auto& spec = first->consumer; spec)
+            d.set(consumer, key, in_force(core::ConfigRole::consumer, spec->config, key));
     }
 }
 void metadata_age(Draft& d) {

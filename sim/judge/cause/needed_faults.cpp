@@ -134,7 +134,7 @@ private:
 
     /// Drops faults from a set that produces the harm, in ever smaller groups and the last first.
     Faults minimize(Faults kept) {
-        const Faults core = minus(kept, minus(kept, essential_));
+        Faults core = minus(kept, minus(kept, essential_));
         if (!core.empty() && keeps_half(with_only(core))) return core;
         for (std::size_t step = (kept.size() + 1) / 2; step > 0;
              step = step == 1 ? 0 : (step + 1) / 2) {

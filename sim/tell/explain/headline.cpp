@@ -64,7 +64,7 @@ std::string violation_text(const cause::Harm& harm, const Subject& subject, cons
 }
 
 std::string failure_cause(const FailureGroup& group, const Words& words) {
-    const std::string error(core::to_string(group.error));
+    std::string error(core::to_string(group.error));
     if (group.retried_for == core::ErrorCode::none) return error;
     return words.say(Message::word_after_retries,
                      {{"error", error}, {"retried", core::to_string(group.retried_for)}});
@@ -72,7 +72,7 @@ std::string failure_cause(const FailureGroup& group, const Words& words) {
 
 /// Also tells apart groups that have the same error.
 std::string failure_kind(const FailureGroup& group, const Words& words) {
-    const std::string cause = failure_cause(group, words);
+    std::string cause = failure_cause(group, words);
     if (group.in_send) return words.say(Message::word_in_send, {{"error", cause}});
     if (!group.unknown || words.is_real(group.example.client)) return cause;
     return words.say(Message::word_maybe_written, {{"error", cause}});

@@ -13,7 +13,7 @@ namespace {
 /// A topic's retention setting; nothing if brokers override its default under another name.
 std::optional<std::string> retention_of(const Words& words, trace::Name topic,
                                         std::string_view key) {
-    const std::string own = topic_setting(words.scenario, words.name(topic), key, "");
+    std::string own = topic_setting(words.scenario, words.name(topic), key, "");
     if (!own.empty()) return own;
     for (const scenario::Broker& broker : words.scenario.cluster.brokers)
         for (const auto& [name, value] : broker.config)

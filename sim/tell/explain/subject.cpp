@@ -230,8 +230,10 @@ void Locator::find_wait() {
 void Locator::invariant(const cause::Harm& harm) {
     const std::vector<InvariantRow>& rows = findings_.what.report.invariants;
     const auto row = std::ranges::find(rows, harm.name, &InvariantRow::name);
-    if (row == rows.end() || !row->first) return;
-    const trace::EventId shown = row->first->event;
+    if (row == rows.end()) return;
+    const std::optional<Break>& first = row->first;
+    if (!first) return;
+    const trace::EventId shown = first->event;
     const std::optional<Place> place = place_of(shown);
     if (!place) return;
     Focus& about = focus(aspect::erased);

@@ -69,7 +69,7 @@ Sentence never_fired(const scenario::Fault& fault, const Triggers::Wanted& wante
                     {{"fault", name},
                      {"end", scenario::to_string(core::Duration{what.report.virtual_time_ns})}})};
     const std::string& kind = on->event.written_kind;
-    if (wanted.matches == 0)
+    if (wanted.matches == 0 || !wanted.last)
         return {
             .text = words.say(
                 wanted.of_kind == 0 ? Message::vacuous_no_such_event : Message::vacuous_no_match,

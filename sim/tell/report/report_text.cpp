@@ -198,7 +198,7 @@ void add_result(Mark mark, std::string_view name, std::int64_t found, std::strin
 /// What a check's count is held against, and what that result is worth.
 std::string standard_of(const CheckRow& row, const Speech& say) {
     const std::string reason = say.reason(row.reason);
-    const std::string expected =
+    std::string expected =
         row.expected ? say.fill("expected {}", "预期 {}", scenario::to_string(*row.expected)) : "";
     const std::string before = row.expected ? expected + std::string(say("; ", "；")) : "";
     if (row.status == Status::not_judged)
@@ -305,10 +305,10 @@ void add_comparisons(const Report& report, const Speech& say, std::string_view l
     TextTable table(2);
     table.add({"", "", std::string(say("this run", "本次")), std::string(say("variant", "变体"))});
     for (const BesideRow& row : report.beside) {
-        std::string title = row.title.in(language);
-        table.add({title.empty() ? row.variant : std::move(title),
-                   figure_words(plain(row.figure), language), value_text(row.figure, row.here),
-                   value_text(row.figure, row.there), factor_text(row.there, row.here)});
+        const std::string title = row.title.in(language);
+        table.add({title.empty() ? row.variant : title, figure_words(plain(row.figure), language),
+                   value_text(row.figure, row.here), value_text(row.figure, row.there),
+                   factor_text(row.there, row.here)});
     }
     page.heading(say("compared with the variants", "与变体相比"));
     page.table(table);
