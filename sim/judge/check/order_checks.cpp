@@ -79,15 +79,18 @@ struct PairCounter {
 
     /// `count` pairs end at `late`; the one with `early` stands for them all.
     void add(const Standing& early, const Standing& late, std::int64_t count) const {
-        evidence.add(results, check, scope,
-                     {.records = {early.record, late.record},
-                      .partition = late.partition,
-                      .offsets = {early.offset, late.offset},
-                      .event = late.event,
-                      .consumer = consumer,
-                      .earlier_partition = early.partition,
-                      .earlier_event = early.event},
-                     count);
+        evidence.add(
+            results, check, scope,
+            {.records = {early.record, late.record},
+             .partition = late.partition,
+             .offsets = {early.offset, late.offset},
+             .event = late.event,
+             .consumer = consumer,
+             .earlier_partition = early.partition,
+             .earlier_event = early.event,
+             .removed = evidence.copies(late.record).count == 0 ? Witness::Removed::by_retention
+                                                                : Witness::Removed::no},
+            count);
     }
 };
 

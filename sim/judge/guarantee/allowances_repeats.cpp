@@ -15,6 +15,25 @@ bool is_dead_letter(const RunRecord& run, RecordSlot record, PartitionIndex part
     return record && run.topic_of(run.history.state(record).partition) != run.topic_of(partition);
 }
 
+/// Did a member's reset policy move it back before `event`, after the partition had changed
+/// leaders?
+bool was_reset_backward(const RunRecord& run, const GroupTerms& group, PartitionIndex partition,
+                        trace::EventId event) {
+    const std::vector<ScopeState>& scopes = run.history.scopes();
+    const auto scope = std::ranges::find(scopes, run.name_of(group.name), &ScopeState::name);
+    if (scope == scopes.end()) return false;
+    const auto progress = scope->partitions.find(partition);
+    if (progress == scope->partitions.end()) return false;
+    const auto went_back = [&](const PositionReset& reset) {
+        return reset.event < event && reset.to >= core::Offset{0} && reset.to < reset.from;
+    };
+    const auto is_by_later_leader = [&](const LeaderWrite& write) {
+        return write.partition == run.history.partitions()[partition] && write.epoch.value > 0;
+    };
+    return std::ranges::any_of(progress->second.resets, went_back) &&
+           std::ranges::any_of(run.incidents.writes, is_by_later_leader);
+}
+
 }  // namespace
 
 Allowance Allowances::written_twice(const Case& one) const {
@@ -45,6 +64,9 @@ Allowance Allowances::moved_back(const GroupTerms& group, const Case& one) const
     if (!group.follows_commits.empty()) return {group.follows_commits, group.name};
     if (Allowance deleted = topic_deleted(one)) return deleted;
     if (Allowance lost = run_.offsets_lost(group, one.partition, event)) return lost;
+    if (run_.offsets_reset(group, one.partition, true, event) &&
+        was_reset_backward(run_, group, one.partition, event))
+        return {because::reset_beyond_old_leader, group.name};
     if (!one.record) return run_.rewritten(name_of(one.partition), std::nullopt, event);
     // A loss moves a consumer back only over records that existed by then, or were part of it.
     if (Allowance lost = run_.destroyed(one.record, one.partition)) return lost;
@@ -54,7 +76,11 @@ Allowance Allowances::moved_back(const GroupTerms& group, const Case& one) const
 
 Allowance Allowances::inbox_failed(const GroupTerms& group, const Case& one) const {
     if (Allowance lost = run_.database_lost(nodes_of(group), one.witness.event)) return lost;
-    if (!group.inbox_ttl || one.is_hypothetical) return {};
+    if (one.is_hypothetical) return {};
+    // A side effect names only its offset. After a loss, two records may have had that offset.
+    if (Allowance reused = run_.rewritten(name_of(one.partition), one.offset(), one.witness.event))
+        return reused;
+    if (!group.inbox_ttl) return {};
     const bool clocks_are_wrong =
         run_.has_fired(scenario::ClockSkew::word) || run_.has_fired(scenario::ClockDrift::word);
     const core::Duration age = run_.time_between(one.witness.earlier_event, one.witness.event);
@@ -180,6 +206,9 @@ Allowance Allowances::processed_late(Check check, const GroupTerms& group, const
     const Obstacle workers =
         check == Check::order_key ? group.keeps_key_order : group.keeps_total_order;
     if (!workers.empty()) return {workers, group.name};
+    // A former owner can still finish a record that was removed before the next owner came.
+    if (witness.removed != Witness::Removed::no && group.members.size() > 1)
+        return {because::revoked_work_finishes_late, group.name};
     // The group passed the record without processing it, and then went back.
     Allowance back = run_.offsets_reset(group, one.partition, false, witness.event);
     if (!back) back = commit_regress(group, one);

@@ -146,6 +146,8 @@ inline constexpr std::string_view request_from_before_crash =
     "a request sent before a crash was written late";
 inline constexpr std::string_view static_member_restarted =
     "a static member that restarts does not notice partitions added in the meantime";
+inline constexpr std::string_view reset_beyond_old_leader =
+    "an offset from reset-offsets was out of range on a former leader";
 inline constexpr std::string_view poll_interval_exceeded =
     "processing took longer than max.poll.interval.ms";
 inline constexpr std::string_view still_busy_at_end =

@@ -119,18 +119,32 @@ const RunRecord::WriteIndex& RunRecord::index_of(PartitionIndex partition) const
     const auto [entry, is_new] = writes_.try_emplace(partition);
     WriteIndex& index = entry->second;
     if (!is_new) return index;
+    const trace::Partition name = history.partitions()[partition];
     if (writes_by_name_.empty())
         for (const LeaderWrite& write : incidents.writes)
             writes_by_name_[write.partition].push_back(&write);
-    for (const LeaderWrite* write : writes_by_name_[history.partitions()[partition]]) {
-        const auto batch = history.batch_at(partition, write->base_offset, write->content);
-        if (!batch) continue;
-        const BatchState& state = history.batches()[*batch];
-        for (const RecordRun& run : state.records.runs()) {
-            index.runs.push_back(
-                {{state.client, run.first}, run.count, {write->base_offset + run.index, write}});
-            index.longest = std::max(index.longest, run.count);
-        }
+    // After a truncation, another batch with equal bytes may be written at the same offset. The
+    // first acknowledgment after a write then tells whose it was.
+    std::multimap<std::pair<core::Offset, trace::EventId>, BatchIndex> acknowledged;
+    for (BatchIndex i = 0; i < history.batches().size() && losses_of_.contains(name); ++i)
+        if (const BatchState& batch = history.batches()[i]; batch.partition == partition)
+            acknowledged.emplace(std::pair(batch.base_offset, batch.ended), i);
+    for (const LeaderWrite* write : writes_by_name_[name]) {
+        const auto add = [&](BatchIndex batch) {
+            const BatchState& state = history.batches()[batch];
+            for (const RecordRun& run : state.records.runs()) {
+                index.runs.push_back({{state.client, run.first},
+                                      run.count,
+                                      {write->base_offset + run.index, write}});
+                index.longest = std::max(index.longest, run.count);
+            }
+        };
+        const auto placed = history.batch_at(partition, write->base_offset, write->content);
+        if (placed) add(*placed);
+        const auto next = acknowledged.upper_bound({write->base_offset, write->event});
+        if (next != acknowledged.end() && next->first.first == write->base_offset &&
+            next->second != placed && history.batches()[next->second].content == write->content)
+            add(next->second);
     }
     std::ranges::stable_sort(index.runs, {}, &WrittenRun::first);
     return index;

@@ -247,7 +247,15 @@ void Invariants::on(const trace::Event& event, const trace::TopicDeleted& fact) 
 }
 
 void Invariants::on(const trace::Event& event, const trace::LogDeleted& fact) {
-    doomed_.erase({fact.partition, event.node});
+    if (doomed_.erase({fact.partition, event.node}) > 0) return;
+    // A log whose partition.metadata did not survive a power loss is a stray, and starts over.
+    const auto known = models_.find(fact.partition);
+    if (known == models_.end()) return;
+    const auto replica = known->second.replicas.find(event.node);
+    if (replica == known->second.replicas.end()) return;
+    const std::vector<Hit>& hits = replica->second.hits;
+    if (std::ranges::find(hits, Hit::Kind::power_loss, &Hit::kind) != hits.end())
+        replica->second.storage_lost = true;
 }
 
 /// From a producer that it does not know a leader takes any sequence (KIP-360).
