@@ -13,13 +13,8 @@ namespace {
 /// Did the consumer itself set its position past `offset`, by its reset policy or a seek?
 bool started_after(const RunRecord& run, const GroupTerms& group, PartitionIndex partition,
                    core::Offset offset) {
-    const std::vector<ScopeState>& scopes = run.history.scopes();
-    const auto scope = std::ranges::find(scopes, run.name_of(group.name), &ScopeState::name);
-    if (scope == scopes.end()) return false;
-    const auto progress = scope->partitions.find(partition);
-    if (progress == scope->partitions.end()) return false;
     const trace::Name committed = run.name_of("committed");
-    return std::ranges::any_of(progress->second.resets, [&](const PositionReset& reset) {
+    return std::ranges::any_of(run.resets_of(group, partition), [&](const PositionReset& reset) {
         return reset.policy != committed && reset.from <= offset && offset < reset.to;
     });
 }

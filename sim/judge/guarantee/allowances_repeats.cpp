@@ -19,18 +19,13 @@ bool is_dead_letter(const RunRecord& run, RecordSlot record, PartitionIndex part
 /// leaders?
 bool was_reset_backward(const RunRecord& run, const GroupTerms& group, PartitionIndex partition,
                         trace::EventId event) {
-    const std::vector<ScopeState>& scopes = run.history.scopes();
-    const auto scope = std::ranges::find(scopes, run.name_of(group.name), &ScopeState::name);
-    if (scope == scopes.end()) return false;
-    const auto progress = scope->partitions.find(partition);
-    if (progress == scope->partitions.end()) return false;
     const auto went_back = [&](const PositionReset& reset) {
         return reset.event < event && reset.to >= core::Offset{0} && reset.to < reset.from;
     };
     const auto is_by_later_leader = [&](const LeaderWrite& write) {
         return write.partition == run.history.partitions()[partition] && write.epoch.value > 0;
     };
-    return std::ranges::any_of(progress->second.resets, went_back) &&
+    return std::ranges::any_of(run.resets_of(group, partition), went_back) &&
            std::ranges::any_of(run.incidents.writes, is_by_later_leader);
 }
 

@@ -307,6 +307,16 @@ Allowance RunRecord::unfinished(std::span<const trace::Name> clients,
     return {};
 }
 
+std::span<const PositionReset> RunRecord::resets_of(const GroupTerms& group,
+                                                    PartitionIndex partition) const {
+    const std::vector<ScopeState>& scopes = history.scopes();
+    const auto scope = std::ranges::find(scopes, name_of(group.name), &ScopeState::name);
+    if (scope == scopes.end()) return {};
+    const auto progress = scope->partitions.find(partition);
+    if (progress == scope->partitions.end()) return {};
+    return progress->second.resets;
+}
+
 const ProcessEnd* RunRecord::end_after(trace::Name node, trace::EventId event) const {
     const auto ends = incidents.process_ends.find(node);
     if (ends == incidents.process_ends.end()) return nullptr;

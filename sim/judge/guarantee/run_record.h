@@ -85,6 +85,9 @@ public:
     Allowance unfinished(std::span<const trace::Name> clients,
                          std::span<const trace::Partition> needed) const;
 
+    /// Every time that a member of the group set its position in the partition, in order.
+    std::span<const PositionReset> resets_of(const GroupTerms& group,
+                                             PartitionIndex partition) const;
     /// The first end of one of the node's processes after `event`, or null.
     const ProcessEnd* end_after(trace::Name node, trace::EventId event) const;
     /// An upper bound of the time between two side effects.
