@@ -27,6 +27,7 @@ struct Disk {
     Profile profile = Profile::ssd;
     std::map<Part, std::int64_t> changed;  ///< 0: the part is off
     FileSystem file_system = FileSystem::ext4;
+    std::int64_t size = 0;  ///< capacity in bytes; 0: unlimited
     friend bool operator==(const Disk&, const Disk&) = default;
 };
 

@@ -335,6 +335,7 @@ std::string_view name_of(const Action& action);
 struct AtInstant {
     core::Instant at;
     std::optional<std::int64_t> step;
+    std::optional<Latency> drawn;  ///< `at: uniform(1s, 5s)`: drawn from the seed, added to `at`
     friend bool operator==(const AtInstant&, const AtInstant&) = default;
 };
 /// `when: {EVENT: {…}, nth: …}`; `after` acts `by` later.

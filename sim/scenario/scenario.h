@@ -133,6 +133,9 @@ struct Commit {
     bool last = false;       ///< commits the last record, not the next (off by one)
     bool highest = false;    ///< up to the highest that is done, whatever is open below
     bool rescan = false;     ///< stored: looks for unfinished work after a start
+    /// What the application does when the coordinator rejects a commit.
+    enum class OnRefusal : std::uint8_t { ignore, retry, stop };
+    OnRefusal on_refusal = OnRefusal::ignore;
     friend bool operator==(const Commit&, const Commit&) = default;
 };
 
@@ -158,6 +161,7 @@ struct Process {
     std::string effect;             ///< empty: none
     Commit commit;                  ///< means nothing without a group
     std::optional<Sink> sink;
+    std::string emit;  ///< the topic that gets one record for each processed record; empty: none
     friend bool operator==(const Process&, const Process&) = default;
 };
 
@@ -266,6 +270,9 @@ struct Remarks {
     friend bool operator==(const Remarks&, const Remarks&) { return true; }
 };
 
+/// A named class of failures that a search may add to a scenario (docs/fault-search.md).
+enum class FaultModel : std::uint8_t { one_broker, one_rack, network, clients, power };
+
 struct Scenario;
 
 /// The variants that `expect: compare` names, resolved. No part of the scenario: its name says all.
@@ -317,6 +324,7 @@ struct Scenario {
     Others others;
     Came came;
     Remarks remarks;
+    std::vector<FaultModel> fault_models;  ///< what `sweep` searches unless `--faults` is given
     friend bool operator==(const Scenario&, const Scenario&);
 
     const Topic* topic(std::string_view name) const;

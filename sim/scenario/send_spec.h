@@ -28,6 +28,9 @@ struct Send {
     std::int32_t ratio = 1;  ///< how many times smaller `size` bytes compress
     std::optional<Expression> number;
     bool wait = false;  ///< the next call comes after the answer
+    /// The record's timestamp in milliseconds since 1970. Without it, the producer's clock is used.
+    std::optional<Expression> timestamp;
+    core::Duration timestamp_shift;  ///< added to the producer's clock if there is no `timestamp`
     friend bool operator==(const Send&, const Send&) = default;
 };
 
