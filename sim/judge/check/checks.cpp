@@ -213,6 +213,13 @@ std::vector<Scope> scopes_of(const Judgement& judgement) {
     return scopes;
 }
 
+RecordSlot Scope::record_of(const Effect& effect) const {
+    const auto row = std::ranges::lower_bound(state->rows, effect.event, {},
+                                              [](const auto& entry) { return entry.first; });
+    if (row != state->rows.end() && row->first == effect.event) return row->second;
+    return polled.at(effect.partition, effect.offset, effect.event);
+}
+
 PolledRecords::PolledRecords(const ClientHistory& history, const ScopeState* scope)
     : history_(history) {
     if (scope == nullptr) return;

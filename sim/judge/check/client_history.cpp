@@ -415,7 +415,9 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordProcessed& 
     Desk& at = desk(event.node, fact.partition);
     if (at.progress->reader.owner == event.node) at.progress->open.erase(fact.offset);
     const bool is_filtered = std::exchange(filtering_, {}) == event.node;
+    const auto [writer, row] = std::exchange(last_row_, {});
     if (fact.failed) return;
+    if (writer == event.node && !is_filtered) at.scope->rows.emplace_back(event.id, row);
     (is_filtered ? at.scope->filtered : at.scope->processed)
         .push_back({fact.offset, at.partition, {}, event.id});
     ++counts_.processed;
@@ -425,6 +427,7 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordProcessed& 
 void ClientHistory::on(const trace::Event& event, const trace::RecordEffect& fact) {
     const Desk& at = desk(event.node, fact.partition);
     at.scope->effects.push_back({fact.offset, at.partition, fact.effect, event.id});
+    if (last_row_.first == event.node) at.scope->rows.emplace_back(event.id, last_row_.second);
 }
 
 void ClientHistory::on(const trace::Event&, const trace::GroupRebalanced&) { ++counts_.rebalances; }
@@ -541,6 +544,8 @@ void ClientHistory::on(const trace::Event& event, const trace::ServiceEffect& fa
 void ClientHistory::on(const trace::Event& event, const trace::RowWritten& fact) {
     if (event.node == fact.client)
         own_rows_[{fact.client, fact.table, fact.record.value}].written = event.id;
+    const RecordSlot record = record_of(fact.client, fact.record.value);
+    last_row_ = record ? std::pair(event.node, origin(record)) : decltype(last_row_){};
 }
 
 void ClientHistory::on(const trace::Event& event, const trace::RowUndone& fact) {

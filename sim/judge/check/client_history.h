@@ -168,6 +168,9 @@ struct ScopeState {
     EffectLog processed;               ///< successes
     /// Duplicates that an inbox filtered out. They are not in `processed`.
     EffectLog filtered;
+    /// For entries of `effects` and `processed` that wrote a row: the record that the row names. In
+    /// event order. An offset alone is ambiguous once a log has been truncated.
+    std::vector<std::pair<trace::EventId, RecordSlot>> rows;
     std::set<trace::Name> stopped;  ///< members that ended themselves because of an error
     bool met_damage = false;        ///< one of them at a batch whose checksum is wrong
 };
@@ -350,6 +353,8 @@ private:
     std::map<std::uint64_t, trace::ContentHash> recompressed_;
     std::set<trace::Name> running_;
     std::map<trace::Name, core::ErrorCode> stopped_by_;
+    /// The consumer that has just written a row, and the record that the row is for.
+    std::pair<trace::Name, RecordSlot> last_row_;
     trace::Name filtering_;  ///< its next `record.processed` is for a filtered duplicate
     std::map<trace::Name, Counts> counts_of_;
     std::map<RecordSlot, RecordSlot> origins_;

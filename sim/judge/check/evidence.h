@@ -214,10 +214,11 @@ struct Scope {
         if (state == nullptr) return;
         const EffectLog& effects = rule.effect.empty() ? state->processed : state->effects;
         effects.for_each([&](const Effect& effect) {
-            if (const RecordSlot record = polled.at(effect.partition, effect.offset, effect.event))
-                visit(record, effect);
+            if (const RecordSlot record = record_of(effect)) visit(record, effect);
         });
     }
+    /// The record that the effect's row names, or else the one last polled at its offset.
+    RecordSlot record_of(const Effect& effect) const;
     std::string effect_name() const { return rule.effect.empty() ? name : rule.effect; }
 };
 

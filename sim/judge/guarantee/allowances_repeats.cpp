@@ -15,6 +15,11 @@ bool is_dead_letter(const RunRecord& run, RecordSlot record, PartitionIndex part
     return record && run.topic_of(run.history.state(record).partition) != run.topic_of(partition);
 }
 
+/// Nothing that happened to a group's offsets before this event can make it repeat the record.
+trace::EventId sent_at(const RunRecord& run, RecordSlot record) {
+    return record ? run.history.state(record).sent : trace::EventId{0};
+}
+
 /// Did a member's reset policy move it back before `event`, after the partition had changed
 /// leaders?
 bool was_reset_backward(const RunRecord& run, const GroupTerms& group, PartitionIndex partition,
@@ -58,23 +63,20 @@ Allowance Allowances::moved_back(const GroupTerms& group, const Case& one) const
     const trace::EventId event = one.witness.event;
     if (!group.follows_commits.empty()) return {group.follows_commits, group.name};
     if (Allowance deleted = topic_deleted(one)) return deleted;
-    if (Allowance lost = run_.offsets_lost(group, one.partition, event)) return lost;
+    const trace::EventId sent = sent_at(run_, one.record);
+    if (Allowance lost = run_.offsets_lost(group, one.partition, event, sent)) return lost;
     if (run_.offsets_reset(group, one.partition, true, event) &&
         was_reset_backward(run_, group, one.partition, event))
         return {because::reset_beyond_old_leader, group.name};
     if (!one.record) return run_.rewritten(name_of(one.partition), std::nullopt, event);
     // A loss moves a consumer back only over records that existed by then, or were part of it.
     if (Allowance lost = run_.destroyed(one.record, one.partition)) return lost;
-    return run_.rewritten(name_of(one.partition), std::nullopt, event,
-                          run_.history.state(one.record).sent);
+    return run_.rewritten(name_of(one.partition), std::nullopt, event, sent);
 }
 
 Allowance Allowances::inbox_failed(const GroupTerms& group, const Case& one) const {
     if (Allowance lost = run_.database_lost(nodes_of(group), one.witness.event)) return lost;
     if (one.is_hypothetical) return {};
-    // A side effect names only its offset. After a loss, two records may have had that offset.
-    if (Allowance reused = run_.rewritten(name_of(one.partition), one.offset(), one.witness.event))
-        return reused;
     if (!group.inbox_ttl) return {};
     const bool clocks_are_wrong =
         run_.has_fired(scenario::ClockSkew::word) || run_.has_fired(scenario::ClockDrift::word);
@@ -97,7 +99,8 @@ Allowance Allowances::dup_effect(const Case& one) const {
         if (duplicate || !is_redelivery) return duplicate;
     }
     if (!group.commits_first.empty()) return {group.commits_first, group.name};
-    if (Allowance reset = run_.offsets_reset(group, one.partition, false, witness.event))
+    const trace::EventId sent = sent_at(run_, one.record);
+    if (Allowance reset = run_.offsets_reset(group, one.partition, false, witness.event, sent))
         return reset;
     if (Allowance back = moved_back(group, one)) return back;
     return commit_regress(group, one);

@@ -50,11 +50,11 @@ void note_incident(const trace::Event& event, const trace::NodeCrashed&, Inciden
 }
 
 void note_incident(const trace::Event& event, const trace::OffsetsExpired& fact, Incidents& all) {
-    all.offsets_expired.try_emplace({fact.group, fact.partition}, event.id);
+    all.offsets_expired[{fact.group, fact.partition}].push_back(event.id);
 }
 
 void note_incident(const trace::Event& event, const trace::FaultFired& fact, Incidents& all) {
-    all.faults_fired.try_emplace({fact.action, fact.target}, event.id);
+    all.faults_fired[{fact.action, fact.target}].push_back(event.id);
 }
 
 void note_effect_time(const trace::Event& event, Incidents& all) {

@@ -97,10 +97,10 @@ struct Incidents {
     std::set<trace::Name> polled_late;        ///< exceeded max.poll.interval.ms, and continued
     std::set<trace::Name> commits_overtaken;  ///< their commits arrived out of order
     std::set<trace::Name> busy_at_end;        ///< when the time to settle ran out
-    /// By group and partition: when its committed offset first expired.
-    std::map<std::pair<trace::Name, trace::Partition>, trace::EventId> offsets_expired;
-    /// By action and target, as in `fault.fired`: when such a fault first fired.
-    std::map<std::pair<trace::Name, trace::Name>, trace::EventId> faults_fired;
+    /// By group and partition: when its committed offset expired, in order.
+    std::map<std::pair<trace::Name, trace::Partition>, std::vector<trace::EventId>> offsets_expired;
+    /// By action and target, as in `fault.fired`: when such a fault fired, in order.
+    std::map<std::pair<trace::Name, trace::Name>, std::vector<trace::EventId>> faults_fired;
 
     /// Side effects and their times, at most one for each `effect_time_step`.
     std::vector<std::pair<trace::EventId, core::Instant>> effect_times;

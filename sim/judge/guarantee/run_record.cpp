@@ -31,6 +31,13 @@ bool lacks_replication_fix(core::Fixes fixes) {
         [&](Fix fix) { return !fixes.has(fix); });
 }
 
+/// Is one of the ordered `events` in [since, until]?
+bool has_between(std::span<const trace::EventId> events, trace::EventId since,
+                 trace::EventId until) {
+    const auto first = std::ranges::lower_bound(events, since);
+    return first != events.end() && *first <= until;
+}
+
 }  // namespace
 
 RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory& run_history,
@@ -180,12 +187,22 @@ Allowance RunRecord::destroyed(RecordSlot record, PartitionIndex partition) cons
     return corrupted(name, trace::no_event);
 }
 
+/// The last event that a loss takes with it: a deposed leader may continue to write for a while.
+trace::EventId RunRecord::end_of(const LogLoss& loss) const {
+    const auto [end, is_new] = loss_ends_.try_emplace(&loss, loss.event);
+    if (!is_new) return end->second;
+    for (const LeaderWrite& write : incidents.writes)
+        if (write.partition == loss.partition && write.epoch < loss.epoch)
+            end->second = std::max(end->second, write.event);
+    return end->second;
+}
+
 Allowance RunRecord::rewritten(trace::Partition partition, std::optional<core::Offset> offset,
                                trace::EventId event, trace::EventId since) const {
     if (const auto losses = losses_of_.find(partition); losses != losses_of_.end())
         for (const std::size_t index : losses->second) {
             const LogLoss& loss = losses_[index];
-            if (loss.event < since) continue;
+            if (loss.event < since && end_of(loss) < since) continue;
             const bool is_probe = !offset && event == trace::no_event;
             if (is_probe ? loss.lost_records
                          : loss.event < event && offset.value_or(loss.from) >= loss.from)
@@ -195,24 +212,29 @@ Allowance RunRecord::rewritten(trace::Partition partition, std::optional<core::O
 }
 
 Allowance RunRecord::offsets_lost(const GroupTerms& group, PartitionIndex partition,
-                                  trace::EventId event) const {
+                                  trace::EventId event, trace::EventId since) const {
     if (!group.is_group) return {};
     const auto expired =
         incidents.offsets_expired.find({name_of(group.name), history.partitions()[partition]});
-    if (expired != incidents.offsets_expired.end() && expired->second < event)
+    if (expired != incidents.offsets_expired.end() && has_between(expired->second, since, event))
         return {because::offsets_expired, group.name};
-    return rewritten(offsets_partition(group), std::nullopt, event);
+    return rewritten(offsets_partition(group), std::nullopt, event, since);
 }
 
 Allowance RunRecord::offsets_reset(const GroupTerms& group, PartitionIndex partition, bool forward,
-                                   trace::EventId event) const {
+                                   trace::EventId event, trace::EventId since) const {
     using To = scenario::ResetOffsets::To;
     const trace::Name action = name_of(scenario::ResetOffsets::word);
     if (action == trace::Name{}) return {};
     const std::string_view topic = topic_of(partition);
     const auto fired =
         incidents.faults_fired.find({action, name_of(fmt::format("{}, {}", group.name, topic))});
-    if (fired == incidents.faults_fired.end() || fired->second > event) return {};
+    if (fired == incidents.faults_fired.end()) return {};
+    const auto next = std::ranges::upper_bound(fired->second, event);
+    if (next == fired->second.begin()) return {};
+    // The admin client may need several attempts, and exits when it is done.
+    const ProcessEnd* done = end_after(name_of("admin"), *std::prev(next));
+    if (done != nullptr && done->event < since) return {};
     const auto moves_that_way = [&](const scenario::Action& one) {
         const auto* reset = std::get_if<scenario::ResetOffsets>(&one.what);
         return reset != nullptr && reset->group == group.name && reset->topic == topic &&

@@ -66,12 +66,13 @@ public:
     /// replica led it. Without an offset, any loss counts; one before `since` does not.
     Allowance rewritten(trace::Partition partition, std::optional<core::Offset> offset,
                         trace::EventId event, trace::EventId since = trace::EventId{0}) const;
-    /// Before `event`, the group's committed offset for the partition was lost or expired.
-    Allowance offsets_lost(const GroupTerms& group, PartitionIndex partition,
-                           trace::EventId event) const;
-    /// Before `event`, a fault reset the group's offsets for the partition's topic.
+    /// Between `since` and `event`, the group's committed offset for the partition was lost or
+    /// expired.
+    Allowance offsets_lost(const GroupTerms& group, PartitionIndex partition, trace::EventId event,
+                           trace::EventId since = trace::EventId{0}) const;
+    /// Between `since` and `event`, a fault reset the group's offsets for the partition's topic.
     Allowance offsets_reset(const GroupTerms& group, PartitionIndex partition, bool forward,
-                            trace::EventId event) const;
+                            trace::EventId event, trace::EventId since = trace::EventId{0}) const;
     /// Before `event`, the partition's topic was deleted while it had records, or while one of
     /// these clients may have known it.
     Allowance deleted(PartitionIndex partition, std::span<const trace::Name> clients,
@@ -107,6 +108,7 @@ private:
         std::int32_t longest = 0;
     };
     const WriteIndex& index_of(PartitionIndex partition) const;
+    trace::EventId end_of(const LogLoss& loss) const;
     Allowance allowance_for(std::size_t loss) const;
     Allowance corrupted(trace::Partition partition, trace::EventId event) const;
     Allowance corrupted(const Hit& hit, std::string subject) const;
@@ -119,6 +121,7 @@ private:
     /// Built on demand: most runs have no violation.
     mutable std::map<PartitionIndex, WriteIndex> writes_;
     mutable std::map<trace::Partition, std::vector<const LeaderWrite*>> writes_by_name_;
+    mutable std::map<const LogLoss*, trace::EventId> loss_ends_;
 };
 
 }  // namespace brokerscope::sim
