@@ -531,10 +531,13 @@ void Invariants::on(const trace::Event& event, const trace::LogRecovered& fact) 
 void Invariants::on(const trace::Event& event, const trace::StateDigest& fact) {
     if (exemption_) return leave_unjudged(Invariant::pid, *exemption_);
     PartitionModel& model = this->model(fact.partition);
-    // A log may begin behind records that another replica still has: they were committed.
-    const std::uint64_t removed =
-        model.canonical.hash_between(model.canonical.start(), fact.hashed_from);
-    const std::pair key{fact.log_end_offset, removed + fact.log_hash};
+    // The broker's hash omits deleted records, which were committed, and records that it did not
+    // read at startup, which may differ from the committed ones.
+    const TracedLog& log = model.replicas[event.node].log;
+    const core::Offset own_from = std::min(log.start(), fact.hashed_from);
+    const std::uint64_t omitted = model.canonical.hash_between(model.canonical.start(), own_from) +
+                                  log.hash_between(own_from, fact.hashed_from);
+    const std::pair key{fact.log_end_offset, omitted + fact.log_hash};
     const auto [at, fresh] = model.producers_of.try_emplace(key, fact.producers_hash);
     if (fresh || model.forgets_producers || at->second == fact.producers_hash) return;
     broke(Invariant::pid, event,
