@@ -1,6 +1,6 @@
 # One line a room, from the bottom up: the language, the world, the judge, those who tell; then who uses
 # them all.
-foreach(room scenario events
+foreach(room config_files scenario events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest
         judge/trace judge/view judge/check judge/guarantee judge/invariant judge/metrics judge/verdict
         judge/cause

@@ -1,0 +1,41 @@
+#pragma once
+// Decoding a file, and small operations on its text. Internal to this module.
+
+#include <algorithm>
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace brokerscope::sim::config_files {
+
+/// UTF-8 with `\n` line ends, from UTF-8, UTF-16 or Latin-1, with or without a byte order mark.
+/// Returns nothing for a binary file.
+std::optional<std::string> decode(std::string_view bytes);
+
+/// UTF-8 for UTF-16 code units. An unpaired surrogate becomes U+FFFD.
+std::string from_utf16(std::u16string_view units);
+
+std::string_view trim(std::string_view text);
+std::string lowercase(std::string_view text);
+std::string uppercase(std::string_view text);
+/// Keeps empty parts.
+std::vector<std::string_view> split(std::string_view text, char separator);
+/// The nonempty parts between any of `separators`.
+std::vector<std::string_view> tokens(std::string_view text, std::string_view separators = " \t\n");
+/// A decimal number from 0 to INT32_MAX, and nothing else.
+std::optional<std::int32_t> to_count(std::string_view text);
+/// Whether every character is an ASCII letter, a digit or one of `others`.
+bool is_alphanumeric(std::string_view text, std::string_view others);
+
+inline bool is_one_of(std::string_view text, std::initializer_list<std::string_view> choices) {
+    return std::ranges::find(choices, text) != choices.end();
+}
+
+inline bool contains_any(std::string_view text, std::initializer_list<std::string_view> parts) {
+    return std::ranges::any_of(parts, [&](std::string_view part) { return text.contains(part); });
+}
+
+}  // namespace brokerscope::sim::config_files
