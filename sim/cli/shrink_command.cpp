@@ -3,6 +3,7 @@
 #include "core/base/printable.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output_files.h"
+#include "sim/fault_search/fault_sweep.h"
 #include "sim/search/crew.h"
 #include "sim/search/shrink.h"
 
@@ -25,12 +26,13 @@ int shrink(const Common& common, const ShrinkFlags& options) {
     auto loaded = load(options.choice);
     if (!loaded) return exit_bad_input;
     Progress progress(common, "shrink " + options.choice.name);
-    const auto shrunk =
-        sim::shrink(std::move(*loaded),
-                    {.check = options.check, .workers = options.jobs, .go_on = [&](auto runs) {
-                         progress.show(0, fmt::format("{} candidates tried", runs));
-                         return !was_interrupted();
-                     }});
+    ShrinkOptions shrinking{
+        .check = options.check, .workers = options.jobs, .go_on = [&](auto runs) {
+            progress.show(0, fmt::format("{} candidates tried", runs));
+            return !was_interrupted();
+        }};
+    if (!loaded->fault_models.empty()) shrinking = within_fault_models(std::move(shrinking));
+    const auto shrunk = sim::shrink(std::move(*loaded), shrinking);
     if (!shrunk) {
         if (was_interrupted()) return exit_interrupted;
         report_problem(fmt::format("nothing to shrink: {}", shrunk.error()));

@@ -3,10 +3,10 @@
 #include "core/base/printable.h"
 #include "sim/cli/command.h"
 #include "sim/cli/output_files.h"
+#include "sim/cli/sweep_scenarios.h"
 #include "sim/search/crew.h"
 #include "sim/search/ordinary_scenario.h"
 #include "sim/search/sweep.h"
-#include "sim/session/library.h"
 
 #include <fmt/format.h>
 
@@ -23,11 +23,8 @@ namespace fs = std::filesystem;
 using Clock = std::chrono::steady_clock;
 
 struct SweepFlags {
-    std::vector<std::string> names;
-    std::string seeds = "1..100";
-    std::string variant;
-    std::vector<std::string> sets;
-    bool all_variants = false;
+    SweepSelection selection;
+    std::optional<std::string> seeds;
     bool random = false;
     std::optional<std::uint64_t> print;
     std::string save;
@@ -40,16 +37,6 @@ struct SweepFlags {
 int refuse(std::string_view why) {
     report_problem(why);
     return exit_bad_input;
-}
-
-/// A word for the shell, in quotes where it needs them.
-std::string shell_word(const std::string& word) {
-    constexpr std::string_view plain =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./,:=+@%";
-    if (!word.empty() && word.find_first_not_of(plain) == std::string::npos) return word;
-    std::string quoted = "'";
-    for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return quoted + "'";
 }
 
 /// Prints an error and returns nothing if the file is not a sweep result.
@@ -79,7 +66,7 @@ bool tell_tally(const Common& common, const Tally& tally, const std::string& jun
     if (common.json)
         print(to_json(tally));
     else if (!common.quiet)
-        print(to_text(tally, common.colour, common.verbose));
+        print(to_text(tally, common.colour, common.verbose, common.language));
     else
         for (const ScenarioTally& scenario : tally.scenarios)
             for (const auto& [what, finding] : scenario.findings)
@@ -88,64 +75,22 @@ bool tell_tally(const Common& common, const Tally& tally, const std::string& jun
     return junit.empty() || keeps_existing_file(junit) || write_output_file(junit, to_junit(tally));
 }
 
-/// A folder's scenarios: those that lie in it, or a library's, which lie one below. A name that is
-/// no folder stands for itself.
-std::vector<std::string> scenarios_in(const std::string& name) {
-    std::error_code error;
-    if (!fs::is_directory(name, error)) return {name};
-    std::vector<std::string> paths;
-    for (const LibraryEntry& entry : list_library(name)) paths.push_back(entry.path);
-    if (!paths.empty()) return paths;
-    for (const auto& entry : fs::directory_iterator(name, error))
-        if (entry.path().extension() == ".yaml" || entry.path().extension() == ".yml")
-            paths.push_back(entry.path().string());
-    std::ranges::sort(paths);
-    return paths;
-}
-
-/// The story, and with `--all-variants` all that the file has; false if it is no scenario.
-bool add_scenario(const std::string& name, const SweepFlags& options,
-                  std::vector<SweptScenario>& scenarios) {
-    std::vector<std::string> variants = {options.variant};
-    for (std::size_t i = 0; i < variants.size(); ++i) {
-        auto loaded =
-            load({.name = name, .variant = variants[i], .sets = options.sets, .seed = {}});
-        if (!loaded) return false;
-        if (options.all_variants && i == 0)
-            for (const scenario::VariantInfo& variant : loaded->variants)
-                variants.push_back(variant.name);
-        std::string words = shell_word(name);
-        if (!variants[i].empty()) words += " --variant " + shell_word(variants[i]);
-        for (const std::string& set : options.sets) words += " --set " + shell_word(set);
-        const bool is_there =
-            std::ranges::find(scenarios, words, &SweptScenario::name) != scenarios.end();
-        if (!is_there)
-            scenarios.push_back(swept(std::move(*loaded), words,
-                                      fmt::format("brokerscope run {} --seed {{seed}}", words)));
-    }
-    return true;
-}
-
-std::optional<std::vector<SweptScenario>> scenarios_of(const SweepFlags& options) {
-    std::vector<SweptScenario> scenarios;
-    if (options.random) {
-        const std::string file = "random-{seed}.yaml";
-        scenarios.push_back(swept_ordinary(
+std::optional<SweptScenarios> scenarios_of(const Common& common, const SweepFlags& options) {
+    if (!options.random) return select_scenarios(common, options.selection, options.jobs);
+    const std::string file = "random-{seed}.yaml";
+    return SweptScenarios{
+        .list = {swept_ordinary(
             options.save.empty()
                 ? fmt::format("brokerscope sweep --print {{seed}} > {0}; brokerscope run {0}", file)
-                : "brokerscope run " + shell_word(options.save) + "/" + file));
-        return scenarios;
-    }
-    for (const std::string& name : options.names) {
-        const std::vector<std::string> found = scenarios_in(name);
-        if (found.empty()) {
-            refuse(fmt::format("there is no scenario in {}", name));
-            return std::nullopt;
-        }
-        for (const std::string& each : found)
-            if (!add_scenario(each, options, scenarios)) return std::nullopt;
-    }
-    return scenarios;
+                : "brokerscope run " + shell_word(options.save) + "/" + file)}};
+}
+
+/// A fault search gets all its aimed seeds, and at least a hundred random ones.
+SeedRange default_seeds(const std::vector<SweptScenario>& scenarios) {
+    std::uint64_t aimed = 0;
+    for (const SweptScenario& scenario : scenarios)
+        aimed = std::max(aimed, scenario.search.aimed_seeds);
+    return {1, (aimed + 199) / 100 * 100};
 }
 
 /// Keeps `tally` in the file now and then, tells how far it is, saves scenarios that failed.
@@ -177,7 +122,7 @@ public:
 
 private:
     void save(const RunOutcome& outcome) {
-        if (options_.save.empty()) return;
+        if (options_.save.empty() || !options_.random) return;
         std::string found = outcome.example.empty() ? outcome.what : outcome.example;
         std::ranges::replace(found, '\n', ' ');
         could_write_ =
@@ -233,39 +178,62 @@ std::optional<Shard> shard_from_launcher(SeedRange seeds) {
 
 /// Runs this shard's seeds and saves the result. Returns false if a file could not be written.
 bool run_shard(const Common& common, const SweepFlags& options, const std::string& out,
-               const std::vector<SweptScenario>& scenarios, SeedRange seeds, Shard shard,
-               Tally& tally) {
-    for (const SweptScenario& scenario : scenarios) {
+               const SweptScenarios& scenarios, SeedRange seeds, Shard shard, Tally& tally) {
+    for (const SweptScenario& scenario : scenarios.list) {
         ScenarioTally& own = tally_of(scenario, tally);
         if (shard.of > 1) own.add_split({seeds, shard.of});
     }
-    Bookkeeper books(common, options, out);
-    try {
-        sim::sweep(scenarios, part_of(seeds, shard), options.jobs, tally,
-                   [&](const SweepProgress& now) { return books.go_on(now); });
-    } catch (...) {
-        books.keep(tally);  // a worker ran out of memory: the finished seeds still count
-        throw;
+    {
+        Bookkeeper books(common, options, out);
+        try {
+            sim::sweep(scenarios.list, part_of(seeds, shard), options.jobs, tally,
+                       [&](const SweepProgress& now) { return books.go_on(now); });
+        } catch (...) {
+            books.keep(tally);  // a worker ran out of memory: the finished seeds still count
+            throw;
+        }
+        books.keep(tally);
+        if (!books.could_write()) return false;
     }
-    books.keep(tally);
-    return books.could_write();
+    if (options.save.empty() || scenarios.searches.empty() || was_interrupted()) return true;
+    const bool could_save =
+        save_minimized_failures(common, scenarios, options.save, options.jobs, tally);
+    // The result now names the saved files.
+    const bool rewrites = !out.empty() && is_ordinary_file(out);
+    return (!rewrites || write_output_file(out, to_json(tally))) && could_save;
+}
+
+int print_scenario(const Common& common, const SweepFlags& options, std::uint64_t seed) {
+    if (options.selection.names.empty() && options.selection.faults)
+        return refuse("--faults needs a scenario to add the faults to");
+    const auto scenarios = select_scenarios(common, options.selection, options.jobs);
+    if (!scenarios) return was_interrupted() ? exit_interrupted : exit_bad_input;
+    if (scenarios->searches.empty()) {
+        print(ordinary_scenario(seed));
+        return exit_ok;
+    }
+    if (scenarios->list.size() > 1) return refuse("--print takes only one scenario");
+    return print_searched_scenario(*scenarios->searches.begin()->second, seed);
 }
 
 int sweep(const Common& common, const SweepFlags& options) {
-    if (options.print) {
-        print(ordinary_scenario(*options.print));
-        return exit_ok;
-    }
-    if (options.random != options.names.empty())
+    if (options.print) return print_scenario(common, options, *options.print);
+    if (options.random != options.selection.names.empty())
         return refuse(
             "sweep needs either scenarios (IDs, files or directories) or --random, but not both");
-    const auto seeds = parse_seeds(options.seeds);
-    if (!seeds)
-        return refuse(fmt::format("--seeds {}: expected a range, such as 1..1000", options.seeds));
-    auto shard = options.shard.empty() ? shard_from_launcher(*seeds) : parse_shard(options.shard);
+    const auto chosen = options.seeds ? parse_seeds(*options.seeds) : std::nullopt;
+    if (options.seeds && !chosen)
+        return refuse(fmt::format("--seeds {}: expected a range, such as 1..1000", *options.seeds));
+    auto shard = parse_shard(options.shard);
     if (!options.shard.empty() && !shard)
         return refuse(
             fmt::format("--shard {}: expected I/N with I from 1 to N, such as 1/4", options.shard));
+    const auto scenarios = scenarios_of(common, options);
+    if (!scenarios) return was_interrupted() ? exit_interrupted : exit_bad_input;
+    if (!options.save.empty() && !options.random && scenarios->searches.empty())
+        return refuse("--save requires --random or --faults");
+    const SeedRange seeds = chosen.value_or(default_seeds(scenarios->list));
+    if (options.shard.empty()) shard = shard_from_launcher(seeds);
     std::string out = options.out, junit = options.junit;
     const bool is_launched = shard && options.shard.empty();
     if (is_launched) {
@@ -274,9 +242,7 @@ int sweep(const Common& common, const SweepFlags& options) {
         for (std::string* path : {&out, &junit})
             if (!path->empty() && is_ordinary_file(*path)) *path += mine;
     }
-    const auto scenarios = scenarios_of(options);
-    if (!scenarios) return exit_bad_input;
-    auto tally = earlier(out, *scenarios);
+    auto tally = earlier(out, scenarios->list);
     if (!tally) return exit_bad_input;
     if (!options.save.empty()) {
         std::error_code error;
@@ -284,7 +250,7 @@ int sweep(const Common& common, const SweepFlags& options) {
         if (error) return refuse(fmt::format("{}: {}", options.save, error.message()));
     }
     bool could_write =
-        run_shard(common, options, out, *scenarios, *seeds, shard.value_or(Shard{}), *tally);
+        run_shard(common, options, out, *scenarios, seeds, shard.value_or(Shard{}), *tally);
     could_write = tell_tally(common, *tally, junit) && could_write;
     // mpirun ends all processes as soon as one ends with another code than 0. What the others have
     // to do yet would never be done: the verdict is that of `merge`.
@@ -315,23 +281,30 @@ int merge(const Common& common, const std::vector<std::string>& files, const std
 void add_sweep(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command = app.add_subcommand("sweep", "Run scenarios with many seeds on all cores");
     auto options = std::make_shared<SweepFlags>();
-    command->add_option("SCENARIO", options->names, "Library scenario IDs, files or directories");
-    command->add_option("--seeds", options->seeds, "The range of seeds: FIRST..LAST")
-        ->capture_default_str();
-    command->add_option("--variant", options->variant, "Use this variant of the scenario");
+    command->add_option("SCENARIO", options->selection.names,
+                        "Library scenario IDs, files or directories");
+    command->add_option("--seeds", options->seeds,
+                        "The range of seeds: FIRST..LAST (default: 1..100, more with --faults)");
+    command->add_option("--variant", options->selection.variant,
+                        "Use this variant of the scenario");
     command
-        ->add_option("--set", options->sets,
+        ->add_option("--set", options->selection.sets,
                      "Override one value of the scenario: PATH=VALUE (repeatable)")
         ->allow_extra_args(false);
     command
-        ->add_flag("--all-variants", options->all_variants,
+        ->add_flag("--all-variants", options->selection.all_variants,
                    "Run the base scenario and all its variants")
         ->excludes("--variant");
     command->add_flag("--random", options->random, "Generate a random scenario from each seed");
+    command
+        ->add_option("--faults", options->selection.faults,
+                     "Add faults to each run: one-broker, one-rack, network, clients or power; "
+                     "several with commas")
+        ->excludes("--random");
     command->add_option("--print", options->print,
-                        "Print the random scenario for this seed and exit");
-    command->add_option("--save", options->save, "Save failing random scenarios in this directory")
-        ->needs("--random");
+                        "Print this seed's random scenario, or its added faults, and exit");
+    command->add_option("--save", options->save,
+                        "Save failing scenarios in this directory (with --random or --faults)");
     command->add_option("--jobs", options->jobs, "The number of worker processes")
         ->check(CLI::Range(1, 1024))
         ->capture_default_str();

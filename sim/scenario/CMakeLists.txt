@@ -4,5 +4,6 @@ brokerscope_library(sim/scenario
             read_cluster.cpp read_events.cpp read_expect.cpp read_faults.cpp respelling.cpp scalar_source.cpp scenario.cpp
             set_path.cpp setting_hints.cpp settings.cpp shapes.cpp schema.cpp utf8.cpp validate.cpp shaped_value.cpp typing.cpp variant_title.cpp write_clients.cpp write_faults.cpp
             writer.cpp yaml_mistake.cpp yaml_text.cpp
+            fault_models.cpp
     DEPENDS core/trace core/config core/base
     LIBRARIES yaml-cpp fmt::fmt)

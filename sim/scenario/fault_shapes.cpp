@@ -278,9 +278,13 @@ constexpr Words ever_word[] = {"ever"};
 const Shape for_shape{.what = "a duration", .scalar = Form::latency, .words = ever_word};
 const Shape step_shape{.what = "a simulation step", .scalar = Form::integer, .least = 0};
 
+const Shape fault_time_shape{.what = "a time", .scalar = Form::fault_time};
 constexpr Key fault_keys[] = {
     {"id", &id_shape, {}, "a name that heal can refer to"},
-    {"at", &instant_shape, {}, "inject the fault at this time"},
+    {"at",
+     &fault_time_shape,
+     {},
+     "inject the fault at this time, or at a time drawn from the seed"},
     {"step",
      &step_shape,
      {},
@@ -288,7 +292,10 @@ constexpr Key fault_keys[] = {
     {"when", &when_shape, {}, "inject the fault at the nth matching event"},
     {"after", &after_shape, {}, "inject the fault some time after the nth matching event"},
     {"every", &latency_shape, {}, "inject the fault repeatedly, at this interval"},
-    {"from", &instant_shape, {}, "with every, the start of the first interval; default 0s"},
+    {"from",
+     &instant_shape,
+     {},
+     "with every or a distribution in at, the time to count from; default 0s"},
     {"to", &instant_shape, {}, "with every, the end time; the fault does not fire at or after it"},
     {"do", &action_shape, {}, "the action to take", true},
     {"for",

@@ -51,6 +51,10 @@ constexpr FormText text_of(Form form) {
                 "lognormal(p50=1ms, p99=8ms)",
                 "^(0|[0-9]+(\\.[0-9]+)?(ns|us|ms|s|min|h|d)|uniform\\(.*\\)|exponential\\(.*\\)|"
                 "lognormal\\(.*\\))$"};
+        case Form::fault_time:
+            return {"a time such as 3s or -1.5s, or a distribution such as uniform(1s, 5s)",
+                    "^(-?(0|[0-9]+(\\.[0-9]+)?(ns|us|ms|s|min|h|d))|uniform\\(.*\\)|"
+                    "exponential\\(.*\\)|lognormal\\(.*\\))$"};
         case Form::share: return {"a percentage such as 50%", "^(100|[0-9]{1,2})%$"};
         case Form::factor: return {"a factor such as 5x or 1.5x", "^[0-9]+(\\.[0-9]+)?x$"};
         case Form::comparison:
@@ -88,6 +92,7 @@ bool is_of(std::string_view text, Form form, std::string& why) {
         case Form::bandwidth: return parse_bandwidth(text).has_value();
         case Form::rate: return parse_rate(text).has_value();
         case Form::latency: return parse_latency(text).has_value();
+        case Form::fault_time: return parse_instant(text) || parse_latency(text);
         case Form::share: return parse_share(text).has_value();
         case Form::factor: return parse_factor(text).has_value();
         case Form::comparison: return parse_comparison(text).has_value();

@@ -39,6 +39,7 @@ enum class Form : std::uint8_t {
     error_code,   ///< NOT_ENOUGH_REPLICAS
     fix,          ///< KIP-966
     choice,       ///< an integer or a duration
+    fault_time,   ///< 3s, uniform(1s, 5s)
 };
 
 /// `a duration such as 250us, 5ms, 1.5s, 2min or 7d`; for messages.

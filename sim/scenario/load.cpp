@@ -1,6 +1,7 @@
 #include "sim/scenario/load.h"
 
 #include "sim/scenario/document.h"
+#include "sim/scenario/fault_models.h"
 #include "sim/scenario/limits.h"
 #include "sim/scenario/mend.h"
 #include "sim/scenario/readers.h"
@@ -30,6 +31,10 @@ void read_head(const ShapedValue& view, Scenario& scenario) {
     const std::string_view settle = view["settle"].text();
     if (settle == "core") scenario.settle = Settle::core;
     if (settle == "none") scenario.settle = Settle::none;
+    std::string models;
+    for (const ShapedValue& model : view["fault.models"].items_or_self())
+        models += (models.empty() ? "" : ",") + model.string();
+    if (const auto parsed = parse_fault_models(models)) scenario.fault_models = *parsed;
 }
 
 void read_draws(const ShapedValue& view, Scenario& scenario, Diagnostics& diagnostics) {

@@ -377,11 +377,14 @@ private:
             add(view.place(), fmt::format("a fault needs exactly one of \"at\", \"when\", "
                                           "\"after\" and \"every\", found {}",
                                           written));
+        const bool is_drawn = view["at"].latency().shape != Latency::Shape::constant;
         for (const std::string_view key : {"from", "to"})
-            if (view[key].in_file() && !view["every"].in_file())
+            if (view[key].in_file() && !view["every"].in_file() && !(is_drawn && key == "from"))
                 add(view[key].place(), fmt::format("\"{}\" requires \"every\"", key));
         if (view["step"].in_file() && !view["at"].in_file())
             add(view["step"].place(), "\"step\" requires \"at\"");
+        if (view["step"].in_file() && is_drawn)
+            add(view["step"].place(), "\"step\" needs a fixed time in \"at\"; remove \"step\"");
         if (view["when"].in_file())
             return OnEvent{
                 read_event(view["when"], names_), read_nth(view["when"]["nth"]), {}, false};
@@ -389,6 +392,7 @@ private:
             return OnEvent{read_event(view["after"], names_), read_nth(view["after"]["nth"]),
                            view["after"]["by"].duration(), true};
         if (view["every"].in_file()) return repeatedly(view);
+        if (is_drawn) return AtInstant{.at = view["from"].instant(), .drawn = view["at"].latency()};
         AtInstant at{view["at"].instant(), std::nullopt};
         if (view["step"].in_file()) at.step = view["step"].integer();
         return at;

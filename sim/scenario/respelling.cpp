@@ -138,6 +138,7 @@ std::vector<std::string> candidates(const std::string& text, Form form) {
         case Form::duration:
         case Form::instant:
         case Form::latency:
+        case Form::fault_time:
         case Form::choice: return durations(text);
         case Form::size: return amounts(text, "");
         case Form::bandwidth: return amounts(text, "/s");

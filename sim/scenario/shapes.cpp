@@ -1,5 +1,6 @@
 // The top of the file, the cluster and the clients.
 
+#include "sim/scenario/fault_models.h"
 #include "sim/scenario/shape.h"
 
 #include <algorithm>
@@ -486,6 +487,10 @@ constexpr Key variant_keys[] = {
 const Shape variant_shape{.what = "a variant", .keys = variant_keys};
 const Shape variants_shape{.what = "a list of variants", .item = &variant_shape, .items_most = 100};
 
+const Shape fault_model_shape{.what = "a fault model", .words = fault_model_names};
+const Shape fault_models_shape{
+    .what = "a fault model", .words = fault_model_names, .item = &fault_model_shape};
+
 constexpr Key scenario_keys[] = {
     {"scenario", &id_shape, {}, "the scenario's ID, the same as the file name", true},
     {"title", &text_shape, {}, "the scenario's title", true},
@@ -502,6 +507,7 @@ constexpr Key scenario_keys[] = {
     {"clients", &client_list_shape, {}, "the producers and consumers", true},
     {"services", &services_shape, {}, "services that clients call directly, without Kafka"},
     {"faults", &fault_list_shape, {}, "the faults to inject"},
+    {"fault.models", &fault_models_shape, {}, "the kinds of failure that sweep adds to each run"},
     {"expect", &expect_shape, {}, "the expected results", true},
     {"versions", &versions_shape, {}, "the highest API versions that clients may use"},
     {"choices", &choices_shape, {}, "fixed values for individual random draws"},

@@ -263,7 +263,10 @@ std::vector<std::pair<std::string, std::string>> beside_event(const Nth& nth) {
 
 void write_trigger(FlowMap& map, const Trigger& trigger) {
     std::visit(Overloaded{[&](const AtInstant& at) {
-                              map.add("at", yaml_scalar(to_string(at.at - core::Instant{})));
+                              const std::string fixed = to_string(at.at - core::Instant{});
+                              map.add("at", yaml_scalar(at.drawn ? to_string(*at.drawn) : fixed));
+                              if (at.drawn && at.at != core::Instant{})
+                                  map.add("from", yaml_scalar(fixed));
                               if (at.step) map.add("step", fmt::to_string(*at.step));
                           },
                           [&](const OnEvent& on) {

@@ -1,5 +1,6 @@
 #include "sim/scenario/writer.h"
 
+#include "sim/scenario/fault_models.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/writer_parts.h"
 #include "sim/scenario/yaml_text.h"
@@ -33,6 +34,9 @@ public:
         clients();
         services();
         list("faults", faults());
+        std::vector<std::string> models;
+        for (const FaultModel model : scenario_.fault_models) models.emplace_back(to_string(model));
+        if (!models.empty()) line(0, "fault.models", flow_list(models));
         expect();
         draws();
         return std::move(out_);

@@ -112,6 +112,12 @@ bool has_drawn_duration(const scenario::Fault& fault) {
     return span != nullptr && span->shape != scenario::Latency::Shape::constant;
 }
 
+bool has_drawn_time(const scenario::Fault& fault) {
+    const auto* at = std::get_if<scenario::AtInstant>(&fault.trigger);
+    return std::holds_alternative<scenario::Repeatedly>(fault.trigger) ||
+           (at != nullptr && at->drawn);
+}
+
 bool takes_no_end(const scenario::Action& action) {
     return std::visit([]<class What>(const What&) { return scenario::is_done_at_once<What>; },
                       action.what);
@@ -121,7 +127,7 @@ bool takes_no_end(const scenario::Action& action) {
 void pin_times(scenario::Fault& fault, const Firing& firing, std::size_t number,
                core::Duration resolution) {
     const auto rounded = [&](std::int64_t ns) { return ns - ns % resolution.ns; };
-    if (std::holds_alternative<scenario::Repeatedly>(fault.trigger)) {
+    if (has_drawn_time(fault)) {
         fault.trigger = scenario::AtInstant{core::Instant{rounded(firing.time.ns)}, {}};
     } else if (auto* on = std::get_if<scenario::OnEvent>(&fault.trigger)) {
         // An action may need the message that triggers it, so the event stays.
@@ -144,7 +150,7 @@ void pin_times(scenario::Fault& fault, const Firing& firing, std::size_t number,
 bool is_random_or_repeating(const scenario::Fault& fault) {
     const auto* on = std::get_if<scenario::OnEvent>(&fault.trigger);
     scenario::Action action = fault.action;
-    return std::holds_alternative<scenario::Repeatedly>(fault.trigger) ||
+    return has_drawn_time(fault) ||
            (on != nullptr && (on->nth.all || on->nth.matches.size() > 1)) ||
            std::holds_alternative<scenario::OneOf>(action.what) ||
            std::ranges::any_of(nodes_in(action), is_drawn) || has_drawn_duration(fault);

@@ -11,7 +11,7 @@
 
 namespace brokerscope::sim {
 
-/// Whether the fault can fire more than once, or draws its action, its nodes or its duration.
+/// Whether the fault can fire more than once, or draws its time, action, nodes or duration.
 bool is_random_or_repeating(const scenario::Fault& fault);
 
 /// Runs `scenario` and returns it with one fault for each firing of `faults[index]`. Times are

@@ -33,6 +33,12 @@ std::ptrdiff_t unbounded_faults(const Node& document) {
     });
 }
 
+std::optional<NodePath> path_of(const Node& document, std::string_view section) {
+    const auto entry = std::ranges::find(document.entries, section, &scenario::Entry::key);
+    if (entry == document.entries.end()) return std::nullopt;
+    return NodePath{static_cast<std::size_t>(entry - document.entries.begin())};
+}
+
 class Shrinker {
 public:
     explicit Shrinker(const ShrinkOptions& options) : options_(options) {}
@@ -43,6 +49,7 @@ public:
                                                              const Wanted& is_wanted) {
         std::vector<std::optional<Examined>> results(texts.size());
         std::optional<std::size_t> found;
+        std::uint64_t finished = 0;
         const auto settled = [&] {  // nothing before the first that was found is still open
             if (!found) return false;
             return std::all_of(results.begin(),
@@ -51,19 +58,24 @@ public:
         };
         do_apart(
             texts.size(), options_.workers,
-            [&](std::uint64_t piece) { return pack(examine(texts[piece], inputs_max_)); },
+            [&](std::uint64_t piece) {
+                return pack(examine(texts[piece], inputs_max_, options_.hooks));
+            },
             [&](const PieceDone* done) {
                 if (done != nullptr) {
-                    ++runs_;
+                    ++finished;
                     Examined& own =
                         results[done->piece].emplace(unpack(done->died ? "" : done->text));
                     if (done->died)
                         own = {.is_valid = true, .symptoms = {{Kind::death, done->text}}};
                     if (is_wanted(own)) found = std::min(found.value_or(done->piece), done->piece);
                 }
-                is_stopped_ = is_stopped_ || (options_.go_on && !options_.go_on(runs_));
+                is_stopped_ = is_stopped_ || (options_.go_on && !options_.go_on(runs_ + finished));
                 return !is_stopped_ && !settled();
             });
+        // Only the runs that one worker would have done, so that the count never depends on timing.
+        runs_ += found ? *found + 1 : finished;
+        is_stopped_ = is_stopped_ || (options_.runs_max > 0 && runs_ >= options_.runs_max);
         if (!found) return std::nullopt;
         return std::pair(*found, *results[*found]);
     }
@@ -89,15 +101,52 @@ public:
         }
     }
 
+    /// Changes only the faults, which clients there are, and how many records they send.
+    void shrink_workload(Node& document, const Symptom& goal) {
+        const bool only_faults = options_.first_removable_fault.has_value();
+        for (bool is_smaller = true; is_smaller && !is_stopped_;) {
+            is_smaller =
+                remove_each(document, "faults", options_.first_removable_fault.value_or(0), goal);
+            if (only_faults) continue;
+            is_smaller = remove_each(document, "clients", 0, goal) || is_smaller;
+            is_smaller = lower_each(document, "faults", "nth", goal) || is_smaller;
+            is_smaller = lower_each(document, "clients", "count", goal) || is_smaller;
+        }
+    }
+
     std::uint64_t runs() const { return runs_; }
     /// A smaller scenario needs no more than a larger one, with room for bad luck.
     void limit(const Examined& original) {
         inputs_max_ = original.inputs * 4 + 100'000;
         firings_max_ = original.firings;
         time_max_ns_ = original.virtual_time_ns;
+        breaches_max_ = original.breaches;
     }
 
 private:
+    /// Removes what it can of the children of a top-level key, from position `first` on.
+    bool remove_each(Node& document, std::string_view section, std::size_t first,
+                     const Symptom& goal) {
+        const auto path = path_of(document, section);
+        for (bool is_smaller = false; path && !is_stopped_; is_smaller = true) {
+            std::vector<Node> candidates;
+            for (std::size_t i = first; i < children_of(at(document, *path)); ++i)
+                candidates.push_back(without(document, *path, i, 1));
+            if (!take_first(document, candidates, goal)) return is_smaller;
+        }
+        return false;
+    }
+
+    bool lower_each(Node& document, std::string_view section, std::string_view key,
+                    const Symptom& goal) {
+        const auto path = path_of(document, section);
+        bool is_smaller = false;
+        while (path && !is_stopped_ &&
+               take_first(document, lowered_within(document, *path, key), goal))
+            is_smaller = true;
+        return is_smaller;
+    }
+
     /// In a worker, because the run may crash. Empty if the fault cannot be pinned.
     std::string pinned_text(const scenario::Scenario& scenario, std::size_t index,
                             core::Duration resolution) {
@@ -120,7 +169,7 @@ private:
                                                 const Symptom& goal) {
         const auto found = first_of(texts, [&](const Examined& examined) {
             return examined.has(goal) && examined.firings <= firings_max_ &&
-                   examined.virtual_time_ns <= time_max_ns_;
+                   examined.virtual_time_ns <= time_max_ns_ && examined.breaches <= breaches_max_;
         });
         if (!found) return std::nullopt;
         firings_max_ = found->second.firings;
@@ -164,6 +213,7 @@ private:
     std::uint64_t inputs_max_ = 0;
     std::int64_t firings_max_ = 0;
     std::int64_t time_max_ns_ = 0;
+    std::int64_t breaches_max_ = 0;
     std::uint64_t runs_ = 0;
     bool is_stopped_ = false;
 };
@@ -203,25 +253,41 @@ std::expected<Shrunk, std::string> shrink(scenario::Scenario scenario,
     const auto whole = shrinker.first_of({to_yaml(scenario)}, [](const Examined&) { return true; });
     if (!whole) return std::unexpected("interrupted before the first run finished");
     if (!whole->second.is_valid) return std::unexpected("the cluster was not up by time 0");
-    const auto goal = choose(whole->second, options.check, scenario.expect);
+    const Symptom watched{Kind::watched, {}};
+    std::optional<Symptom> goal;
+    if (!options.hooks.fails)
+        goal = choose(whole->second, options.check, scenario.expect);
+    else if (whole->second.has(watched))
+        goal = watched;
     if (!goal)
         return std::unexpected(
             options.check.empty()
                 ? fmt::format("no check finds anything with seed {}", scenario.seed)
                 : fmt::format("{} finds nothing with seed {}", options.check, scenario.seed));
     shrinker.limit(whole->second);
-    expect_only(scenario.expect, *goal);
-    scenario.title.by_language = {{"", "Minimal scenario for " + goal->name}};
-    scenario.summary = {};
-    scenario.teaches.clear();
-    scenario.source.clear();
-    shrinker.pin_faults(scenario, *goal);
+    if (!options.hooks.fails) {
+        expect_only(scenario.expect, *goal);
+        scenario.title.by_language = {{"", "Minimal scenario for " + goal->name}};
+        scenario.summary = {};
+        scenario.teaches.clear();
+        scenario.source.clear();
+    }
+    if (!options.first_removable_fault) shrinker.pin_faults(scenario, *goal);
     scenario::Node document = scenario::parse_written_document(to_yaml(scenario));
-    shrinker.run(document, *goal);
-    return Shrunk{.found = goal->name,
+    if (options.keeps_configuration) {
+        shrinker.shrink_workload(document, *goal);
+        document = without_defaults(std::move(document));
+    } else {
+        shrinker.run(document, *goal);
+    }
+    return Shrunk{.found = options.hooks.fails ? options.check : goal->name,
                   .text = to_text(document),
                   .runs = shrinker.runs(),
                   .is_unjudged = goal->kind == Kind::unjudged};
+}
+
+std::string to_short_yaml(const scenario::Scenario& scenario) {
+    return to_text(without_defaults(scenario::parse_written_document(to_yaml(scenario))));
 }
 
 }  // namespace brokerscope::sim

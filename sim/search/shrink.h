@@ -13,9 +13,22 @@
 #include <cstdint>
 #include <expected>
 #include <functional>
+#include <optional>
 #include <string>
 
 namespace brokerscope::sim {
+
+class Run;
+struct Report;
+
+/// Replaces parts of how candidates are run and judged. Both are called in worker processes.
+struct ShrinkHooks {
+    /// The failure to keep, instead of a check. `expect` and the title then stay as they are.
+    std::function<bool(const Report&)> fails;
+    /// Finishes the run as `Run::finish` does, and returns how often it broke a rule of the
+    /// caller's. No candidate may break it more often than the original.
+    std::function<std::int64_t(Run&, const std::function<bool()>& go_on)> finish;
+};
 
 struct ShrinkOptions {
     /// A check, or an invariant, that must go on finding something; empty: what the run breaks
@@ -24,6 +37,12 @@ struct ShrinkOptions {
     int workers = 1;
     /// Asked often, with how many candidates were run; false: what was reached is good enough.
     std::function<bool(std::uint64_t runs)> go_on;
+    /// Only faults, clients and records are removed; the cluster and all settings stay.
+    bool keeps_configuration = false;
+    /// With `keeps_configuration`: only the faults from this position on are changed.
+    std::optional<std::size_t> first_removable_fault;
+    std::uint64_t runs_max = 0;  ///< 0: no limit
+    ShrinkHooks hooks;
 };
 
 struct Shrunk {
@@ -36,5 +55,8 @@ struct Shrunk {
 /// The smallest scenario that was reached, or why there is nothing to look for.
 std::expected<Shrunk, std::string> shrink(scenario::Scenario scenario,
                                           const ShrinkOptions& options);
+
+/// Like `to_yaml`, but without the keys that have their default value.
+std::string to_short_yaml(const scenario::Scenario& scenario);
 
 }  // namespace brokerscope::sim

@@ -1,6 +1,7 @@
 #include "sim/search/smaller.h"
 
 #include "core/base/assert.h"
+#include "sim/scenario/load.h"
 #include "sim/scenario/yaml_text.h"
 
 #include <fmt/format.h>
@@ -248,6 +249,53 @@ std::vector<Node> lowered(const Node& document) {
     add_lower_numbers(document, smaller);
     add_short_forms(document, smaller);
     return smaller;
+}
+
+std::vector<Node> lowered_within(const Node& document, const NodePath& path, std::string_view key) {
+    std::vector<Node> smaller;
+    NodePath start;
+    visit(document, start,
+          [&](const Node& node, const NodePath& where, std::string_view own_key) {
+              const auto value = integer(&node);
+              if (!value || own_key != key || where.size() < path.size() ||
+                  !std::equal(path.begin(), path.end(), where.begin()))
+                  return;
+              std::int64_t last = 0;
+              for (const std::int64_t less : {std::int64_t{1}, std::int64_t{2}, *value / 8,
+                                              *value / 2, *value - *value / 4}) {
+                  if (less <= last || less >= *value) continue;
+                  last = less;
+                  smaller.push_back(document);
+                  set_integer(at(smaller.back(), where), less);
+              }
+          },
+          {});
+    return smaller;
+}
+
+Node without_defaults(Node document) {
+    const auto original = scenario::load(to_text(document), "the original");
+    if (!original) return document;
+    const auto take_if_same = [&](const Node& candidate) {
+        const auto loaded = scenario::load(to_text(candidate), "a shorter form");
+        if (!loaded || *loaded != *original) return false;
+        document = candidate;
+        return true;
+    };
+    for (std::size_t i = 0; i < containers(document).size(); ++i) {
+        const NodePath path = containers(document)[i];
+        // The size of the cluster is worth stating even where it is the default, and a map's last
+        // key says more than `{}`.
+        for (std::size_t entry = at(document, path).entries.size(); entry-- > 0;)
+            if (at(document, path).entries[entry].key != "brokers" && children_of(at(document, path)) > 1)
+                take_if_same(without(document, path, entry, 1));
+    }
+    for (bool is_shorter = true; is_shorter;) {
+        std::vector<Node> forms;
+        add_short_forms(document, forms);
+        is_shorter = std::ranges::any_of(forms, take_if_same);
+    }
+    return document;
 }
 
 std::string to_text(const Node& document) {

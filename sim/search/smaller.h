@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -23,6 +24,13 @@ std::vector<NodePath> containers(const scenario::Node& document);
 /// Changes that no removal of one part can make: numbers lowered (smallest first), a topic with
 /// fewer partitions or replicas, a cluster with fewer brokers, a list of one as that one.
 std::vector<scenario::Node> lowered(const scenario::Node& document);
+
+/// `document` with one of the numbers under `key` lowered, within the value at `path`. The steps
+/// are coarser than those of `lowered`.
+std::vector<scenario::Node> lowered_within(const scenario::Node& document, const NodePath& path,
+                                           std::string_view key);
+/// The same scenario in fewer words: without the keys that have their default, in short forms.
+scenario::Node without_defaults(scenario::Node document);
 
 /// As a person writes it: outer maps by lines, small ones on one.
 std::string to_text(const scenario::Node& document);

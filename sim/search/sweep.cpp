@@ -93,8 +93,8 @@ SweepCoverage coverage_of(const Report& report) {
 }
 
 std::string pack(const SweepCoverage& coverage) {
-    std::string text =
-        fmt::format("{} {} {}", coverage.runs, coverage.without_faults, coverage.with_idle_fault);
+    std::string text = fmt::format("{} {} {} {}", coverage.runs, coverage.without_faults,
+                                   coverage.with_idle_fault, to_words(coverage.tried));
     for (const auto& [name, check] : coverage.checks)
         text += fmt::format(" {} {} {}", name, check.guaranteed, check.not_judged);
     return text;
@@ -104,6 +104,7 @@ SweepCoverage unpack_coverage(const std::string& text) {
     SweepCoverage coverage;
     std::istringstream in(text);
     in >> coverage.runs >> coverage.without_faults >> coverage.with_idle_fault;
+    coverage.tried = read_faults_tried(in);
     Enforcement check;
     for (std::string name; in >> name >> check.guaranteed >> check.not_judged;)
         coverage.checks[name] = check;
@@ -136,18 +137,25 @@ RunOutcome unpack(std::uint64_t seed, const PieceDone& done) {
     return outcome;
 }
 
-std::string content_of(std::string_view text) {
-    return fmt::format("{:016x}", core::hash64(fmt::format("{} {}", product_version(), text)));
+RunOutcome failed_run(std::uint64_t seed, std::string what, std::string example) {
+    return {.seed = seed,
+            .fate = Fate::not_as_expected,
+            .what = std::move(what),
+            .example = std::move(example)};
 }
 
 }  // namespace
+
+std::string sweep_content(std::string_view text) {
+    return fmt::format("{:016x}", core::hash64(fmt::format("{} {}", product_version(), text)));
+}
 
 SweptScenario swept(scenario::Scenario scenario, std::string name, std::string replay) {
     SweptScenario swept{.name = std::move(name), .replay = std::move(replay)};
     for (std::size_t i = 0; i < scenario.faults.size(); ++i)
         swept.faults.push_back(fmt::format("{} {}", i, name_of(scenario.faults[i].action)));
     scenario.seed = 0;  // every seed is the same scenario
-    swept.content = content_of(to_yaml(scenario));
+    swept.content = sweep_content(to_yaml(scenario));
     swept.with_seed = [scenario = std::move(scenario)](std::uint64_t seed) {
         scenario::Scenario own = scenario;
         own.seed = seed;
@@ -163,7 +171,7 @@ SweptScenario swept_ordinary(std::string replay) {
     constexpr std::uint64_t sample_size = 500;
     std::string sample;
     for (std::uint64_t seed = 1; seed <= sample_size; ++seed) sample += ordinary_scenario(seed);
-    swept.content = content_of(sample);
+    swept.content = sweep_content(sample);
     // The largest that are drawn take a hundredth of it.
     swept.inputs_max = 20'000'000;
     swept.with_seed = [](std::uint64_t seed) -> std::expected<scenario::Scenario, std::string> {
@@ -174,24 +182,9 @@ SweptScenario swept_ordinary(std::string replay) {
     return swept;
 }
 
-RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed) {
-    RunOutcome outcome{.seed = seed};
-    const auto fail = [&](std::string what, std::string example) {
-        outcome.fate = Fate::not_as_expected;
-        outcome.what = std::move(what);
-        outcome.example = std::move(example);
-        return outcome;
-    };
-    auto own = scenario.with_seed(seed);
-    if (!own) return fail("invalid scenario", own.error());
-    Run run(std::move(*own), {.record = false});
-    run.finish([&] { return scenario.inputs_max == 0 || run.inputs() < scenario.inputs_max; });
-    if (!run.boot_error().empty())
-        return fail("the cluster was not up by time 0", run.boot_error());
-    const Report report = run.report();
-    outcome.coverage = coverage_of(report);
-    if (!scenario.faults.empty())
-        for (const FaultRow& fault : report.faults) outcome.struck.push_back(!fault.vacuous());
+RunOutcome outcome_of(const Report& report) {
+    RunOutcome outcome{.seed = report.seed, .coverage = coverage_of(report)};
+    for (const FaultRow& fault : report.faults) outcome.struck.push_back(!fault.vacuous());
     switch (report.verdict) {
         case RunVerdict::as_expected: break;
         case RunVerdict::vacuous: outcome.fate = Fate::idle_fault; break;
@@ -208,17 +201,42 @@ RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed) {
             explain_invariants(report, outcome);
             break;
         case RunVerdict::incomplete:
-            return fail("the run does not finish",
-                        fmt::format("stopped after {} inputs, at {} s of virtual time",
-                                    run.inputs(), run.now().ns / 1'000'000'000));
+            outcome.fate = Fate::not_as_expected;
+            outcome.what = "the run does not finish";
+            break;
     }
+    return outcome;
+}
+
+RunOutcome outcome_of(Run& run) {
+    if (!run.boot_error().empty())
+        return failed_run(run.scenario().seed, "the cluster was not up by time 0",
+                          run.boot_error());
+    const Report report = run.report();
+    RunOutcome outcome = outcome_of(report);
+    if (report.verdict == RunVerdict::incomplete)
+        outcome.example = fmt::format("stopped after {} inputs, at {} s of virtual time",
+                                      run.inputs(), run.now().ns / 1'000'000'000);
+    return outcome;
+}
+
+RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed) {
+    if (scenario.judge) return scenario.judge(seed);
+    auto own = scenario.with_seed(seed);
+    if (!own) return failed_run(seed, "invalid scenario", own.error());
+    Run run(std::move(*own), {.record = false});
+    run.finish([&] { return scenario.inputs_max == 0 || run.inputs() < scenario.inputs_max; });
+    RunOutcome outcome = outcome_of(run);
+    if (scenario.faults.empty()) outcome.struck.clear();
     return outcome;
 }
 
 ScenarioTally& tally_of(const SweptScenario& scenario, Tally& tally) {
     if (ScenarioTally* found = tally.find(scenario.name)) return *found;
-    ScenarioTally fresh{
-        .name = scenario.name, .replay = scenario.replay, .content = scenario.content};
+    ScenarioTally fresh{.name = scenario.name,
+                        .replay = scenario.replay,
+                        .content = scenario.content,
+                        .search = scenario.search};
     for (const std::string& fault : scenario.faults) fresh.faults.push_back({fault, 0});
     return tally.scenarios.emplace_back(std::move(fresh));
 }

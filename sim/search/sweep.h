@@ -14,6 +14,8 @@
 
 namespace brokerscope::sim {
 
+class Run;
+
 /// One scenario of a sweep: loaded once, then run with every seed.
 struct SweptScenario {
     std::string name;    ///< in the tally
@@ -24,11 +26,21 @@ struct SweptScenario {
     std::vector<std::string> faults;  ///< their names; none where every seed has its own
     /// Inputs after which a run is given up as endless; 0: never.
     std::uint64_t inputs_max = 0;
+    /// Of a fault search: runs a seed with its added faults, instead of `with_seed`.
+    std::function<RunOutcome(std::uint64_t seed)> judge;
+    FaultSearchPlan search;
 };
 
 SweptScenario swept(scenario::Scenario scenario, std::string name, std::string replay);
 /// `ordinary_scenario(seed)`.
 SweptScenario swept_ordinary(std::string replay);
+
+/// The value of `content` for a sweep whose runs are determined by `text`.
+std::string sweep_content(std::string_view text);
+
+/// How a run went, after it has ended or was given up.
+RunOutcome outcome_of(Run& run);
+RunOutcome outcome_of(const Report& report);
 
 /// Runs it and says how it went, in one process and without a trace.
 RunOutcome judge_run(const SweptScenario& scenario, std::uint64_t seed);

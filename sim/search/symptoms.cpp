@@ -14,12 +14,16 @@ bool Examined::has(const Symptom& symptom) const {
     return std::ranges::find(symptoms, symptom) != symptoms.end();
 }
 
-Examined examine(std::string_view text, std::uint64_t inputs_max) {
+Examined examine(std::string_view text, std::uint64_t inputs_max, const ShrinkHooks& hooks) {
     Examined examined;
     auto scenario = scenario::load(text, "a smaller one");
     if (!scenario) return examined;
     Run run(std::move(*scenario), {.record = false});
-    run.finish([&] { return inputs_max == 0 || run.inputs() < inputs_max; });
+    const auto go_on = [&] { return inputs_max == 0 || run.inputs() < inputs_max; };
+    if (hooks.finish)
+        examined.breaches = hooks.finish(run, go_on);
+    else
+        run.finish(go_on);
     if (!run.has_ended() || !run.boot_error().empty()) return examined;
     examined.is_valid = true;
     examined.inputs = run.inputs();
@@ -36,14 +40,16 @@ Examined examine(std::string_view text, std::uint64_t inputs_max) {
             examined.symptoms.push_back(
                 {row.holds ? Symptom::Kind::found : Symptom::Kind::broken, row.name});
     }
+    if (hooks.fails && hooks.fails(report))
+        examined.symptoms.push_back({Symptom::Kind::watched, {}});
     std::ranges::stable_sort(examined.symptoms, {}, &Symptom::kind);
     return examined;
 }
 
 std::string pack(const Examined& examined) {
     if (!examined.is_valid) return {};
-    std::string text =
-        fmt::format("{} {} {}", examined.inputs, examined.firings, examined.virtual_time_ns);
+    std::string text = fmt::format("{} {} {} {}", examined.inputs, examined.firings,
+                                   examined.virtual_time_ns, examined.breaches);
     for (const Symptom& symptom : examined.symptoms)
         text += fmt::format("\n{}{}", static_cast<int>(symptom.kind), symptom.name);
     return text;
@@ -55,7 +61,7 @@ Examined unpack(std::string_view text) {
     examined.is_valid = true;
     std::size_t at = text.find('\n');
     std::istringstream(std::string(text.substr(0, at))) >> examined.inputs >> examined.firings >>
-        examined.virtual_time_ns;
+        examined.virtual_time_ns >> examined.breaches;
     while (at != std::string_view::npos) {
         const std::size_t next = text.find('\n', at + 1);
         const std::string_view line = text.substr(at + 1, next - at - 1);

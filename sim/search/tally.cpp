@@ -18,7 +18,10 @@ void add_finding(std::map<std::string, Finding>& findings, const std::string& wh
                  const Finding& found) {
     const auto [at, is_new] = findings.try_emplace(what, found);
     if (is_new) return;
-    if (found.seeds.front() < at->second.seeds.front()) at->second.example = found.example;
+    if (found.seeds.front() < at->second.seeds.front()) {
+        at->second.example = found.example;
+        at->second.saved = found.saved;
+    }
     at->second.runs += found.runs;
     keep_first(at->second.seeds, found.seeds);
 }
@@ -44,6 +47,7 @@ void SweepCoverage::add(const SweepCoverage& other) {
     runs += other.runs;
     without_faults += other.without_faults;
     with_idle_fault += other.with_idle_fault;
+    tried.add(other.tried);
     for (const auto& [name, theirs] : other.checks) {
         Enforcement& own = checks[name];
         own.guaranteed += theirs.guaranteed;
@@ -92,11 +96,16 @@ std::uint64_t ScenarioTally::failures() const {
     return failures;
 }
 
+bool ScenarioTally::added_no_fault() const {
+    return !search.models.empty() && seeds.count() > 0 && coverage.tried.runs_with_faults == 0;
+}
+
 SweepVerdict ScenarioTally::verdict() const {
     const auto has = [&](Fate fate) { return fates[static_cast<std::size_t>(fate)] > 0; };
     if (has(Fate::died) || has(Fate::invariant_broken)) return SweepVerdict::invariant_broken;
     if (has(Fate::not_as_expected)) return SweepVerdict::not_as_expected;
     if (has(Fate::inconclusive)) return SweepVerdict::inconclusive;
+    if (added_no_fault()) return SweepVerdict::vacuous;
     const bool is_idle =
         std::ranges::any_of(faults, [](const auto& f) { return f.struck_in == 0; });
     return seeds.count() > 0 && is_idle ? SweepVerdict::vacuous : SweepVerdict::as_expected;

@@ -5,6 +5,7 @@
 // Tallies add up: those of a sweep that is continued, and those of several machines. Whatever the
 // order in which runs are told, the sum is the same.
 
+#include "sim/search/faults_tried.h"
 #include "sim/search/seeds.h"
 #include "sim/tell/report/report_text.h"
 
@@ -46,6 +47,7 @@ struct SweepCoverage {
     std::uint64_t without_faults = 0;
     std::uint64_t with_idle_fault = 0;
     std::map<std::string, Enforcement> checks;
+    FaultsTried tried;  ///< by a fault search
 
     void add(const SweepCoverage& other);
     friend bool operator==(const SweepCoverage&, const SweepCoverage&) = default;
@@ -75,6 +77,7 @@ struct Finding {
     std::string example;  ///< of the first seed
     std::uint64_t runs = 0;
     std::vector<std::uint64_t> seeds;  ///< the first ones
+    std::string saved;  ///< the file with the first seed's minimized scenario; empty: none
     friend bool operator==(const Finding&, const Finding&) = default;
 };
 
@@ -91,6 +94,14 @@ struct SeedSplit {
     friend bool operator==(const SeedSplit&, const SeedSplit&) = default;
 };
 
+/// What a sweep with `--faults` set out to try.
+struct FaultSearchPlan {
+    std::vector<std::string> models;  ///< empty: the sweep adds no faults
+    std::uint64_t aimed_seeds = 0;    ///< seeds 1 to this try each kind of fault at each step
+    std::vector<std::string> steps;   ///< that those seeds aim at
+    friend bool operator==(const FaultSearchPlan&, const FaultSearchPlan&) = default;
+};
+
 /// The runs of one scenario.
 struct ScenarioTally {
     static constexpr std::size_t seeds_kept = 5;
@@ -104,6 +115,7 @@ struct ScenarioTally {
     std::map<std::string, Finding> findings;  ///< by `what`
     std::vector<SeedSplit> splits;  ///< of sharded sweeps, so that `merge` can tell what is missing
     SweepCoverage coverage;
+    FaultSearchPlan search;
 
     void add(const RunOutcome& outcome);
     /// Pre: the same scenario, and no seed that both have.
@@ -112,6 +124,8 @@ struct ScenarioTally {
     /// The splits that have seeds without a result.
     std::vector<SeedSplit> unfinished_splits() const;
     std::uint64_t failures() const;
+    /// Whether faults were to be added and none could be.
+    bool added_no_fault() const;
     SweepVerdict verdict() const;
     std::string replay_of(std::uint64_t seed) const;
     friend bool operator==(const ScenarioTally&, const ScenarioTally&) = default;
@@ -145,6 +159,7 @@ std::expected<Tally, std::string> read_tally(std::string_view json);
 /// A test case a scenario, as CI servers read it.
 std::string to_junit(const Tally& tally);
 /// For people: counts by verdict, each kind of failure with its seeds and the line that replays it.
-std::string to_text(const Tally& tally, bool colour, bool verbose);
+std::string to_text(const Tally& tally, bool colour, bool verbose,
+                    std::string_view language = "en");
 
 }  // namespace brokerscope::sim

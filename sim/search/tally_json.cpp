@@ -34,6 +34,28 @@ SweepCoverage coverage_from(const Json& json) {
     return coverage;
 }
 
+Json json_of(const FaultSearchPlan& search, const FaultsTried& tried) {
+    return {{"models", search.models},
+            {"aimed_seeds", search.aimed_seeds},
+            {"steps", search.steps},
+            {"runs", tried.runs},
+            {"runs_with_faults", tried.runs_with_faults},
+            {"by_model", tried.by_model},
+            {"by_kind", tried.by_kind},
+            {"by_step", tried.by_step}};
+}
+
+void read_fault_search(const Json& json, FaultSearchPlan& search, FaultsTried& tried) {
+    json.at("models").get_to(search.models);
+    json.at("aimed_seeds").get_to(search.aimed_seeds);
+    json.at("steps").get_to(search.steps);
+    json.at("runs").get_to(tried.runs);
+    json.at("runs_with_faults").get_to(tried.runs_with_faults);
+    json.at("by_model").get_to(tried.by_model);
+    json.at("by_kind").get_to(tried.by_kind);
+    json.at("by_step").get_to(tried.by_step);
+}
+
 Json json_of(const ScenarioTally& tally, bool lacks_shards) {
     Json json;
     json["name"] = tally.name;
@@ -52,14 +74,18 @@ Json json_of(const ScenarioTally& tally, bool lacks_shards) {
     for (const SweptFault& fault : tally.faults)
         json["faults"].push_back({{"fault", fault.name}, {"struck", fault.struck_in}});
     json["findings"] = Json::array();
-    for (const auto& [what, finding] : tally.findings)
+    for (const auto& [what, finding] : tally.findings) {
         json["findings"].push_back({{"what", what},
                                     {"verdict", fate_names[static_cast<std::size_t>(finding.fate)]},
                                     {"example", finding.example},
                                     {"runs", finding.runs},
                                     {"seeds", finding.seeds},
                                     {"replay", tally.replay_of(finding.seeds.front())}});
+        if (!finding.saved.empty()) json["findings"].back()["saved"] = finding.saved;
+    }
     json["coverage"] = json_of(tally.coverage);
+    if (!tally.search.models.empty())
+        json["fault_search"] = json_of(tally.search, tally.coverage.tried);
     return json;
 }
 
@@ -89,6 +115,8 @@ ScenarioTally scenario_of(const Json& json) {
             tally.fates[i] = counts.at(name).get<std::uint64_t>();
     }
     if (json.contains("coverage")) tally.coverage = coverage_from(json.at("coverage"));
+    if (json.contains("fault_search"))
+        read_fault_search(json.at("fault_search"), tally.search, tally.coverage.tried);
     for (const Json& fault : json.at("faults"))
         tally.faults.push_back(
             {fault.at("fault").get<std::string>(), fault.at("struck").get<std::uint64_t>()});
@@ -96,7 +124,8 @@ ScenarioTally scenario_of(const Json& json) {
         Finding finding{.fate = fate_named(item.at("verdict").get<std::string>()),
                         .example = item.at("example").get<std::string>(),
                         .runs = item.at("runs").get<std::uint64_t>(),
-                        .seeds = item.at("seeds").get<std::vector<std::uint64_t>>()};
+                        .seeds = item.at("seeds").get<std::vector<std::uint64_t>>(),
+                        .saved = item.value("saved", std::string())};
         if (!finding.seeds.empty())
             tally.findings.emplace(item.at("what").get<std::string>(), std::move(finding));
     }

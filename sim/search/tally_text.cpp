@@ -7,17 +7,31 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 namespace brokerscope::sim {
 
 namespace {
 
-std::string count_of(std::uint64_t count, std::string_view what) {
-    return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
-}
+/// Chooses between the English and the Chinese wording.
+struct SweepWords {
+    bool is_chinese = false;
 
-std::string words_of(const std::vector<std::uint64_t>& seeds, std::uint64_t runs) {
-    return fmt::format("{} {}{}", runs == 1 ? "seed" : "seeds", fmt::join(seeds, ", "),
+    template <class... Values>
+    std::string operator()(std::string_view english, std::string_view chinese,
+                           const Values&... values) const {
+        return fmt::format(fmt::runtime(is_chinese ? chinese : english), values...);
+    }
+    std::string runs(std::uint64_t count) const {
+        return (*this)(count == 1 ? "{} run" : "{} runs", "{} 次运行", count);
+    }
+    std::string faults(std::uint64_t count) const {
+        return (*this)(count == 1 ? "{} fault" : "{} faults", "{} 个故障", count);
+    }
+};
+
+std::string words_of(const std::vector<std::uint64_t>& seeds, std::uint64_t runs, SweepWords say) {
+    return fmt::format("{} {}{}", say(runs == 1 ? "seed" : "seeds", "种子"), fmt::join(seeds, ", "),
                        runs > seeds.size() ? " …" : "");
 }
 
@@ -51,33 +65,43 @@ std::string escaped(std::string_view text) {
     return escaped;
 }
 
-std::string explain(const ScenarioTally& tally) {
+std::string explain(const ScenarioTally& tally, SweepWords say) {
     std::string text;
     for (const auto* entry : by_weight(tally)) {
         const auto& [what, finding] = *entry;
-        text += fmt::format("    {}  {}, {}\n", core::printable(what),
-                            count_of(finding.runs, "run"), words_of(finding.seeds, finding.runs));
+        text += fmt::format("    {}  {}, {}\n", core::printable(what), say.runs(finding.runs),
+                            words_of(finding.seeds, finding.runs, say));
         if (!finding.example.empty() && finding.example != what)
             text += fmt::format("      {}\n", core::printable(finding.example));
         text += fmt::format("      {}\n", core::printable(tally.replay_of(finding.seeds.front())));
+        if (!finding.saved.empty())
+            text += say("      minimized: {}\n", "      最小场景：{}\n",
+                        core::printable(finding.saved));
     }
-    if (tally.verdict() == SweepVerdict::vacuous)
-        for (const SweptFault& fault : tally.faults)
-            if (fault.struck_in == 0)
-                text += fmt::format("    fault {} had no effect with any seed\n",
-                                    core::printable(fault.name));
+    if (tally.verdict() != SweepVerdict::vacuous) return text;
+    if (tally.added_no_fault())
+        text += say("    no fault was added, so these runs tested no failure\n",
+                    "    没有注入任何故障，这些运行没有测试到故障\n");
+    for (const SweptFault& fault : tally.faults)
+        if (fault.struck_in == 0)
+            text += say("    fault {} had no effect with any seed\n",
+                        "    故障 {} 在所有种子下都没有产生影响\n", core::printable(fault.name));
     return text;
 }
 
-constexpr std::string_view fault_recipe =
-    "To add random faults, see \"Random faults in your own scenario\" in docs/sweep.md.";
+std::string fault_recipe(SweepWords say) {
+    return say(
+        "To search for failures, add --faults one-broker,network,clients (docs/fault-search.md).",
+        "要搜索故障，请加上 --faults one-broker,network,clients（见 docs/fault-search.md）。");
+}
 
 bool tried_no_fault(const ScenarioTally& tally) {
-    return tally.coverage.runs > 0 && tally.coverage.without_faults == tally.coverage.runs;
+    return tally.search.models.empty() && tally.coverage.runs > 0 &&
+           tally.coverage.without_faults == tally.coverage.runs;
 }
 
 /// Checks with equal counts share a row. The most often guaranteed come first.
-std::string enforcement_table(const SweepCoverage& coverage) {
+std::string enforcement_table(const SweepCoverage& coverage, SweepWords say) {
     constexpr std::size_t names_width = 72;
     std::map<Enforcement, std::vector<std::string>, std::greater<>> rows;
     for (const auto& [check, enforcement] : coverage.checks) {
@@ -89,29 +113,98 @@ std::string enforcement_table(const SweepCoverage& coverage) {
         else
             lines.back() += ' ' + name;
     }
-    std::string text = "  guaranteed  not judged  check\n";
+    std::string text = say("  guaranteed  not judged  check\n", "      有保证    无法判定  检查\n");
     for (const auto& [enforcement, lines] : rows)
         text += fmt::format("  {:>10}  {:>10}  {}\n", enforcement.guaranteed,
                             enforcement.not_judged, fmt::join(lines, "\n" + std::string(26, ' ')));
     return text;
 }
 
-std::string describe_coverage(const ScenarioTally& tally, bool with_table) {
+/// `heading`, and the counts after it on as many lines as they need.
+std::string count_lines(const std::string& heading,
+                        const std::map<std::string, std::uint64_t>& counts) {
+    constexpr std::size_t width = 100;
+    std::string text, line = heading;
+    for (const auto& [name, count] : counts) {
+        const std::string item = fmt::format(" {} {},", core::printable(name), count);
+        if (line.size() + item.size() > width) text += std::exchange(line, "     ") + '\n';
+        line += item;
+    }
+    line.back() = '\n';
+    return text + line;
+}
+
+std::uint64_t fault_count(const FaultsTried& tried) {
+    std::uint64_t faults = 0;
+    for (const auto& [kind, count] : tried.by_kind) faults += count;
+    return faults;
+}
+
+/// What a fault search has tried, and what it has not.
+std::string describe_search(const ScenarioTally& tally, SweepWords say) {
+    const FaultsTried& tried = tally.coverage.tried;
+    const FaultSearchPlan& search = tally.search;
+    std::string text;
+    if (tried.runs_with_faults > 0) {
+        text = say("  Added {0} in {1} of {2}.\n", "  在 {2}中的 {1} 次里注入了 {0}。\n",
+                   say.faults(fault_count(tried)), tried.runs_with_faults, say.runs(tried.runs));
+        text += count_lines(say("    by kind:", "    按类型："), tried.by_kind);
+        text += count_lines(say("    by step:", "    按步骤："), tried.by_step);
+    }
+    const auto list_untried = [&](const std::string& heading, std::vector<std::string> names,
+                                  const std::map<std::string, std::uint64_t>& counts) {
+        std::erase_if(names, [&](const std::string& name) { return counts.contains(name); });
+        if (!names.empty())
+            text += heading + core::printable(fmt::format("{}", fmt::join(names, ", "))) + '\n';
+    };
+    list_untried(say("  Models that added no fault: ", "  没有注入故障的模型："), search.models,
+                 tried.by_model);
+    list_untried(say("  Steps without a fault: ", "  没有注入故障的步骤："), search.steps,
+                 tried.by_step);
+    if (search.aimed_seeds > 0 && !tally.seeds.missing({1, search.aimed_seeds}).empty())
+        text += say("  To try each kind of fault at each step, run seeds 1..{}.\n",
+                    "  要在每个步骤上尝试每种故障，请运行种子 1..{}。\n", search.aimed_seeds);
+    return text;
+}
+
+std::string describe_coverage(const ScenarioTally& tally, bool with_table, SweepWords say) {
     const SweepCoverage& coverage = tally.coverage;
     if (coverage.runs == 0) return "";
     std::string text;
     if (with_table && coverage.runs != tally.seeds.count())
-        text += fmt::format("  The following counts cover only {} of the {}.\n", coverage.runs,
-                            count_of(tally.seeds.count(), "run"));
-    if (with_table) text += enforcement_table(coverage);
+        text += say("  The following counts cover only {0} of the {1}.\n",
+                    "  以下统计只涵盖 {1}中的 {0} 次。\n", coverage.runs,
+                    say.runs(tally.seeds.count()));
+    if (with_table) text += enforcement_table(coverage, say);
     if (tried_no_fault(tally))
-        return text +
-               fmt::format("  No fault was tried: seeds do not add faults to a scenario.\n  {}\n",
-                           fault_recipe);
-    return text + fmt::format("  A fault had no effect in {} of {} ({:.1f}%).\n",
-                              coverage.with_idle_fault, count_of(coverage.runs, "run"),
-                              100.0 * static_cast<double>(coverage.with_idle_fault) /
-                                  static_cast<double>(coverage.runs));
+        return text + say("  No fault was tried: seeds do not add faults to a scenario.\n  {}\n",
+                          "  没有尝试任何故障：种子不会给场景添加故障。\n  {}\n",
+                          fault_recipe(say));
+    if (tally.search.models.empty() || !tally.faults.empty())
+        text += say("  A fault had no effect in {0} of {1} ({2:.1f}%).\n",
+                    "  {1}中有 {0} 次（{2:.1f}%）存在没有产生影响的故障。\n",
+                    coverage.with_idle_fault, say.runs(coverage.runs),
+                    100.0 * static_cast<double>(coverage.with_idle_fault) /
+                        static_cast<double>(coverage.runs));
+    return tally.search.models.empty() ? text : text + describe_search(tally, say);
+}
+
+/// The last lines for a sweep of several scenarios, of which `passed` are as expected.
+std::string describe_totals(const Tally& tally, std::ptrdiff_t passed, SweepWords say) {
+    std::string text =
+        say("{0} of {1} scenarios as expected, {2}\n", "{1} 个场景中有 {0} 个符合预期，{2}\n",
+            passed, tally.scenarios.size(), say.runs(tally.runs()));
+    FaultsTried tried;
+    for (const ScenarioTally& scenario : tally.scenarios) tried.add(scenario.coverage.tried);
+    if (tried.runs > 0)
+        text += say("Added {0} in {1}; --verbose lists them.\n",
+                    "在 {1}中注入了 {0}；详见 --verbose。\n", say.faults(fault_count(tried)),
+                    say.runs(tried.runs_with_faults));
+    if (const auto faultless = std::ranges::count_if(tally.scenarios, tried_no_fault);
+        faultless > 0)
+        text += say("No fault was tried in {} of them. {}\n", "其中 {} 个没有尝试任何故障。{}\n",
+                    faultless, fault_recipe(say));
+    return text;
 }
 
 }  // namespace
@@ -134,7 +227,8 @@ std::vector<std::string> describe_missing_shards(const ScenarioTally& tally) {
     return sentences;
 }
 
-std::string to_text(const Tally& tally, bool colour, bool verbose) {
+std::string to_text(const Tally& tally, bool colour, bool verbose, std::string_view language) {
+    const SweepWords say{language == "zh"};
     const auto passes = [&](const ScenarioTally& scenario) {
         return scenario.verdict() == SweepVerdict::as_expected && !tally.lacks_shards(scenario);
     };
@@ -147,22 +241,17 @@ std::string to_text(const Tally& tally, bool colour, bool verbose) {
     std::string text;
     for (const ScenarioTally& scenario : tally.scenarios) {
         if (passes(scenario) && tally.scenarios.size() > 1 && !verbose) continue;
-        text += fmt::format("{}  {}, seeds {}\n", core::printable(scenario.name),
-                            count_of(scenario.seeds.count(), "run"), scenario.seeds.text());
+        text += say("{}  {}, seeds {}\n", "{}  {}，种子 {}\n", core::printable(scenario.name),
+                    say.runs(scenario.seeds.count()), scenario.seeds.text());
         for (std::size_t i = 0; i < fate_names.size(); ++i)
             if (scenario.fates[i] > 0)
                 text += fmt::format("  {:<17} {:>8}\n", fate_names[i], scenario.fates[i]);
-        text += explain(scenario);
-        text += describe_coverage(scenario, tally.scenarios.size() == 1 || verbose);
+        text += explain(scenario, say);
+        text += describe_coverage(scenario, tally.scenarios.size() == 1 || verbose, say);
     }
-    const auto well = std::ranges::count_if(tally.scenarios, passes);
     if (tally.scenarios.size() > 1)
-        text += fmt::format("{} of {} scenarios as expected, {}\n", well, tally.scenarios.size(),
-                            count_of(tally.runs(), "run"));
-    const auto faultless = std::ranges::count_if(tally.scenarios, tried_no_fault);
-    if (tally.scenarios.size() > 1 && faultless > 0)
-        text += fmt::format("No fault was tried in {} of them. {}\n", faultless, fault_recipe);
-    return text + fmt::format("verdict: {}\n", painted(tally.verdict()));
+        text += describe_totals(tally, std::ranges::count_if(tally.scenarios, passes), say);
+    return text + say("verdict: {}\n", "结论：{}\n", painted(tally.verdict()));
 }
 
 std::string to_junit(const Tally& tally) {
@@ -179,7 +268,7 @@ std::string to_junit(const Tally& tally) {
             continue;
         }
         ++failures;
-        std::string details = explain(scenario);
+        std::string details = explain(scenario, {});
         if (lacks_shards)
             for (const std::string& missing : describe_missing_shards(scenario))
                 details += fmt::format("    {}\n", missing);
@@ -187,7 +276,7 @@ std::string to_junit(const Tally& tally) {
             "{}>\n    <failure type=\"{}\" message=\"{} of {}\">{}</failure>\n  "
             "</testcase>\n",
             head, verdict_name(verdict, lacks_shards), scenario.failures(),
-            count_of(scenario.seeds.count(), "run"), escaped(details));
+            SweepWords{}.runs(scenario.seeds.count()), escaped(details));
     }
     return fmt::format(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"

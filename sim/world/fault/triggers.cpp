@@ -80,7 +80,8 @@ void Injector::Impl::begin_story() {
 void Injector::Impl::start_trigger(Armed& armed) {
     const Work fire{.fault = armed.number};
     if (const auto* at = std::get_if<scenario::AtInstant>(&armed.fault.trigger)) {
-        plan(std::max(at->at, world_.now()), fire);
+        const core::Duration later = at->drawn ? draw(*at->drawn, armed.random) : core::Duration{};
+        plan(std::max(at->at, world_.now()) + later, fire);
     } else if (const auto* again = std::get_if<scenario::Repeatedly>(&armed.fault.trigger)) {
         const core::Instant first =
             std::max(again->from, world_.now()) + draw(again->every, armed.random);
@@ -95,7 +96,7 @@ void Injector::Impl::act(const scenario::Fault& edit) {
     // What a record was before the edit is not known to us: it counts from here on.
     if (asks_for_record(edit)) records_.begin();
     Armed& armed = arm(edit);
-    if (std::holds_alternative<scenario::AtInstant>(edit.trigger))
+    if (const auto* at = std::get_if<scenario::AtInstant>(&edit.trigger); at && !at->drawn)
         fire(armed, trace::no_event, nullptr);
     else
         start_trigger(armed);
