@@ -71,7 +71,8 @@ std::vector<FaultPlans::Combination> FaultPlans::combinations(
             ranked.push_back({rank, {opening, kind, step, false}});
             // The first such record may have waited so long for the ISR to shrink that it is on the
             // disk. The last one is fresh, but the opening fault may be about to end.
-            if (opening && step == ProtocolStep::acknowledged_not_replicated && survey[index][kind] > 1)
+            if (opening && step == ProtocolStep::acknowledged_not_replicated &&
+                survey[index][kind] > 1)
                 ranked.push_back({rank, {opening, kind, step, true}});
         }
         if (kind_rank > 0) ++step_rank;
@@ -131,7 +132,9 @@ FaultPlan FaultPlans::random_plan(std::uint64_t seed) const {
                                                       : planned(like.kind, like.step);
         // A step that only faults bring about has no count in the run without them.
         const std::int64_t usual = occurrences(fault.kind, fault.step);
-        const std::int64_t most = is_first ? usual : dice.chance(50) ? 3 : std::max<std::int64_t>(usual, 20);
+        const std::int64_t most = is_first          ? usual
+                                  : dice.chance(50) ? 3
+                                                    : std::max<std::int64_t>(usual, 20);
         if (!dice.chance(25)) fault.skipped = dice.between(0, most);
         // With an arbitrary duration, the end of the fault races with the timeouts.
         if (dice.chance(50)) {

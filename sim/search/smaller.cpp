@@ -287,7 +287,8 @@ Node without_defaults(Node document) {
         // The size of the cluster is worth stating even where it is the default, and a map's last
         // key says more than `{}`.
         for (std::size_t entry = at(document, path).entries.size(); entry-- > 0;)
-            if (at(document, path).entries[entry].key != "brokers" && children_of(at(document, path)) > 1)
+            if (at(document, path).entries[entry].key != "brokers" &&
+                children_of(at(document, path)) > 1)
                 take_if_same(without(document, path, entry, 1));
     }
     for (bool is_shorter = true; is_shorter;) {
