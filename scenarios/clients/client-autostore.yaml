@@ -23,7 +23,13 @@ clients:
   billing:
     profile: librdkafka-2.0
     instances: 2
-    consumer: {group.id: billing, auto.offset.reset: earliest, auto.commit.interval.ms: 500, max.poll.records: 1}
+    consumer:
+      group.id: billing
+      auto.offset.reset: earliest
+      auto.commit.interval.ms: 500
+      max.poll.records: 1
+      # The Java client's assignors, so that the variants differ only in how they commit.
+      partition.assignment.strategy: RangeAssignor,CooperativeStickyAssignor
     subscribe: orders
     process: {takes: 1s, effect: charge}
 faults:

@@ -3,6 +3,7 @@
 #include "core/base/printable.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/limits.h"
+#include "sim/scenario/stored_text.h"
 #include "sim/session/library.h"
 #include "sim/session/version.h"
 
@@ -160,11 +161,12 @@ bool has_room(const LoadedScenario& loaded) {
 
 TraceHeader trace_header(const LoadedScenario& scenario, const ScenarioChoice& choice) {
     TraceHeader header = this_product();
-    header.scenario = scenario.text;
+    header.scenario = scenario::text_to_store(scenario.text, scenario.path);
     header.variant = choice.variant;
     header.seed = scenario.scenario.seed;
     header.more.emplace_back("path", scenario.path);
-    for (const std::string& set : choice.sets) header.more.emplace_back("set", set);
+    for (const std::string& set : choice.sets)
+        header.more.emplace_back("set", scenario::set_to_store(set, scenario.path));
     return header;
 }
 

@@ -6,6 +6,8 @@
 #include "sim/judge/guarantee/promises.h"
 #include "sim/run/guests.h"
 #include "sim/scenario/bootstrap.h"
+#include "sim/scenario/client_config.h"
+#include "sim/scenario/disk_size.h"
 #include "sim/world/app/admin.h"
 #include "sim/world/app/application.h"
 #include "sim/world/app/service.h"
@@ -115,6 +117,12 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
     return options;
 }
 
+void limit_disks(World& world, const scenario::Cluster& cluster, const std::string& node) {
+    const std::optional<std::int64_t> size = scenario::disk_size_of(cluster, node);
+    if (!size) return;
+    for (const DiskId disk : world.disks(world.node(node))) world.disk(disk).set_capacity(*size);
+}
+
 void add_servers(World& world, const scenario::Scenario& scenario, const Outside* outside) {
     const CpuModel cpu = cpu_of(scenario.cluster.cpu);
     for (const scenario::Controller& controller : scenario.cluster.controllers)
@@ -138,7 +146,10 @@ void add_servers(World& world, const scenario::Scenario& scenario, const Outside
              .cpu = cpu,
              .disk = disk_of(broker.disk),
              .mounts = broker.log_dirs()});
+        limit_disks(world, scenario.cluster, broker.id);
     }
+    for (const scenario::Controller& controller : scenario.cluster.controllers)
+        limit_disks(world, scenario.cluster, controller.id);
 }
 
 /// What the client knows before anybody has answered.
@@ -155,10 +166,10 @@ core::ProducerOptions producer_options(const scenario::Scenario& scenario,
                                        const scenario::Client& client,
                                        const scenario::Settings& settings) {
     core::ProducerOptions options{.client_id = client.id};
-    apply(options.config, settings);
+    const auto config = scenario::producer_config_of(settings, client.profile);
+    ASSERT(config.has_value(), config ? "" : config.error());
+    options.config = *config;
     options.bootstrap = bootstrap_endpoints(scenario, options.config.client);
-    const core::ConfigResult resolved = options.config.resolve();
-    ASSERT(resolved.has_value(), resolved ? "" : resolved.error());
     options.caps = scenario.versions;
     options.fixes = scenario.cluster.fixes;
     options.forgets_missing_topics = client.profile == "librdkafka-1.8";
@@ -168,7 +179,12 @@ core::ProducerOptions producer_options(const scenario::Scenario& scenario,
 core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
                                        const scenario::Client& client) {
     core::ConsumerOptions options{.client_id = client.id};
-    apply(options.config, client.consumer->config);
+    const auto config = scenario::consumer_config_of(client.consumer->config);
+    ASSERT(config.has_value(), config ? "" : config.error());
+    options.config = *config;
+    // An application that only polls has nothing to wait for.
+    options.auto_offset_store = scenario::stores_offsets_when_polled(client.consumer->config) ||
+                                !client.consumer->process.given;
     options.bootstrap = bootstrap_endpoints(scenario, options.config.client);
     // Who tells its group itself how far it is leaves nothing to the consumer.
     if (client.consumer->process.commit.when != scenario::Commit::When::automatic)
@@ -176,8 +192,6 @@ core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
     // Instances of a family are members of their own: desk-1, desk-2.
     if (!options.config.group_instance_id.empty())
         options.config.group_instance_id += client.id.substr(client.family.size());
-    const core::ConfigResult checked = options.config.check();
-    ASSERT(checked.has_value(), checked ? "" : checked.error());
     options.caps = scenario.versions;
     options.fixes = scenario.cluster.fixes;
     if (client.profile.starts_with("librdkafka")) options.profile = core::ClientProfile::librdkafka;
@@ -267,7 +281,8 @@ void add_nodes(World& world, const scenario::Scenario& scenario, std::uint64_t s
             options.producer = producer_options(scenario, client, client.producer->config);
         if (client.consumer) {
             options.consumer = consumer_options(scenario, client);
-            if (client.consumer->process.on_error == scenario::OnError::dead_letter)
+            const scenario::Process& process = client.consumer->process;
+            if (process.on_error == scenario::OnError::dead_letter || !process.emit.empty())
                 options.output = producer_options(scenario, client, client.consumer->output);
         }
         const bool shares = shares_a_sink(scenario, client);

@@ -1,6 +1,6 @@
 #include "sim/run/convergence.h"
 
-#include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/because_of_limits.h"
 
 namespace brokerscope::sim {
 
@@ -20,10 +20,11 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
     const bool had_time = scenario.settle == scenario::Settle::all;
     if (had_time && !impaired) return invariants.judge_convergence(audit, time);
     if (!impaired && invariants.replicas_are_equal()) return;
+    const std::string_view node = impaired ? names.text(*impaired) : "";
     invariants.leave_unjudged(
-        Invariant::conv,
-        {.because = std::string(had_time ? because::endless_fault : because::ends_unsettled),
-         .subject = impaired ? std::string(names.text(*impaired)) : ""});
+        Invariant::conv, {.because = std::string(had_time ? because::still_impaired(scenario, node)
+                                                          : because::ends_unsettled),
+                          .subject = std::string(node)});
 }
 
 }  // namespace brokerscope::sim

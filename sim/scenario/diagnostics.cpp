@@ -1,6 +1,7 @@
 #include "sim/scenario/diagnostics.h"
 
 #include "core/base/printable.h"
+#include "sim/scenario/secrets.h"
 
 #include <fmt/format.h>
 
@@ -31,7 +32,7 @@ std::size_t distance(std::string_view a, std::string_view b) {
 }  // namespace
 
 void Diagnostics::add(Place place, std::string message) {
-    message = core::printable(message);
+    message = core::printable(without_secrets(message));
     Diagnostic diagnostic{place, std::move(message)};
     const auto by_place = [](const Diagnostic& a, const Diagnostic& b) {
         if (a.place.source != b.place.source) return a.place.source < b.place.source;

@@ -34,6 +34,8 @@ constexpr std::array<PartKey, 10> parts = {{{"latency", Part::latency},
 
 /// The page cache gives memory back in pieces of this size.
 constexpr std::int64_t page_cache_least = std::int64_t{64} * 1024;
+/// Enough for the metadata that a broker writes when it starts.
+constexpr std::int64_t disk_size_least = std::int64_t{64} * 1024;
 /// What a file system gives out.
 constexpr std::int64_t page_bytes = 4096;
 constexpr core::Duration longest = core::seconds(86'400);
@@ -108,6 +110,13 @@ Disk read_disk(const ShapedValue& view, Diagnostics& diagnostics) {
     Disk disk{.profile =
                   read_profile(profile.is_scalar() ? profile.text() : profile["like"].text())};
     if (view["file.system"].text() == "posix") disk.file_system = Disk::FileSystem::posix;
+    if (const auto size = parse_size(view["size"].text())) {
+        disk.size = *size;
+        if (disk.size < disk_size_least)
+            diagnostics.add(view["size"].place(),
+                            fmt::format("size: a disk needs at least {}; omit it for no limit",
+                                        size_to_string(disk_size_least)));
+    }
     if (profile.is_scalar()) return disk;
     for (const auto& [name, part] : parts) {
         const ShapedValue value = profile[name];

@@ -112,9 +112,50 @@ namespace {
 /// Why the text between two braces is rejected. Quotes or colons there suggest a JSON payload.
 std::string describe_mistake(std::string_view inside, const std::string& reason) {
     if (inside.find_first_of("\":{") != std::string_view::npos)
-        return "{ starts an expression; write {{ for a brace and }} to close it, as in '{{\"id\": "
-               "{n}}}'";
+        return "{ starts an expression; write {{ for a brace and }} to close it, unless the whole "
+               "text is JSON, as in '{\"id\": {n}}'";
     return "in {" + std::string(inside) + "}, " + reason + "; write {{ for a brace";
+}
+
+/// Does the brace at the start of `text` open a JSON object that has a member?
+bool opens_json_member(std::string_view text) {
+    const std::size_t next = text.find_first_not_of(" \t\r\n", 1);
+    return text.starts_with('{') && next != std::string_view::npos && text[next] == '"';
+}
+
+/// JSON starts with an object or an array. A template cannot start with a brace and a quote, so no
+/// valid template is JSON.
+bool is_json_text(std::string_view text) {
+    const std::size_t start = text.find_first_not_of(" \t\r\n");
+    const std::size_t brace = text.find('{');
+    if (brace == std::string_view::npos || (start != brace && text[start] != '[')) return false;
+    return opens_json_member(text.substr(brace));
+}
+
+/// The template for a JSON text: every brace is doubled, except those around expressions.
+std::string with_json_braces_doubled(std::string_view text) {
+    std::string doubled;
+    bool in_string = false;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const char c = text[i];
+        const std::size_t end = c == '{' ? text.find('}', i) : std::string_view::npos;
+        if (end != std::string_view::npos && !opens_json_member(text.substr(i))) {
+            const std::string_view inside = text.substr(i + 1, end - i - 1);
+            std::string why;
+            // Outside strings, a malformed expression is kept so that it is reported.
+            if (in_string ? Expression::parse(inside, why).has_value()
+                          : inside.find_first_not_of(" \t\r\n") != std::string_view::npos) {
+                doubled += text.substr(i, end - i + 1);
+                i = end;
+                continue;
+            }
+        }
+        doubled.append(c == '{' || c == '}' ? 2 : 1, c);
+        if (c == '"') in_string = !in_string;
+        if (c == '\\' && i + 1 < text.size() && (text[i + 1] == '"' || text[i + 1] == '\\'))
+            doubled += text[++i];
+    }
+    return doubled;
 }
 
 std::int64_t floor_divide(std::int64_t a, std::int64_t b) {
@@ -160,6 +201,11 @@ std::optional<Template> Template::parse(std::string_view text, std::string& why)
     why.clear();
     Template result;
     result.text_ = std::string(text);
+    std::string doubled;
+    if (is_json_text(text)) {
+        doubled = with_json_braces_doubled(text);
+        text = doubled;
+    }
     Piece piece;
     for (std::size_t i = 0; i < text.size(); ++i) {
         const char c = text[i];

@@ -1,10 +1,15 @@
 #include "sim/scenario/load.h"
 
 #include "sim/scenario/document.h"
+#include "sim/scenario/encoding.h"
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/limits.h"
 #include "sim/scenario/mend.h"
+#include "sim/scenario/pasted_settings.h"
+#include "sim/scenario/pipelines.h"
+#include "sim/scenario/profiles.h"
 #include "sim/scenario/readers.h"
+#include "sim/scenario/secrets.h"
 #include "sim/scenario/set_path.h"
 #include "sim/scenario/validate.h"
 
@@ -13,6 +18,7 @@
 #include <algorithm>
 #include <fstream>
 #include <sstream>
+#include <utility>
 
 namespace brokerscope::sim::scenario {
 namespace {
@@ -62,17 +68,39 @@ void read_draws(const ShapedValue& view, Scenario& scenario, Diagnostics& diagno
     }
 }
 
-/// In 0.1.0 the librdkafka profiles hashed keys as the Java client does.
-void use_murmur2(std::vector<Client>& clients) {
-    const auto replace = [](Settings& settings) {
-        if (const auto at = settings.find("partitioner");
-            at != settings.end() && at->second == "consistent_random")
-            at->second = "murmur2_random";
-    };
+/// Gives the clients the defaults that their profiles had in release 0.1.0.
+void restore_defaults_of_0_1_0(const ShapedValue& view, std::vector<Client>& clients) {
     for (Client& client : clients) {
-        if (client.producer) replace(client.producer->config);
-        if (client.consumer) replace(client.consumer->output);
+        const auto restore = [&](Settings& settings, core::ConfigRole role) {
+            const Node* written = view.node()->find(client.family)->find(core::to_string(role));
+            for (const auto& [name, value] : defaults_of_0_1_0(client.profile, role))
+                if (settings.contains(name) && (written == nullptr || !written->find(name)))
+                    settings[name] = value;
+        };
+        if (client.producer) restore(client.producer->config, core::ConfigRole::producer);
+        if (!client.consumer) continue;
+        restore(client.consumer->config, core::ConfigRole::consumer);
+        restore(client.consumer->output, core::ConfigRole::producer);
     }
+}
+
+/// A syntax error can quote its line, so it is reworded if that line has a secret.
+Diagnostics without_secret_lines(const Diagnostics& errors, std::string_view bytes,
+                                 std::vector<std::string> sources) {
+    const std::string text = decode_text(bytes).text;
+    Diagnostics reworded(std::move(sources));
+    for (const Diagnostic& error : errors.list()) {
+        std::string_view line = text;
+        for (std::int32_t number = 1; number < error.place.line && line.contains('\n'); ++number)
+            line.remove_prefix(line.find('\n') + 1);
+        line = line.substr(0, line.find('\n'));
+        const bool is_safe =
+            without_secrets(line) == line || error.message.starts_with("duplicate key");
+        reworded.add(error.place, is_safe ? error.message
+                                          : "this line is not valid YAML; quote or remove the "
+                                            "secret value in it, which a scenario does not need");
+    }
+    return reworded;
 }
 
 /// All of a document but its variants. What is wrong with it goes to `diagnostics`.
@@ -85,10 +113,11 @@ Scenario resolve(const Node& document, const LoadOptions& options, Diagnostics& 
     scenario.cluster = read_cluster(view["cluster"], diagnostics, defaults);
     read_later_topics(view["faults"], scenario.cluster, diagnostics, defaults);
     scenario.clients = read_clients(view["clients"], view["faults"], scenario.cluster, diagnostics);
-    if (options.has_defaults_of_0_1_0) use_murmur2(scenario.clients);
+    if (options.has_defaults_of_0_1_0) restore_defaults_of_0_1_0(view["clients"], scenario.clients);
     scenario.services = read_services(view["services"], scenario, diagnostics);
     const DeclaredNames names(scenario, diagnostics);
     check_client_names(view["clients"], names);
+    check_pipelines(view["clients"], scenario.clients, diagnostics);
     scenario.cluster.network.links =
         read_links(view["cluster"]["network"], scenario.cluster.network, names);
     scenario.faults = read_faults(view["faults"], names, diagnostics);
@@ -109,21 +138,25 @@ std::size_t count_nodes(const Node& node) {
 class Loader {
 public:
     Loader(std::string_view file, const LoadOptions& options)
-        : options_(options), diagnostics_(source_names(file, options)) {}
+        : options_(options), sources_(source_names(file, options)), diagnostics_(sources_) {}
 
     std::expected<Scenario, Diagnostics> load(std::string_view text) {
         std::optional<Scenario> wanted;
         auto document = options_.is_from_trace ? parse_stored_document(text, diagnostics_)
                                                : parse_document(text, 0, diagnostics_);
-        if (document && document->find("course") != nullptr && document->find("modules") != nullptr)
+        if (!document) return std::unexpected(without_secret_lines(diagnostics_, text, sources_));
+        if (document->find("course") != nullptr && document->find("modules") != nullptr)
             diagnostics_.add(
                 document->place,
                 "this is a course, not a scenario; list its lessons with `brokerscope lesson list "
                 "--course FILE`, or open it in the GUI with --course FILE");
-        else if (document) {
+        else {
             parse_sets();
+            hide_secrets(*document);
             mend(*document, diagnostics_);
-            validate(*document, scenario_shape, diagnostics_);
+            Node modeled = *document;
+            keep_modeled_settings(modeled, scenario_shape, diagnostics_);
+            validate(modeled, scenario_shape, diagnostics_);
             wanted = judge(*document);
         }
         if (!diagnostics_.empty()) return std::unexpected(std::move(diagnostics_));
@@ -145,8 +178,10 @@ private:
     void parse_sets() {
         for (std::size_t i = 0; i < options_.sets.size(); ++i) {
             const auto source = static_cast<std::int32_t>(i) + 1;
-            if (auto set = parse_setting(options_.sets[i], source, diagnostics_))
-                sets_.push_back(std::move(*set));
+            auto set = parse_setting(set_without_secret(options_.sets[i]), source, diagnostics_);
+            if (!set) continue;
+            if (const auto path = split_path(set->path)) hide_secrets(set->value, *path);
+            sets_.push_back(std::move(*set));
         }
     }
 
@@ -255,6 +290,10 @@ private:
         if (variant != nullptr) change(document, *variant);
         if (is_wanted)
             for (const Setting& set : sets_) put(document, set.path, set.place, set.value);
+        const std::vector<IgnoredSetting> ignored =
+            keep_modeled_settings(document, scenario_shape, diagnostics_);
+        if (is_wanted && !std::exchange(has_noted_, true))
+            note_ignored_settings(ignored, diagnostics_);
         validate(document, scenario_shape, diagnostics_);
         check_compared(document, variant);
         Scenario scenario = resolve(document, options_, diagnostics_);
@@ -278,7 +317,9 @@ private:
     static constexpr std::size_t judged_nodes_max = 4'000'000;
     static constexpr std::string_view story_name = "story";
     const LoadOptions& options_;
+    std::vector<std::string> sources_;
     Diagnostics diagnostics_;
+    bool has_noted_ = false;  ///< the ignored settings
     std::vector<Setting> sets_;
     std::vector<std::string> names_;  ///< of the story and its variants
     std::vector<Diagnostic> doubts_;  ///< names that a path of the present form has made up
@@ -290,6 +331,7 @@ const Shape& shape_of_faults() { return *scenario_shape.key("faults")->shape; }
 std::optional<Node> parse_fault(std::string_view entry, Diagnostics& diagnostics) {
     auto list = parse_document(fmt::format("[{}]", entry), 0, diagnostics, true);
     if (!list) return std::nullopt;
+    keep_modeled_settings(*list, shape_of_faults(), diagnostics);
     validate(*list, shape_of_faults(), diagnostics);
     if (list->items.size() != 1) diagnostics.add(list->place, "expected exactly one fault");
     return diagnostics.empty() ? list : std::nullopt;

@@ -1,7 +1,7 @@
 #include "sim/scenario/mend.h"
 
 #include "sim/scenario/event_fields.h"
-#include "sim/scenario/settings.h"
+#include "sim/scenario/setting_catalog.h"
 #include "sim/scenario/shape.h"
 #include "sim/scenario/typing.h"
 #include "sim/scenario/utf8.h"
@@ -37,7 +37,7 @@ bool accepts(const Shape& shape, const Node& node) {
 
 bool has_setting(const Shape& shape, std::string_view name) {
     const auto role = settings_of(shape.names);
-    return role && core::find_config(*role, name) != nullptr;
+    return role && is_known_setting(*role, name);
 }
 
 /// Does a map of this shape have `name`, be it a key or a setting?

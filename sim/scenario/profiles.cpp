@@ -2,9 +2,11 @@
 
 #include "core/config/producer_config.h"
 #include "sim/scenario/forms.h"
+#include "sim/scenario/librdkafka_settings.h"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 
 namespace brokerscope::sim::scenario {
@@ -22,30 +24,69 @@ Settings java_3_0(core::ConfigRole role) {
     return settings;
 }
 
-/// librdkafka's CONFIGURATION.md, 1.8 and 2.0: enable.idempotence, max.in.flight,
-/// message.timeout.ms, batch.size, partitioner. With idempotence it lowers its window to 5 itself.
-Settings librdkafka(const Settings& own) {
-    const auto idempotence = own.find("enable.idempotence");
-    const bool idempotent = idempotence != own.end() && idempotence->second == "true";
-    return {{"batch.size", "1000000"},
-            {"delivery.timeout.ms", "300000"},
-            {"enable.idempotence", "false"},
-            {"max.in.flight.requests.per.connection", idempotent ? "5" : "1000000"},
-            {"partitioner", "consistent_random"}};
-}
-
 std::optional<std::int64_t> number_setting(const Settings& settings, std::string_view name) {
     const auto found = settings.find(name);
     return found == settings.end() ? std::nullopt : parse_integer(found->second);
+}
+
+/// librdkafka's CONFIGURATION.md, 1.8 and 2.0. With idempotence it lowers max.in.flight to 5
+/// itself. A batch never exceeds message.max.bytes or the queue.
+Settings librdkafka_producer(const Settings& own) {
+    const auto idempotence = own.find("enable.idempotence");
+    const bool idempotent = idempotence != own.end() && idempotence->second == "true";
+    std::int64_t batch_size = 1'000'000;
+    for (const std::string_view limit : {"max.request.size", "buffer.memory"})
+        batch_size = std::min(batch_size, number_setting(own, limit).value_or(batch_size));
+    return {{"batch.size", std::to_string(batch_size)},
+            {"buffer.memory", "1073741824"},
+            {"delivery.timeout.ms", "300000"},
+            {"enable.idempotence", "false"},
+            {"max.in.flight.requests.per.connection", idempotent ? "5" : "1000000"},
+            {"max.request.size", "1000000"},
+            {"partitioner", "consistent_random"}};
+}
+
+Settings librdkafka_consumer(const Settings& own) {
+    Settings settings{{"allow.auto.create.topics", "false"},
+                      {"check.crcs", "false"},
+                      {"isolation.level", "read_committed"}};
+    const auto protocol = own.find("group.protocol");
+    if (protocol == own.end() || protocol->second == "classic")
+        settings.emplace("partition.assignment.strategy", "range,roundrobin");
+    return settings;
 }
 
 }  // namespace
 
 Settings with_profile(Settings own, std::string_view profile, core::ConfigRole role) {
     if (profile == "java-3.0") own.merge(java_3_0(role));
-    if (profile.starts_with("librdkafka") && role == core::ConfigRole::producer)
-        own.merge(librdkafka(own));
+    if (is_librdkafka(profile))
+        own.merge(role == core::ConfigRole::producer ? librdkafka_producer(own)
+                                                     : librdkafka_consumer(own));
     return own;
+}
+
+Settings defaults_of_0_1_0(std::string_view profile, core::ConfigRole role) {
+    if (!is_librdkafka(profile)) return {};
+    if (role == core::ConfigRole::producer)
+        return {{"batch.size", "1000000"},
+                {"buffer.memory", "33554432"},
+                {"max.request.size", "1048576"},
+                {"partitioner", "murmur2_random"}};
+    Settings java = librdkafka_consumer({});
+    for (auto& [name, value] : java) value = core::find_config(role, name)->default_text;
+    return java;
+}
+
+std::optional<std::string> doubt_about_assignors(const Settings& consumer,
+                                                 std::string_view profile) {
+    const auto strategy = consumer.find("partition.assignment.strategy");
+    if (!is_librdkafka(profile) || strategy == consumer.end()) return std::nullopt;
+    const std::string& names = strategy->second;
+    if (!names.contains("sticky") || names == "cooperative-sticky") return std::nullopt;
+    return "partition.assignment.strategy: librdkafka has no \"sticky\" assignor, and fails to "
+           "start if cooperative-sticky is listed with others; this consumer treats the list as "
+           "the Java client does";
 }
 
 std::vector<std::string> take_as_before(Settings& settings, core::ConfigRole role) {

@@ -6,6 +6,7 @@
 #include "core/config/config_table.h"
 #include "sim/scenario/values.h"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +15,13 @@ namespace brokerscope::sim::scenario {
 
 /// `own`, and where it is silent what the client library `profile` does other than Kafka 4.1.
 Settings with_profile(Settings own, std::string_view profile, core::ConfigRole role);
+
+/// The defaults of `profile` that were different in release 0.1.0, with their values then.
+Settings defaults_of_0_1_0(std::string_view profile, core::ConfigRole role);
+
+/// A warning if the consumer lists assignors that its library would reject.
+std::optional<std::string> doubt_about_assignors(const Settings& consumer,
+                                                 std::string_view profile);
 
 /// Settings that clients once took and Kafka 4.1 refuses to start with: changes them to what they
 /// came to then, so that a file that ran goes on running. Says so, for a person, for each.

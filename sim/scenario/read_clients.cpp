@@ -22,6 +22,7 @@ public:
         pace();
         if (view_["key"].in_file()) send_.key = read_template(view_["key"]);
         value();
+        if (view_["timestamp"].is_scalar()) timestamp(view_["timestamp"]);
         if (view_["number"].in_file()) {
             std::string why;
             send_.number = Expression::parse(view_["number"].text(), why);
@@ -119,6 +120,32 @@ private:
         send_.ratio = std::max(view_["ratio"].small_integer(), 1);
     }
 
+    /// `now`, `now - 7d`, `now + 2h`, or an expression for the milliseconds since 1970.
+    void timestamp(const ShapedValue& view) {
+        if (!send_.calls.empty()) return add(view.place(), "\"timestamp\" requires \"topic\"");
+        std::string text = view.string();
+        std::erase(text, ' ');
+        if (text == "now") return;
+        const bool is_relative = text.starts_with("now-") || text.starts_with("now+");
+        if (const auto shift = is_relative ? parse_duration(text.substr(4)) : std::nullopt) {
+            send_.timestamp_shift = text[3] == '-' ? core::Duration{} - *shift : *shift;
+            if (text[3] == '-' && shift->ns / 1'000'000 > Came{}.time_zero.value)
+                add(view.place(), "this timestamp is before 1970; a run starts on January 1, 2026");
+            return;
+        }
+        std::string why;
+        send_.timestamp = Expression::parse(view.text(), why);
+        if (!send_.timestamp)
+            return add(view.place(),
+                       "timestamp: expected milliseconds since 1970, such as 1700000000000 or "
+                       "\"1700000000000 + 1000 * n\", or a time such as \"now - 7d\"");
+        for (const std::int64_t n : {std::int64_t{1}, send_.count})
+            if (const auto made = send_.timestamp->evaluate(n); !made || *made < 0)
+                return add(view.place(),
+                           fmt::format("for n = {}, the timestamp {}", n,
+                                       made ? "is negative" : to_string(made.error())));
+    }
+
     /// Arithmetic is tried at both ends, where it overflows if it does at all in practice.
     void first_and_last() {
         for (const std::int64_t n : {std::int64_t{1}, send_.count}) {
@@ -159,7 +186,8 @@ ProducerSpec read_producer(const ShapedValue& view, Diagnostics& diagnostics) {
     ProducerSpec producer;
     const ShapedValue settings = view["producer"];
     producer.config = read_producer_settings(view, diagnostics);
-    if (const auto why = find_contradiction(core::ConfigRole::producer, producer.config))
+    if (const auto why =
+            find_contradiction(core::ConfigRole::producer, view["profile"].text(), producer.config))
         diagnostics.add(settings.place(), *why);
     for (const ShapedValue& entry : view["send"].items_or_self())
         producer.send.push_back(SendReader(entry, diagnostics).read());
@@ -193,8 +221,9 @@ void check_free(std::string_view id, bool is_taken, Place place, Diagnostics& di
 void check_halves(const ShapedValue& view, bool produces,
                   const std::optional<ConsumerSpec>& consumer, Diagnostics& diagnostics) {
     const bool consumes = consumer.has_value();
+    const bool emits = consumes && !consumer->process.emit.empty();
     const bool writes =
-        produces || (consumes && consumer->process.on_error == OnError::dead_letter);
+        produces || emits || (consumes && consumer->process.on_error == OnError::dead_letter);
     const auto needs = [&](std::string_view key, bool half, std::string_view what) {
         if (view[key].in_file() && !half)
             diagnostics.add(view[key].place(), fmt::format("\"{}\" requires \"{}\"", key, what));
@@ -203,6 +232,10 @@ void check_halves(const ShapedValue& view, bool produces,
         diagnostics.add(view["process"]["on.error"].place(),
                         "a dead-letter topic for a client that also has \"send\" is not modeled "
                         "yet; use two clients");
+    if (produces && emits)
+        diagnostics.add(view["process"]["emit"].place(),
+                        "\"emit\" for a client that also has \"send\" is not modeled yet; use two "
+                        "clients");
     needs("producer", writes, "send");
     needs("on.failure", produces, "send");
     needs("database", produces, "send");
@@ -218,6 +251,17 @@ void check_halves(const ShapedValue& view, bool produces,
                         "\"subscribe\" and \"assign\"");
     if (!is_outside && !produces && !consumes && view.is_map())
         diagnostics.add(view.place(), "a client needs \"send\", \"subscribe\" or \"assign\"");
+}
+
+/// An outbox stores only keys and values, and its relay creates the records.
+void check_outbox_timestamp(const ShapedValue& send, const Client& client,
+                            Diagnostics& diagnostics) {
+    if (!client.producer || !send["timestamp"].in_file()) return;
+    for (const DatabaseSpec& table : client.producer->database)
+        if (table.write == DatabaseSpec::Write::outbox && table.topic == send["topic"].text())
+            diagnostics.add(send["timestamp"].place(),
+                            "\"timestamp\" is not modeled yet for records that go through an "
+                            "outbox; remove it");
 }
 
 /// `settings`: the client's own, as they stand in the file.
@@ -286,6 +330,12 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
             check_bootstrap(body["producer"], client.consumer->output, cluster, diagnostics);
         }
         check_halves(body, produces, client.consumer, diagnostics);
+        for (const ShapedValue& send : body["send"].items_or_self())
+            check_outbox_timestamp(send, client, diagnostics);
+        for_each_action(faults, "send", [&](const ShapedValue& send) {
+            if (send["client"].text() == client.family)
+                check_outbox_timestamp(send, client, diagnostics);
+        });
         const std::int32_t instances = std::clamp(body["instances"].small_integer(), 0, 100);
         std::int32_t most = std::max(instances, 1);
         for_each_action(faults, "scale", [&](const ShapedValue& scale) {

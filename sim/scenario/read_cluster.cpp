@@ -120,6 +120,7 @@ private:
         for (const ShapedValue& item : view.items()) {
             Broker broker;
             broker.id = item["id"].string();
+            if (parse_integer(broker.id) >= 0) broker.id.insert(0, "broker-");
             const auto number = trailing_number(broker.id);
             if (!number && is_id(broker.id))
                 diagnostics_.add(

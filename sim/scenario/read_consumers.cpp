@@ -66,6 +66,10 @@ Commit read_commit(const ShapedValue& view) {
     commit.last = view["offset"].text() == "last";
     commit.highest = view["upto"].text() == "highest";
     commit.rescan = view["rescan"].boolean();
+    using OnRefusal = Commit::OnRefusal;
+    commit.on_refusal = read_word<OnRefusal>(
+        view["on.refusal"], {{"retry", OnRefusal::retry}, {"stop", OnRefusal::stop}},
+        OnRefusal::ignore);
     return commit;
 }
 
@@ -94,6 +98,7 @@ Process read_process(const ShapedValue& view) {
     process.hands_over = view["hands.over"].boolean();
     process.commits_on_revoke = view["on.revoke"].text() != "nothing";
     process.effect = view["effect"].string();
+    process.emit = view["emit"].string();
     if (view["commit"].in_file()) process.commit = read_commit(view["commit"]);
     if (view["sink"].in_file()) process.sink = read_sink(view["sink"]);
     return process;
@@ -141,6 +146,16 @@ void check_group(const ShapedValue& view, const ConsumerSpec& consumer, Diagnost
             "with \"commit: with-output\", the start offset comes from the sink; remove \"seek\"");
     if (rule.rescan && rule.when != When::stored)
         add(commit, "\"rescan\" requires \"when: stored\"");
+    if (rule.on_refusal != Commit::OnRefusal::ignore && rule.when != When::after &&
+        rule.when != When::before && rule.when != When::stored)
+        add(commit,
+            "\"on.refusal\" requires commits by the application: set \"when\" to after, before or "
+            "stored");
+    if (consumer.process.sink)
+        add(view["process"]["emit"],
+            "\"emit\" together with a \"sink\" is not modeled yet; remove one of them");
+    if (!consumer.process.emit.empty() && consumer.process.emit == consumer.process.dead_letter)
+        add(view["process"]["emit"], "this is also the dead-letter topic; use two topics");
 }
 
 }  // namespace
@@ -151,6 +166,8 @@ ConsumerSpec read_consumer(const ShapedValue& view, Diagnostics& diagnostics) {
                                    view["profile"].text(), core::ConfigRole::consumer);
     for (std::string& said : take_as_before(consumer.config, core::ConfigRole::consumer))
         diagnostics.remark(view["consumer"].place(), std::move(said));
+    if (auto doubt = doubt_about_assignors(consumer.config, view["profile"].text()))
+        diagnostics.remark(view["consumer"].place(), std::move(*doubt));
     if (const auto why = find_contradiction(core::ConfigRole::consumer, consumer.config))
         diagnostics.add(view["consumer"].place(), *why);
     for (const ShapedValue& partition : view["assign"].items_or_self()) {
@@ -169,8 +186,12 @@ ConsumerSpec read_consumer(const ShapedValue& view, Diagnostics& diagnostics) {
     // Who commits itself leaves nothing to the consumer.
     if (consumer.process.commit.when != Commit::When::automatic)
         consumer.config.insert_or_assign("enable.auto.commit", "false");
-    if (consumer.process.on_error == OnError::dead_letter)
+    if (consumer.process.on_error == OnError::dead_letter || !consumer.process.emit.empty()) {
         consumer.output = read_producer_settings(view, diagnostics);
+        if (const auto why = find_contradiction(core::ConfigRole::producer, view["profile"].text(),
+                                                consumer.output))
+            diagnostics.add(view["producer"].place(), *why);
+    }
     return consumer;
 }
 
@@ -188,6 +209,8 @@ void check_consumer_names(const ShapedValue& client, const DeclaredNames& names)
                 names.check_record(*record, item["record"].place());
         }
     }
+    if (is_topic_name(process["emit"].text()))
+        names.check_topic(process["emit"].text(), process["emit"].place());
     const ShapedValue dead_letter = process["on.error"];
     if (dead_letter.is_map() && is_topic_name(dead_letter["dead-letter"].text()))
         names.check_topic(dead_letter["dead-letter"].text(), dead_letter["dead-letter"].place());

@@ -93,6 +93,10 @@ const Fault* Scenario::fault(std::int32_t number, std::span<const Fault> edits) 
 
 std::string Scenario::node_called(std::string_view name) const {
     constexpr std::string_view first = "-1";
+    // A broker's ID stands for its name.
+    if (!name.empty() && name.front() <= '9' && client(name) == nullptr && service(name) == nullptr)
+        for (const Broker& broker : cluster.brokers)
+            if (std::to_string(broker.node_id.value) == name) return broker.id;
     if (!name.ends_with(first) || client(name) != nullptr) return std::string(name);
     const std::string_view family = name.substr(0, name.size() - first.size());
     const bool has_second = client(std::string(family) + "-2") != nullptr;

@@ -4,6 +4,7 @@
 #include "core/base/error_code.h"
 #include "core/base/fixes.h"
 #include "sim/scenario/metric_names.h"
+#include "sim/scenario/setting_catalog.h"
 #include "sim/scenario/validate.h"
 
 #include <nlohmann/json.hpp>
@@ -178,7 +179,7 @@ private:
     }
 
     void foreign_names(const Shape& shape, Json& map, Json& properties) {
-        if (const auto role = settings_of(shape.names)) return settings(*role, properties);
+        if (const auto role = settings_of(shape.names)) return settings(*role, map, properties);
         if (shape.own_names != Form::none) {
             if (!pattern(shape.own_names).empty())
                 map["propertyNames"] = Json{{"pattern", std::string(pattern(shape.own_names))}};
@@ -217,7 +218,16 @@ private:
         return Json{{"$ref", "#/$defs/" + name}};
     }
 
-    static void settings(core::ConfigRole role, Json& properties) {
+    static void settings(core::ConfigRole role, Json& map, Json& properties) {
+        for (const std::string_view name : known_setting_names(role, "librdkafka-2.0")) {
+            if (!name.ends_with('.')) {
+                properties[std::string(name)] = Json::object();
+                continue;
+            }
+            std::string prefix = "^";
+            for (const char c : name) prefix += c == '.' ? "\\." : std::string(1, c);
+            map["patternProperties"][prefix] = Json::object();
+        }
         for (const auto& [name, value] : setting_defaults_with_empty(role)) {
             Json setting{{"type", Json{"string", "number", "boolean"}}};
             if (!value.empty()) setting["default"] = value;

@@ -1,5 +1,6 @@
 #include "sim/scenario/set_path.h"
 
+#include "sim/scenario/setting_catalog.h"
 #include "sim/scenario/setting_hints.h"
 #include "sim/scenario/validate.h"
 
@@ -11,10 +12,7 @@
 #include <vector>
 
 namespace brokerscope::sim::scenario {
-namespace {
 
-/// The parts of a dotted path; a part in double quotes may have dots. Nothing if it is badly
-/// written.
 std::optional<std::vector<std::string>> split_path(std::string_view path) {
     std::vector<std::string> parts;
     std::size_t i = 0;
@@ -37,6 +35,8 @@ std::optional<std::vector<std::string>> split_path(std::string_view path) {
         ++i;
     }
 }
+
+namespace {
 
 /// Walks a path through the format and the document side by side.
 class Walk {
@@ -67,12 +67,10 @@ public:
             return fail(fmt::format("{} is not modeled yet; remove it", part));
         }
         if (const auto role = settings_of(shape.names)) {
-            if (core::find_config(*role, part) != nullptr) return &any_shape;
-            const std::string hint = quote_hint(part, rest, setting_names(*role));
-            if (core::find_config(*role, rest) == nullptr)
-                return fail(unknown_setting(*role, rest));
-            return fail(
-                fmt::format("unknown {} setting \"{}\"{}", core::to_string(*role), part, hint));
+            if (is_known_setting(*role, part)) return &any_shape;
+            if (!is_known_setting(*role, rest)) return fail(unknown_setting(*role, rest));
+            return fail(fmt::format("unknown {} setting \"{}\"{}", core::to_string(*role), part,
+                                    quote_hint(part, rest, {rest})));
         }
         if (shape.own_names != Form::none || shape.names == Names::languages ||
             shape.names == Names::apis || shape.names == Names::metrics)

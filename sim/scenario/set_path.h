@@ -5,9 +5,14 @@
 #include "sim/scenario/document.h"
 
 #include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace brokerscope::sim::scenario {
+
+/// The parts of a dotted path; a part in double quotes may have dots. Nothing if it is malformed.
+std::optional<std::vector<std::string>> split_path(std::string_view path);
 
 /// Puts `value` at `path`, null removing what is there. False, and a diagnostic at `place`, if the
 /// path leads nowhere; the document is then as it was.

@@ -1,5 +1,5 @@
 #pragma once
-// Error messages for settings that a scenario cannot use, each with what to write instead.
+// Error messages for unknown settings, each with what to write instead.
 
 #include "core/config/config_table.h"
 
@@ -10,8 +10,7 @@ namespace brokerscope::sim::scenario {
 
 /// For a name that the role does not have. Suggests the name that was probably meant.
 std::string unknown_setting(core::ConfigRole role, std::string_view name);
-
-/// For a Kafka setting that is not modeled. Names the scenario key that does its job, if one does.
-std::string unmodeled_setting(std::string_view name);
+/// The same for a client with this `profile`.
+std::string unknown_setting(core::ConfigRole role, std::string_view profile, std::string_view name);
 
 }  // namespace brokerscope::sim::scenario

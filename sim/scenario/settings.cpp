@@ -3,10 +3,14 @@
 #include "core/config/broker_config.h"
 #include "core/config/consumer_config.h"
 #include "core/config/producer_config.h"
+#include "sim/scenario/client_config.h"
 #include "sim/scenario/forms.h"
-#include "sim/scenario/setting_hints.h"
+#include "sim/scenario/librdkafka_settings.h"
+#include "sim/scenario/setting_catalog.h"
 
 #include <fmt/format.h>
+
+#include <type_traits>
 
 namespace brokerscope::sim::scenario {
 namespace {
@@ -74,20 +78,21 @@ core::ConfigResult apply(ConfigRole role, std::string_view name, std::string_vie
     UNREACHABLE("a role that is none");
 }
 
-core::ConfigResult settle(core::ProducerConfig& config) { return config.resolve(); }
-core::ConfigResult settle(const core::ConsumerConfig& config) { return config.check(); }
-core::ConfigResult settle(const core::BrokerConfig& config) { return config.check(); }
-core::ConfigResult settle(const core::TopicConfig& config) { return config.check(); }
-
 /// What a node makes of its settings, or what contradicts itself in them; an empty error where one
 /// alone is wrong, which is told where it stands.
 template <class Config>
-std::expected<Config, std::string> configure(const Settings& settings) {
-    Config config;
-    for (const auto& [name, value] : settings)
-        if (!config.apply(name, value)) return std::unexpected(std::string{});
-    if (const auto settled = settle(config); !settled) return std::unexpected(settled.error());
-    return config;
+std::expected<Config, std::string> configure(const Settings& settings, std::string_view profile) {
+    if constexpr (std::is_same_v<Config, core::ProducerConfig>) {
+        return producer_config_of(settings, profile);
+    } else if constexpr (std::is_same_v<Config, core::ConsumerConfig>) {
+        return consumer_config_of(settings);
+    } else {
+        Config config;
+        for (const auto& [name, value] : settings)
+            if (!config.apply(name, value)) return std::unexpected(std::string{});
+        if (const auto checked = config.check(); !checked) return std::unexpected(checked.error());
+        return config;
+    }
 }
 
 /// Notes on how a value came about are no part of what a configuration means.
@@ -99,26 +104,29 @@ void forget_notes(core::TopicConfig&) {}
 /// May `name` be written beside `settings` without a change of anything? Some settings mean
 /// something only when they are set.
 template <class Config>
-bool changes_nothing(const Settings& settings, const std::string& name, const std::string& value) {
+bool changes_nothing(const Settings& settings, std::string_view profile, const std::string& name,
+                     const std::string& value) {
     Settings more = settings;
     more.emplace(name, value);
-    auto before = configure<Config>(settings);
-    auto after = configure<Config>(more);
+    auto before = configure<Config>(settings, profile);
+    auto after = configure<Config>(more, profile);
     if (!before || !after) return false;
     forget_notes(*before);
     forget_notes(*after);
     return *before == *after;
 }
 
-bool changes_nothing(ConfigRole role, const Settings& settings, const std::string& name,
-                     const std::string& value) {
+bool changes_nothing(ConfigRole role, const Settings& settings, std::string_view profile,
+                     const std::string& name, const std::string& value) {
     switch (role) {
-        case ConfigRole::broker: return changes_nothing<core::BrokerConfig>(settings, name, value);
-        case ConfigRole::topic: return changes_nothing<core::TopicConfig>(settings, name, value);
+        case ConfigRole::broker:
+            return changes_nothing<core::BrokerConfig>(settings, profile, name, value);
+        case ConfigRole::topic:
+            return changes_nothing<core::TopicConfig>(settings, profile, name, value);
         case ConfigRole::producer:
-            return changes_nothing<core::ProducerConfig>(settings, name, value);
+            return changes_nothing<core::ProducerConfig>(settings, profile, name, value);
         case ConfigRole::consumer:
-            return changes_nothing<core::ConsumerConfig>(settings, name, value);
+            return changes_nothing<core::ConsumerConfig>(settings, profile, name, value);
     }
     UNREACHABLE("a role that is none");
 }
@@ -134,8 +142,13 @@ std::vector<std::string_view> setting_names(ConfigRole role) {
 std::expected<std::string, std::string> normalize_setting(ConfigRole role, std::string_view name,
                                                           std::string_view text) {
     const core::ConfigKey* key = core::find_config(role, name);
-    if (key == nullptr) return std::unexpected(unknown_setting(role, name));
-    if (!key->modelled) return std::unexpected(unmodeled_setting(name));
+    if (role == ConfigRole::consumer && name == auto_offset_store)
+        return in_kafkas_words({name, ConfigType::boolean, "true"}, name, text);
+    if (key == nullptr || !key->modelled) {
+        SettingClass found = classify_setting(role, "", name, text);
+        if (found.message.empty()) found.message = fmt::format("{} is not modeled", name);
+        return std::unexpected(std::move(found.message));
+    }
     // Records in the offsets topic store the group ID with a 16-bit length.
     if (name == "group.id" && text.size() > std::size_t{INT16_MAX})
         return std::unexpected(fmt::format("group.id: must be at most {} bytes long, found {}",
@@ -147,15 +160,40 @@ std::expected<std::string, std::string> normalize_setting(ConfigRole role, std::
     return value;
 }
 
+std::expected<std::string, std::string> normalize_setting(ConfigRole role, std::string_view profile,
+                                                          std::string_view name,
+                                                          std::string_view text) {
+    if (!is_librdkafka(profile) || role == ConfigRole::broker || role == ConfigRole::topic)
+        return normalize_setting(role, name, text);
+    const std::string translated = from_librdkafka_value(role, name, text);
+    const LibrdkafkaAlias* alias = find_librdkafka_alias(role, name);
+    if (alias == nullptr) return normalize_setting(role, name, translated);
+    if (const auto number = parse_integer(text);
+        number && (*number < alias->min || *number > alias->max))
+        return std::unexpected(
+            fmt::format("{}: expected {} to {}, found {}", name, alias->min, alias->max, *number));
+    auto value = normalize_setting(role, alias->java, translated);
+    if (!value && value.error().starts_with(alias->java))
+        value.error().replace(0, alias->java.size(), name);
+    return value;
+}
+
 std::optional<std::string> find_contradiction(ConfigRole role, const Settings& settings) {
+    return find_contradiction(role, "", settings);
+}
+
+std::optional<std::string> find_contradiction(ConfigRole role, std::string_view profile,
+                                              const Settings& settings) {
     const auto why = [&](const auto& config) -> std::optional<std::string> {
         if (config) return std::nullopt;
         return config.error().empty() ? std::nullopt : std::optional(config.error());
     };
-    if (role == ConfigRole::producer) return why(configure<core::ProducerConfig>(settings));
-    if (role == ConfigRole::consumer) return why(configure<core::ConsumerConfig>(settings));
-    if (role == ConfigRole::broker) return why(configure<core::BrokerConfig>(settings));
-    return why(configure<core::TopicConfig>(settings));
+    if (role == ConfigRole::producer)
+        return why(configure<core::ProducerConfig>(settings, profile));
+    if (role == ConfigRole::consumer)
+        return why(configure<core::ConsumerConfig>(settings, profile));
+    if (role == ConfigRole::broker) return why(configure<core::BrokerConfig>(settings, profile));
+    return why(configure<core::TopicConfig>(settings, profile));
 }
 
 std::string write_setting(ConfigRole role, std::string_view name, std::string_view text) {
@@ -176,9 +214,15 @@ Settings setting_defaults(ConfigRole role) {
 }
 
 Settings with_defaults(ConfigRole role, const Settings& own) {
+    return with_defaults(role, "", own);
+}
+
+Settings with_defaults(ConfigRole role, std::string_view profile, const Settings& own) {
     Settings all = own;
+    if (role == ConfigRole::consumer && is_librdkafka(profile))
+        all.emplace(auto_offset_store, "true");
     for (const auto& [name, value] : setting_defaults(role))
-        if (changes_nothing(role, all, name, value)) all.emplace(name, value);
+        if (changes_nothing(role, all, profile, name, value)) all.emplace(name, value);
     return all;
 }
 

@@ -73,6 +73,7 @@ constexpr Key disk_keys[] = {
      "hdd, ssd, nvme, memory or none, or a map of disk parameters"},
     {"file.system", &file_system_shape, "ext4",
      "ext4, or posix, where an fsync of a file does not make its directory entry durable"},
+    {"size", &size_shape, {}, "the capacity of the disk; default: unlimited"},
 };
 const Shape disk_shape{
     .what = "a disk", .words = disk_profiles, .keys = disk_keys, .word_key = "profile"};
@@ -81,7 +82,7 @@ const Shape broker_settings_shape{.what = "broker settings", .names = Names::bro
 const Shape topic_settings_shape{.what = "topic settings", .names = Names::topic_settings};
 
 constexpr Key broker_keys[] = {
-    {"id", &id_shape, {}, "the broker's name, ending in its ID, such as broker-1", true},
+    {"id", &id_shape, {}, "the broker's ID, or a name that ends in it, such as broker-1", true},
     {"rack", &id_shape, {}, "the broker's rack"},
     {"disk", &disk_shape, {}, "the broker's disk, if it differs from cluster.disk"},
     {"config", &broker_settings_shape, {}, "settings for this broker only"},
@@ -224,7 +225,11 @@ constexpr Key send_keys[] = {
      &template_shape,
      {},
      "key template; {n} is the record number, from 1, and {{ is a literal brace"},
-    {"value", &value_shape, {}, "value template, like key; null sends a tombstone"},
+    {"value", &value_shape, {}, "value template, like key, or JSON; null sends a tombstone"},
+    {"timestamp",
+     &words_shape,
+     {},
+     "milliseconds since 1970, which may use n, or a time such as now - 7d; default: now"},
     {"size", &size_shape, {}, "size of random values, generated from the seed"},
     {"ratio", &compress_shape, {}, "compression ratio of the random values"},
     {"number",
@@ -295,6 +300,8 @@ constexpr Words offset_words[] = {"next", "last"};
 const Shape offset_shape{.what = "the offset to commit", .words = offset_words};
 constexpr Words upto_words[] = {"contiguous", "highest"};
 const Shape upto_shape{.what = "the commit range", .words = upto_words};
+constexpr Words on_refusal_words[] = {"ignore", "retry", "stop"};
+const Shape on_refusal_shape{.what = "the policy for rejected commits", .words = on_refusal_words};
 constexpr Key commit_keys[] = {
     {"when", &when_shape, "after", "when offsets are committed"},
     {"every", &every_shape, "poll",
@@ -306,6 +313,7 @@ constexpr Key commit_keys[] = {
      "contiguous: up to the first unfinished record; highest: past unfinished records"},
     {"rescan", &boolean_shape, "false",
      "with when: stored, process stored but unfinished records after a restart"},
+    {"on.refusal", &on_refusal_shape, "ignore", "what the application does when a commit fails"},
 };
 const Shape commit_shape{.what = "a commit", .words = when_words, .keys = commit_keys};
 constexpr Words inbox_words[] = {"none", "check-first", "insert-first"};
@@ -337,6 +345,7 @@ constexpr Key process_keys[] = {
      &id_shape,
      {},
      "the name of a side effect that is counted per record, such as charge"},
+    {"emit", &topic_name_shape, {}, "the topic that gets one record for each processed record"},
     {"commit", &commit_shape, {}, "when and how offsets are committed"},
     {"sink", &sink_shape, {}, "the database that side effects are written to"},
 };
@@ -364,8 +373,8 @@ const Shape subscribe_shape{.what = "a topic, or a list of them",
 constexpr Words seek_words[] = {"beginning", "end"};
 const Shape seek_shape{
     .what = "beginning, end or a time", .scalar = Form::duration, .words = seek_words};
-constexpr Words write_words[] = {"database-first", "queue-first", "outbox"};
-const Shape write_shape{.what = "the write order", .words = write_words};
+constexpr Words write_order_words[] = {"database-first", "queue-first", "outbox"};
+const Shape write_shape{.what = "the write order", .words = write_order_words};
 const Shape rollback_shape{.what = "a list of records", .item = &record_shape};
 constexpr Key database_keys[] = {
     {"write", &write_shape, "database-first",

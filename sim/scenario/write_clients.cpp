@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include <cstdlib>
+
 namespace brokerscope::sim::scenario {
 namespace {
 
@@ -51,6 +53,8 @@ std::string write_commit(const Commit& commit) {
     map.add("async", truth(commit.async)).add("offset", commit.last ? "last" : "next");
     map.add("upto", commit.highest ? "highest" : "contiguous");
     map.add("rescan", truth(commit.rescan));
+    if (commit.on_refusal != Commit::OnRefusal::ignore)
+        map.add("on.refusal", commit.on_refusal == Commit::OnRefusal::retry ? "retry" : "stop");
     return map.text();
 }
 
@@ -84,6 +88,7 @@ std::vector<std::pair<std::string, std::string>> write_process(const Process& pr
     if (process.hands_over) entries.emplace_back("hands.over", "true");
     if (!process.commits_on_revoke) entries.emplace_back("on.revoke", "nothing");
     if (!process.effect.empty()) entries.emplace_back("effect", yaml_scalar(process.effect));
+    if (!process.emit.empty()) entries.emplace_back("emit", yaml_scalar(process.emit));
     if (process.commit != Commit{}) entries.emplace_back("commit", write_commit(process.commit));
     if (process.sink) entries.emplace_back("sink", write_sink(*process.sink));
     return entries;
@@ -143,6 +148,10 @@ std::string write_send(const Send& send, std::string_view client) {
     if (send.is_tombstone) map.add("value", "null");
     if (send.size)
         map.add("size", size_to_string(*send.size)).add("ratio", fmt::to_string(send.ratio));
+    if (send.timestamp) map.add("timestamp", yaml_scalar(send.timestamp->text()));
+    if (const std::int64_t shift = send.timestamp_shift.ns; shift != 0)
+        map.add("timestamp", yaml_scalar(fmt::format("now {} {}", shift < 0 ? '-' : '+',
+                                                     to_string(core::Duration{std::abs(shift)}))));
     if (send.number) map.add("number", yaml_scalar(send.number->text()));
     map.add("wait", truth(send.wait));
     return map.text();

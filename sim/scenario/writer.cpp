@@ -77,12 +77,13 @@ private:
     }
 
     /// A line a setting when the defaults are among them: nobody reads a hundred on one line.
-    void settings_block(int indent, std::string_view key, core::ConfigRole role, Settings values) {
+    void settings_block(int indent, std::string_view key, core::ConfigRole role, Settings values,
+                        std::string_view profile = {}) {
         if (!options_.configuration_defaults) {
             if (!values.empty()) line(indent, key, settings(role, std::move(values)));
             return;
         }
-        values = with_defaults(role, values);
+        values = with_defaults(role, profile, values);
         line(indent, key, values.empty() ? "{}" : "");
         for (const auto& [name, value] : values)
             line(indent + 2, name, yaml_scalar(write_setting(role, name, value)));
@@ -103,6 +104,7 @@ private:
         FlowMap map;
         map.add("profile", write_disk_profile(disk));
         if (disk.file_system == Disk::FileSystem::posix) map.add("file.system", "posix");
+        if (disk.size > 0) map.add("size", size_to_string(disk.size));
         return map.text();
     }
 
@@ -195,14 +197,15 @@ private:
         line(4, "start", span(client.start));
         if (client.quota != Quota{}) line(4, "quota", write_quota(client.quota));
         if (client.producer)
-            producer(*client.producer);
+            producer(*client.producer, client.profile);
         else if (client.consumer && !client.consumer->output.empty())
-            settings_block(4, "producer", core::ConfigRole::producer, client.consumer->output);
-        if (client.consumer) consumer(*client.consumer);
+            settings_block(4, "producer", core::ConfigRole::producer, client.consumer->output,
+                           client.profile);
+        if (client.consumer) consumer(*client.consumer, client.profile);
     }
 
-    void producer(const ProducerSpec& producer) {
-        settings_block(4, "producer", core::ConfigRole::producer, producer.config);
+    void producer(const ProducerSpec& producer, std::string_view profile) {
+        settings_block(4, "producer", core::ConfigRole::producer, producer.config, profile);
         line(4, "send", "");
         for (const Send& entry : producer.send) out_ += "      - " + write_send(entry) + "\n";
         constexpr std::string_view failures[] = {"alarm", "ignore", "stop", "resend"};
@@ -229,8 +232,8 @@ private:
         }
     }
 
-    void consumer(const ConsumerSpec& consumer) {
-        settings_block(4, "consumer", core::ConfigRole::consumer, consumer.config);
+    void consumer(const ConsumerSpec& consumer, std::string_view profile) {
+        settings_block(4, "consumer", core::ConfigRole::consumer, consumer.config, profile);
         std::vector<std::string> partitions;
         for (const core::TopicPartition& partition : consumer.assign)
             partitions.push_back(yaml_scalar(core::to_string(partition)));

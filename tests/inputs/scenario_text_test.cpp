@@ -62,15 +62,16 @@ TEST_F(ScenarioText, titles_keep_their_spaces) {
     EXPECT_THAT(run("show", "korean-title.yaml").text, HasSubstr("订单 支付"));
 }
 
-TEST_F(ScenarioText, pasted_properties_each_get_a_remedy) {
-    const Output output = run("run", "server-properties.yaml");
-    EXPECT_EQ(output.exit, 2);
-    EXPECT_EQ(output.lines.size(), 13u) << output.text;
-    for (const std::string& line : output.lines)
-        EXPECT_THAT(line, testing::AnyOf(HasSubstr("remove it"), HasSubstr("write ")));
-    EXPECT_THAT(output.text, HasSubstr("delivery.timeout.ms"));
-    EXPECT_THAT(output.text, Not(HasSubstr("request.timeout.ms")));
-    EXPECT_THAT(output.text, HasSubstr("write {{ for a brace"));
+TEST_F(ScenarioText, pasted_properties_run_once_the_profile_fits) {
+    const Output java = run("run", "server-properties.yaml");
+    EXPECT_EQ(java.exit, 2);
+    EXPECT_EQ(java.lines.size(), 1u) << java.text;
+    EXPECT_THAT(java.text, HasSubstr("delivery.timeout.ms"));
+    EXPECT_THAT(java.text, Not(HasSubstr("request.timeout.ms")));
+    const Output fitting =
+        run("run", "server-properties.yaml", "--set clients.shop.profile=librdkafka-2.0");
+    EXPECT_EQ(fitting.exit, 0) << fitting.text;
+    EXPECT_THAT(fitting.text, HasSubstr("ignoring 11 settings that have no bearing on delivery"));
 }
 
 TEST_F(ScenarioText, a_trace_is_not_mistaken_for_a_scenario) {

@@ -325,8 +325,10 @@ void fetch_wait(Draft& d) {
 
 // Consuming applications
 
-void set_commit(Draft& d, const Draft::Consumer& consumer, const scenario::Commit& commit) {
+void set_commit(Draft& d, const Draft::Consumer& consumer, scenario::Commit commit) {
     if (!consumer.can_commit()) return;
+    if (commit.when == When::after && commit.on_refusal == scenario::Commit::OnRefusal::ignore)
+        commit.on_refusal = consumer.process().commit.on_refusal;
     d.set_behavior(consumer, "commit", commit_text(commit), commit_text(consumer.process().commit));
     if (consumer.spec->config.contains("enable.auto.commit"))
         d.set(consumer, "enable.auto.commit", "false");
@@ -353,6 +355,14 @@ void rescan(Draft& d) {
         scenario::Commit commit = consumer.process().commit;
         commit.rescan = true;
         if (commit.when == When::stored) set_commit(d, consumer, commit);
+    }
+}
+void retry_commit(Draft& d) {
+    for (const auto& consumer : d.consumers) {
+        scenario::Commit commit = consumer.process().commit;
+        if (commit.on_refusal != scenario::Commit::OnRefusal::stop) continue;
+        commit.on_refusal = scenario::Commit::OnRefusal::retry;
+        set_commit(d, consumer, commit);
     }
 }
 void commit_on_revoke(Draft& d) {
@@ -420,9 +430,16 @@ void retention(Draft& d) {
             d.set(*topic, "retention.ms", "-1");
     }
 }
+bool sets_timestamps(const Draft& d) {
+    return std::ranges::any_of(d.scenario.clients, [](const scenario::Client& client) {
+        return client.producer && std::ranges::any_of(client.producer->send, [](const auto& send) {
+                   return send.timestamp || send.timestamp_shift != core::Duration{};
+               });
+    });
+}
 void log_append_time(Draft& d) {
     for (const scenario::Topic* topic : d.topics)
-        if (d.had({"clock.skew", "clock.drift"}))
+        if (d.had({"clock.skew", "clock.drift"}) || sets_timestamps(d))
             d.set(*topic, "message.timestamp.type", "LogAppendTime");
 }
 void no_compaction(Draft& d) {
@@ -520,6 +537,7 @@ constexpr ChangeRow table_rows[] = {
     {"commit-after", commit_after, {.skip = 6, .unprocessed = 8, .redelivery = 7, .key_order = 5}},
     {"commit-each-record", commit_each_record, {.unprocessed = 3, .redelivery = 6}},
     {"commit-with-output", commit_with_output, {.unprocessed = 5, .redelivery = 5}},
+    {"retry-commit", retry_commit, {.redelivery = 9, .slow_read = 9}},
     {"commit-on-revoke", commit_on_revoke, {.redelivery = 8}},
     {"rescan", rescan, {.unprocessed = 9}},
     {"inbox", inbox, {.repeated_effect = 9}},

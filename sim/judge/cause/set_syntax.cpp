@@ -34,6 +34,9 @@ std::string commit_text(const scenario::Commit& commit) {
     if (commit.last) more += ", offset: last";
     if (commit.highest) more += ", upto: highest";
     if (commit.rescan) more += ", rescan: true";
+    if (commit.on_refusal != scenario::Commit::OnRefusal::ignore)
+        more += fmt::format(", on.refusal: {}",
+                            word_for(commit.on_refusal, {"ignore", "retry", "stop"}));
     return more.empty() ? std::string(when) : fmt::format("{{when: {}{}}}", when, more);
 }
 

@@ -1,5 +1,6 @@
 // Duplicates: dup-log, dup-delivery, dup-effect.
 
+#include "sim/judge/check/emitted_records.h"
 #include "sim/judge/check/evidence.h"
 
 #include <set>
@@ -24,6 +25,33 @@ void judge_copies(const Evidence& evidence, CheckResults& results) {
                           .offsets = {copies.first, entry.offset},
                           .event = entry.event,
                           .earlier_partition = copies.first_partition});
+        });
+}
+
+/// A processor's results that are in their topic more than once.
+void judge_emitted(const Evidence& evidence, CheckResults& results) {
+    const ClientHistory& history = evidence.history;
+    std::map<EmittedResult, RecordSlot> firsts;
+    for_each_emitted(history, [&](RecordSlot record, const RecordState& state) {
+        if (evidence.occurrences(record).count == 0) return;
+        const auto [first, is_new] = firsts.try_emplace(result_of(history, record), record);
+        if (!is_new && state.sent < history.state(first->second).sent) first->second = record;
+    });
+    if (firsts.empty()) return;
+    for (PartitionIndex partition = 0; partition < history.partitions().size(); ++partition)
+        evidence.for_each_written(partition, [&](const LogEntry& entry) {
+            if (!is_emitted(history, entry.record) ||
+                !evidence.occurrences(entry.record).is_first(partition, entry.offset))
+                return;
+            const auto first = firsts.find(result_of(history, entry.record));
+            if (first == firsts.end() || first->second == entry.record) return;
+            const Copies& earlier = evidence.occurrences(first->second);
+            evidence.add(results, Check::dup_log, evidence.partition_name(partition),
+                         {.records = {first->second, entry.record},
+                          .partition = partition,
+                          .offsets = {earlier.first, entry.offset},
+                          .event = entry.event,
+                          .earlier_partition = earlier.first_partition});
         });
 }
 
@@ -96,6 +124,7 @@ void judge_calls(const Evidence& evidence, CheckResults& results) {
 void judge_duplicates(const Evidence& evidence, const std::vector<Scope>& scopes,
                       CheckResults& results) {
     judge_copies(evidence, results);
+    judge_emitted(evidence, results);
     judge_calls(evidence, results);
     for (const Scope& scope : scopes) {
         judge_polls(evidence, scope, results);

@@ -1,5 +1,6 @@
 // Loss: lost-acked, lost-delivery, lost-effect, lost-silent, lost-unheard, unseen.
 
+#include "sim/judge/check/emitted_records.h"
 #include "sim/judge/check/evidence.h"
 
 #include <algorithm>
@@ -29,11 +30,43 @@ void judge_acked(const Evidence& evidence, CheckResults& results, Lost& lost) {
     });
 }
 
+/// Emitted records whose result was sent again later, by whichever member got the input then.
+std::set<RecordSlot> emitted_again(const ClientHistory& history) {
+    std::map<EmittedResult, RecordSlot> latest;
+    std::set<RecordSlot> earlier;
+    for_each_emitted(history, [&](RecordSlot record, const RecordState& state) {
+        if (state.sent == trace::no_event || state.partition >= history.partitions().size()) return;
+        const auto [known, is_new] = latest.try_emplace(result_of(history, record), record);
+        if (is_new) return;
+        const bool is_later = history.state(known->second).sent < state.sent;
+        earlier.insert(is_later ? std::exchange(known->second, record) : record);
+    });
+    return earlier;
+}
+
+/// Input records for which these nodes emitted output, none of which was acknowledged or written.
+std::set<RecordSlot> inputs_without_output(const Evidence& evidence,
+                                           const std::vector<trace::Name>& nodes) {
+    const ClientHistory& history = evidence.history;
+    std::set<RecordSlot> missing;
+    std::vector<RecordSlot> written;
+    for_each_emitted(history, [&](RecordSlot record, const RecordState& state) {
+        if (std::ranges::find(nodes, history.clients()[record.client].name) == nodes.end()) return;
+        if (state.acked != trace::no_event || evidence.is_kept(record))
+            written.push_back(history.origin(record));
+        else
+            missing.insert(history.origin(record));
+    });
+    for (const RecordSlot input : written) missing.erase(input);
+    return missing;
+}
+
 /// Sent, never answered with success, not in any log, and nobody was told or tried again.
 void judge_unheard(const Evidence& evidence, CheckResults& results) {
+    const std::set<RecordSlot> replaced = emitted_again(evidence.history);
     evidence.for_each_record([&](RecordSlot record, const RecordState& state) {
         if (state.sent == trace::no_event || state.acked != trace::no_event) return;
-        if (evidence.is_kept(record)) return;
+        if (evidence.is_kept(record) || replaced.contains(record)) return;
         const ClientState& client = evidence.history.clients()[record.client];
         if (state.sends > 1 || state.alarmed || record.n <= client.sent_before_stop) return;
         const std::string producer(evidence.names.text(client.name));
@@ -135,7 +168,11 @@ private:
                                                   [&](core::Offset, RecordSlot record) {
                                                       if (record) polled_.mark(record);
                                                   });
-        scope_.for_each_effect([&](RecordSlot record, const Effect&) { effects_.mark(record); });
+        // A processor's work includes its output.
+        const std::set<RecordSlot> unfinished = inputs_without_output(evidence_, scope_.rule.nodes);
+        scope_.for_each_effect([&](RecordSlot record, const Effect&) {
+            if (!unfinished.contains(record)) effects_.mark(record);
+        });
         if (!scope_.rule.effect.empty()) return;
         state.filtered.for_each([&](const Effect& effect) {
             const RecordSlot record =

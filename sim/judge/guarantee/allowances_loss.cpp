@@ -126,7 +126,8 @@ Allowance Allowances::lost_effect(const GroupTerms& group, const Case& one) cons
     const std::vector<trace::Name> nodes = nodes_of(group);
     if (Allowance lost = run_.database_lost(nodes, trace::no_event)) return lost;
     for (const trace::Name node : nodes)
-        if (!run_.history.is_running(node)) return {group.stores_nothing, group.name};
+        if (!run_.history.is_running(node) || run_.history.stopped_by(node))
+            return {group.stores_nothing, group.name};
     return run_.unfinished(nodes, {});
 }
 

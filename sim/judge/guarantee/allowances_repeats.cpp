@@ -1,7 +1,7 @@
 // When a record may be duplicated or come out of order. See allowances.h.
 
 #include "sim/judge/guarantee/allowances.h"
-#include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/because_of_limits.h"
 
 #include <algorithm>
 #include <array>
@@ -10,9 +10,18 @@ namespace brokerscope::sim {
 
 namespace {
 
-/// Was the record read from another topic than it was sent to? Then it is a dead letter.
+/// Was the record read from another topic than it was sent to? Then it is a dead letter, or a
+/// processor has emitted it.
 bool is_dead_letter(const RunRecord& run, RecordSlot record, PartitionIndex partition) {
     return record && run.topic_of(run.history.state(record).partition) != run.topic_of(partition);
+}
+
+/// Why records that a consumer wrote to this partition can be duplicated or reordered.
+std::string_view reason_for_derived(const RunRecord& run, PartitionIndex partition) {
+    const bool is_output = std::ranges::any_of(run.scenario.clients, [&](const auto& client) {
+        return client.consumer && client.consumer->process.emit == run.topic_of(partition);
+    });
+    return is_output ? because::emits_again : because::dead_letters;
 }
 
 /// Nothing that happened to a group's offsets before this event can make it repeat the record.
@@ -39,6 +48,10 @@ bool was_reset_backward(const RunRecord& run, const GroupTerms& group, Partition
 Allowance Allowances::written_twice(const Case& one) const {
     if (one.producer == nullptr) return {};
     const ProducerTerms& producer = *one.producer;
+    // A record that a processor emits again gets a new number.
+    const std::vector<RecordSlot>& records = one.witness.records;
+    if (one.group == nullptr && !records.empty() && records.front() != records.back())
+        return {because::emits_again, producer.name};
     const bool was_resent = one.record && run_.history.state(one.record).sends > 1;
     if (was_resent && !producer.sends_once.empty()) return {producer.sends_once, producer.name};
     if (one.partition == core::FlatMap::none) return {};
@@ -94,7 +107,8 @@ Allowance Allowances::dup_effect(const Case& one) const {
     const bool is_redelivery = one.is_hypothetical || (witness.earlier_partition == one.partition &&
                                                        witness.offsets[0] == witness.offsets[1]);
     if (one.is_hypothetical || !is_redelivery) {
-        if (is_dead_letter(run_, one.record, one.partition)) return {because::dead_letters};
+        if (is_dead_letter(run_, one.record, one.partition))
+            return {reason_for_derived(run_, one.partition)};
         Allowance duplicate = written_twice(one);
         if (duplicate || !is_redelivery) return duplicate;
     }
@@ -189,9 +203,10 @@ Allowance Allowances::processed_late(Check check, const GroupTerms& group, const
         if (Allowance late = written_late(one)) return late;
         return group.follows_commits.empty() ? moved_back(group, one) : Allowance{};
     }
-    if (is_dead_letter(run_, one.record, one.partition) ||
-        is_dead_letter(run_, witness.records.front(), witness.earlier_partition))
-        return {because::dead_letters};
+    if (is_dead_letter(run_, one.record, one.partition))
+        return {reason_for_derived(run_, one.partition)};
+    if (is_dead_letter(run_, witness.records.front(), witness.earlier_partition))
+        return {reason_for_derived(run_, witness.earlier_partition)};
     if (witness.earlier_partition != one.partition)
         return spread_over_partitions(check, group, one);
     if (Allowance unordered = never_ordered(check, one)) return unordered;

@@ -1,8 +1,9 @@
 // The terms of one producer and of one consumer group. See terms.h.
 
-#include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/because_of_limits.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/terms.h"
+#include "sim/scenario/client_config.h"
 #include "sim/scenario/key_hash.h"
 
 #include <algorithm>
@@ -106,7 +107,10 @@ void weigh_commits(const scenario::Client& client, const scenario::ConsumerSpec&
     unless(done, commit.when != When::stored || commit.rescan, because::no_rescan);
     unless(done, !commit.highest, because::commits_past_unfinished);
     if (commit.when == When::automatic) {
-        unless(done, !client.profile.starts_with("librdkafka"), because::library_commits_polled);
+        unless(done,
+               !client.profile.starts_with("librdkafka") ||
+                   !scenario::stores_offsets_when_polled(consumer.config),
+               because::library_commits_polled);
         unless(done, !process.hands_over, because::polls_while_workers_busy);
         unless(done, process.on_error != scenario::OnError::stop, because::closes_with_unprocessed);
         unless(done, process.on_error != scenario::OnError::park_key,
@@ -139,7 +143,7 @@ void weigh_processing(const scenario::Process& process, GroupTerms& terms) {
     unless(terms.retries_failures, process.on_error != OnError::skip,
            because::skips_failed_records);
     unless(terms.retries_failures, process.on_error != OnError::dead_letter, because::dead_letters);
-    terms.has_dead_letters |= process.on_error == OnError::dead_letter;
+    terms.has_dead_letters |= process.on_error == OnError::dead_letter || !process.emit.empty();
 }
 
 /// An inbox works only if all members that process records share it, as the instances of one client
@@ -209,9 +213,14 @@ std::optional<ProducerTerms> producer_terms(const scenario::Scenario& scenario,
         if (client.is_real()) weigh_real_producer(scenario, terms);
         return terms;
     }
-    if (!client.consumer || client.consumer->process.dead_letter.empty()) return std::nullopt;
+    if (!client.consumer) return std::nullopt;
+    const scenario::Process& process = client.consumer->process;
+    if (process.dead_letter.empty() && process.emit.empty()) return std::nullopt;
     weigh_library(client, client.consumer->output, terms);
-    terms.topics = {client.consumer->process.dead_letter};
+    if (!process.dead_letter.empty()) terms.topics.insert(process.dead_letter);
+    if (process.emit.empty()) return terms;
+    terms.topics.insert(process.emit);
+    terms.sends_once = because::emits_again;
     return terms;
 }
 

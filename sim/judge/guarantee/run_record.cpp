@@ -1,7 +1,7 @@
 #include "sim/judge/guarantee/run_record.h"
 
 #include "core/protocol/coordinator_partition.h"
-#include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/because_of_limits.h"
 #include "sim/judge/guarantee/promises.h"
 
 #include <fmt/format.h>
@@ -303,7 +303,8 @@ Allowance RunRecord::database_lost(std::span<const trace::Name> nodes, trace::Ev
 Allowance RunRecord::unfinished(std::span<const trace::Name> clients,
                                 std::span<const trace::Partition> needed) const {
     const auto endless = [&](trace::Name node) {
-        return Allowance{because::endless_fault, std::string(names.text(node))};
+        return Allowance{because::still_impaired(scenario, names.text(node)),
+                         std::string(names.text(node))};
     };
     if (!ending.settled) return {because::ends_unsettled};
     const Impairments& active = ending.impairments;

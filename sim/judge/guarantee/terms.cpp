@@ -1,6 +1,6 @@
 #include "sim/judge/guarantee/terms.h"
 
-#include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/because_of_limits.h"
 #include "sim/judge/guarantee/promises.h"
 
 #include <algorithm>
@@ -128,7 +128,8 @@ void Terms::search_order_check(Check check, const GroupTerms& group, Search& sea
     for (const ProducerTerms* producer : producers) {
         search.add(producer->in_order, producer->name);
         search.add(producer->resends_in_order, producer->name);
-        if (!group.starts_at_earliest.empty()) search.add(producer->sends_once, producer->name);
+        if (!group.starts_at_earliest.empty() || producer->sends_once == because::emits_again)
+            search.add(producer->sends_once, producer->name);
         if (by_key || producer->is_real) search.add(producer->uses_send_order, producer->name);
         if (by_key) search.add(producer->keeps_keys_together, producer->name);
         for (const std::string& topic : by_key ? producer->keyed_topics : producer->topics)

@@ -198,6 +198,14 @@ MESSAGE(fact_stopped_over_record,
 MESSAGE(fact_disk_damaged, "The disk of {node} damaged {file} ({damage})",
     "{node} 的磁盘损坏了 {file}（{damage}）")
 MESSAGE(fact_disk_full, "The disk of {node} was full", "{node} 的磁盘满了")
+MESSAGE(fact_disk_smaller_than_log,
+    "The disk holds {size}, but one partition can grow to retention.bytes ({retention}) plus "
+    "segment.bytes ({segment}), because retention deletes only whole segments",
+    "磁盘容量为 {size}，但保留策略只删除整个日志段，所以一个分区可以增长到 retention.bytes"
+    "（{retention}）加 segment.bytes（{segment}）")
+MESSAGE(fact_disk_without_limit,
+    "The disk holds {size}, and retention.bytes does not limit the size of topic {log}",
+    "磁盘容量为 {size}，而 retention.bytes 没有限制主题 {log} 的大小")
 MESSAGE(fact_disk_error, "The disk of {node} reported a {refusal} error",
     "{node} 的磁盘报告了 {refusal} 错误")
 MESSAGE(fact_request_rejected, "{node} could not read a {api} request from {client} ({reason})",
@@ -234,6 +242,18 @@ MESSAGE(fact_parked, "{node} parked {record} and continued with other records",
     "{node} 暂存了 {record}，继续处理其他消息")
 MESSAGE(fact_dead_letter, "{node} sent {record} to its dead-letter topic",
     "{node} 把 {record} 发到了死信主题")
+MESSAGE(fact_emitted_again,
+    "{node} read offset {offset} of {partition} again, and emitted its result a second time, as "
+    "{record}",
+    "{node} 再次读到 {partition} 的偏移量 {offset}，又把处理结果输出了一次，即 {record}")
+MESSAGE(fact_emitted_for_duplicate,
+    "The input at offset {offset} of {partition} was itself a duplicate, so {node} emitted "
+    "{record} for it",
+    "{partition} 偏移量 {offset} 处的输入本身就是重复消息，{node} 为它输出了 {record}")
+MESSAGE(fact_output_not_atomic,
+    "Without transactions, writing the output and committing the input are separate steps, and "
+    "idempotence does not recognize a record that is emitted again",
+    "没有事务时，写入输出和提交输入的偏移量是两个独立的步骤，幂等性也识别不出再次输出的消息")
 MESSAGE(fact_in_inbox, "{node} skipped {record}, because its ID was in the deduplication table",
     "{record} 的 ID 已在去重表中，{node} 跳过了它")
 MESSAGE(fact_commit_missing,

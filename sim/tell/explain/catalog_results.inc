@@ -23,6 +23,12 @@ MESSAGE(head_lost_unheard_real,
     "{record} 不在任何日志中，从录制中看不出 {sender} 是否处理了这次失败")
 MESSAGE(head_dup_log, "{record} was sent once, but is in the log at {places}",
     "{record} 只发送了一次，却出现在{places}")
+MESSAGE(head_dup_log_emitted,
+    "{partition} has one result twice: {other} is a duplicate of {record}",
+    "{partition} 中同一个处理结果出现了两次：{other} 是 {record} 的重复")
+MESSAGE(head_dup_effect_emitted,
+    "{who} handled the result for {source} twice: as {record}, and again as {other}",
+    "{who} 把 {source} 的处理结果处理了两次：先是 {record}，又是 {other}")
 MESSAGE(head_dup_log_resent, "{record} is in the log more than once, at {places}",
     "{record} 在日志中不止一份，位于{places}")
 MESSAGE(head_dup_delivery, "{record} was delivered to {who} more than once",
@@ -321,6 +327,8 @@ MESSAGE(change_long_session,
 MESSAGE(change_static_membership,
     "A static member that restarts within its session timeout causes no rebalance",
     "静态成员在会话超时之内重启，不会引起再均衡")
+MESSAGE(change_retry_commit, "A commit that a rebalance rejects can succeed after the next poll",
+    "因再均衡被拒绝的提交，可以在下一次 poll 之后成功")
 MESSAGE(change_retention, "Retention limits how far a consumer can fall behind",
     "保留策略决定消费者最多能落后多少")
 MESSAGE(change_log_append_time,

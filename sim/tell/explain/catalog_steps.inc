@@ -199,6 +199,10 @@ MESSAGE(step_processing_failed, "{node} fails to process {record}", "{node} 处�
 MESSAGE(step_parked, "{node} parks {record} for a later retry", "{node} 暂存 {record}，稍后重试")
 MESSAGE(step_dead_letter, "{node} sends {record} to its dead-letter topic",
     "{node} 把 {record} 发到死信主题")
+MESSAGE(step_emitted, "{node} emits its result for {record} to topic {output}",
+    "{node} 把 {record} 的处理结果输出到主题 {output}")
+MESSAGE(step_emitted_as, "{node} processes offset {offset} of {partition}, and emits {record}",
+    "{node} 处理 {partition} 的偏移量 {offset}，并输出 {record}")
 MESSAGE(step_in_inbox, "{node} finds {record} in its deduplication table, and skips it",
     "{node} 在去重表中找到 {record}，将其跳过")
 MESSAGE(step_position_set, "{node} sets its position in {partition} to offset {to} ({policy})",

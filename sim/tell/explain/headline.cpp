@@ -30,6 +30,10 @@ Message violation_message(const cause::Harm& harm, const Subject& subject, const
                           const Words& words) {
     const Fate* fate = slice.trail.fates.empty() ? nullptr : &slice.trail.fates.front();
     if (fate == nullptr) return find_message("head_plain", harm.name).value_or(Message::head_plain);
+    if (harm.name == Check::dup_log && slice.trail.fates.size() > 1)
+        return Message::head_dup_log_emitted;
+    if (harm.name == Check::dup_effect && slice.trail.fates.size() > 1)
+        return Message::head_dup_effect_emitted;
     if (harm.name == Check::dup_log && fate->sends > 1) return Message::head_dup_log_resent;
     if (harm.name == Check::ghost_effect && fate->readable.empty()) return Message::head_row_alone;
     if (harm.name == Check::lost_unheard && words.is_real(fate->id.client))
@@ -53,6 +57,7 @@ std::string violation_text(const cause::Harm& harm, const Subject& subject, cons
                         {"last", seen.offsets.empty() ? -1 : seen.offsets.back()}};
     if (!fates.empty()) {
         arguments.emplace_back("record", fates.front().label);
+        arguments.emplace_back("source", seen.records.empty() ? "" : seen.records.front());
         arguments.emplace_back("other", fates.back().label);
         arguments.emplace_back("sender", words.name(fates.front().id.client));
         arguments.emplace_back("places", placements_text(fates.front().readable, words));

@@ -196,6 +196,7 @@ private:
     void about(const trace::RecordProcessed&);
     void about(const trace::RecordParked&);
     void about(const trace::RecordDerived&);
+    void about_output(const trace::RecordDerived&);
     void about(const trace::RecordRecognised&);
     void on(const trace::RecordPolled&);
     void on(const trace::RecordTaken&);
@@ -246,7 +247,8 @@ private:
     std::set<trace::Name> auto_committing_;
     std::map<std::int32_t, Firing> firings_;  ///< the last of each fault
     std::map<trace::MessageId, Watched> watched_;
-    std::map<trace::Name, std::string> down_;  ///< with a clause that says how
+    std::map<trace::Name, std::string> down_;                ///< with a clause that says how
+    std::pair<trace::Partition, core::Offset> first_input_;  ///< of the first record, if emitted
     std::set<trace::Name> halting_, wiped_, lost_unsynced_;
     std::set<trace::Name> deleted_topics_;
     std::set<std::string> fenced_, registering_;

@@ -160,8 +160,28 @@ void Slicer::about(const trace::RecordParked&) {
     note(aspect::skipped | aspect::reordered | aspect::delayed, 2, Message::fact_parked);
 }
 
-void Slicer::about(const trace::RecordDerived&) {
+/// The current record is a processor's output for the input that `fact` names.
+void Slicer::about_output(const trace::RecordDerived& fact) {
+    tell(Message::step_emitted_as);
+    const std::pair input(fact.partition, fact.offset);
+    if (record_ == 0) first_input_ = input;
+    if (record_ == 0 || (aspects_ & aspect::reread) == 0) return;
+    note(aspect::reread, 3,
+         input == first_input_ ? Message::fact_emitted_again : Message::fact_emitted_for_duplicate);
+    note(aspect::reread, 3, Message::fact_output_not_atomic);
+}
+
+void Slicer::about(const trace::RecordDerived& fact) {
+    const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
+    const std::string topic = client && client->consumer ? client->consumer->process.emit : "";
+    if (fate().id == RecordId{event_->node, fact.record}) {
+        if (words_.name(fate().partition.topic) == topic) about_output(fact);
+        return;
+    }
     if (reading() == nullptr) return;
+    const bool has_failed =
+        !steps_.empty() && steps_.back().message == Message::step_processing_failed;
+    if (!topic.empty() && !has_failed) return tell(Message::step_emitted, {{"output", topic}});
     tell(Message::step_dead_letter);
     note(aspect::skipped | aspect::reordered | aspect::reread, 2, Message::fact_dead_letter);
 }

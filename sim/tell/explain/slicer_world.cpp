@@ -1,6 +1,8 @@
 // The rules for faults, messages, connections, processes and disks.
 
 #include "sim/events/log_file.h"
+#include "sim/judge/cause/settings_in_force.h"
+#include "sim/scenario/disk_size.h"
 #include "sim/tell/explain/slicer.h"
 
 #include <algorithm>
@@ -319,6 +321,22 @@ void Slicer::on(const trace::DiskFailed& fact) {
     tell(is_full ? Message::step_disk_full : Message::step_disk_error);
     note(aspect::unwritten | aspect::delayed, is_full ? 3 : 2,
          is_full ? Message::fact_disk_full : Message::fact_disk_error);
+    const scenario::Cluster& cluster = words_.scenario.cluster;
+    const auto size = scenario::disk_size_of(cluster, words_.names.text(event_->node));
+    if (!is_full || !size || firing_behind() != nullptr || slice_.partitions.empty()) return;
+    const scenario::Topic* topic =
+        words_.scenario.topic(words_.names.text(slice_.partitions.begin()->topic));
+    if (topic == nullptr) return;
+    const auto bytes = [&](std::string_view key) {
+        return cause::number_in(cause::in_force(words_.scenario, *topic, key));
+    };
+    const std::int64_t retention = bytes("retention.bytes");
+    note(aspect::unwritten | aspect::delayed, 3,
+         retention < 0 ? Message::fact_disk_without_limit : Message::fact_disk_smaller_than_log,
+         {{"size", scenario::size_to_string(*size)},
+          {"log", topic->name},
+          {"retention", scenario::size_to_string(std::max<std::int64_t>(retention, 0))},
+          {"segment", scenario::size_to_string(bytes("segment.bytes"))}});
 }
 
 void Slicer::on(const trace::LogDirFailed& fact) {

@@ -124,6 +124,7 @@ private:
 
     void violation(const cause::Harm& harm, const std::optional<CheckRow::Seen>& example);
     void witness(const cause::Harm& harm, Place place);
+    void follow_outputs(const cause::Harm& harm);
     void borrow_consumer();
     void find_wait();
     void invariant(const cause::Harm& harm);
@@ -147,12 +148,43 @@ void Locator::violation(const cause::Harm& harm, const std::optional<CheckRow::S
     for (const std::string& label : example->records)
         if (const auto record = parse_record(label, words_.names)) about.records.push_back(*record);
     if (about.records.empty()) add_partition(example->partition);
+    follow_outputs(harm);
     name_consumer(example->consumer);
     if (const auto place =
             example->event ? place_of(trace::EventId{*example->event}) : std::nullopt)
         witness(harm, *place);
     if (harm.name == Check::lost_silent) borrow_consumer();
     find_wait();
+}
+
+/// In a processor's output topic, a check names the input record. The story is that of the records
+/// that were emitted for it.
+void Locator::follow_outputs(const cause::Harm& harm) {
+    const CheckRow::Seen& seen = subject_.example;
+    const auto partition = find_partition(seen.partition, words_.names);
+    if (!partition) return;
+    const bool is_output = std::ranges::any_of(words_.scenario.clients, [&](const auto& client) {
+        return client.consumer && client.consumer->process.emit == words_.name(partition->topic);
+    });
+    if (!is_output) return;
+    Focus& about = subject_.focus;
+    std::vector<RecordId> records;
+    for (const RecordId& record : about.records) {
+        std::vector<RecordId> outputs = outputs_of(reader_, record, partition->topic);
+        if (outputs.size() > 1) {
+            const Trail trail = follow_records(reader_, outputs);
+            std::erase_if(outputs, [&](const RecordId& output) {
+                return std::ranges::none_of(
+                    std::ranges::find(trail.fates, output, &Fate::id)->writes,
+                    [&](const Placement& at) { return contains(seen.offsets, at.offset.value); });
+            });
+        }
+        if (outputs.empty()) outputs.push_back(record);
+        if (harm.name != Check::dup_effect) outputs.resize(1);
+        records.insert(records.end(), outputs.begin(), outputs.end());
+    }
+    about.records = std::move(records);
+    if (harm.name == Check::dup_log && about.records.size() > 1) about.aspects |= aspect::reread;
 }
 
 /// Adds what only the event that shows a violation can say.

@@ -191,7 +191,11 @@ private:
     void on(const trace::RecordTaken& fact) { touch_polled(fact.partition, fact.offset); }
     void on(const trace::RecordEffect& fact) { touch_polled(fact.partition, fact.offset); }
     void on(const trace::RecordParked& fact) { touch_polled(fact.partition, fact.offset); }
-    void on(const trace::RecordDerived& fact) { touch_polled(fact.partition, fact.offset); }
+    void on(const trace::RecordDerived& fact) {
+        // Only an emitted record has been touched by now, by its `record.made`.
+        if (!touch_polled(fact.partition, fact.offset))
+            touch_if(includes(fact.record, 1) && fate().first != no_place);
+    }
     void on(const trace::RecordRecognised& fact) { touch_polled(fact.partition, fact.offset); }
     void on(const trace::AuditRead& fact) {
         const Placement* at = placed(fact.partition, fact.base_offset, fact.count, fact.epoch);
@@ -255,6 +259,23 @@ Trail follow_records(TraceReader& reader, const std::vector<RecordId>& records,
     }
     std::ranges::stable_sort(trail.touches, {}, &Touch::place);
     return trail;
+}
+
+std::vector<RecordId> outputs_of(TraceReader& reader, RecordId source, trace::Name topic) {
+    RecordIndex index;
+    index.begin();
+    std::vector<RecordId> outputs;
+    for (Place place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        index.on_event(event);
+        const auto* sent = std::get_if<trace::RecordSent>(&event.payload);
+        if (sent == nullptr || sent->partition.topic != topic) continue;
+        for (std::int32_t i = 0; i < sent->count; ++i)
+            if (const RecordId id{event.node, sent->record + i};
+                id != source && index.origin(id) == source)
+                outputs.push_back(id);
+    }
+    return outputs;
 }
 
 std::optional<RecordId> record_written_at(TraceReader& reader, trace::Partition partition,

@@ -58,6 +58,9 @@ struct Trail {
 Trail follow_records(TraceReader& reader, const std::vector<RecordId>& records,
                      const std::optional<Placement>& found_at = std::nullopt);
 
+/// The records that processors sent to `topic` as results of `source`, in order.
+std::vector<RecordId> outputs_of(TraceReader& reader, RecordId source, trace::Name topic);
+
 /// The record that a leader last wrote at `offset`, up to the event at `until`.
 std::optional<RecordId> record_written_at(TraceReader& reader, trace::Partition partition,
                                           core::Offset offset, Place until);

@@ -2,7 +2,7 @@
 
 #include "sim/tell/report/report_text.h"
 
-#include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/because_of_limits.h"
 
 #include <fmt/format.h>
 
@@ -63,6 +63,8 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::skips_failed_records, "处理失败就跳过"},
     {because::tombstones_expire, "墓碑消息过了 delete.retention.ms 就清除"},
     {because::dead_letters, "死信还等着有人处理"},
+    {because::emits_again, "没有事务的处理程序可能重复或乱序地输出消息"},
+    {because::disk_filled_up, "有磁盘写满了"},
     {because::partitions_added, "有主题增加分区"},
     {because::without_kafka_19012, "生产者没有 KAFKA-19012"},
     {because::real_client_commits, "提交什么由真实程序自己决定"},

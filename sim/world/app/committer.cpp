@@ -23,6 +23,13 @@ core::Offset Committer::next_after(const core::TopicPartition& partition,
     return progress.contiguous();
 }
 
+core::Offsets Committer::finished(const core::TopicPartition& partition) const {
+    core::Offsets offsets;
+    if (const auto known = progress_.find(partition); known != progress_.end())
+        offsets[partition].offset = known->second.contiguous();
+    return offsets;
+}
+
 void Committer::forget(const core::PartitionList& partitions) {
     for (const core::TopicPartition& partition : partitions) {
         progress_.erase(partition);
@@ -59,6 +66,7 @@ void Committer::commit(core::CommitMode mode, const core::OnCommitted& then) {
                 if (const auto told = told_.find(partition);
                     told != told_.end() && told->second == next.offset)
                     told_.erase(told);
+        if (error != core::ErrorCode::none && on_failure_) on_failure_(error);
         if (mode == core::CommitMode::sync) then(error);
     };
     consumer_.commit(offsets, mode, on_answer);

@@ -7,7 +7,9 @@
 #include "sim/scenario/scenario.h"
 #include "sim/world/app/progress.h"
 
+#include <functional>
 #include <map>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -22,6 +24,10 @@ public:
     bool on_finished(const core::TopicPartition& partition, core::Offset offset);
     /// Where the next reader would begin, if this record were done now too.
     core::Offset next_after(const core::TopicPartition& partition, core::Offset offset) const;
+    /// The offset after the partition's finished records; empty if it has been revoked.
+    core::Offsets finished(const core::TopicPartition& partition) const;
+    /// How many more records must finish before a commit is due. Pre: `every` is a number.
+    std::int64_t until_due() const { return rule_.every - finished_ % rule_.every; }
     /// Somebody else has them from now on.
     void forget(const core::PartitionList& partitions);
 
@@ -30,6 +36,10 @@ public:
     /// Commits what is new; `then` follows with the answer, or at once if nothing is new or, async,
     /// nobody waits for it.
     void commit(core::CommitMode mode, const core::OnCommitted& then);
+    /// `handler` is called when a commit fails, before its `then`.
+    void on_failure(std::function<void(core::ErrorCode)> handler) {
+        on_failure_ = std::move(handler);
+    }
     /// Commits without an answer yet.
     std::int32_t open() const { return open_; }
 
@@ -40,6 +50,7 @@ private:
     const scenario::Commit& rule_;
     std::map<core::TopicPartition, Progress> progress_;
     std::map<core::TopicPartition, core::Offset> told_;  ///< asked to be stored, and not refused
+    std::function<void(core::ErrorCode)> on_failure_;
     std::int64_t finished_ = 0;
     std::int32_t open_ = 0;
 };

@@ -1,6 +1,7 @@
 #include "sim/world/app/consuming.h"
 
 #include "core/base/hash.h"
+#include "sim/scenario/client_config.h"
 #include "sim/scenario/draw.h"
 
 #include <algorithm>
@@ -14,6 +15,11 @@ namespace {
 
 /// How long an application waits before it tries a record again that failed.
 constexpr core::Duration retry_pause = core::milliseconds(100);
+
+bool skips_crc_checks(const scenario::Settings& consumer) {
+    const auto found = consumer.find("check.crcs");
+    return found != consumer.end() && found->second == "false";
+}
 
 }  // namespace
 
@@ -43,6 +49,7 @@ public:
             finish();
         }
         working_ = false;
+        application_.flush_if_idle();
     }
 
     std::size_t drop_queue() { return std::exchange(queue_, {}).size(); }
@@ -80,6 +87,8 @@ private:
         if (outcome == SinkAnswer::fresh && application_.effect_ != trace::Name{})
             tracer().emit(
                 trace::RecordEffect{job_->partition, job_->offset, application_.effect_, index_});
+        if (outcome != SinkAnswer::failed && application_.emitter_)
+            return application_.emit(*std::exchange(job_, std::nullopt), index_);
         if (outcome != SinkAnswer::failed) return succeed();
         tracer().emit(trace::RecordProcessed{job_->partition, job_->offset, index_, true});
         recover();
@@ -139,15 +148,16 @@ ConsumingApplication::ConsumingApplication(core::Env& env, ConsumingParts parts,
       looks_at_records_(RecordDirectory::is_needed(spec)),
       chance_(env.random("process")),
       try_parked_(env.clock(), [this] { try_parked(); }),
-      gives_up_(env.clock(), [this] {
-          drop_queued();
-          shut_down([] {});
-      }) {
-    if (parts.output) {
-        dead_letter_topic_ = env.tracer().intern(spec.process.dead_letter);
-        dead_letters_ = std::make_unique<DeadLetters>(env, std::move(*parts.output),
-                                                      spec.process.dead_letter, parts.numbers);
-    }
+      gives_up_(env.clock(),
+                [this] {
+                    drop_queued();
+                    shut_down([] {});
+                }),
+      retry_commit_(env.clock(), [this] { retry_commit(); }),
+      stores_offsets_(in_group_ && !scenario::stores_offsets_when_polled(spec.config)),
+      verifies_batches_(skips_crc_checks(spec.config)) {
+    if (parts.output) open_output(std::move(*parts.output), parts.numbers);
+    committer_.on_failure([this](core::ErrorCode error) { on_commit_failed(error); });
     for (std::int32_t i = 0; i < spec.process.threads; ++i)
         workers_.push_back(std::make_unique<Worker>(*this, i));
 }
@@ -156,6 +166,7 @@ ConsumingApplication::~ConsumingApplication() = default;
 
 void ConsumingApplication::start() {
     if (dead_letters_) dead_letters_->start();
+    if (emitter_) emitter_->start();
     if (spec_.process.commit.rescan) take_up_left_work();
     if (!spec_.subscribe.empty())
         return consumer_.subscribe({spec_.subscribe.begin(), spec_.subscribe.end()});
@@ -184,6 +195,10 @@ bool ConsumingApplication::advance() {
     const std::vector<core::PolledRecords> polled = consumer_.poll();
     if (polled.empty()) return false;
     if (!spec_.process.given) return true;
+    if (!can_read(polled)) {
+        stop(core::ErrorCode::corrupt_message);
+        return false;
+    }
     told_ = false;
     const bool tells_first = commits() && !after;
     held_ |= tells_first;
@@ -191,6 +206,13 @@ bool ConsumingApplication::advance() {
     if (tells_first) commit_before_work(polled);
     wake_workers();
     return true;
+}
+
+bool ConsumingApplication::can_read(const std::vector<core::PolledRecords>& polled) {
+    if (!verifies_batches_ || (!looks_at_keys_ && output_producer() == nullptr)) return true;
+    return std::ranges::all_of(polled, [&](const core::PolledRecords& part) {
+        return part.range.for_each(scratch_, [](const core::RecordView&) {}).has_value();
+    });
 }
 
 void ConsumingApplication::take(const core::PolledRecords& polled) {
@@ -209,12 +231,12 @@ void ConsumingApplication::take(const core::PolledRecords& polled) {
     for (std::int32_t i = 0; i < range.count; ++i) {
         Job job{.partition = partition, .place = &place, .offset = range.offset + i};
         if (looks_at_keys_) job.key = keys[static_cast<std::size_t>(i)];
-        if (looks_at_records_ || dead_letters_) {
+        if (looks_at_records_ || output_producer() != nullptr) {
             Details details;
             if (looks_at_records_)
                 details.record =
                     records_.find(partition, range.batch_offset, range.content, range.place() + i);
-            if (dead_letters_) {
+            if (output_producer() != nullptr) {
                 details.bytes = range;
                 details.bytes->index += i;
                 details.bytes->count = 1;
@@ -238,7 +260,7 @@ void ConsumingApplication::on_finished() {
 
 bool ConsumingApplication::is_done() const {
     const bool waits = !parking_.empty() && !stopped_;
-    return in_work_ == 0 && !waits && !blocked_ && committer_.open() == 0;
+    return in_work_ == 0 && !waits && !blocked_ && committer_.open() == 0 && !retry_commit_.armed();
 }
 
 void ConsumingApplication::hand_out(Job job) {
@@ -299,18 +321,8 @@ void ConsumingApplication::on_job_ended(const Job& job, bool done) {
     if (spec_.process.hands_over && in_work_ == 0) told_ = false;
     const bool after = spec_.process.commit.when == scenario::Commit::When::after;
     const bool is_due = done && in_group_ && committer_.on_finished(*job.place, job.offset);
+    if (done && stores_offsets_) consumer_.store(committer_.finished(*job.place));
     if (is_due && commits() && after) commit_midway();
-}
-
-void ConsumingApplication::write_dead_letter(const Job& job, std::function<void()> on_written) {
-    DeadLetter letter{.partition = job.partition, .offset = job.offset};
-    ASSERT(job.details && job.details->bytes, "who writes dead letters keeps the bytes");
-    const auto read = job.details->bytes->for_each(scratch_, [&](const core::RecordView& record) {
-        if (record.key) letter.key = core::Bytes(record.key->begin(), record.key->end());
-        if (record.value) letter.value = core::Bytes(record.value->begin(), record.value->end());
-    });
-    ASSERT(read.has_value(), "a batch that was read before cannot be read again");
-    dead_letters_->send(std::move(letter), std::move(on_written));
 }
 
 /// Without a key a record has no order to keep: it waits alone.
@@ -347,9 +359,9 @@ void ConsumingApplication::try_parked() {
     on_finished();
 }
 
-void ConsumingApplication::give_up() {
+void ConsumingApplication::give_up(core::ErrorCode error) {
     if (std::exchange(stopped_, true)) return;
-    env_.tracer().emit(trace::ApplicationStopped{});
+    env_.tracer().emit(trace::ApplicationStopped{error});
     gives_up_.arm(core::Duration{0});
 }
 
@@ -362,22 +374,22 @@ void ConsumingApplication::leave_parking(const Job& job) {
 
 bool ConsumingApplication::handles(core::ConnectionId connection) const {
     return consumer_.handles(connection) ||
-           (dead_letters_ && dead_letters_->producer().handles(connection));
+           (output_producer() != nullptr && output_producer()->handles(connection));
 }
 
 void ConsumingApplication::on_connected(core::ConnectionId connection) {
     if (consumer_.handles(connection)) return consumer_.on_connected(connection);
-    dead_letters_->producer().on_connected(connection);
+    output_producer()->on_connected(connection);
 }
 
 void ConsumingApplication::on_frame(core::ConnectionId connection, const core::Frame& frame) {
     if (consumer_.handles(connection)) return consumer_.on_frame(connection, frame);
-    dead_letters_->producer().on_frame(connection, frame);
+    output_producer()->on_frame(connection, frame);
 }
 
 void ConsumingApplication::on_closed(core::ConnectionId connection, core::CloseReason reason) {
     if (consumer_.handles(connection)) return consumer_.on_closed(connection, reason);
-    dead_letters_->producer().on_closed(connection, reason);
+    output_producer()->on_closed(connection, reason);
 }
 
 void ConsumingApplication::shut_down(std::function<void()> done) {
@@ -386,10 +398,10 @@ void ConsumingApplication::shut_down(std::function<void()> done) {
     closing_ = std::move(done);
     if (in_group_) return on_finished();  // everything that was polled is finished first
     drop_queued();
+    if (emitter_) return on_finished();  // a worker may still emit a record
     consumer_.close();
     left_ = true;
-    if (dead_letters_) return dead_letters_->close(std::exchange(closing_, nullptr));
-    std::exchange(closing_, nullptr)();
+    close_output(std::exchange(closing_, nullptr));
 }
 
 }  // namespace brokerscope::sim

@@ -16,6 +16,7 @@
 #include "sim/scenario/scenario.h"
 #include "sim/world/app/committer.h"
 #include "sim/world/app/dead_letters.h"
+#include "sim/world/app/emitter.h"
 #include "sim/world/app/parking.h"
 #include "sim/world/app/record_directory.h"
 #include "sim/world/app/sink.h"
@@ -31,7 +32,7 @@ namespace brokerscope::sim {
 /// What outlives an application, and what it is made of.
 struct ConsumingParts {
     core::ConsumerOptions consumer;
-    std::optional<core::ProducerOptions> output;  ///< if it writes dead letters
+    std::optional<core::ProducerOptions> output;  ///< if it emits records or writes dead letters
     Outbox& numbers;                              ///< of the client's business records
     const RecordDirectory& records;
     Sink* sink = nullptr;  ///< null: effects are only told; outlives the application
@@ -90,6 +91,7 @@ private:
     bool is_free() const {
         return (in_work_ == 0 || spec_.process.hands_over) && !blocked_ && !stopped_;
     }
+    bool can_read(const std::vector<core::PolledRecords>& polled);
     void take(const core::PolledRecords& polled);
     void on_finished();
 
@@ -101,7 +103,7 @@ private:
     /// Workers take nothing now.
     bool is_held() const {
         const bool by_commit = blocked_ && workers_.size() == 1 && !spec_.process.hands_over;
-        return held_ || gives_up_.armed() || by_commit;
+        return held_ || gives_up_.armed() || by_commit || awaits_output();
     }
     std::size_t worker_of(const Job& job) const;
     core::Duration takes(const Job& job);
@@ -118,12 +120,25 @@ private:
     void commit_before_work(const std::vector<core::PolledRecords>& polled);
     void commit_after_work();
     void commit_midway();
+    void on_commit_failed(core::ErrorCode error);
+    void retry_commit();
     void take_back(const std::vector<core::PolledRecords>& polled);
     void on_assigned(const core::PartitionList& partitions);
     void seek(const core::PartitionList& partitions);
     void on_revoked(const core::PartitionList& partitions, core::Done done);
     void let_go(const core::PartitionList& partitions);
     void close();
+
+    // Output (consuming_output.cpp).
+    void open_output(core::ProducerOptions options, Outbox& numbers);
+    core::Producer* output_producer() const;
+    void close_output(std::function<void()> done);
+    OutputRecord output_of(const Job& job);
+    void emit(const Job& job, std::int32_t worker);
+    /// A commit is due as soon as the pending output is acknowledged.
+    bool awaits_output() const;
+    /// Flushes the output if nothing else keeps the application from its next poll or commit.
+    void flush_if_idle();
 
     // After a failure.
     bool is_dead_letter(const Job& job) const { return job.partition.topic == dead_letter_topic_; }
@@ -134,7 +149,7 @@ private:
     void park(Job job);
     void try_parked();
     void leave_parking(const Job& job);
-    void give_up();
+    void give_up(core::ErrorCode error = core::ErrorCode::none);
 
     core::Env& env_;
     const scenario::ConsumerSpec& spec_;
@@ -144,6 +159,7 @@ private:
     Committer committer_;
     Sink* sink_;
     std::unique_ptr<DeadLetters> dead_letters_;
+    std::unique_ptr<Emitter> emitter_;  ///< if there is one, it writes the dead letters too
     core::trace::Name dead_letter_topic_;
     core::trace::Name effect_;
     bool looks_at_keys_;
@@ -156,6 +172,9 @@ private:
     Parking<Job> parking_;
     core::Timer try_parked_;
     core::Timer gives_up_;  ///< over a record, once what runs now has returned
+    core::Timer retry_commit_;
+    bool stores_offsets_;    ///< for auto-commit, once records are processed
+    bool verifies_batches_;  ///< the consumer checks no CRCs, so a batch can be malformed
     bool running_ = false;
     bool held_ = false;          ///< work begins only when the commit before it is answered
     bool blocked_ = false;       ///< a commit is awaited

@@ -9,6 +9,10 @@ namespace brokerscope::sim {
 namespace trace = core::trace;
 using When = scenario::Commit::When;
 
+namespace {
+constexpr core::Duration commit_retry_pause = core::milliseconds(100);
+}
+
 core::ConsumerCallbacks ConsumingApplication::callbacks() {
     core::ConsumerCallbacks callbacks{
         .on_available = [this] { run(); },
@@ -131,6 +135,19 @@ void ConsumingApplication::commit_midway() {
     });
 }
 
+void ConsumingApplication::on_commit_failed(core::ErrorCode error) {
+    using OnRefusal = scenario::Commit::OnRefusal;
+    const OnRefusal policy = spec_.process.commit.on_refusal;
+    if (policy == OnRefusal::stop) give_up(error);
+    if (policy == OnRefusal::retry) retry_commit_.arm(commit_retry_pause);
+}
+
+/// Commits the current progress, not the offsets that failed, so it cannot undo a later commit. The
+/// application polls in between, which lets a rebalance complete.
+void ConsumingApplication::retry_commit() {
+    if (!stopped_ && committer_.has_news()) commit_midway();
+}
+
 void ConsumingApplication::seek(const core::PartitionList& partitions) {
     if (!spec_.seek) return;
     const core::Duration ahead = spec_.seek->time - env_.clock().now();
@@ -174,10 +191,7 @@ void ConsumingApplication::close() {
         left_ = true;
         std::exchange(closing_, nullptr)();
     };
-    consumer_.close([this, end] {
-        if (dead_letters_) return dead_letters_->close(end);
-        end();
-    });
+    consumer_.close([this, end] { close_output(end); });
 }
 
 }  // namespace brokerscope::sim

@@ -163,10 +163,19 @@ private:
             const Sizes& sizes = all[static_cast<std::size_t>(i)];
             core::ProducerRecord record{.number = trace::RecordNumber{first + i},
                                         .partition = spec_.partition};
+            record.timestamp = timestamp(n + i);
             record.key = take(sizes.key);
             record.value = take(sizes.value);
             records_.push_back(record);
         }
+    }
+
+    std::optional<core::WallTime> timestamp(std::int64_t n) const {
+        if (!spec_.timestamp && spec_.timestamp_shift == core::Duration{}) return std::nullopt;
+        const std::int64_t time = spec_.timestamp ? spec_.timestamp->evaluate(n).value_or(0)
+                                                  : application_.env_.clock().wall().value +
+                                                        spec_.timestamp_shift.ns / 1'000'000;
+        return core::WallTime{std::max<std::int64_t>(time, 0)};
     }
 
     core::Instant next_due() const {

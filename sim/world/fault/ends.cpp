@@ -1,5 +1,6 @@
 // How faults end. See injector_impl.h.
 
+#include "sim/scenario/disk_size.h"
 #include "sim/scenario/draw.h"
 #include "sim/world/fault/injector_impl.h"
 
@@ -53,6 +54,16 @@ bool Injector::Impl::is_kept_full(NodeId node) const {
     });
 }
 
+/// A disk that fills up without a fault stays full, so its server is not restarted automatically.
+void Injector::Impl::note_space(const trace::Event& event) {
+    if (std::holds_alternative<trace::NodeStarted>(event.payload) && !filled_.empty())
+        filled_.erase(node_id(event.node).value);
+    const auto* failed = std::get_if<trace::DiskFailed>(&event.payload);
+    if (failed == nullptr || failed->refusal != trace::DiskRefusal::full) return;
+    if (!scenario::disk_size_of(scenario_.cluster, world_.names().text(event.node))) return;
+    if (const NodeId node = node_id(event.node); !is_kept_full(node)) filled_.insert(node.value);
+}
+
 void Injector::Impl::end(FaultEffect& effect) {
     effect.active = false;
     const trace::EventId ended = world_.emit(trace::FaultEnded{effect.fault}, effect.fired);
@@ -73,7 +84,8 @@ void Injector::Impl::make_room(DiskId disk, trace::EventId cause) {
         return effect->active && std::ranges::find(effect->full, disk) != effect->full.end();
     });
     if (is_full) return;
-    world_.disk(disk).set_capacity(INT64_MAX);
+    world_.disk(disk).set_capacity(
+        scenario::disk_size_of(scenario_.cluster, world_.name(disk.node)).value_or(INT64_MAX));
     start_on_mended(disk.node, cause);
 }
 
@@ -96,7 +108,7 @@ void Injector::Impl::start_again(NodeId node, const FaultEffect& effect) {
 }
 
 bool Injector::Impl::may_run(NodeId node) const {
-    return !is_kept_down(node) && !is_kept_full(node);
+    return !is_kept_down(node) && !is_kept_full(node) && !filled_.contains(node.value);
 }
 
 /// Servers of `core` that have ended themselves, as a broker does that could not register in time,
@@ -152,6 +164,7 @@ void Injector::Impl::settle(scenario::Settle how) {
 }
 
 bool Injector::Impl::has_lasting_effects() const {
+    if (!filled_.empty()) return true;
     return std::ranges::any_of(effects_, [](const std::shared_ptr<FaultEffect>& effect) {
         return effect->active && !effect->timed;
     });
@@ -177,6 +190,14 @@ Impairments Injector::Impl::impairments() const {
                 if (other != server && (effect->coverage.covers(server, other) ||
                                         effect->coverage.covers(other, server)))
                     found.links.emplace(server, other);
+    }
+    for (const std::uint32_t number : filled_) {
+        const NodeId node{number};
+        const trace::Name name = world_.names().intern(world_.name(node));
+        if (!world_.has_process(node))
+            found.down.insert(name);
+        else if (offline_.contains(number))
+            found.degraded.insert(name);
     }
     return found;
 }

@@ -184,6 +184,7 @@ private:
     bool is_kept_down(NodeId node) const;
     bool is_kept_paused(NodeId node) const;
     bool is_kept_full(NodeId node) const;
+    void note_space(const core::trace::Event& event);
     void forget_ended();
 
     FaultRow& row(std::int32_t fault) { return ledger_[static_cast<std::size_t>(fault)]; }
@@ -207,6 +208,7 @@ private:
     std::map<core::trace::LinkId, std::pair<core::trace::Name, core::trace::Name>> connections_;
     std::set<std::uint32_t> restarting_;   // nodes that start again when their shutdown is over
     std::set<std::uint32_t> offline_;      // brokers that go on without one of their disks
+    std::set<std::uint32_t> filled_;       // servers whose current process ran out of disk space
     std::set<std::uint32_t> supervised_;   // servers that start again whenever they end
     const FaultEffect* acting_ = nullptr;  // whose action is being done
     std::int64_t acting_bytes_ = 0;        // bytes of disks that it took or made durable

@@ -143,6 +143,7 @@ void Injector::Impl::on_event(const trace::Event& event) {
         if (const auto* synced = std::get_if<trace::DiskSynced>(&event.payload))
             acting_bytes_ += synced->size;
     }
+    note_space(event);
     if (const auto* failed = std::get_if<trace::LogDirFailed>(&event.payload))
         if (!failed->halts) offline_.insert(node_id(event.node).value);
     if (std::holds_alternative<trace::NodeStarted>(event.payload) && !offline_.empty())

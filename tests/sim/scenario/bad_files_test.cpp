@@ -57,8 +57,9 @@ const std::vector<Mistake> words_and_keys = {
      {"f:7:22: min.compaction.lag.ms: 2000 ms are more than the 1000 ms of "
       "max.compaction.lag.ms"}},
     {"  brokers: 3",
-     "  brokers: 3\n  config: {ssl.protocol: x}",
-     {"f:5:12: ssl.protocol is not modeled yet; remove it (all connections are PLAINTEXT)"}},
+     "  brokers: 3\n  config: {remote.log.storage.system.enable: true}",
+     {"f:5:12: remote.log.storage.system.enable is not modeled yet; remove it (there is no tiered "
+      "storage; logs keep all records on disk)"}},
     {"  brokers: 3",
      "  brokers: 3\n  without: [KIP-101, KIP-967]",
      {"f:5:13: KIP-101 is not modeled yet; remove it",

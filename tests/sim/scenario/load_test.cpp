@@ -103,9 +103,9 @@ TEST(Load, a_client_begins_with_brokers_of_its_own_cluster) {
     EXPECT_THAT(errors_in(with("linger.ms: 5", "bootstrap.servers: \"broker-3:9092, broker-1\"")),
                 ElementsAre());
     EXPECT_THAT(
-        errors_in(with("linger.ms: 5", "bootstrap.servers: \"localhost:9092\"")),
+        errors_in(with("linger.ms: 5", "bootstrap.servers: \"broker-4:9092\"")),
         ElementsAre(
-            "f:9:15: bootstrap.servers: \"localhost:9092\" is not a broker of this cluster; list "
+            "f:9:15: bootstrap.servers: \"broker-4:9092\" is not a broker of this cluster; list "
             "any of broker-1, broker-2, broker-3, or remove the setting to use all brokers"));
 }
 

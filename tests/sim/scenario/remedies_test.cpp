@@ -17,17 +17,15 @@ std::vector<std::string> errors_with(const std::string& set) {
 
 TEST(Remedies, name_what_to_write) {
     const std::pair<const char*, const char*> cases[] = {
-        {"cluster.config={num.network.threads: 3}", "is not modeled yet; remove it"},
-        {"cluster.config={node.id: 1}", "[{id: broker-7}]\")"},
-        {"cluster.config={log.dir: /a}", "(use \"log.dirs\" instead)"},
+        {"cluster.config={broker.rack: a}", "[{id: broker-1, rack: a}]\")"},
+        {"cluster.config={log.dir: \"/a,/b\"}", "(use \"log.dirs\" for several directories)"},
         {"cluster.config={retention.hours: 1}",
          "\"log.retention.ms\", which also accepts a duration such as 12h"},
         {"cluster.topics.orders.config={retention.hours: 1}",
          "\"retention.ms\", which also accepts a duration such as 12h"},
         {"cluster.topics.orders.config={message.max.bytes: 1}", "\"max.message.bytes\""},
-        {"clients.shop.producer={client.id: a}", "its name under \"clients\")"},
         {"clients.shop.producer={message.timeout.ms: 1}", "write \"delivery.timeout.ms\""},
-        {"clients.shop.producer.message.timeout.ms=1", "write \"delivery.timeout.ms\""},
+        {"clients.shop.producer.message.timeout.ms=1", "double quotes: \"message.timeout.ms\")"},
         {"clients.shop.producer={message.max.bytes: 1}", "write \"max.request.size\""},
         {"clients.billing.consumer={fetch.wait.max.ms: 1}", "write \"fetch.max.wait.ms\""},
         {"clients.shop.producer={retries: 1_000}", "write 1000"},
@@ -51,8 +49,8 @@ TEST(Remedies, convert_bits_to_bytes) {
 }
 
 TEST(Remedies, show_how_to_write_a_json_payload) {
-    EXPECT_THAT(errors_with(R"(clients.shop.send.value='{"id": {n}}')"),
-                ElementsAre(EndsWith(R"(as in '{{"id": {n}}}')")));
+    EXPECT_THAT(errors_with(R"(clients.shop.send.value='order {"id": {n}}')"),
+                ElementsAre(EndsWith(R"(as in '{"id": {n}}')")));
     const auto loaded =
         load(good_file, "f", {.sets = {R"(clients.shop.send.value='{{"id": {n}}}')"}});
     ASSERT_TRUE(loaded);

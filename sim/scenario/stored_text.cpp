@@ -1,0 +1,61 @@
+#include "sim/scenario/stored_text.h"
+
+#include "sim/scenario/encoding.h"
+#include "sim/scenario/scalar_source.h"
+#include "sim/scenario/secrets.h"
+#include "sim/scenario/set_path.h"
+#include "sim/scenario/yaml_text.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope::sim::scenario {
+namespace {
+
+bool holds_prose(std::string_view key) {
+    return key == "title" || key == "summary" || key == "lesson";
+}
+
+std::string flow_text(const Node& node, bool is_prose) {
+    if (node.kind == Node::Kind::null) return "null";
+    if (node.kind == Node::Kind::scalar)
+        return yaml_scalar(is_prose ? without_cjk_folds(node.scalar, node.folds) : node.scalar);
+    if (node.kind == Node::Kind::sequence) {
+        std::vector<std::string> items;
+        items.reserve(node.items.size());
+        for (const Node& item : node.items) items.push_back(flow_text(item, is_prose));
+        return flow_list(items);
+    }
+    FlowMap map;
+    for (const Entry& entry : node.entries)
+        map.add(entry.key, flow_text(entry.value, is_prose || holds_prose(entry.key)));
+    return map.text();
+}
+
+}  // namespace
+
+std::string text_to_store(std::string_view text, std::string_view file) {
+    Diagnostics diagnostics({std::string(file)});
+    std::optional<Node> document = parse_document(text, 0, diagnostics);
+    if (!document) return std::string(text);
+    const bool had_secrets = hide_secrets(*document);
+    // A setting that is commented out is a secret too.
+    const std::string decoded = decode_text(text).text;
+    if (!had_secrets && without_secrets(decoded) == decoded) return std::string(text);
+    std::string stored;
+    for (const Entry& entry : document->entries)
+        stored += fmt::format("{}: {}\n", yaml_scalar(entry.key),
+                              flow_text(entry.value, holds_prose(entry.key)));
+    return stored;
+}
+
+std::string set_to_store(std::string_view set, std::string_view file) {
+    Diagnostics diagnostics({std::string(file)});
+    std::string plain = set_without_secret(set);
+    std::optional<Setting> setting = parse_setting(plain, 0, diagnostics);
+    const auto path = setting ? split_path(setting->path) : std::nullopt;
+    if (!setting || !path) return plain;
+    if (!hide_secrets(setting->value, *path)) return plain;
+    return fmt::format("{}={}", setting->path, flow_text(setting->value, false));
+}
+
+}  // namespace brokerscope::sim::scenario
