@@ -3,6 +3,7 @@
 #include "sim/scenario/document.h"
 #include "sim/scenario/encoding.h"
 #include "sim/scenario/fault_models.h"
+#include "sim/scenario/includes.h"
 #include "sim/scenario/limits.h"
 #include "sim/scenario/mend.h"
 #include "sim/scenario/pasted_settings.h"
@@ -144,6 +145,13 @@ public:
         std::optional<Scenario> wanted;
         auto document = options_.is_from_trace ? parse_stored_document(text, diagnostics_)
                                                : parse_document(text, 0, diagnostics_);
+        if (!document || document->find("scenario") == nullptr) {
+            if (auto mistake = mistaken_config_file(sources_.front(), text)) {
+                Diagnostics alone(sources_);
+                alone.add({1, 1, 0}, std::move(*mistake));
+                return std::unexpected(std::move(alone));
+            }
+        }
         if (!document) return std::unexpected(without_secret_lines(diagnostics_, text, sources_));
         if (document->find("course") != nullptr && document->find("modules") != nullptr)
             diagnostics_.add(
@@ -152,6 +160,7 @@ public:
                 "--course FILE`, or open it in the GUI with --course FILE");
         else {
             parse_sets();
+            if (!options_.is_from_trace) expand_includes(*document);
             hide_secrets(*document);
             mend(*document, diagnostics_);
             Node modeled = *document;
@@ -183,6 +192,21 @@ private:
             if (const auto path = split_path(set->path)) hide_secrets(set->value, *path);
             sets_.push_back(std::move(*set));
         }
+    }
+
+    void expand_includes(Node& document) {
+        Includes includes(sources_);
+        bool found = includes.expand(document);
+        for (Setting& set : sets_)
+            if (const auto path = split_path(set.path)) found |= includes.expand(set.value, *path);
+        if (!found) return;
+        const Diagnostics earlier = std::exchange(diagnostics_, Diagnostics(sources_));
+        for (const Diagnostic& error : earlier.list()) diagnostics_.add(error.place, error.message);
+        for (const Diagnostic& error : includes.errors)
+            diagnostics_.add(error.place, error.message);
+        for (const Diagnostic& remark : includes.remarks)
+            diagnostics_.remark(remark.place, remark.message);
+        ignored_in_files_ = std::move(includes.ignored);
     }
 
     /// The story and each variant; returns the one that was asked for.
@@ -290,8 +314,9 @@ private:
         if (variant != nullptr) change(document, *variant);
         if (is_wanted)
             for (const Setting& set : sets_) put(document, set.path, set.place, set.value);
-        const std::vector<IgnoredSetting> ignored =
+        std::vector<IgnoredSetting> ignored =
             keep_modeled_settings(document, scenario_shape, diagnostics_);
+        ignored.insert(ignored.end(), ignored_in_files_.begin(), ignored_in_files_.end());
         if (is_wanted && !std::exchange(has_noted_, true))
             note_ignored_settings(ignored, diagnostics_);
         validate(document, scenario_shape, diagnostics_);
@@ -319,6 +344,7 @@ private:
     const LoadOptions& options_;
     std::vector<std::string> sources_;
     Diagnostics diagnostics_;
+    std::vector<IgnoredSetting> ignored_in_files_;
     bool has_noted_ = false;  ///< the ignored settings
     std::vector<Setting> sets_;
     std::vector<std::string> names_;  ///< of the story and its variants

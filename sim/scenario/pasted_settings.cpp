@@ -29,6 +29,12 @@ public:
         if (shape.item != nullptr)
             for (Node& item : node.items) walk(item, *shape.item, profile);
         if (node.kind != Node::Kind::map) return;
+        if (const Node* left = node.find("include"); left != nullptr && shape.key("include")) {
+            diagnostics_.add(left->place,
+                             "\"include\" cannot be set alone; set the whole map that contains it, "
+                             "as in clients.shop.producer={include: FILE}");
+            node.remove("include");
+        }
         if (const auto role = settings_of(shape.names)) return sort(node, *role, profile);
         if (const Node* own = node.find("profile"); own != nullptr && shape.key("producer"))
             profile = own->scalar;

@@ -67,6 +67,7 @@ std::string librdkafka_hint(ConfigRole role, std::string_view name) {
 
 std::string suggestion(ConfigRole role, std::string_view profile, std::string_view name) {
     if (name.contains('=')) return ": write a colon and a space instead of \"=\"";
+    if (name == "include") return ": write it one level up, next to \"config\"";
     if (!is_librdkafka(profile) && is_known_setting(role, name) && is_librdkafka_only(name))
         return librdkafka_hint(role, name);
     for (const ConfigRole other :

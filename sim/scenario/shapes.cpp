@@ -81,11 +81,18 @@ const Shape disk_shape{
 const Shape broker_settings_shape{.what = "broker settings", .names = Names::broker_settings};
 const Shape topic_settings_shape{.what = "topic settings", .names = Names::topic_settings};
 
+const Shape include_shape{
+    .what = "a file name, or a list of them", .scalar = Form::text, .item = &words_shape};
+constexpr Key include_keys[] = {
+    {"include", &include_shape, {}, "real configuration files, relative to the scenario file"},
+};
+
 constexpr Key broker_keys[] = {
     {"id", &id_shape, {}, "the broker's ID, or a name that ends in it, such as broker-1", true},
     {"rack", &id_shape, {}, "the broker's rack"},
     {"disk", &disk_shape, {}, "the broker's disk, if it differs from cluster.disk"},
     {"config", &broker_settings_shape, {}, "settings for this broker only"},
+    include_keys[0],
 };
 const Shape broker_shape{.what = "a broker", .keys = broker_keys};
 const Shape brokers_shape{.what = "a number of brokers, or a list of them",
@@ -166,15 +173,16 @@ constexpr Key topic_keys[] = {
      {},
      "replica assignment: a list of broker IDs for each partition, preferred leader first"},
     {"config", &topic_settings_shape, {}, "topic settings, by their Kafka names"},
+    include_keys[0],
 };
 constexpr std::string_view topic_words[] = {"automatic"};
 const Shape topic_shape{.what = "a topic", .words = topic_words, .keys = topic_keys};
 const Shape topics_shape{.what = "a map of topics", .own_names = Form::name, .value = &topic_shape};
 
 constexpr auto create_topic_keys = [] {
-    std::array<Key, std::size(topic_keys) + 1> keys{};
+    std::array<Key, std::size(topic_keys)> keys{};
     keys.front() = {"topic", &topic_name_shape, {}, "the name of the new topic", true};
-    std::ranges::copy(topic_keys, keys.begin() + 1);
+    std::copy_n(topic_keys, keys.size() - 1, keys.begin() + 1);  // without "include"
     return keys;
 }();
 
@@ -194,6 +202,7 @@ constexpr Key cluster_keys[] = {
      &topics_shape,
      {},
      "topics that exist from the start, or that are created automatically"},
+    include_keys[0],
 };
 
 const Shape compress_shape{
@@ -358,8 +367,10 @@ constexpr Words on_failure_words[] = {"alarm", "ignore", "stop", "resend"};
 const Shape on_failure_shape{.what = "the policy for failed sends", .words = on_failure_words};
 constexpr Words on_restart_words[] = {"next", "resend", "again"};
 const Shape on_restart_shape{.what = "the restart policy", .words = on_restart_words};
-const Shape producer_shape{.what = "producer settings", .names = Names::producer_settings};
-const Shape consumer_shape{.what = "consumer settings", .names = Names::consumer_settings};
+const Shape producer_shape{
+    .what = "producer settings", .keys = include_keys, .names = Names::producer_settings};
+const Shape consumer_shape{
+    .what = "consumer settings", .keys = include_keys, .names = Names::consumer_settings};
 const Shape assign_shape{.what = "a list of partitions",
                          .scalar = Form::partition,
                          .item = &partition_shape,

@@ -1,6 +1,7 @@
 #include "sim/scenario/stored_text.h"
 
 #include "sim/scenario/encoding.h"
+#include "sim/scenario/includes.h"
 #include "sim/scenario/scalar_source.h"
 #include "sim/scenario/secrets.h"
 #include "sim/scenario/set_path.h"
@@ -37,10 +38,13 @@ std::string text_to_store(std::string_view text, std::string_view file) {
     Diagnostics diagnostics({std::string(file)});
     std::optional<Node> document = parse_document(text, 0, diagnostics);
     if (!document) return std::string(text);
+    std::vector<std::string> sources{std::string(file)};
+    const bool had_includes = Includes(sources).expand(*document);
     const bool had_secrets = hide_secrets(*document);
     // A setting that is commented out is a secret too.
     const std::string decoded = decode_text(text).text;
-    if (!had_secrets && without_secrets(decoded) == decoded) return std::string(text);
+    if (!had_includes && !had_secrets && without_secrets(decoded) == decoded)
+        return std::string(text);
     std::string stored;
     for (const Entry& entry : document->entries)
         stored += fmt::format("{}: {}\n", yaml_scalar(entry.key),
@@ -54,7 +58,9 @@ std::string set_to_store(std::string_view set, std::string_view file) {
     std::optional<Setting> setting = parse_setting(plain, 0, diagnostics);
     const auto path = setting ? split_path(setting->path) : std::nullopt;
     if (!setting || !path) return plain;
-    if (!hide_secrets(setting->value, *path)) return plain;
+    std::vector<std::string> sources{std::string(file)};
+    const bool had_includes = Includes(sources).expand(setting->value, *path);
+    if (!hide_secrets(setting->value, *path) && !had_includes) return plain;
     return fmt::format("{}={}", setting->path, flow_text(setting->value, false));
 }
 

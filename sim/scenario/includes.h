@@ -1,0 +1,38 @@
+#pragma once
+// `include`: replaces the names of real configuration files in a scenario with their settings.
+
+#include "sim/scenario/document.h"
+#include "sim/scenario/pasted_settings.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace brokerscope::sim::scenario {
+
+class Includes {
+public:
+    /// File names are relative to the directory of `sources[0]`, the scenario file. Each file that
+    /// is read is added to `sources`, so that places can point into it. `sources` outlives this.
+    explicit Includes(std::vector<std::string>& sources) : sources_(sources) {}
+
+    /// Expands every `include` in `node`, which is at `path` in a scenario. True if there was one.
+    bool expand(Node& node, std::vector<std::string> path = {});
+
+    std::vector<Diagnostic> errors;
+    std::vector<Diagnostic> remarks;
+    /// Keys of the files that did not become settings.
+    std::vector<IgnoredSetting> ignored;
+
+private:
+    class Reader;
+
+    std::vector<std::string>& sources_;
+};
+
+/// An error message if `bytes` is a Kafka configuration file rather than a scenario.
+std::optional<std::string> mistaken_config_file(std::string_view path, std::string_view bytes);
+
+}  // namespace brokerscope::sim::scenario
