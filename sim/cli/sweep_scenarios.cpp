@@ -125,6 +125,9 @@ private:
             std::ranges::count(scenario.fault_models, scenario::FaultModel::one_rack) > 0)
             warn("under one-rack, a broker without a \"rack\" fails alone",
                  "在 one-rack 下，没有设置 rack 的 broker 单独发生故障");
+        if (scenario.duration < duration_of(FaultLength::lag, scenario))
+            warn("\"duration\" may end the faults before a follower leaves the ISR; increase it",
+                 "duration 可能在 follower 离开 ISR 之前就结束故障，请调大");
         if (!scenario.expect.compare.empty())
             warn("\"expect.compare\" is not checked in a fault search",
                  "故障搜索不检查 expect.compare");

@@ -54,8 +54,9 @@ std::vector<FaultPlan> FaultPlans::survey_plans() const {
 }
 
 /// Every kind of `model` at every step where it applies. After an opening fault, that is only the
-/// steps that the fault can bring about. Kinds and steps are both ranked by risk, and pairs are
-/// ordered by the sum of their ranks, so that a short search has tried the worst of each.
+/// steps that the fault can bring about, and only the riskiest if it comes from another model.
+/// Kinds and steps are both ranked by risk, and pairs are ordered by the sum of their ranks, so
+/// that a short search has tried the worst of each.
 std::vector<FaultPlans::Combination> FaultPlans::combinations(
     const StepSurvey& survey, scenario::FaultModel model,
     std::optional<std::size_t> opening) const {
@@ -64,6 +65,9 @@ std::vector<FaultPlans::Combination> FaultPlans::combinations(
     for (std::size_t index = 0; index < survey.size(); ++index) {
         const auto step = static_cast<ProtocolStep>(index);
         if (opening && !follows_from_faults(step)) continue;
+        if (opening && kinds_[*opening].model != model &&
+            step != ProtocolStep::acknowledged_not_replicated)
+            continue;
         std::size_t kind_rank = 0;
         for (std::size_t kind = 0; kind < kinds_.size(); ++kind) {
             if (kinds_[kind].model != model || survey[index][kind] == 0) continue;
@@ -71,8 +75,7 @@ std::vector<FaultPlans::Combination> FaultPlans::combinations(
             ranked.push_back({rank, {opening, kind, step, false}});
             // The first such record may have waited so long for the ISR to shrink that it is on the
             // disk. The last one is fresh, but the opening fault may be about to end.
-            if (opening && step == ProtocolStep::acknowledged_not_replicated &&
-                survey[index][kind] > 1)
+            if (opening && step == ProtocolStep::acknowledged_not_replicated)
                 ranked.push_back({rank, {opening, kind, step, true}});
         }
         if (kind_rank > 0) ++step_rank;
@@ -89,12 +92,14 @@ void FaultPlans::aim(const std::vector<StepSurvey>& surveys) {
     const std::vector<FaultPlan> openings = survey_plans();
     std::vector<std::vector<Combination>> by_model;
     for (const scenario::FaultModel model : models_) {
-        std::vector<std::vector<Combination>> sequences;
-        for (std::size_t i = 1; i < openings.size(); ++i)
-            if (const std::size_t kind = openings[i].front().kind; kinds_[kind].model == model)
-                sequences.push_back(combinations(surveys[i], model, kind));
-        by_model.push_back(interleaved<Combination>(
-            {combinations(baseline_, model, std::nullopt), interleaved(sequences)}));
+        std::vector<std::vector<Combination>> sequences, mixed;
+        for (std::size_t i = 1; i < openings.size(); ++i) {
+            const std::size_t kind = openings[i].front().kind;
+            (kinds_[kind].model == model ? sequences : mixed)
+                .push_back(combinations(surveys[i], model, kind));
+        }
+        by_model.push_back(interleaved<Combination>({combinations(baseline_, model, std::nullopt),
+                                                     interleaved(sequences), interleaved(mixed)}));
     }
     aimed_ = interleaved(by_model);
 }

@@ -17,6 +17,7 @@ struct Work {
         end,    ///< `effect` ends
         start,  ///< `node` starts again: its orderly end came after the fault's
         touch,  ///< `effect` has reached one `touched`
+        wait,   ///< nothing happens, but the run does not end before
     };
     Kind kind = Kind::fire;
     std::int32_t fault = 0;

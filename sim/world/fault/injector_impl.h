@@ -67,6 +67,7 @@ private:
     void run_due();
     void on_input_ended(NodeId node);
     void track_connections(const core::trace::Event& event);
+    void note_lost_offsets(const core::trace::Event& event);
     Verdict judge(const Hand& hand, const core::trace::Event& event);
     bool watches_messages(core::trace::KindIndex kind) const;
 
@@ -206,6 +207,7 @@ private:
     std::vector<std::shared_ptr<FaultEffect>> effects_;  // active ones, in the order of firing
     std::vector<FaultRow> ledger_;
     std::map<core::trace::LinkId, std::pair<core::trace::Name, core::trace::Name>> connections_;
+    std::map<std::int32_t, core::Offset> offsets_committed_;  // by partition of the offsets topic
     std::set<std::uint32_t> restarting_;   // nodes that start again when their shutdown is over
     std::set<std::uint32_t> offline_;      // brokers that go on without one of their disks
     std::set<std::uint32_t> filled_;       // servers whose current process ran out of disk space

@@ -1,5 +1,6 @@
 // When faults act. See injector_impl.h.
 
+#include "core/protocol/coordinator_partition.h"
 #include "sim/scenario/draw.h"
 #include "sim/world/fault/injector_impl.h"
 
@@ -14,6 +15,10 @@ namespace {
 
 /// RestartSec of systemd, by default.
 constexpr core::Duration restart_pause = core::milliseconds(100);
+
+/// A member's next heartbeat is due by then: a third of the default session timeout, and the
+/// default of group.consumer.max.heartbeat.interval.ms.
+constexpr core::Duration heartbeat_wait = core::seconds(15);
 
 constexpr trace::KindIndex sent_kind = *trace::kind_index("message.sent");
 constexpr trace::KindIndex delivered_kind = *trace::kind_index("message.delivered");
@@ -123,6 +128,22 @@ void Injector::Impl::note_silence(const trace::Event& event) {
             touch_soon(effect, event.id, trace::Touched::connection);
 }
 
+/// A coordinator that has lost part of its log may no longer know its members. They look caught up
+/// until their next heartbeat, after which they rejoin and may process everything again.
+void Injector::Impl::note_lost_offsets(const trace::Event& event) {
+    const auto is_offsets = [&](trace::Partition partition) {
+        return world_.names().text(partition.topic) == core::offsets_topic;
+    };
+    if (const auto* advanced = std::get_if<trace::HwAdvanced>(&event.payload)) {
+        if (advanced->role == trace::Role::leader && is_offsets(advanced->partition))
+            offsets_committed_[advanced->partition.index] = advanced->hw;
+    } else if (const auto* leader = std::get_if<trace::LeaderStarted>(&event.payload)) {
+        if (is_offsets(leader->partition) &&
+            leader->log_end_offset < offsets_committed_[leader->partition.index])
+            plan(world_.now() + heartbeat_wait, {.kind = Work::Kind::wait});
+    }
+}
+
 /// Not while an event is told: what is touched is an event, too.
 void Injector::Impl::touch_soon(const std::shared_ptr<FaultEffect>& effect, trace::EventId cause,
                                 trace::Touched what) {
@@ -160,6 +181,8 @@ void Injector::Impl::on_event(const trace::Event& event) {
                  {.kind = Work::Kind::start, .cause = event.id, .node = node});
     }
     if (!story_) return;
+    // Other scenarios keep their length, and with it their trace hashes.
+    if (!scenario_.fault_models.empty()) note_lost_offsets(event);
     note_silence(event);
     note_start(event);
     note_death(event);
@@ -211,6 +234,7 @@ void Injector::Impl::plan(core::Instant at, Work work) {
 void Injector::Impl::run_due() {
     while (agenda_.is_due(world_.now())) {
         const Work work = agenda_.take();
+        if (work.kind == Work::Kind::wait) continue;
         if (work.kind == Work::Kind::end) {
             if (work.effect->active) end(*work.effect);
             continue;

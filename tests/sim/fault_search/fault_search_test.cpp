@@ -75,6 +75,25 @@ TEST(FaultSearch, finds_the_repetition_with_one_replica_of_the_offsets) {
     expect_found("one-offsets-replica", one_broker, "dup-effect");
 }
 
+TEST(FaultSearch, finds_the_loss_with_min_isr_1_in_a_short_burst) {
+    // The first record that waits for the ISR to shrink has been written back to disk by then.
+    const auto burst =
+        safe_shop("min-isr-1", {"cluster.topics.orders.partitions=1",
+                                "clients.shop.send={topic: orders, count: 20, every: 10ms}"});
+    EXPECT_TRUE(
+        searched(burst,
+                 {.models = {one_broker}, .watches = {watch_check("lost-acked")}, .seeds = {1, 60}})
+            .found.front());
+}
+
+TEST(FaultSearch, a_run_lasts_until_an_idle_group_notices_that_its_offsets_are_lost) {
+    const auto idle =
+        safe_shop("one-offsets-replica", {R"("fault.models"=one-broker)",
+                                          "faults=[{at: 15s, do: {power-loss: {node: "
+                                          "coordinator(group billing), keep: none}}, for: 12s}]"});
+    EXPECT_EQ(found_by(report_of(idle), "dup-effect"), 100);
+}
+
 TEST(FaultSearch, the_safe_configuration_survives_and_the_result_says_what_was_tried) {
     const Watch fails{
         "verdict", [](const Report& report) { return report.verdict != RunVerdict::as_expected; }};
