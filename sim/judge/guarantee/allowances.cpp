@@ -114,7 +114,9 @@ Allowance Allowances::decide(Check check, const std::string& scope, const Case& 
         case Check::unseen: return unseen(group, one);
         case Check::order_key:
         case Check::order_global: return processed_late(check, group, one);
-        case Check::commit_regress: return commit_regress(group, one);
+        case Check::commit_regress:
+            if (Allowance overwritten = reset_overwritten(group, one)) return overwritten;
+            return commit_regress(group, one);
         case Check::commit_ahead:
             if (!group.stores_nothing.empty()) return {group.stores_nothing, group.name};
             if (Allowance early = commits_unprocessed(group, one)) return early;

@@ -69,6 +69,7 @@ private:
     Allowance dup_effect(const Case& one) const;
     Allowance inbox_failed(const GroupTerms& group, const Case& one) const;
     Allowance commit_regress(const GroupTerms& group, const Case& one) const;
+    Allowance reset_overwritten(const GroupTerms& group, const Case& one) const;
     Allowance written_late(const Case& one) const;
     Allowance processed_late(Check check, const GroupTerms& group, const Case& one) const;
     Allowance spread_over_partitions(Check check, const GroupTerms& group, const Case& one) const;

@@ -131,6 +131,20 @@ Allowance Allowances::commit_regress(const GroupTerms& group, const Case& one) c
     return moved_back(group, one);
 }
 
+/// A consumer with manual assignment is no member of its group, so the coordinator accepts a reset
+/// while it runs. The consumer does not notice, and commits its own position.
+Allowance Allowances::reset_overwritten(const GroupTerms& group, const Case& one) const {
+    for (const scenario::Client* member : group.members) {
+        const auto started = run_.incidents.first_starts.find(run_.name_of(member->id));
+        if (!member->consumer || member->consumer->assign.empty() ||
+            started == run_.incidents.first_starts.end())
+            continue;
+        if (run_.offsets_reset(group, one.partition, true, one.witness.event, started->second))
+            return {because::reset_with_manual_assignment, member->id};
+    }
+    return {};
+}
+
 /// A record that is in the log after one that its producer sent later.
 Allowance Allowances::written_late(const Case& one) const {
     if (one.producer == nullptr) return {};

@@ -67,6 +67,8 @@ inline constexpr std::string_view tombstones_expire =
     "tombstones are removed after delete.retention.ms";
 inline constexpr std::string_view manual_assignment_in_group =
     "several consumers with manual assignment share a group";
+inline constexpr std::string_view reset_with_manual_assignment =
+    "a consumer with manual assignment can overwrite reset offsets";
 
 inline constexpr std::string_view commits_last_record =
     "the consumer commits the last processed offset, not the next one";

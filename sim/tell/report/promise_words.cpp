@@ -91,6 +91,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::inbox_expires, "去重表的记录会过期"},
     {because::key_hashes_differ, "各生产者的分区器对键的哈希方式不同"},
     {because::producer_down, "运行结束时生产者没有在运行"},
+    {because::reset_with_manual_assignment, "手动分配分区的消费者可能覆盖被重置的偏移量"},
     {because::record_rejected, "消息被拒绝，应用已报警"},
     {because::no_consumer, "运行结束时没有消费者在运行"},
     {because::partition_unreadable, "运行结束时有分区无法读取"},
