@@ -54,10 +54,11 @@ std::expected<Offset, ErrorCode> GroupLog::append(std::span<const GroupRecord> r
     const Bytes batch = builder.finish();
     const AppendAnswer appended = partition_.append_as_leader(
         {.records = batch, .acks = acks_leader, .produce_version = produce_version});
+    // A failed append is news too: it takes the log directory offline.
+    appended_ = true;
     if (appended.error != ErrorCode::none)
         return std::unexpected(coordinator_error(appended.error));
     ASSERT(appended.required == appended.base_offset + std::ssize(records));
-    appended_ = true;
     end_ = appended.required;
     wait(std::move(on_stored));
     return appended.base_offset;
