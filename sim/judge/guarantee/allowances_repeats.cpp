@@ -29,20 +29,6 @@ trace::EventId sent_at(const RunRecord& run, RecordSlot record) {
     return record ? run.history.state(record).sent : trace::EventId{0};
 }
 
-/// Did a member's reset policy move it back before `event`, after the partition had changed
-/// leaders?
-bool was_reset_backward(const RunRecord& run, const GroupTerms& group, PartitionIndex partition,
-                        trace::EventId event) {
-    const auto went_back = [&](const PositionReset& reset) {
-        return reset.event < event && reset.to >= core::Offset{0} && reset.to < reset.from;
-    };
-    const auto is_by_later_leader = [&](const LeaderWrite& write) {
-        return write.partition == run.history.partitions()[partition] && write.epoch.value > 0;
-    };
-    return std::ranges::any_of(run.resets_of(group, partition), went_back) &&
-           std::ranges::any_of(run.incidents.writes, is_by_later_leader);
-}
-
 }  // namespace
 
 Allowance Allowances::written_twice(const Case& one) const {
@@ -62,7 +48,8 @@ Allowance Allowances::written_twice(const Case& one) const {
     using Kind = SequenceBreak::Kind;
     // A batch that overtook the first makes the producer bump its epoch, and is then resent too.
     constexpr std::array kinds{Kind::retry_forgotten, Kind::retry_renumbered,
-                               Kind::first_batch_overtaken, Kind::producer_expired};
+                               Kind::first_batch_overtaken, Kind::producer_expired,
+                               Kind::producer_deleted};
     if (Allowance broken = run_.sequence_broken(one.record, one.partition, kinds)) return broken;
     Case in_log = one;
     in_log.group = nullptr;
@@ -78,9 +65,8 @@ Allowance Allowances::moved_back(const GroupTerms& group, const Case& one) const
     if (Allowance deleted = topic_deleted(one)) return deleted;
     const trace::EventId sent = sent_at(run_, one.record);
     if (Allowance lost = run_.offsets_lost(group, one.partition, event, sent)) return lost;
-    if (run_.offsets_reset(group, one.partition, true, event) &&
-        was_reset_backward(run_, group, one.partition, event))
-        return {because::reset_beyond_old_leader, group.name};
+    if (Allowance reset = run_.reset_by_former_leader(group, one.partition, event, sent))
+        return reset;
     if (!one.record) return run_.rewritten(name_of(one.partition), std::nullopt, event);
     // A loss moves a consumer back only over records that existed by then, or were part of it.
     if (Allowance lost = run_.destroyed(one.record, one.partition)) return lost;
@@ -154,7 +140,8 @@ Allowance Allowances::written_late(const Case& one) const {
         return {producer.sends_once, producer.name};
     if (one.record && run_.history.state(one.record).unknown && !producer.retries_once.empty())
         return {because::abandoned_request, producer.name};
-    constexpr std::array kinds{SequenceBreak::Kind::first_batch_overtaken};
+    constexpr std::array kinds{SequenceBreak::Kind::first_batch_overtaken,
+                               SequenceBreak::Kind::producer_deleted};
     if (Allowance broken = run_.sequence_broken(one.record, one.partition, kinds)) return broken;
     Case in_log = one;
     in_log.group = nullptr;

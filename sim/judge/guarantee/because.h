@@ -131,6 +131,8 @@ inline constexpr std::string_view too_many_replicas_failed =
     "at least min.insync.replicas replicas failed together, and one lost data";
 inline constexpr std::string_view producer_expired =
     "the broker expired the producer's state (producer.id.expiration.ms)";
+inline constexpr std::string_view producer_deleted =
+    "the broker reloaded its log after all of the producer's batches had been deleted";
 inline constexpr std::string_view offsets_expired =
     "the committed offset expired (offsets.retention.minutes)";
 inline constexpr std::string_view database_wiped = "the application's disk was wiped";
@@ -148,8 +150,8 @@ inline constexpr std::string_view request_from_before_crash =
     "a request sent before a crash was written late";
 inline constexpr std::string_view static_member_restarted =
     "a static member that restarts does not notice partitions added in the meantime";
-inline constexpr std::string_view reset_beyond_old_leader =
-    "an offset from reset-offsets was out of range on a former leader";
+inline constexpr std::string_view offset_beyond_former_leader =
+    "a committed offset without a leader epoch was out of range on a former leader";
 inline constexpr std::string_view poll_interval_exceeded =
     "processing took longer than max.poll.interval.ms";
 inline constexpr std::string_view still_busy_at_end =

@@ -33,6 +33,22 @@ void note_incident(const trace::Event& event, const trace::ProducersExpired& fac
         {.kind = SequenceBreak::Kind::producer_expired, .event = event.id});
 }
 
+void end_leadership(const trace::Event& event, std::vector<Leadership>& leaderships) {
+    const auto last =
+        std::ranges::find(leaderships.rbegin(), leaderships.rend(), event.node, &Leadership::node);
+    if (last != leaderships.rend()) last->to = std::min(last->to, event.id);
+}
+
+void note_incident(const trace::Event& event, const trace::LeaderStarted& fact, Incidents& all) {
+    std::vector<Leadership>& leaderships = all.leaderships[fact.partition];
+    end_leadership(event, leaderships);
+    leaderships.push_back({.node = event.node, .epoch = fact.epoch, .from = event.id});
+}
+
+void note_incident(const trace::Event& event, const trace::FollowerStarted& fact, Incidents& all) {
+    end_leadership(event, all.leaderships[fact.partition]);
+}
+
 void note_incident(const trace::Event& event, const trace::TopicDeleted& fact, Incidents& all) {
     all.topic_deletions[fact.topic].push_back(event.id);
 }

@@ -124,10 +124,6 @@ void weigh_commits(const scenario::Client& client, const scenario::ConsumerSpec&
     unless(first, !commit.last, because::commits_last_record);
     unless(first, !consumer.seek, because::consumer_seeks);
     unless(first, terms.has_one_committer.empty(), terms.has_one_committer);
-    // The next owner starts after the committed offset, and does not wait for the previous one.
-    const bool commits_early = commit.when == When::before || commit.when == When::stored;
-    unless(terms.keeps_key_order, !commits_early || terms.members.size() == 1,
-           because::revoked_work_finishes_late);
 }
 
 void weigh_processing(const scenario::Process& process, GroupTerms& terms) {
@@ -246,6 +242,10 @@ GroupTerms group_terms(const scenario::Scenario& scenario,
                !is_automatic || scenario.cluster.fixes.has(core::Fix::kafka_14196),
                because::without_consumer_fix);
     }
+    // The next owner starts after the committed offset, and does not wait for the previous one.
+    const bool commits_early = !terms.commits_done.empty() || !terms.stores_nothing.empty();
+    unless(terms.keeps_key_order, !commits_early || terms.members.size() == 1,
+           because::revoked_work_finishes_late);
     unless(terms.keeps_key_order, terms.has_one_committer.empty(), terms.has_one_committer);
     unless(terms.keeps_total_order, terms.keeps_key_order.empty(), terms.keeps_key_order);
     weigh_inbox(terms);

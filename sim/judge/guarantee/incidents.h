@@ -60,10 +60,20 @@ struct SequenceBreak {
         retry_forgotten,
         retry_renumbered,
         producer_expired,
+        producer_deleted,  ///< a replica rebuilt its producer state after records were deleted
     };
     Kind kind = Kind::first_batch_overtaken;
     core::ProducerId producer_id = core::no_producer_id;  ///< none: any producer
     trace::EventId event = trace::no_event;
+    core::Offset log_start;  ///< of `producer_deleted`: only producers without a later batch
+};
+
+/// The time during which a broker takes itself for a partition's leader, unless its process ends.
+struct Leadership {
+    trace::Name node;
+    core::LeaderEpoch epoch;
+    trace::EventId from = trace::no_event;
+    trace::EventId to = trace::no_event;
 };
 
 /// A file that reads differently from what its disk acknowledged, from `hit.event` on.
@@ -80,6 +90,7 @@ struct ProcessEnd {
 struct Incidents {
     std::vector<LeaderWrite> writes;
     std::vector<LogLoss> losses;
+    std::map<trace::Partition, std::vector<Leadership>> leaderships;
     std::map<trace::Partition, std::vector<SequenceBreak>> sequence_breaks;
 
     std::vector<DamagedFile> damaged_files;

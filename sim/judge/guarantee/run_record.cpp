@@ -19,6 +19,7 @@ std::string_view reason_for(SequenceBreak::Kind kind) {
         case SequenceBreak::Kind::first_batch_overtaken: return because::first_batch_overtaken;
         case SequenceBreak::Kind::retry_forgotten: return because::only_last_batch_known;
         case SequenceBreak::Kind::retry_renumbered: return because::epoch_bump;
+        case SequenceBreak::Kind::producer_deleted: return because::producer_deleted;
         case SequenceBreak::Kind::producer_expired: break;
     }
     return because::producer_expired;
@@ -266,6 +267,44 @@ Allowance RunRecord::deleted(PartitionIndex partition, std::span<const trace::Na
     return {because::topic_deleted, std::string(names.text(topic))};
 }
 
+/// At the time of `reload`, was the latest batch of `own`'s producer below the log start offset?
+bool RunRecord::has_only_deleted_batches(const LeaderWrite& own,
+                                         const SequenceBreak& reload) const {
+    const std::vector<const LeaderWrite*>& writes = writes_by_name_[own.partition];
+    const auto next = std::ranges::lower_bound(writes, reload.event, {}, &LeaderWrite::event);
+    const auto latest = std::ranges::find(std::reverse_iterator(next), writes.rend(),
+                                          own.producer_id, &LeaderWrite::producer_id);
+    return latest != writes.rend() && (*latest)->base_offset < reload.log_start;
+}
+
+Allowance RunRecord::reset_by_former_leader(const GroupTerms& group, PartitionIndex partition,
+                                            trace::EventId event, trace::EventId since) const {
+    const trace::Partition name = history.partitions()[partition];
+    const auto leaderships = incidents.leaderships.find(name);
+    if (leaderships == incidents.leaderships.end()) return {};
+    index_of(partition);
+    std::map<trace::Name, const PositionReset*> previous;
+    for (const PositionReset& reset : resets_of(group, partition)) {
+        const PositionReset* resumed = std::exchange(previous[reset.node], &reset);
+        if (reset.event < since || reset.event > event || resumed == nullptr ||
+            resumed->to != reset.from || reset.to < core::Offset{0} || reset.to >= reset.from)
+            continue;
+        const auto lacks_position = [&](const Leadership& leader) {
+            const ProcessEnd* end = end_after(leader.node, leader.from);
+            if (leader.from > reset.event || leader.to < resumed->event ||
+                (end != nullptr && end->event < resumed->event))
+                return false;
+            return std::ranges::any_of(writes_by_name_[name], [&](const LeaderWrite* write) {
+                return write->epoch > leader.epoch && write->base_offset < reset.from &&
+                       write->event < resumed->event;
+            });
+        };
+        if (std::ranges::any_of(leaderships->second, lacks_position))
+            return {because::offset_beyond_former_leader, group.name};
+    }
+    return {};
+}
+
 Allowance RunRecord::sequence_broken(RecordSlot record, PartitionIndex partition,
                                      std::span<const SequenceBreak::Kind> kinds) const {
     const trace::Partition name = history.partitions()[partition];
@@ -274,15 +313,18 @@ Allowance RunRecord::sequence_broken(RecordSlot record, PartitionIndex partition
     const std::vector<Write> writes = record ? writes_of(record, partition) : std::vector<Write>{};
     for (const SequenceBreak& broken : breaks->second) {
         if (std::ranges::find(kinds, broken.kind) == kinds.end()) continue;
+        const bool is_deletion = broken.kind == SequenceBreak::Kind::producer_deleted;
         const auto is_of_producer = [&](const Write& write) {
+            if (is_deletion) return has_only_deleted_batches(*write.batch, broken);
             return broken.producer_id == core::no_producer_id ||
                    broken.producer_id == write.batch->producer_id;
         };
-        // Idle producers expire all the time, so that alone voids nothing for the whole run.
-        const bool applies = record ? std::ranges::any_of(writes, is_of_producer) &&
-                                          history.state(record).sent < broken.event &&
-                                          broken.event <= writes.back().batch->event
-                                    : broken.kind != SequenceBreak::Kind::producer_expired;
+        // Idle producers are forgotten all the time, so that alone voids nothing for the whole run.
+        const bool applies =
+            record ? !writes.empty() && history.state(record).sent < broken.event &&
+                         broken.event <= writes.back().batch->event &&
+                         std::ranges::any_of(writes, is_of_producer)
+                   : !is_deletion && broken.kind != SequenceBreak::Kind::producer_expired;
         if (applies) return {reason_for(broken.kind), partition_name(name)};
     }
     return {};

@@ -73,6 +73,10 @@ public:
     /// Between `since` and `event`, a fault reset the group's offsets for the partition's topic.
     Allowance offsets_reset(const GroupTerms& group, PartitionIndex partition, bool forward,
                             trace::EventId event, trace::EventId since = trace::EventId{0}) const;
+    /// Between `since` and `event`, a member resumed at an offset that a former leader did not
+    /// have, and its reset policy moved it back while that broker still took itself for the leader.
+    Allowance reset_by_former_leader(const GroupTerms& group, PartitionIndex partition,
+                                     trace::EventId event, trace::EventId since) const;
     /// Before `event`, the partition's topic was deleted while it had records, or while one of
     /// these clients may have known it.
     Allowance deleted(PartitionIndex partition, std::span<const trace::Name> clients,
@@ -108,6 +112,7 @@ private:
         std::int32_t longest = 0;
     };
     const WriteIndex& index_of(PartitionIndex partition) const;
+    bool has_only_deleted_batches(const LeaderWrite& own, const SequenceBreak& reload) const;
     trace::EventId end_of(const LogLoss& loss) const;
     Allowance allowance_for(std::size_t loss) const;
     Allowance corrupted(trace::Partition partition, trace::EventId event) const;

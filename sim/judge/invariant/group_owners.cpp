@@ -11,6 +11,7 @@ std::string GroupOwners::name(const Share& share) const {
 
 std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
     const trace::Payload& payload = event.payload;
+    note_static_member(payload);
     if (const auto* assigned = std::get_if<trace::PartitionAssigned>(&payload))
         return on_assigned(*assigned);
     if (const auto* acquired = std::get_if<trace::PartitionAcquired>(&payload))
@@ -50,6 +51,23 @@ std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
     return std::nullopt;
 }
 
+void GroupOwners::note_static_member(const trace::Payload& payload) {
+    if (const auto* request = std::get_if<trace::MessageDelivered>(&payload)) {
+        if (request->api != core::ApiKey::join_group || request->kind != trace::Kind::request)
+            return;
+        classic_clients_.insert(request->from);
+        const auto member = static_members_.find(request->from);
+        if (member != static_members_.end()) member->second.has_rejoined = true;
+    } else if (const auto* joined = std::get_if<trace::MemberJoined>(&payload)) {
+        if (!names_.text(joined->instance).empty() && classic_clients_.contains(joined->client))
+            static_members_[joined->client] = {.group = joined->group};
+    } else if (const auto* rebalance = std::get_if<trace::GroupRebalancing>(&payload)) {
+        for (auto& [client, member] : static_members_)
+            if (member.group == rebalance->group && client != rebalance->client)
+                member.has_rejoined = false;
+    }
+}
+
 void GroupOwners::forget(trace::Name node) {
     std::erase_if(held_, [&](const auto& held) { return held.second.by == node; });
 }
@@ -71,6 +89,8 @@ std::optional<std::string> GroupOwners::on_acquired(trace::Name node,
     const trace::Name before = std::exchange(held_[share], {fact.generation, node}).by;
     if (before == trace::Name{} || before == node || !in_[fact.group].contains(before))
         return std::nullopt;
+    const auto member = static_members_.find(before);
+    if (member != static_members_.end() && !member->second.has_rejoined) return std::nullopt;
     return fmt::format(
         "{} is owned by {} in generation {}, but {} is still a member and has not revoked it",
         name(share), names_.text(node), fact.generation, names_.text(before));

@@ -3,7 +3,8 @@
 //
 // Judged twice: by what a coordinator gives away, and by what members believe to have. A member
 // that its coordinator no longer counts (it was silent too long) may still believe; what it commits
-// is refused.
+// is refused. So may a static member that misses a rebalance: it stays in the group, but its
+// partitions are reassigned (GroupMetadataManager.completeClassicGroupJoin).
 
 #include "core/trace/events.h"
 
@@ -32,6 +33,7 @@ private:
     };
     std::optional<std::string> on_assigned(const trace::PartitionAssigned& fact);
     std::optional<std::string> on_acquired(trace::Name node, const trace::PartitionAcquired& fact);
+    void note_static_member(const trace::Payload& payload);
     void forget(trace::Name node);
     std::string name(const Share& share) const;
 
@@ -43,6 +45,12 @@ private:
     };
     std::map<Share, Held> held_;                       ///< as members believe
     std::map<trace::Name, std::set<trace::Name>> in_;  ///< clients that a group counts
+    struct StaticMember {
+        trace::Name group;
+        bool has_rejoined = true;  ///< since the group's latest rebalance started
+    };
+    std::map<trace::Name, StaticMember> static_members_;  ///< of classic groups, by client
+    std::set<trace::Name> classic_clients_;               ///< have sent a JoinGroup request
     /// Nodes that lost data, with the partitions that each has coordinated since.
     std::map<trace::Name, std::set<trace::Partition>> lost_storage_;
 };

@@ -10,6 +10,19 @@
 
 namespace brokerscope::sim {
 
+namespace {
+
+/// A replica rebuilds its producer state when it loads or truncates its log. It first deletes the
+/// snapshots at or below the log start offset (ProducerStateManager.truncateAndReload).
+void note_reload(const trace::Event& event, trace::Partition partition, core::Offset log_start,
+                 Incidents& incidents) {
+    if (log_start == core::Offset{0}) return;
+    incidents.sequence_breaks[partition].push_back(
+        {.kind = SequenceBreak::Kind::producer_deleted, .event = event.id, .log_start = log_start});
+}
+
+}  // namespace
+
 void Invariants::set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others) {
     others_ = others;
     for (const PartitionRule& rule : rules) {
@@ -479,6 +492,7 @@ void Invariants::on(const trace::Event& event, const trace::LogTruncated& fact) 
     if (replica.log.end() != fact.to || begins_anew) replica.log.restart_at(fact.to);
     replica.hw = begins_anew ? fact.hw : std::min(replica.hw, fact.to);
     replica.synced = std::min(replica.synced, fact.to);
+    note_reload(event, fact.partition, replica.log.start(), circumstances_.incidents);
 }
 
 void Invariants::on(const trace::Event& event, const trace::LogStartAdvanced& fact) {
@@ -526,6 +540,7 @@ void Invariants::on(const trace::Event& event, const trace::LogRecovered& fact) 
     if (!fact.clean) replica.ended_badly = true;
     replica.storage_lost = false;
     replica.storage_open = true;
+    note_reload(event, fact.partition, fact.log_start_offset, circumstances_.incidents);
 }
 
 void Invariants::on(const trace::Event& event, const trace::StateDigest& fact) {

@@ -4,6 +4,7 @@
 
 #include "core/trace/events.h"
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -25,8 +26,8 @@ private:
     /// The Produce requests from one client to one broker, on their latest connection.
     struct Exchange {
         trace::LinkId connection;
-        std::int32_t first_request = 0;  ///< by correlation ID
-        std::int32_t last_request = 0;
+        /// Correlation IDs without a response. Those of a client's previous process are not here.
+        std::deque<std::int32_t> pending;
         std::vector<std::int32_t> due;  ///< responses that are decided, but not sent
     };
 

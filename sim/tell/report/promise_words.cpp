@@ -107,7 +107,9 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::waits_too_long, "客户端配置的等待时间比整个运行还长"},
     {because::abandoned_request, "生产者已放弃的请求后来才被写入"},
     {because::static_member_restarted, "静态成员重启后不会发现期间新增的分区"},
-    {because::reset_beyond_old_leader, "reset-offsets 设置的偏移量超出了前任 Leader 的范围"},
+    {because::offset_beyond_former_leader,
+     "不带 Leader epoch 的已提交偏移量超出了前任 Leader 的范围"},
+    {because::producer_deleted, "生产者的批次全部被删除后，broker 重新加载了日志"},
     {because::single_path, "一个生产者、一个分区、一个线程"},
 };
 
