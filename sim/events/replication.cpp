@@ -8,16 +8,8 @@ namespace brokerscope::sim {
 namespace trace = core::trace;
 
 void Replication::on_event(const trace::Event& event) {
-    std::visit(
-        [&](const auto& fact) {
-            using Fact = std::decay_t<decltype(fact)>;
-            // What becomes of a deleted topic's log concerns nobody, until it is deleted too.
-            if constexpr (requires { fact.partition.topic; } &&
-                          !std::is_same_v<Fact, trace::LogDeleted>)
-                if (!doomed_.empty() && doomed_.contains({fact.partition, event.node})) return;
-            on(event, fact);
-        },
-        event.payload);
+    if (deleted_logs_.on_event(event)) return;
+    std::visit([&](const auto& fact) { on(event, fact); }, event.payload);
 }
 
 core::Offset Replication::committed(trace::Partition partition) const {
@@ -33,9 +25,8 @@ bool Replication::is_complete() {
     }
     changed_.clear();
     // Who runs will hear of a deleted topic, and until then answers as if it were there.
-    return open_ == 0 && std::ranges::none_of(doomed_, [&](const auto& log) {
-               return running_.contains(log.second);
-           });
+    return open_ == 0 &&
+           !deleted_logs_.has_any_on([&](trace::Name node) { return running_.contains(node); });
 }
 
 bool Replication::is_leader(const State& state, const Replica& replica) {
@@ -165,17 +156,12 @@ void Replication::on(const trace::Event& event, const trace::LogRecovered& fact)
 void Replication::on(const trace::Event&, const trace::TopicDeleted& fact) {
     for (auto& [partition, state] : states_) {
         if (partition.topic != fact.topic) continue;
-        for (const Replica& replica : state.replicas) doomed_.insert({partition, replica.node});
         note(state);
         state.replicas.clear();
         state.epoch = core::no_leader_epoch;
         state.committed = core::Offset{0};
         state.is_deleted = true;
     }
-}
-
-void Replication::on(const trace::Event& event, const trace::LogDeleted& fact) {
-    doomed_.erase({fact.partition, event.node});
 }
 
 }  // namespace brokerscope::sim

@@ -6,6 +6,7 @@
 // (`Invariants`): a second opinion, which compares what the replicas hold.
 
 #include "core/trace/events.h"
+#include "sim/events/deleted_logs.h"
 
 #include <map>
 #include <set>
@@ -66,7 +67,6 @@ private:
     void on(const core::trace::Event& event, const core::trace::HwLowered& fact);
     void on(const core::trace::Event& event, const core::trace::LogTruncated& fact);
     void on(const core::trace::Event& event, const core::trace::LogRecovered& fact);
-    void on(const core::trace::Event& event, const core::trace::LogDeleted& fact);
     void on(const core::trace::Event& event, const core::trace::ReplicaOffline& fact);
     void on(const core::trace::Event& event, const core::trace::TopicDeleted& fact);
     template <class Other>
@@ -76,8 +76,7 @@ private:
     std::map<core::trace::Partition, State> states_;
     std::vector<State*> changed_;
     std::size_t open_ = 0;
-    /// Logs of topics that are gone, whose brokers have not heard of it.
-    std::set<std::pair<core::trace::Partition, core::trace::Name>> doomed_;
+    DeletedLogs deleted_logs_;
     std::set<core::trace::Name> running_;
 };
 

@@ -99,6 +99,21 @@ TEST_F(OwnFacts, a_check_that_nobody_asked_for_is_reported_as_not_judged_and_doe
     EXPECT_THAT(result.text(), testing::ContainsRegex("lost-acked.*: not judged, because"));
 }
 
+TEST_F(OwnFacts, a_run_does_not_wait_for_a_wiped_broker_to_delete_a_log) {
+    const JudgedRun result = run(R"(
+cluster: {brokers: 3, topics: {orders: {replicas: [[3, 1, 2]]}}}
+clients:
+  shop: {send: {topic: orders, count: 5}}
+faults:
+  - {at: 4s, do: {crash: broker-3}, for: 30s}
+  - {at: 5s, do: {wipe: broker-3}}
+  - {at: 17s, do: {delete-topic: orders}}
+expect: {}
+)");
+    EXPECT_EQ(result.invariant("Q-conv")["status"], "held");
+    EXPECT_LT(result.json["virtual_time_ns"], 60'000'000'000);
+}
+
 TEST_F(OwnFacts, a_healthy_run_leaves_nothing_unjudged) {
     for (const char* scenario : {"group-basics", "compaction-tombstone", "retention-replay"})
         for (const char* list : {"checks", "invariants"}) {

@@ -36,17 +36,15 @@ void Invariants::on_event(const trace::Event& event) {
     renumbering_finder_.on_event(event, circumstances_);
     const std::vector<DamagedFile>& damaged = circumstances_.incidents.damaged_files;
     while (damage_noted_ < damaged.size()) note_damage(damaged[damage_noted_++]);
-    std::visit(
-        [&](const auto& fact) {
-            if constexpr (requires { fact.partition.topic; }) {
-                if (!doomed_.empty() && doomed_.contains({fact.partition, event.node}) &&
-                    !std::is_same_v<std::decay_t<decltype(fact)>, trace::LogDeleted>)
-                    return;
-                if (!damaged.empty()) exemption_ = damage_of(fact.partition, event.node);
-            }
-            on(event, fact);
-        },
-        event.payload);
+    if (!deleted_logs_.on_event(event))
+        std::visit(
+            [&](const auto& fact) {
+                if constexpr (requires { fact.partition.topic; }) {
+                    if (!damaged.empty()) exemption_ = damage_of(fact.partition, event.node);
+                }
+                on(event, fact);
+            },
+            event.payload);
     exemption_.reset();
     if (auto fault = responses_.on_event(event)) broke(Invariant::pid, event, std::move(*fault));
     if (auto fault = owners_.on_event(event)) broke_group(event.id, event.time, std::move(*fault));
@@ -202,10 +200,7 @@ void Invariants::on(const trace::Event& event, const trace::DiskLost& fact) {
     const std::string_view file = names_.text(fact.file);
     // One of several disks may have held any of the node's logs.
     const bool took_all = file.empty() || file.ends_with('/');
-    if (took_all) {
-        std::erase_if(doomed_, [&](const auto& replica) { return replica.second == event.node; });
-        circumstances_.incidents.wiped.try_emplace(event.node, event.id);
-    }
+    if (took_all) circumstances_.incidents.wiped.try_emplace(event.node, event.id);
     for (auto& [partition, model] : models_)
         if (const auto at = model.replicas.find(event.node); at != model.replicas.end()) {
             at->second.storage_lost = true;
@@ -242,14 +237,6 @@ void Invariants::on(const trace::Event&, const trace::TopicCreated& fact) {
 void Invariants::on(const trace::Event& event, const trace::TopicDeleted& fact) {
     for (auto& [partition, model] : models_) {
         if (partition.topic != fact.topic) continue;
-        for (const auto& [node, replica] : model.replicas) {
-            // A broker whose disk was wiped has no log left to delete.
-            const bool is_wiped =
-                replica.storage_lost && std::ranges::any_of(replica.hits, [](const Hit& hit) {
-                    return hit.kind == Hit::Kind::wipe;
-                });
-            if (!is_wiped) doomed_.insert({partition, node});
-        }
         note_deleted(partition, model, event.id);
         PartitionModel fresh;
         fresh.min_insync_replicas = model.min_insync_replicas;
@@ -260,7 +247,6 @@ void Invariants::on(const trace::Event& event, const trace::TopicDeleted& fact) 
 }
 
 void Invariants::on(const trace::Event& event, const trace::LogDeleted& fact) {
-    if (doomed_.erase({fact.partition, event.node}) > 0) return;
     // A log whose partition.metadata did not survive a power loss is a stray, and starts over.
     const auto known = models_.find(fact.partition);
     if (known == models_.end()) return;

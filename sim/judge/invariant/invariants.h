@@ -14,6 +14,7 @@
 // What is not verified: anything that a broker believes and does not report.
 
 #include "core/trace/events.h"
+#include "sim/events/deleted_logs.h"
 #include "sim/judge/check/checks.h"
 #include "sim/judge/guarantee/circumstances.h"
 #include "sim/judge/guarantee/promises.h"
@@ -280,8 +281,7 @@ private:
     GroupOwners owners_;
     ResponseOrder responses_;
     std::map<trace::Partition, PartitionModel> models_;
-    /// Replicas of topics that are gone, whose brokers have not heard of it.
-    std::set<std::pair<trace::Partition, trace::Name>> doomed_;
+    DeletedLogs deleted_logs_;
     std::map<trace::Name, bool> registered_;  ///< under its present incarnation
     bool unclean_elections_ = false;
     bool has_eligible_leader_replicas_ = true;

@@ -162,8 +162,8 @@ std::set<trace::Partition> Invariants::writable() const {
 
 /// Who runs will hear of a deleted topic, and until then answers as if it were there.
 bool Invariants::knows_of_deleted_topics() const {
-    return std::ranges::none_of(doomed_, [&](const auto& replica) {
-        const auto known = registered_.find(replica.second);
+    return !deleted_logs_.has_any_on([&](trace::Name node) {
+        const auto known = registered_.find(node);
         return known != registered_.end() && known->second;
     });
 }
