@@ -169,6 +169,13 @@ trace::EventId VerdictModel::eventAt(int row) const {
                                         : trace::no_event;
 }
 
+QString VerdictModel::reasonAt(int row) const {
+    if (row < 0 || row >= rowCount()) return {};
+    const Row& one = rows_[static_cast<std::size_t>(row)];
+    if (one.reason.isEmpty()) return {};
+    return workspace_.say({"%1: %2", "%1：%2"}).arg(one.name, one.reason);
+}
+
 int VerdictModel::rowCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(rows_.size());
 }
@@ -201,7 +208,7 @@ QVariant VerdictModel::data(const QModelIndex& index, int role) const {
             if (!row.result.isEmpty()) return row.result;
             return row.holds ? workspace_.say({"✓ passed", "✓ 成立"})
                              : workspace_.say({"✗ failed", "✗ 不成立"});
-        case witness_column: return row.witness.isEmpty() ? row.reason : row.witness;
+        case witness_column: return row.witness;
         default: return {};
     }
 }

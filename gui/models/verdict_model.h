@@ -33,6 +33,8 @@ public:
     QString sentence() const;
     /// Where the witness of a row is; `no_event`: it has none.
     trace::EventId eventAt(int row) const;
+    /// The row's name, and why it was not judged or is not guaranteed; empty if neither.
+    QString reasonAt(int row) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;

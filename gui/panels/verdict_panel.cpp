@@ -30,6 +30,7 @@ VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
       reveal_(new QPushButton(this)),
       sentence_(new QLabel(this)),
       table_(new QTableView(this)),
+      reason_(new QLabel(this)),
       story_(new QTextBrowser(this)) {
     closed_->setObjectName(u"quiet"_s);
     closed_->setAlignment(Qt::AlignCenter);
@@ -37,6 +38,10 @@ VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
     reveal_->setObjectName(u"reveal"_s);
     sentence_->setObjectName(u"title"_s);
     sentence_->setWordWrap(true);
+    reason_->setObjectName(u"reason"_s);
+    reason_->setTextFormat(Qt::PlainText);
+    reason_->setWordWrap(true);
+    reason_->setContentsMargins(2 * grid, grid, 2 * grid, grid);
     story_->setObjectName(u"story"_s);
     story_->setOpenLinks(false);
 
@@ -54,6 +59,7 @@ VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
     sentence_->setContentsMargins(2 * grid, grid, 2 * grid, grid);
     left_rows->addWidget(sentence_);
     left_rows->addWidget(table_, 1);
+    left_rows->addWidget(reason_);
     auto* open = new QSplitter(Qt::Horizontal, this);
     open->setHandleWidth(1);
     open->addWidget(left);
@@ -71,6 +77,8 @@ VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
     prepareTable(*table_, u"verdict"_s);
     connect(table_, &QTableView::clicked, this, &VerdictPanel::press);
     connect(table_, &QTableView::activated, this, &VerdictPanel::press);
+    connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            &VerdictPanel::showReason);
     connect(story_, &QTextBrowser::anchorClicked, this, &VerdictPanel::follow);
     connect(reveal_, &QPushButton::clicked, this, &VerdictPanel::revealWanted);
     connect(model_, &QAbstractItemModel::modelReset, this, &VerdictPanel::showVerdict);
@@ -115,6 +123,7 @@ void VerdictPanel::showVerdict() {
     pages_->setCurrentIndex(open ? 1 : 0);
     reveal_->setVisible(workspace_.isOpen());
     sentence_->setText(open ? model_->sentence() : QString());
+    showReason();
     if (showsResults(workspace_)) {
         if (!explanation_ || explained_in_ != workspace_.language()) explain(check_);
     } else {
@@ -125,6 +134,16 @@ void VerdictPanel::showVerdict() {
         story_->clear();
     }
     tell();
+}
+
+/// A reason is too long for a table cell. Without a selection, the first one is shown.
+void VerdictPanel::showReason() {
+    QString text = model_->reasonAt(table_->currentIndex().row());
+    if (!table_->currentIndex().isValid())
+        for (int row = 0; row < model_->rowCount() && text.isEmpty(); ++row)
+            text = model_->reasonAt(row);
+    reason_->setText(text);
+    reason_->setVisible(!text.isEmpty());
 }
 
 void VerdictPanel::press(const QModelIndex& index) {

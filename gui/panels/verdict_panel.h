@@ -39,6 +39,7 @@ private:
     void retranslate();
     void retheme();
     void showVerdict();
+    void showReason();
     void press(const QModelIndex& index);
     void follow(const QUrl& link);
     void tell();
@@ -50,6 +51,7 @@ private:
     QPushButton* reveal_;
     QLabel* sentence_;
     QTableView* table_;
+    QLabel* reason_;
     QTextBrowser* story_;
     std::optional<sim::Explanation> explanation_;
     std::string check_;

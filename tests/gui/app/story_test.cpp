@@ -206,6 +206,18 @@ TEST(Story, a_row_of_the_verdict_goes_to_where_it_went_wrong) {
     EXPECT_GE(witnessed, 1);
 }
 
+TEST(Story, the_verdict_shows_the_whole_reason_of_the_selected_row) {
+    ScriptedWindow it;
+    it.lines({"open dup-lost-response", "wait idle", "key End", "key V", "key V"});
+    const auto* verdict = it.window.findChild<QTableView*>(QStringLiteral("verdict"));
+    const auto* reason = it.window.findChild<QLabel*>(QStringLiteral("reason"));
+    ASSERT_NE(reason, nullptr);
+    EXPECT_EQ(reason->text().toStdString(),
+              "dup-log: Not guaranteed, because the producer is not idempotent (shop).");
+    it.line(QStringLiteral("click row:verdict:%1").arg(verdict->model()->rowCount() - 1));
+    EXPECT_TRUE(reason->isHidden()) << "a count has no reason";
+}
+
 TEST(Story, what_an_unclean_election_cut_off_is_named_and_its_life_tells_it) {
     ScriptedWindow it;
     it.lines({"open repl-unclean-election", "wait idle", "key End", "key V", "key V"});
