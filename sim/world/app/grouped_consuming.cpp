@@ -180,6 +180,8 @@ void ConsumingApplication::on_revoked(const core::PartitionList& partitions, cor
 
 void ConsumingApplication::let_go(const core::PartitionList& partitions) {
     committer_.forget(partitions);
+    // Stored records are committed, so the next owner will not read them.
+    if (spec_.process.commit.when == When::stored && sink_ != nullptr) return;
     parking_.drop_if([&](const Job& job) {
         return std::ranges::find(partitions, *job.place) != partitions.end();
     });
