@@ -298,7 +298,10 @@ void Broker::Impl::stop() {
     metadata_client_.close();
     heartbeat_client_.close();
     // Without logs there is nothing to leave behind in order: the next start recovers.
-    if (lifecycle_) logs_.shutdown(lifecycle_->broker_epoch());
+    // Kafka loads its logs only once it has caught up with the metadata. Until then, the marker of
+    // the previous shutdown stays (BrokerMetadataPublisher.initializeManagers).
+    if (lifecycle_)
+        logs_.shutdown(is_serving_ ? lifecycle_->broker_epoch() : logs_.previous_broker_epoch());
     env_.exit();
 }
 
