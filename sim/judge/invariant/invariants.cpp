@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 #include <variant>
 
@@ -221,6 +222,16 @@ void Invariants::on(const trace::Event& event, const trace::BrokerRegistered& fa
     controller_ = event.node;
     for (auto& [node, registered] : registered_)
         if (number_of_broker(names_.text(node)) == fact.broker) registered = true;
+    if (starting_.insert(fact.broker).second) return;
+    // The previous process registered but never started up, so it did not store its epoch. The
+    // controller takes that for an unclean shutdown (ClusterControlManager.registerBroker).
+    for (PartitionModel& model : models_ | std::views::values)
+        for (auto& [node, replica] : model.replicas)
+            if (number_of_broker(names_.text(node)) == fact.broker) replica.ended_badly = true;
+}
+
+void Invariants::on(const trace::Event&, const trace::BrokerUnfenced& fact) {
+    starting_.erase(fact.broker);
 }
 
 /// One that comes back because a client asked for it may have fewer copies than it was declared

@@ -255,6 +255,7 @@ private:
     void end_process(trace::Name node);
     void on(const trace::Event&, const trace::DiskLost&);
     void on(const trace::Event&, const trace::BrokerRegistered&);
+    void on(const trace::Event&, const trace::BrokerUnfenced&);
     void on(const trace::Event&, const trace::TopicCreated&);
     void on(const trace::Event&, const trace::TopicDeleted&);
     void on(const trace::Event&, const trace::LeaderElected&);
@@ -283,6 +284,7 @@ private:
     std::map<trace::Partition, PartitionModel> models_;
     DeletedLogs deleted_logs_;
     std::map<trace::Name, bool> registered_;  ///< under its present incarnation
+    std::set<core::BrokerId> starting_;       ///< registered, and not unfenced since
     bool unclean_elections_ = false;
     bool has_eligible_leader_replicas_ = true;
     trace::Name controller_;
