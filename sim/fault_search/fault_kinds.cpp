@@ -237,6 +237,7 @@ private:
 
     std::string list(const Nodes& nodes) const {
         std::vector<std::string> names;
+        names.reserve(nodes.size());
         for (const core::trace::Name node : nodes)
             names.push_back(scenario::yaml_scalar(context_.names.text(node)));
         return names.size() == 1 ? names.front() : scenario::flow_list(names);

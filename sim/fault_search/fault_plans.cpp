@@ -65,18 +65,18 @@ std::vector<FaultPlans::Combination> FaultPlans::combinations(
     for (std::size_t index = 0; index < survey.size(); ++index) {
         const auto step = static_cast<ProtocolStep>(index);
         if (opening && !follows_from_faults(step)) continue;
-        if (opening && kinds_[*opening].model != model &&
-            step != ProtocolStep::acknowledged_not_replicated)
-            continue;
+        if (opening && kinds_[*opening].model != model && !exposes_a_record(step)) continue;
         std::size_t kind_rank = 0;
         for (std::size_t kind = 0; kind < kinds_.size(); ++kind) {
             if (kinds_[kind].model != model || survey[index][kind] == 0) continue;
             const std::size_t rank = step_rank + kind_rank++;
             ranked.push_back({rank, {opening, kind, step, false}});
+            if (!opening || !exposes_a_record(step)) continue;
             // The first such record may have waited so long for the ISR to shrink that it is on the
-            // disk. The last one is fresh, but the opening fault may be about to end.
-            if (opening && step == ProtocolStep::acknowledged_not_replicated)
-                ranked.push_back({rank, {opening, kind, step, true}});
+            // disk. The last one is fresh, but the opening fault may be about to end. Whether there
+            // is a fresh one depends on how records were batched, so it gets a second chance.
+            ranked.push_back({rank, {opening, kind, step, true}});
+            if (rank == 0) ranked.push_back({1, {opening, kind, step, true}});
         }
         if (kind_rank > 0) ++step_rank;
     }
@@ -130,9 +130,16 @@ FaultPlan FaultPlans::random_plan(std::uint64_t seed) const {
     Dice dice(seed, "random faults");
     FaultPlan plan;
     const auto count = static_cast<std::size_t>(dice.chance(10) ? 1 : dice.between(2, faults_max));
+    Combination like;
     while (plan.size() < count) {
-        const Combination& like = dice.pick(aimed_);
         const bool is_first = plan.empty();
+        // Half of the sequences are completed as they were aimed, at other occurrences.
+        if (plan.size() != 1 || !like.opening || dice.chance(50)) {
+            // The lower of two draws favors the riskier combinations.
+            const std::int64_t one = dice.between(0, std::ssize(aimed_) - 1);
+            const std::int64_t other = dice.between(0, std::ssize(aimed_) - 1);
+            like = aimed_[static_cast<std::size_t>(std::min(one, other))];
+        }
         PlannedFault fault = is_first && like.opening ? planned(*like.opening, opening_step)
                                                       : planned(like.kind, like.step);
         // A step that only faults bring about has no count in the run without them.

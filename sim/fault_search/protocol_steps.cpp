@@ -167,7 +167,10 @@ void StepFinder::on(const Event& event, const trace::BatchAcknowledged& fact) {
         return fact.base_offset.value >= 0 && end.second > fact.base_offset;
     });
     if (topic != nullptr && replicas < topic->replication_factor)
-        report(occurrence, ProtocolStep::acknowledged_not_replicated, leader, event.node);
+        report(occurrence,
+               replicas <= 1 ? ProtocolStep::acknowledged_on_leader_only
+                             : ProtocolStep::acknowledged_not_replicated,
+               leader, event.node);
     report(occurrence, ProtocolStep::acknowledged, leader, event.node);
 }
 

@@ -19,6 +19,7 @@ namespace brokerscope::sim {
 
 /// The steps at which the most state is at risk come first.
 enum class ProtocolStep : std::uint8_t {
+    acknowledged_on_leader_only,
     acknowledged_not_replicated,
     committed_not_processed,
     response_in_flight,
@@ -43,6 +44,7 @@ enum class ProtocolStep : std::uint8_t {
     heartbeat,
 };
 inline constexpr auto protocol_step_names = std::to_array<std::string_view>({
+    "acknowledged-on-leader-only",
     "acknowledged-not-replicated",
     "committed-not-processed",
     "response-in-flight",
@@ -72,9 +74,14 @@ constexpr std::string_view to_string(ProtocolStep step) {
     return protocol_step_names[static_cast<std::size_t>(step)];
 }
 
+/// Whether a record has just been acknowledged that some replica lacks.
+constexpr bool exposes_a_record(ProtocolStep step) {
+    return step <= ProtocolStep::acknowledged_not_replicated;
+}
+
 /// Whether the step is typical of a cluster that has already been hit by a fault.
 constexpr bool follows_from_faults(ProtocolStep step) {
-    return step == ProtocolStep::acknowledged_not_replicated ||
+    return exposes_a_record(step) ||
            (step >= ProtocolStep::isr_shrunk && step <= ProtocolStep::isr_restored);
 }
 

@@ -86,6 +86,14 @@ TEST(FaultSearch, finds_the_loss_with_min_isr_1_in_a_short_burst) {
             .found.front());
 }
 
+TEST(FaultSearch, other_models_do_not_hide_the_loss_with_min_isr_1) {
+    EXPECT_TRUE(
+        searched(safe_shop("min-isr-1"), {.models = {one_broker, one_rack, network, clients},
+                                          .watches = {watch_check("lost-acked")},
+                                          .seeds = {1, 60}})
+            .found.front());
+}
+
 TEST(FaultSearch, a_run_lasts_until_an_idle_group_notices_that_its_offsets_are_lost) {
     const auto idle =
         safe_shop("one-offsets-replica", {R"("fault.models"=one-broker)",
