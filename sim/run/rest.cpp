@@ -64,6 +64,7 @@ bool Rest::clients_are_done() {
 }
 
 /// Who does not wait for answers (acks=0) is done before its records are written.
+/// This visits every connection that the run ever had, so callers test it last.
 bool Rest::records_have_arrived() const {
     return !world_.network().carries_request(core::ApiKey::produce);
 }
@@ -114,8 +115,8 @@ bool Rest::groups_had_time() {
 
 bool Rest::is_complete() {
     return !injector_.has_timed_work() && tasks_.are_done() && clients_are_done() &&
-           records_have_arrived() && consumers_have_caught_up() && groups_are_at_rest() &&
-           replication_.is_complete();
+           consumers_have_caught_up() && groups_are_at_rest() && replication_.is_complete() &&
+           records_have_arrived();
 }
 
 bool Rest::is_story_over() {
@@ -124,8 +125,8 @@ bool Rest::is_story_over() {
         return false;
     }
     if (injector_.has_lasting_effects()) return groups_had_time();
-    return records_have_arrived() && consumers_have_caught_up() && groups_are_at_rest() &&
-           replication_.is_complete();
+    return consumers_have_caught_up() && groups_are_at_rest() && replication_.is_complete() &&
+           records_have_arrived();
 }
 
 }  // namespace brokerscope::sim

@@ -46,7 +46,7 @@ int StorageVfs::OpenFile::read(void* into, int count, sqlite3_int64 position) {
     const auto bytes = file->read(position, count);
     if (!bytes) return vfs.code_of(bytes.error(), SQLITE_IOERR_READ);
     auto* const begin = static_cast<std::byte*>(into);
-    std::fill(std::ranges::copy(*bytes, begin).out, begin + count, std::byte{0});
+    std::fill(std::copy_n(bytes->data(), bytes->size(), begin), begin + count, std::byte{0});
     return std::ssize(*bytes) == count ? SQLITE_OK : SQLITE_IOERR_SHORT_READ;
 }
 

@@ -47,7 +47,7 @@ void FileContent::store(std::int64_t position, core::BytesView bytes) {
         core::Bytes& content = writable(chunk);
         ASSERT(from <= content.size());
         const std::size_t inside = std::min(count, content.size() - from);
-        std::ranges::copy(bytes.first(inside), content.begin() + static_cast<std::ptrdiff_t>(from));
+        std::copy_n(bytes.data(), inside, content.data() + from);
         const core::BytesView behind = bytes.subspan(inside, count - inside);
         content.insert(content.end(), behind.begin(), behind.end());
         const bool is_filled = !behind.empty() && content.size() == index(chunk_bytes);
