@@ -53,7 +53,7 @@ private:
     std::int64_t partitions_ = 0;
 };
 
-cause::Rerun rerun(scenario::Scenario scenario, std::uint64_t work_max,
+cause::Rerun rerun(scenario::Scenario scenario, std::uint64_t work_max, core::Instant until,
                    const std::function<bool()>& go_on) {
     using End = cause::Rerun::End;
     // The variants that it is compared with would have to run as well.
@@ -68,7 +68,7 @@ cause::Rerun rerun(scenario::Scenario scenario, std::uint64_t work_max,
     Run run(scenario, {.record = false, .store_trace = false, .listener = &listener});
     listener.stalls.set_names(run.world().names());
     constexpr std::uint64_t ask_every = 1024;
-    for (std::uint64_t steps = 0; run.step(); ++steps) {
+    for (std::uint64_t steps = 0; run.step() && run.now() < until; ++steps) {
         if (steps % ask_every != 0) continue;
         if (go_on && !go_on()) return {.end = End::interrupted, .work = listener.work()};
         if (listener.work() > work_max) return {.end = End::too_long, .work = listener.work()};
@@ -146,9 +146,12 @@ std::optional<cause::Reruns> reruns_of(const Recording& recording, std::function
     for (scenario::Fault& fault : reruns.scenario.faults) make_portable(fault, recording);
     reruns.needs_control =
         recording.file() != nullptr || reruns.scenario.faults != recording.scenario().faults;
-    reruns.run = [go_on = std::move(go_on)](const scenario::Scenario& scenario,
-                                            std::uint64_t work_max) {
-        return rerun(scenario, work_max, go_on);
+    reruns.run = [go_on](const scenario::Scenario& scenario, std::uint64_t work_max) {
+        return rerun(scenario, work_max, core::Instant::never(), go_on);
+    };
+    reruns.run_until = [go_on = std::move(go_on)](const scenario::Scenario& scenario,
+                                                  std::uint64_t work_max, core::Instant until) {
+        return rerun(scenario, work_max, until, go_on);
     };
     return reruns;
 }

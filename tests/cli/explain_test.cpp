@@ -52,6 +52,11 @@ protected:
     std::string sample(const std::string& arguments) {
         return explain(BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/explain/" + arguments);
     }
+    std::string written(const std::string& body, const std::string& options = "") {
+        std::ofstream(folder_.path() + "/case.yaml")
+            << "scenario: case\ntitle: Case\nexpect: {}" << body;
+        return explain("case.yaml " + options);
+    }
     TemporaryFolder folder_;
 };
 
@@ -187,10 +192,11 @@ TEST_F(Explain, two_members_that_each_read_a_record_are_told_apart) {
 
 TEST_F(Explain, an_invariant_names_its_faults) {
     expect_facts(sample("invariants-off-by-a-bit.yaml --check I-truehw"),
-                 {"The invariant I-truehw was violated", "a disk wipe on broker-3"});
+                 {"The invariant I-truehw was violated", "a disk wipe on broker-3",
+                  "broker-3 became the leader without shop/1", "The invariant is violated:"});
 }
 
-TEST_F(Explain, a_check_that_was_not_evaluated_says_why) {
+TEST_F(Explain, a_check_that_was_not_judged_says_why) {
     std::ofstream(folder_.path() + "/down.yaml") << R"(scenario: down
 title: The only replica stays down
 cluster: {brokers: 2, topics: {orders: {replicas: [[1]]}}}
@@ -198,8 +204,8 @@ clients: {shop: {send: {topic: orders, count: 3}}}
 faults: [{at: 2s, do: {crash: broker-1}, for: ever}]
 expect: {lost-acked: 0}
 )";
-    expect_facts(explain("down.yaml"), {"lost-acked could not be evaluated", "broker-1 crashes",
-                                        "orders/0 cannot be read"});
+    expect_facts(explain("down.yaml"),
+                 {"lost-acked was not judged", "broker-1 crashes", "orders/0 cannot be read"});
 }
 
 TEST_F(Explain, a_record_without_a_key_is_told_and_not_its_neighbor) {
@@ -213,6 +219,110 @@ clients:
 expect: {}
 )";
     expect_facts(explain("keyless.yaml"), {"INVALID_RECORD", "shop/3 has no key"});
+}
+
+TEST_F(Explain, a_fault_that_prolongs_the_first_rebalance_is_the_cause_of_the_stall) {
+    const std::string text = written(R"(
+cluster: {brokers: 1, topics: {orders: {}}}
+clients:
+  shop: {send: {topic: orders, count: 3}}
+  billing: {instances: 2, consumer: {group.id: billing, auto.offset.reset: earliest}, subscribe: orders}
+faults:
+  - {at: 0s, do: {lose: {api: ListOffsets, kind: response}}, for: 10s}
+  - {at: 1s, do: {slow: {between: [shop, broker-1], bandwidth: 50KB/s}}, for: 1s}
+)",
+                                     "--check stall");
+    expect_facts(text,
+                 {"The cause is fault 0", "group.initial.rebalance.delay.ms=3000",
+                  "ListOffsets traffic between"},
+                 {"No fault was needed", "slow network"});
+}
+
+TEST_F(Explain, a_producer_waits_for_a_request_that_a_power_loss_swallowed) {
+    const std::string text = written(R"(
+cluster: {brokers: 3, topics: {orders: {replicas: [[1, 2, 3]]}}}
+clients:
+  shop:
+    producer: {max.in.flight.requests.per.connection: 1}
+    send: {topic: orders, count: 20, every: 200ms}
+faults:
+  - {at: 1s, do: {pause: broker-2}, for: 2s}
+  - {at: 2500ms, do: {power-loss: broker-1}, for: 1s}
+)",
+                                     "--check stall");
+    expect_facts(text, {"broker-1 restarted, but shop did not see its connection close",
+                        "attempt 1 failed with REQUEST_TIMED_OUT", "receives an acknowledgment"});
+}
+
+TEST_F(Explain, a_send_that_never_ends_or_never_starts_says_what_it_waited_for) {
+    const std::string start = R"(
+cluster: {brokers: 1, topics: {orders: {}}}
+clients: {shop: {send: {topic: orders, count: 1, start: 2s}, on.failure: ignore}}
+faults: )";
+    expect_facts(
+        why_of(written(start + "[{when: {record.sent: {}}, do: {pause: shop}, for: ever}]")),
+        {"shop was paused for"});
+    expect_facts(why_of(written(start + "[{at: 0s, do: {crash: broker-1}, for: 100s}]")),
+                 {"max.block.ms", "broker-1 was down for"});
+}
+
+TEST_F(Explain, two_faults_that_each_suffice_are_both_in_the_summary) {
+    expect_facts(written(R"(
+cluster: {brokers: 1, topics: {orders: {}}}
+clients:
+  shop:
+    producer: {request.timeout.ms: 500, delivery.timeout.ms: 1000}
+    send: [{topic: orders, count: 1}, {topic: orders, count: 1, start: 3s}]
+faults: [{at: 2s, do: {isolate: shop}, for: 5s}, {at: 2s, do: {pause: broker-1}, for: 5s}]
+)"),
+                 {"It is caused by fault 0", "and independently by fault 1"});
+}
+
+TEST_F(Explain, a_rebalance_loop_is_tested_on_its_beginning) {
+    const std::string text = written(R"(
+cluster: {brokers: 1, topics: {orders: {}}}
+clients:
+  shop: {send: {topic: orders, count: 400}}
+  billing:
+    consumer: {group.id: billing, auto.offset.reset: earliest, max.poll.interval.ms: 5000}
+    subscribe: orders
+    process: {takes: 20ms, effect: charge}
+)");
+    expect_facts(text, {"exceeded max.poll.interval.ms", "reruns cover only its first",
+                        "with max.poll.interval.ms=300000 for billing",
+                        "no deduplication table (sink.inbox) for billing"});
+}
+
+TEST_F(Explain, a_batch_that_cannot_fit_the_buffer_names_both_settings) {
+    expect_facts(written(R"(
+cluster: {brokers: 1, topics: {orders: {}}}
+clients: {shop: {producer: {batch.size: 2000, buffer.memory: 1000}, send: {topic: orders}}}
+)"),
+                 {"batch.size (2000 bytes) is larger than buffer.memory (1000 bytes)"});
+}
+
+TEST_F(Explain, a_damaged_follower_matters_once_it_leads) {
+    expect_facts(written(R"(
+cluster: {brokers: 2, topics: {orders: {replicas: [[1, 2]]}}}
+clients: {shop: {send: {topic: orders, count: 3, every: 100ms}}}
+faults:
+  - {at: 1s, do: {disk.corrupt: {node: broker-2, partition: orders/0, offset: 2}}}
+  - {at: 2s, do: {elect: {partition: orders/0, leader: broker-2}}}
+)"),
+                 {"broker-2 became the leader with its damaged log"});
+}
+
+TEST_F(Explain, chinese_lists_copies_in_two_partitions_with_single_spaces) {
+    std::ofstream(folder_.path() + "/two.yaml") << R"(scenario: two
+title: Two
+cluster: {brokers: 1, topics: {orders: {}}}
+clients: {shop: {send: {topic: orders, count: 1, key: a}, on.restart: again}}
+faults: [{at: 1s, do: {add-partitions: {topic: orders, to: 5}}}, {at: 2s, do: {crash: shop}, for: 1s}]
+expect: {}
+)";
+    const std::string text =
+        run_brokerscope("explain two.yaml --lang zh --json", folder_.path()).text;
+    expect_facts(text, {"的偏移量 0 和 orders/4 的偏移量 0"}, {"没有 Leader"});
 }
 
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {

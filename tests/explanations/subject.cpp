@@ -47,6 +47,7 @@ Subject::Subject(const Recording& recording, const Explanation& explanation)
     scan(&Subject::add_records);
     for (const HarmGroup& harm : explanation.groups)
         if (harm.explained) add_clients(harm);
+    add_invariant(reader);
     scan(&Subject::add_servers);
     scan(&Subject::add_faults);
 }
@@ -88,6 +89,19 @@ void Subject::add_clients(const HarmGroup& harm) {
     }
 }
 
+/// An invariant is about the partition of the event that violates it. Q-conv has no such event: it
+/// is about the replicas of all partitions.
+void Subject::add_invariant(TraceReader& reader) {
+    for (const InvariantRow& row : recording_.report().invariants) {
+        if (row.name != explanation_.check || !row.first) continue;
+        const trace::Event& event = reader.at(reader.lower_bound(row.first->event));
+        if (const auto partition = field_of<trace::Partition>(event, "partition"))
+            partitions_.insert(*partition);
+        else
+            is_whole_cluster_ = std::holds_alternative<trace::RunPhase>(event.payload);
+    }
+}
+
 void Subject::add_servers(const trace::Event& event) {
     const auto partition = field_of<trace::Partition>(event, "partition");
     const bool is_client = recording_.scenario().client(text(event.node)) != nullptr;
@@ -126,11 +140,12 @@ void Subject::add_faults(const trace::Event& event) {
 }
 
 bool Subject::has(trace::Partition partition) const {
+    if (is_whole_cluster_ || partitions_.contains(partition)) return true;
     const std::string topic = text(partition.topic);
     if (topic == "__consumer_offsets")
         return !group_.empty() &&
                partition.index == offsets_partition(recording_.scenario(), group_);
-    return partitions_.contains(partition) || topics_.contains(topic);
+    return topics_.contains(topic);
 }
 
 bool Subject::has_node(trace::Name node) const {
@@ -146,7 +161,7 @@ bool Subject::concerns(const trace::Event& event) const {
     if (const auto partition = field_of<trace::Partition>(event, "partition"))
         return has(*partition) || (is_client && names_consumer_ && explanation_.records.empty());
     if (const auto topic = field_of<trace::Name>(event, "topic"))
-        return topics_.contains(text(*topic)) ||
+        return is_whole_cluster_ || topics_.contains(text(*topic)) ||
                std::ranges::count(partitions_, *topic, &trace::Partition::topic) > 0;
     if (const auto fault = field_of<std::int32_t>(event, "fault")) return faults_.contains(*fault);
     if (const auto firing = firings_.find(event.cause); firing != firings_.end())

@@ -21,6 +21,7 @@ public:
 private:
     void add_clients(const HarmGroup& harm);
     void add_records(const trace::Event& event);
+    void add_invariant(TraceReader& reader);
     void add_servers(const trace::Event& event);
     void add_faults(const trace::Event& event);
     bool has(trace::Partition partition) const;
@@ -31,6 +32,7 @@ private:
     const Explanation& explanation_;
     std::set<std::string> topics_;  ///< all of their partitions count
     std::set<trace::Partition> partitions_;
+    bool is_whole_cluster_ = false;
     std::string group_;
     bool names_consumer_ = false;
     std::set<std::string> clients_;

@@ -103,8 +103,10 @@ std::vector<SideEffect> side_effects_of(const Harm& cured, const Outcome& before
     std::vector<SideEffect> effects;
     for (Harm harm : harms_of(after)) {
         // Failed sends and stalls are costs. Expected counts describe the original run.
-        const bool counts = harm.kind == Harm::Kind::check || harm.kind == Harm::Kind::invariant ||
-                            harm.kind == Harm::Kind::stopped || harm.kind == Harm::Kind::not_judged;
+        const bool counts =
+            harm.kind == Harm::Kind::check || harm.kind == Harm::Kind::invariant ||
+            harm.kind == Harm::Kind::stopped ||
+            (harm.kind == Harm::Kind::not_judged && after.report.verdict != RunVerdict::incomplete);
         const auto is_same = [&](const SideEffect& one) {
             return one.harm.kind == harm.kind && one.harm.name == harm.name;
         };
@@ -141,11 +143,19 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
         left = std::max(left, std::min(measure(skipped, after) - harm.others, harm.amount));
         attempt.value = left;
     }
+    // In an excerpt of a run, a send that has no result yet may still fail.
+    const bool is_excerpt = before.report.verdict == RunVerdict::incomplete &&
+                            after.report.verdict == RunVerdict::incomplete;
+    if (is_excerpt && harm.kind == Harm::Kind::failed_sends) {
+        const std::int64_t saved = after.report.counts.acked - before.report.counts.acked;
+        attempt.value = left = std::max(left, harm.amount - std::max<std::int64_t>(saved, 0));
+    }
     if (left * 2 > harm.amount) return attempt;
     const auto row = std::ranges::find(after.report.checks, harm.name, &CheckRow::name);
     const bool has_row = harm.kind == Harm::Kind::check && row != after.report.checks.end();
     // No violations in a log that can no longer be read prove nothing.
     const bool was_blind =
+        is_excerpt ||
         (!before.report.unreadable.empty() &&
          std::ranges::includes(before.report.unreadable, after.report.unreadable)) ||
         measure({.kind = Harm::Kind::not_judged, .name = harm.name}, before) > 0;

@@ -282,6 +282,10 @@ void short_session(Draft& d) {
         d.lower(consumer, "heartbeat.interval.ms", 2000);
     }
 }
+void initial_delay(Draft& d) {
+    if (std::ranges::any_of(d.consumers, &Draft::Consumer::is_classic))
+        d.set_brokers("group.initial.rebalance.delay.ms", "0");
+}
 void static_membership(Draft& d) {
     for (const auto& consumer : d.consumers)
         if (consumer.subscribes() && consumer.get("group.instance.id").empty() &&
@@ -526,6 +530,7 @@ constexpr ChangeRow table_rows[] = {
     {"fewer-poll-records", fewer_poll_records, {.unprocessed = 2, .redelivery = 4, .slow_read = 2}},
     {"long-session", long_session, {.redelivery = 4, .key_order = 2}},
     {"short-session", short_session, {.slow_read = 7}},
+    {"initial-delay", initial_delay, {.slow_read = 6}},
     {"static-membership", static_membership, {.redelivery = 2, .slow_read = 8}},
     {"cooperative", cooperative, {.redelivery = 2, .slow_read = 6}},
     {"consumer-protocol", consumer_protocol, {.slow_read = 5}},

@@ -54,12 +54,13 @@ const Rerun* Lab::find(const scenario::Scenario& scenario) const {
     return nullptr;
 }
 
-void Lab::run_together(const std::vector<const scenario::Scenario*>& scenarios) {
+void Lab::run_together(const std::vector<const scenario::Scenario*>& scenarios,
+                       std::uint64_t work_max) {
     if (scenarios.empty()) return;
     // The first rerun is the one that an explanation can least do without.
     const std::uint64_t least = done_.empty() ? budget_ * 3 / 4 : budget_ / 4;
-    const std::uint64_t limit =
-        std::min(std::max(longest_factor * usual_work(), least), work_left() / scenarios.size());
+    const std::uint64_t limit = std::min(
+        {std::max(longest_factor * usual_work(), least), work_left() / scenarios.size(), work_max});
     const std::size_t first = done_.size();
     for (const scenario::Scenario* scenario : scenarios)
         done_.push_back(std::make_unique<Done>(*scenario, Rerun{}));
@@ -96,6 +97,15 @@ std::vector<const Rerun*> Lab::run(const std::vector<scenario::Scenario>& scenar
 
 const Rerun* Lab::run(const scenario::Scenario& scenario, std::size_t spare) {
     return run(std::vector{scenario}, spare).front();
+}
+
+const Rerun* Lab::run_briefly(const scenario::Scenario& scenario) {
+    const std::uint64_t limit = budget_ / 8;
+    // Something is kept for a change, unless the budget does not cover that anyway.
+    const std::uint64_t kept = usual_work() <= budget_ / 2 ? usual_work() : 0;
+    if (find(scenario) == nullptr && !interrupted_ && work_left() >= limit + kept)
+        run_together({&scenario}, limit);
+    return find(scenario);
 }
 
 }  // namespace brokerscope::sim::cause

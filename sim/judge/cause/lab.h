@@ -33,6 +33,9 @@ struct Reruns {
     /// Optional: calls `job(0)` to `job(count - 1)`, in parallel if it can, and waits for them.
     /// The results are the same without it.
     std::function<void(std::size_t count, const std::function<void(std::size_t)>& job)> for_each;
+    /// Optional: like `run`, but stops at `until` and reports what has happened by then.
+    std::function<Rerun(const scenario::Scenario&, std::uint64_t work_max, core::Instant until)>
+        run_until = {};
 };
 
 class Lab {
@@ -53,6 +56,9 @@ public:
     std::vector<const Rerun*> run(const std::vector<scenario::Scenario>& scenarios,
                                   std::size_t spare = 0);
     const Rerun* run(const scenario::Scenario& scenario, std::size_t spare = 0);
+    /// For a scenario that may be much shorter than the original: gives it only a small part of
+    /// the budget. Null if not even that is left.
+    const Rerun* run_briefly(const scenario::Scenario& scenario);
 
     /// Whether the budget covers `count` more reruns of the usual cost.
     bool can_afford(std::size_t count = 1) const;
@@ -69,7 +75,8 @@ private:
     const Rerun* find(const scenario::Scenario& scenario) const;
     std::uint64_t usual_work() const;
     std::uint64_t work_left() const;
-    void run_together(const std::vector<const scenario::Scenario*>& scenarios);
+    void run_together(const std::vector<const scenario::Scenario*>& scenarios,
+                      std::uint64_t work_max = UINT64_MAX);
 
     const Reruns& reruns_;
     const Outcome& original_;

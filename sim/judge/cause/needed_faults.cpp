@@ -69,11 +69,22 @@ public:
         if (!lab_.reproduces(harm_)) return std::move(found_);
         const Outcome* calm = with_only({});
         if (calm != nullptr) found_.without_any = value_of(harm_, *calm);
-        const bool needs_faults = !keeps_half(calm);
+        const bool needs_faults = !keeps_harm(calm);
         const bool adds_nothing =
             calm != nullptr && measure(harm_, *calm) >= harm_.amount - harm_.amount / 10;
-        if (!adds_nothing && suspects_.size() <= tested_singly_max) test_singly(suspects_);
-        if (needs_faults) find_sets();
+        // Dropping faults in groups narrows them down with fewer reruns than testing each one.
+        in_groups_ =
+            suspects_.size() > tested_singly_max ||
+            (needs_faults && suspects_.size() > 2 && !lab_.can_afford(suspects_.size() + 2));
+        // If the faults are what makes the run long, reruns with few of them are the cheap ones.
+        is_brief_ = needs_faults && calm != nullptr &&
+                    calm->report.events * 4 < lab_.original().report.events &&
+                    !lab_.can_afford(std::min<std::size_t>(suspects_.size(), 3) + 1);
+        if (!adds_nothing && !is_brief_ && !in_groups_) test_singly(suspects_);
+        if (is_brief_)
+            find_set_briefly();
+        else if (needs_faults)
+            find_sets();
         if (needs_faults || suspects_.empty()) add_repairs();
         found_.tested = calm != nullptr || has_role(Role::needed);
         if (!found_.tested) found_.sufficient.clear();
@@ -100,12 +111,15 @@ private:
     /// Null if the rerun could not be made.
     const Outcome* with_only(const Faults& kept) {
         if (kept == suspects_) return &lab_.original();
-        return outcome_of(
-            lab_.run(without(minus(suspects_, kept)), kept.empty() ? 0 : left_for_fixes));
+        const scenario::Scenario fewer = without(minus(suspects_, kept));
+        return outcome_of(is_brief_ ? lab_.run_briefly(fewer)
+                                    : lab_.run(fewer, kept.empty() ? 0 : left_for_fixes));
     }
-    bool keeps_half(const Outcome* outcome) const {
-        return outcome != nullptr &&
-               measure(harm_, *outcome) * 2 >= std::max<std::int64_t>(harm_.amount, 1);
+    /// Half of the violations are still violations, but half of a stall may be an ordinary pause,
+    /// such as a group's first rebalance.
+    bool keeps_harm(const Outcome* outcome) const {
+        const std::int64_t least = harm_.amount - harm_.amount / (harm_.stall ? 5 : 2);
+        return outcome != nullptr && measure(harm_, *outcome) >= std::max<std::int64_t>(least, 1);
     }
     /// Removing any fault shifts the timing a little, so small differences mean nothing.
     bool differs(std::int64_t amount) const {
@@ -127,7 +141,7 @@ private:
                         : !differs(amount)      ? Role::irrelevant
                         : amount < harm_.amount ? Role::contributes
                                                 : Role::mitigates;
-            if (!keeps_half(outcome) && std::ranges::count(essential_, faults[i]) == 0)
+            if (!keeps_harm(outcome) && std::ranges::count(essential_, faults[i]) == 0)
                 essential_.push_back(faults[i]);
         }
     }
@@ -135,7 +149,7 @@ private:
     /// Drops faults from a set that produces the harm, in ever smaller groups and the last first.
     Faults minimize(Faults kept) {
         Faults core = minus(kept, minus(kept, essential_));
-        if (!core.empty() && keeps_half(with_only(core))) return core;
+        if (!core.empty() && keeps_harm(with_only(core))) return core;
         for (std::size_t step = (kept.size() + 1) / 2; step > 0;
              step = step == 1 ? 0 : (step + 1) / 2) {
             const Faults spare = minus(kept, essential_);
@@ -147,7 +161,7 @@ private:
                 if (fewer.empty()) continue;
                 const Outcome* outcome = with_only(fewer);
                 if (outcome == nullptr) is_cut_short_ = true;
-                if (keeps_half(outcome)) kept = fewer;
+                if (keeps_harm(outcome)) kept = fewer;
             }
         }
         return kept;
@@ -156,15 +170,23 @@ private:
     void find_sets() {
         found_.sufficient = minimize(suspects_);
         found_.is_minimal = !is_cut_short_;
-        if (suspects_.size() > tested_singly_max && !lab_.is_half_spent() && found_.is_minimal)
+        if (in_groups_ && !lab_.is_half_spent() && found_.is_minimal)
             test_singly(found_.sufficient);
         const Faults replaceable = minus(found_.sufficient, essential_);
         const Faults rest = minus(suspects_, replaceable);
         if (replaceable.empty() || rest.empty() || lab_.is_half_spent() ||
-            !keeps_half(with_only(rest)))
+            !keeps_harm(with_only(rest)))
             return;
         Faults other = minimize(rest);
         if (!is_cut_short_) found_.alternative = std::move(other);
+    }
+
+    void find_set_briefly() {
+        const auto alone = std::ranges::find_if(
+            suspects_, [&](std::int32_t fault) { return keeps_harm(with_only({fault})); });
+        found_.sufficient = alone == suspects_.end() ? minimize(suspects_) : Faults{*alone};
+        found_.is_minimal = !is_cut_short_;
+        test_singly(found_.sufficient);
     }
 
     /// A restart can be part of the cause, as when the returning broker becomes an unclean leader.
@@ -222,8 +244,10 @@ private:
     Harm harm_;
     bool has_one_reason_;
     Faults idle_, repairs_, suspects_;
-    Faults essential_;  ///< without any one of them, less than half of the harm is left
+    Faults essential_;  ///< without any one of them, `keeps_harm` is false
     bool is_cut_short_ = false;
+    bool in_groups_ = false;
+    bool is_brief_ = false;  ///< reruns with some of the faults get little work each
     NeededFaults found_;
 };
 

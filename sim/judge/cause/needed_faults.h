@@ -29,9 +29,9 @@ struct NeededFaults {
     /// False if nothing was learned: no rerun fit the budget, or the run could not be reproduced.
     bool tested = false;
     std::vector<FaultRole> faults;  ///< every fault, in order
-    /// The main cause: a set of faults that alone produces at least half of the harm, and from
-    /// which none can be dropped. Empty (if `tested`): no fault is needed; the configuration and
-    /// the workload cause the harm.
+    /// The main cause: a set of faults that alone produces at least half of the harm (80% of a
+    /// stall), and from which none can be dropped. Empty (if `tested`): no fault is needed; the
+    /// configuration and the workload cause the harm.
     std::vector<std::int32_t> sufficient;
     bool is_minimal = true;  ///< false: the budget ran out, so `sufficient` may be too large
     /// Another such set, without any fault that the two do not both need; empty if none was found.

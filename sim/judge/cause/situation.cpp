@@ -193,9 +193,22 @@ bool Situation::on_group_event(const trace::Event& event) {
     } else if (const auto* left = std::get_if<trace::MemberLeft>(&event.payload)) {
         groups_[left->group].members.erase(left->member);
     } else if (const auto* started = std::get_if<trace::GroupRebalancing>(&event.payload)) {
-        groups_[started->group].rebalancing = event.id;
+        Group& group = groups_[started->group];
+        group.rebalancing = event.id;
+        group.was_empty = group.stored.empty() && group.members.size() <= 1;
     } else if (const auto* done = std::get_if<trace::GroupRebalanced>(&event.payload)) {
-        groups_[done->group].rebalancing = trace::no_event;
+        Group& group = groups_[done->group];
+        group.rebalancing = trace::no_event;
+        group.stored = group.members;
+    } else if (const auto* moved = std::get_if<trace::CoordinatorStarted>(&event.payload)) {
+        // A new coordinator knows nothing of a rebalance that its predecessor did not complete.
+        for (auto& [id, group] : groups_) {
+            if (group.rebalancing == trace::no_event ||
+                offsets_partition(names_.text(id)) != moved->partition)
+                continue;
+            group.rebalancing = trace::no_event;
+            group.members = group.stored;
+        }
     } else if (const auto* assigned = std::get_if<trace::PartitionAssigned>(&event.payload)) {
         groups_[assigned->group].assigned[assigned->partition] = assigned->member;
     } else if (const auto* acquired = std::get_if<trace::PartitionAcquired>(&event.payload)) {
@@ -304,7 +317,13 @@ bool Situation::on_request_event(const trace::Event& event) {
     if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
         if (sent->kind != trace::Kind::request || !has_node(roles_.clients(), sent->from))
             return false;
-        nodes_[sent->from].unanswered.push_back(
+        Node& client = nodes_[sent->from];
+        if (sent->api == core::ApiKey::consumer_group_heartbeat) {
+            const bool is_rapid = event.time - client.last_heartbeat < core::milliseconds(200);
+            client.rapid_heartbeats = is_rapid ? client.rapid_heartbeats + 1 : 0;
+            client.last_heartbeat = event.time;
+        }
+        client.unanswered.push_back(
             {static_cast<const trace::Message&>(*sent), event.id, nodes_[sent->to].incarnation});
         return true;
     }

@@ -47,6 +47,8 @@ public:
         core::Instant throttled_until;
         trace::Name throttled_by;
         trace::EventId throttled = trace::no_event;
+        core::Instant last_heartbeat;       ///< with the consumer protocol
+        std::int32_t rapid_heartbeats = 0;  ///< in a row, each right after the one before
     };
     struct Log {
         trace::Name leader;  ///< in the controller's view; empty: none
@@ -63,6 +65,8 @@ public:
         std::map<trace::Partition, trace::Name> assigned;  ///< members, in the coordinator's view
         std::map<trace::Partition, trace::Name> holders;   ///< clients, in their own view
         trace::EventId rebalancing = trace::no_event;
+        bool was_empty = false;                ///< when that rebalance started
+        std::map<trace::Name, Member> stored;  ///< the members after the last complete rebalance
     };
     /// An active fault that affects traffic between two sets of nodes, or slows the nodes `a`.
     struct Obstacle {

@@ -77,6 +77,7 @@ struct Wait {
         throttled,         ///< this broker throttles `who` for exceeding a quota
         retries,           ///< `who` retries a batch for this partition; `value` is the error
         response,          ///< this broker has not responded to a `request` (request.timeout.ms)
+        fenced_rejoin,  ///< this member keeps rejoining, while its old membership has not expired
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits
@@ -89,8 +90,10 @@ struct Wait {
     std::optional<std::int32_t> fault;   ///< that directly caused it
     std::string setting, value;          ///< the setting that limits this wait; may be empty
     std::vector<Wait> because;           ///< why `whom` was not ready, longest first
+    bool is_lost = false;      ///< `response`: the broker has restarted since it got the request
+    core::Duration gaps = {};  ///< the time between `from` and `to` in which it did not hold
 
-    core::Duration length() const { return to - from; }
+    core::Duration length() const { return to - from - gaps; }
 };
 
 /// Who waited for whom during `stall`, longest wait first. Empty if the trace shows no obstacle.

@@ -33,6 +33,20 @@ public:
 
     Waits at(core::Instant time) {
         time_ = time;
+        Waits found = of_subject();
+        const bool is_group = stall_.subject == Stall::Subject::group;
+        const trace::Name holder = is_group ? holder_in(now_.group(subject_)) : subject_;
+        for (const scenario::Client& client : scenario_.clients) {
+            const bool is_member = holder == trace::Name{} && client.consumer &&
+                                   client.consumer->group() == stall_.name;
+            if (found.empty() && (is_member || now_.name(client.id) == holder))
+                found = of_any_link(now_.name(client.id));
+        }
+        return found;
+    }
+
+private:
+    Waits of_subject() {
         switch (stall_.subject) {
             case Stall::Subject::group: return of_group();
             case Stall::Subject::consumer: return of_consumer(subject_);
@@ -42,7 +56,6 @@ public:
         return {};
     }
 
-private:
     std::string text(trace::Name name) const { return std::string(now_.names().text(name)); }
     std::string text(trace::Partition partition) const {
         return fmt::format("{}/{}", now_.names().text(partition.topic), partition.index);
@@ -85,7 +98,17 @@ private:
     Waits of_link(trace::Name who, trace::Name whom, core::ApiKey api = core::ApiKey::none) {
         const Situation::Obstacle* obstacle = now_.between(who, whom, api);
         if (obstacle == nullptr) return {};
-        return {wait(For::network, who, text(whom), obstacle->mark)};
+        Wait network = wait(For::network, who, text(whom), obstacle->mark);
+        if (obstacle->message) network.request = core::to_string(obstacle->message->api);
+        return {network};
+    }
+    /// The last resort: a fault that hits any request of a client, such as Metadata or ListOffsets.
+    Waits of_any_link(trace::Name client) {
+        const trace::Name leader = now_.log(partition_).leader;
+        Waits found = leader == trace::Name{} ? Waits{} : of_link(client, leader);
+        for (const scenario::Broker& broker : scenario_.cluster.brokers)
+            if (found.empty()) found = of_link(client, now_.name(broker.id));
+        return found;
     }
     Waits of_slowness(trace::Name who, trace::Name whom) {
         const Situation::Obstacle* obstacle = now_.slowness(whom);
@@ -236,6 +259,7 @@ private:
                 (message.api == core::ApiKey::produce && in_force(role, settings, "acks") == "0"))
                 continue;
             response.request = core::to_string(message.api);
+            response.is_lost = request.incarnation != now_.node(message.to).incarnation;
             if (message.api == core::ApiKey::join_group)
                 limit(response, role, settings, "max.poll.interval.ms");
             else
@@ -328,14 +352,26 @@ private:
     }
     Waits of_rebalance(const Situation::Group& group, trace::Name coordinator) {
         Waits found;
+        Wait rebalance = wait(For::rebalance, subject_, stall_.name, {group.rebalancing, {}});
         for (const auto& [id, member] : group.members) {
             const Situation::Node& node = now_.node(member.client);
-            const bool has_rejoined = std::ranges::any_of(node.unanswered, [&](const auto& one) {
-                return one.message.api == core::ApiKey::join_group &&
-                       one.message.to == coordinator &&
-                       one.incarnation == now_.node(coordinator).incarnation;
-            });
-            if (has_rejoined && node.incarnation == member.incarnation) continue;
+            const auto awaits = [&, joined = member.incarnation](core::ApiKey api) {
+                return node.incarnation == joined &&
+                       std::ranges::any_of(node.unanswered, [&](const auto& one) {
+                           return one.message.api == api && one.message.to == coordinator &&
+                                  one.incarnation == now_.node(coordinator).incarnation;
+                       });
+            };
+            if (awaits(core::ApiKey::sync_group)) {
+                if (rebalance.because.empty())
+                    rebalance.because = of_consumer_response(member.client);
+                continue;
+            }
+            if (awaits(core::ApiKey::join_group)) {
+                if (group.was_empty)
+                    limit_by_brokers(rebalance, "group.initial.rebalance.delay.ms");
+                continue;
+            }
             if (Waits silent = of_session(member, coordinator); !silent.empty()) {
                 append(found, std::move(silent));
                 continue;
@@ -348,8 +384,8 @@ private:
             if (late.because.empty()) late.because = of_consumer_response(member.client);
             found.push_back(std::move(late));
         }
-        if (found.empty())
-            found.push_back(wait(For::rebalance, subject_, stall_.name, {group.rebalancing, {}}));
+        if (rebalance.value == "0") rebalance.setting = rebalance.value = "";
+        if (found.empty()) found.push_back(std::move(rebalance));
         return found;
     }
     /// Empty if the group has a running member.
@@ -385,6 +421,28 @@ private:
                     return found;
         return {};
     }
+    /// A member that missed its new epoch is fenced, and rejoins without a backoff. The coordinator
+    /// fences it again each time, until its old session has expired.
+    Waits of_fenced_member(const Situation::Group& group) {
+        constexpr std::int32_t loop_min = 10;
+        const auto assigned = group.assigned.find(partition_);
+        const auto owner = assigned == group.assigned.end() ? group.members.end()
+                                                            : group.members.find(assigned->second);
+        for (const scenario::Client& client : scenario_.clients) {
+            if (!client.consumer || client.consumer->group() != stall_.name) continue;
+            const trace::Name name = now_.name(client.id);
+            const Situation::Node& node = now_.node(name);
+            if (node.rapid_heartbeats < loop_min ||
+                time_ - node.last_heartbeat > core::seconds(1) ||
+                (owner != group.members.end() && owner->second.client != name))
+                continue;
+            Wait rejoin = wait(For::fenced_rejoin, subject_, client.id);
+            rejoin.because = of_followers(now_.offsets_partition(stall_.name));
+            limit_by_brokers(rejoin, "group.consumer.session.timeout.ms");
+            return {rejoin};
+        }
+        return {};
+    }
     Waits of_group() {
         if (Waits nobody = of_members(); !nobody.empty()) return nobody;
         const Situation::Group& group = now_.group(subject_);
@@ -400,6 +458,7 @@ private:
             if (!found.empty()) return found;
         }
         if (!has_coordinator) return {unavailable};
+        if (found = of_fenced_member(group); !found.empty()) return found;
         if (group.rebalancing != trace::no_event) return of_rebalance(group, coordinator);
         const auto assigned = group.assigned.find(partition_);
         const auto owner = assigned == group.assigned.end() ? group.members.end()
@@ -429,19 +488,29 @@ private:
     scenario::Settings no_settings_;
 };
 
-/// A busy consumer also polls and commits between records.
-bool may_continue(const Wait& wait, core::Instant time) {
+/// A busy consumer also polls and commits between records, which is no gap in its work.
+bool is_unbroken(const Wait& wait, core::Instant time) {
     return time - wait.to <= core::milliseconds(wait.reason == For::processing ? 250 : 0);
 }
 
+/// A client that retries meets the same obstacle again and again.
+bool may_continue(const Wait& wait, core::Instant time, core::Duration gap_max) {
+    // Many quick round trips do not add up to a wait.
+    const bool is_round_trip =
+        wait.reason == For::response && wait.length() < core::milliseconds(500);
+    return is_unbroken(wait, time) || (!is_round_trip && time - wait.to <= gap_max);
+}
+
 /// Adds the obstacles of one interval, extending the waits that it continues.
-void extend(Waits& all, Waits current, core::Instant from, core::Instant to) {
+void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
+            core::Duration gap_max) {
     for (Wait& wait : current) {
         Waits because = std::exchange(wait.because, {});
         const auto same = std::find_if(all.rbegin(), all.rend(), [&](const Wait& one) {
-            return may_continue(one, from) && one.reason == wait.reason && one.who == wait.who &&
-                   one.whom == wait.whom && one.request == wait.request &&
+            return may_continue(one, from, gap_max) && one.reason == wait.reason &&
+                   one.who == wait.who && one.whom == wait.whom && one.request == wait.request &&
                    one.fault == wait.fault &&
+                   (one.reason != For::rebalance || one.setting == wait.setting) &&
                    (one.offset == wait.offset || one.reason == For::processing);
         });
         if (same != all.rend() &&
@@ -449,11 +518,27 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to) {
             same->offset.reset();
             if (same->partition != wait.partition) same->partition.clear();
         }
+        if (same != all.rend()) same->is_lost = same->is_lost || wait.is_lost;
+        if (same != all.rend() && !is_unbroken(*same, from))
+            same->gaps = same->gaps + (from - same->to);
         wait.from = from;
         Wait& joined = same == all.rend() ? all.emplace_back(std::move(wait)) : *same;
         joined.to = to;
-        extend(joined.because, std::move(because), from, to);
+        extend(joined.because, std::move(because), from, to, gap_max);
     }
+}
+
+/// A client waits for a response from the moment that it sends the request, even while something
+/// else is a better reason for its stall.
+void start_at_requests(Waits& waits, TraceReader& reader, core::Instant earliest) {
+    for (Wait& wait : waits) {
+        if (wait.reason == For::response && !wait.events.empty())
+            if (const std::size_t sent = reader.lower_bound(wait.events.front());
+                sent < reader.size() && reader.at(sent).id == wait.events.front())
+                wait.from = std::clamp(reader.at(sent).time, earliest, wait.from);
+        start_at_requests(wait.because, reader, wait.from);
+    }
+    std::ranges::stable_sort(waits, std::greater{}, &Wait::length);
 }
 
 /// Keeps the longest waits, and drops those that are too short to explain anything.
@@ -472,15 +557,16 @@ std::vector<Wait> find_waits(TraceReader& reader, const scenario::Scenario& scen
     Situation situation(scenario, reader.names());
     Obstacles obstacles(situation, scenario, stall);
     const core::Duration shortest = stall.length() / 50;
+    const core::Duration gap_max = stall.length() / 10;
     Waits all, current;
     core::Instant since = stall.from;  // `current` has held since then
     bool is_stale = true;
     core::Instant changed = stall.from;
     const auto advance = [&](core::Instant time) {
         if (!is_stale || time <= changed) return;
-        if (changed > since) extend(all, std::move(current), since, changed);
+        if (changed > since) extend(all, std::move(current), since, changed, gap_max);
         std::erase_if(all, [&](const Wait& one) {
-            return !may_continue(one, changed) && one.length() < shortest;
+            return !may_continue(one, changed, gap_max) && one.length() < shortest;
         });
         current = obstacles.at(changed);
         since = changed;
@@ -495,8 +581,9 @@ std::vector<Wait> find_waits(TraceReader& reader, const scenario::Scenario& scen
         changed = std::max(changed, event.time);
     }
     advance(stall.to);
-    extend(all, std::move(current), since, stall.to);
+    extend(all, std::move(current), since, stall.to, gap_max);
     prune(all, shortest);
+    start_at_requests(all, reader, stall.from);
     return all;
 }
 

@@ -49,6 +49,10 @@ MESSAGE(fact_send_too_large,
     "bytes), so send() rejected it",
     "{record} 超过了 max.request.size（{request} 字节）或 buffer.memory（{buffer} 字节），被 "
     "send() 拒绝")
+MESSAGE(fact_batch_exceeds_buffer,
+    "batch.size ({batch} bytes) is larger than buffer.memory ({buffer} bytes), so send() rejected "
+    "{record}",
+    "batch.size（{batch} 字节）大于 buffer.memory（{buffer} 字节），所以 send() 拒绝了 {record}")
 MESSAGE(fact_send_blocked,
     "send() waited for metadata or buffer space until max.block.ms ({block} ms) expired",
     "send() 等待元数据或缓冲区空间，直到 max.block.ms（{block} ms）超时")
@@ -179,6 +183,10 @@ MESSAGE(fact_compacted,
     "的墓碑")
 MESSAGE(fact_log_deleted, "{record} was deleted with its topic", "{record} 随主题一起被删除")
 MESSAGE(fact_topic_deleted, "Topic {topic} was deleted", "主题 {topic} 被删除了")
+MESSAGE(fact_topic_recreated, "Topic {topic} was created again, empty (partitions: {partitions})",
+    "主题 {topic} 被重新创建，内容为空（分区数：{partitions}）")
+MESSAGE(fact_damaged_leader, "{node} became the leader with its damaged log",
+    "{node} 带着损坏的日志成为了 Leader")
 MESSAGE(fact_down_at_end,
     "At the end of the run, these replicas of {partition} were down: {brokers}",
     "运行结束时，{partition} 的这些副本处于宕机状态：{brokers}")
@@ -191,7 +199,8 @@ MESSAGE(fact_message_answered, "An injected response ({name}) told the client {m
 MESSAGE(fact_connection_refused, "{to} refused connections from {node}",
     "{to} 拒绝了 {node} 的连接")
 MESSAGE(fact_connection_timed_out, "{node} could not reach {to}", "{node} 无法连上 {to}")
-MESSAGE(fact_stopped, "{node} stopped with {meaning}", "{node} 停止了：{meaning}")
+MESSAGE(fact_stopped, "{node} stopped with {meaning}{policy}",
+    "{node} 停止了：{meaning}{policy}")
 MESSAGE(fact_stopped_over_record,
     "{node} stopped at a record that it could not process (on.error: stop)",
     "{node} 遇到无法处理的消息而停止（on.error: stop）")
@@ -208,6 +217,8 @@ MESSAGE(fact_disk_without_limit,
     "磁盘容量为 {size}，而 retention.bytes 没有限制主题 {log} 的大小")
 MESSAGE(fact_disk_error, "The disk of {node} reported a {refusal} error",
     "{node} 的磁盘报告了 {refusal} 错误")
+MESSAGE(fact_replica_offline, "The replica of {partition} on {node} went offline",
+    "{node} 上 {partition} 的副本离线了")
 MESSAGE(fact_request_rejected, "{node} could not read a {api} request from {client} ({reason})",
     "{node} 无法解析 {client} 的 {api} 请求（{reason}）")
 
@@ -322,6 +333,10 @@ MESSAGE(order_retry,
     "{early} was written while {late} waited for its retry after {error}{limit}, and without "
     "sequence numbers the leader could not detect the gap",
     "{late} 因 {error} 等待重试时，{early} 已被写入{limit}，没有序列号，Leader 无法发现缺口")
+MESSAGE(order_both_retried,
+    "{late} was retried after {error}, but a retry of {early} was written first{limit}, and "
+    "without sequence numbers the leader could not detect the gap",
+    "{late} 因 {error} 而重试，但 {early} 的重试先被写入{limit}；没有序列号，Leader 无法发现缺口")
 MESSAGE(order_retry_idempotent,
     "{early} was written while {late} waited for its retry after {error}{limit}, and the leader "
     "accepted its sequence number",
@@ -345,6 +360,13 @@ MESSAGE(wait_session_timeout,
     "没有响应的成员 {whom} 在组里停留了 {length}{details}")
 MESSAGE(wait_rebalance, "Group {whom} was rebalancing for {length}{details}",
     "组 {whom} 的再均衡持续了 {length}{details}")
+MESSAGE(wait_fenced_rejoin,
+    "For {length}, the coordinator rejected every attempt of {whom} to rejoin, because it still "
+    "had that member with a newer epoch{details}",
+    "协调器有 {length} 一直拒绝 {whom} 重新加入，因为它还保留着这个成员更新的 epoch{details}")
+MESSAGE(wait_first_rebalance,
+    "The first rebalance of group {whom} waited {length} for more members to join{details}",
+    "组 {whom} 的第一次再均衡花了 {length} 等待更多成员加入{details}")
 MESSAGE(wait_no_member, "Group {whom} had no running member for {length}{details}",
     "组 {whom} 有 {length} 没有运行中的成员{details}")
 MESSAGE(wait_coordinator, "The group's coordinator, {whom}, was unavailable for {length}{details}",
@@ -355,6 +377,8 @@ MESSAGE(wait_processing, "{whom} spent {length} processing offset {offset} of {p
     "{whom} 处理 {partition} 的偏移量 {offset} 用了 {length}{details}")
 MESSAGE(wait_busy, "{whom} was busy processing records for {length}{details}",
     "{whom} 有 {length} 在忙于处理消息{details}")
+MESSAGE(wait_busy_with, "{whom} was busy processing records of {partition} for {length}{details}",
+    "{whom} 有 {length} 忙于处理 {partition} 的消息{details}")
 MESSAGE(wait_failing_record,
     "{whom} kept failing on offset {offset} of {partition} for {length}{details}",
     "{whom} 在 {length} 内反复处理 {partition} 的偏移量 {offset} 失败{details}")
@@ -384,14 +408,22 @@ MESSAGE(wait_paused, "{whom} was paused for {length}{details}", "{whom} 暂停�
 MESSAGE(wait_network,
     "Traffic between {who} and {whom} was blocked or delayed for {length}{details}",
     "{who} 与 {whom} 之间的通信有 {length} 被阻断或延迟{details}")
+MESSAGE(wait_network_for_api,
+    "{request} traffic between {who} and {whom} was dropped or delayed for {length}{details}",
+    "{who} 与 {whom} 之间的 {request} 报文有 {length} 被丢弃或延迟{details}")
 MESSAGE(wait_slow_node, "The disk or CPU of {whom} was slow or stalled for {length}{details}",
     "{whom} 的磁盘或 CPU 有 {length} 变慢或停滞{details}")
 MESSAGE(wait_throttled, "{whom} throttled {who} for {length}{details}",
     "{whom} 对 {who} 限流了 {length}{details}")
 MESSAGE(wait_retries, "{who} kept retrying a batch for {whom} for {length}{details}",
     "{who} 在 {length} 内不断重试发往 {whom} 的批次{details}")
-MESSAGE(wait_response, "{who} waited {length} for a {request} response from {whom}{details}",
+MESSAGE(wait_response,
+    "{who} waited {length} for {whom} to respond to its {request} request{details}",
     "{who} 等待 {whom} 的 {request} 响应，等了 {length}{details}")
+MESSAGE(wait_lost_request,
+    "{whom} restarted, but {who} did not see its connection close and waited {length} for a "
+    "response to its {request} request{details}",
+    "{whom} 重启了，但 {who} 没有看到连接关闭，等待 {request} 响应等了 {length}{details}")
 
 // What Kafka's errors mean. The name is `error_` and the error's name.
 MESSAGE(error_unknown_topic_or_partition, "the broker does not know the topic or partition",

@@ -117,7 +117,7 @@ MESSAGE(head_stopped_over_record, "{who} stopped at a record that it could not p
     "{who} 遇到无法处理的消息而停止")
 MESSAGE(head_not_reached, "The scenario expects a {kind} event, but none occurred",
     "场景预期出现 {kind} 事件，但它没有发生")
-MESSAGE(head_not_judged, "{check} could not be evaluated: {reason}", "无法判定 {check}：{reason}")
+MESSAGE(head_not_judged, "{check} was not judged: {reason}", "无法判定 {check}：{reason}")
 MESSAGE(head_invariant, "The invariant {invariant} was violated at {time}: {what}",
     "不变量 {invariant} 在 {time} 被违反：{what}")
 MESSAGE(head_figure_missed, "{name} is {value}, but the scenario expects {expected}",
@@ -155,6 +155,16 @@ MESSAGE(life_unsent, "{record} never reached a producer's buffer",
 MESSAGE(summary_facts, "{facts}", "{facts}")
 MESSAGE(summary_faults, "The cause is {faults}", "原因是{faults}")
 MESSAGE(summary_faults_and_facts, "The cause is {faults}: {facts}", "原因是{faults}：{facts}")
+MESSAGE(summary_either, "It is caused by {faults}, and independently by {others}",
+    "原因是{faults}；{others}也能单独造成它")
+MESSAGE(summary_either_and_facts,
+    "It is caused by {faults}, and independently by {others}: {facts}",
+    "原因是{faults}；{others}也能单独造成它：{facts}")
+MESSAGE(summary_some_faults, "The cause is {faults}, perhaps together with other faults",
+    "原因是{faults}，可能还有其他故障")
+MESSAGE(summary_some_faults_and_facts,
+    "The cause is {faults}, perhaps together with other faults: {facts}",
+    "原因是{faults}，可能还有其他故障：{facts}")
 MESSAGE(summary_with_faults, "It occurs with {faults}", "它伴随{faults}出现")
 MESSAGE(summary_with_faults_and_facts, "It occurs with {faults}: {facts}",
     "它伴随{faults}出现：{facts}")
@@ -186,6 +196,15 @@ MESSAGE(why_fault_suffices,
     "One cause is {fault}, but not the only one: in a rerun without that fault, {measure} is "
     "{after}",
     "{fault}是原因之一，但不是唯一的：去掉它重新运行，{measure} 是 {after}")
+MESSAGE(why_fault_mitigates,
+    "The outcome also depends on {fault}: in a rerun without that fault, {measure} is {after} "
+    "instead of {before}",
+    "结果还取决于{fault}：去掉它重新运行，{measure} 从 {before} 变为 {after}")
+MESSAGE(why_excerpt,
+    "The run is long, so reruns cover only its first {length} and do not check for lost records",
+    "这次运行很长，所以重新运行只覆盖前 {length}，也不检查消息是否丢失")
+MESSAGE(why_fault_alone, "It also occurs in a rerun with only {fault}",
+    "只保留{fault}重新运行，它也会出现")
 MESSAGE(why_fault_in_set, "It occurs with {fault}, which was not tested separately",
     "它伴随{fault}出现，这个故障没有单独测试")
 MESSAGE(why_alternative, "It also occurs with only {faults}", "只保留{faults} 时也会出现")
@@ -244,8 +263,9 @@ MESSAGE(tried_guaranteed_anyway,
     "the configuration guarantees the result",
     "改用 {change} 后，{measure} 是 {after}。那次运行中{faults} 不再起作用，但这个配置能保证结果")
 MESSAGE(tried_avoids_work,
-    "With {change}, {measure} is {after}, but only because fewer records were sent or consumed",
-    "改用 {change} 后，{measure} 是 {after}，但只是因为发送或消费的消息变少了")
+    "With {change}, {measure} is {after}, but that rerun proves little: fewer records were sent, "
+    "consumed or readable",
+    "改用 {change} 后，{measure} 是 {after}，但这说明不了什么：发送、消费或可读的消息变少了")
 MESSAGE(tried_reduces, "Helps in part: with {change}, {measure} is {after} instead of {before}",
     "部分有效：改用 {change} 后，{measure} 从 {before} 变为 {after}")
 MESSAGE(tried_useless, "Tried without success: {changes}", "试过但无效：{changes}")
@@ -257,7 +277,7 @@ MESSAGE(measure_failed_with, "the number of sends that fail with {error}",
 MESSAGE(measure_stopped, "the number of stopped applications", "停止的应用数量")
 MESSAGE(measure_stall, "the stall", "停滞时间")
 MESSAGE(measure_such, "the number of such {check} cases", "这类 {check} 的数量")
-MESSAGE(measure_not_judged, "the number of unevaluated checks", "无法判定的检查数量")
+MESSAGE(measure_not_judged, "the number of checks not judged", "无法判定的检查数量")
 MESSAGE(group_violations, "{check}: {count}{where}; {reason}", "{check}：{count}{where}；{reason}")
 MESSAGE(group_failed, "failed: {count} ({sender}); {error}", "failed：{count}（{sender}）；{error}")
 MESSAGE(group_other, "{check}: {text}", "{check}：{text}")
@@ -434,6 +454,7 @@ MESSAGE(word_offsets_of, "{offsets} of {partition}", " {partition} 的{offsets}"
 MESSAGE(word_group, "group {group}", "组 {group}")
 MESSAGE(word_topic, "topic {topic}", "主题 {topic}")
 MESSAGE(word_the_cluster, "the cluster", "集群")
+MESSAGE(word_in_total, "a total of {length}", "累计 {length}")
 MESSAGE(word_at_least, "at least {length}", "至少 {length}")
 MESSAGE(word_on_partition, " on {partition}", "在 {partition} 上")
 MESSAGE(word_fault, "fault {number}", "故障 {number}")
@@ -453,7 +474,12 @@ MESSAGE(word_from, " from {nodes}", "（{nodes} 发出）")
 MESSAGE(word_to, " to {nodes}", "（发往 {nodes}）")
 MESSAGE(word_after_retries, "{error} after retries for {retried}",
     "{error}（此前因 {retried} 重试）")
-MESSAGE(word_unset, "{key} unset", "不设 {key}")
+MESSAGE(word_unset, "no {key}", "不设 {key}")
+MESSAGE(word_default, "the default {key}", "默认 {key}")
+MESSAGE(word_present, "the {key} setting", "{key} 设置")
+MESSAGE(word_no_inbox, "no deduplication table (sink.inbox)", "不使用去重表（sink.inbox）")
+MESSAGE(word_stops_on_failure, ", because it stops when a send fails (on.failure: stop)",
+    "，因为它在发送失败时就停止（on.failure: stop）")
 MESSAGE(word_all_fixes, "all of Kafka's fixes", "Kafka 的全部修复")
 MESSAGE(word_missing_fixes, "missing Kafka fixes (without)", "缺少 Kafka 的修复（without）")
 MESSAGE(word_in_send, "{error} from send()", "send() 返回 {error}")

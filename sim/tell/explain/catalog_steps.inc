@@ -32,6 +32,13 @@ MESSAGE(step_rejected_silently,
     "{node} 拒绝 {record}（{error}）。acks=0 时没有响应")
 MESSAGE(step_retry, "{node} will retry {record}: attempt {attempt} failed with {error}",
     "第 {attempt} 次尝试失败（{error}），{node} 将重试 {record}")
+MESSAGE(step_batch_retry,
+    "{node} will retry a batch for {partition}: attempt {attempt} failed with {error}",
+    "{node} 将重试发往 {partition} 的一个批次：第 {attempt} 次尝试因 {error} 失败")
+MESSAGE(step_batch_acknowledged, "{node} receives an acknowledgment for {partition}",
+    "{node} 收到 {partition} 的一个确认")
+MESSAGE(step_batch_failed, "{node} gives up on a batch for {partition} with {error}",
+    "{node} 放弃发往 {partition} 的一个批次：{error}")
 MESSAGE(step_acknowledged, "{node} receives the acknowledgment for {record} (offset {at})",
     "{node} 收到 {record} 的确认（偏移量 {at}）")
 MESSAGE(step_acknowledged_no_offset, "{node} reports {record} as sent, without an offset",
@@ -81,6 +88,8 @@ MESSAGE(step_truncated_record,
 MESSAGE(step_recovered_without,
     "The log of {partition} on {node} now ends at offset {end}, without {record} (offset {at})",
     "{node} 上 {partition} 的日志现在止于偏移量 {end}，不含 {record}（偏移量 {at}）")
+MESSAGE(step_damaged_leader, "{node} starts leading {partition} with its damaged log",
+    "{node} 带着损坏的日志开始担任 {partition} 的 Leader")
 MESSAGE(step_leader_lacks,
     "{node} starts leading {partition} without {record}: its log ends at offset {log_end_offset}",
     "{node} 成为 {partition} 的 Leader，但没有 {record}：日志止于偏移量 {log_end_offset}")
@@ -257,6 +266,7 @@ MESSAGE(step_rebalance_unstored,
     "分配结果无法保存，组 {group} 开始再均衡")
 MESSAGE(step_rebalanced, "Group {group} completes the rebalance (generation {generation})",
     "组 {group} 完成再均衡（第 {generation} 代）")
+MESSAGE(step_invariant, "The invariant is violated: {what}", "不变量被违反：{what}")
 MESSAGE(step_omitted, "({count} more events over {span} are omitted)",
     "（省略 {span} 内的另外 {count} 个事件）")
 MESSAGE(end_readable, "At the end of the run, {record} is at {offsets} of {partition}",

@@ -77,11 +77,17 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
         const std::vector<std::int32_t> setup =
             is_unread(harm) ? starts_in(what.reruns->scenario) : std::vector<std::int32_t>{};
         const cause::Reruns reruns = keeping(*what.reruns, setup);
-        cause::Lab lab(reruns, findings.outcome);
-        needed_ = cause::find_needed_faults(lab, harm);
+        excerpt_ = cause::make_excerpt(what.reader, reruns, findings.outcome, harm);
+        const cause::Harm& tested = excerpt_ ? excerpt_->harm : harm;
+        cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns,
+                       excerpt_ ? excerpt_->outcome : findings.outcome,
+                       cause::budget_after(what.report));
+        needed_ = cause::find_needed_faults(lab, tested);
+        // A rerun of a stored trace may number its events differently.
+        if (excerpt_ && reruns.needs_control) needed_.example = harm.example;
         std::erase_if(needed_.faults,
                       [&](const cause::FaultRole& one) { return contains(setup, one.fault); });
-        preventions_ = cause::find_preventions(lab, harm, needed_, what.variants);
+        preventions_ = cause::find_preventions(lab, tested, needed_, what.variants);
     } else if (what.try_out) {
         preventions_ = try_changes_by_callback(findings, harm);
     }
@@ -107,12 +113,36 @@ std::string Experiments::describe(std::int32_t fault) const {
                        {"time", duration_text(firings.time - core::Instant{})}});
 }
 
-std::string Experiments::main_faults() const {
-    std::vector<std::string> faults;
-    faults.reserve(needed_.sufficient.size());
-    for (const std::int32_t fault : needed_.sufficient)
-        faults.push_back(words_.fault(fault) + words_.aside(describe(fault)));
-    return faults.empty() ? std::string() : words_.list(faults);
+std::string Experiments::described(const std::vector<std::int32_t>& faults) const {
+    std::vector<std::string> items;
+    items.reserve(faults.size());
+    for (const std::int32_t fault : faults)
+        items.push_back(words_.fault(fault) + words_.aside(describe(fault)));
+    return items.empty() ? std::string() : words_.list(items);
+}
+
+std::vector<std::int32_t> Experiments::blamed() const {
+    std::vector<std::int32_t> known;
+    for (const cause::FaultRole& one : needed_.faults)
+        if (contains(needed_.sufficient, one.fault) &&
+            (one.role == FaultRole::needed || one.role == FaultRole::contributes))
+            known.push_back(one.fault);
+    return needed_.is_minimal || known.empty() ? needed_.sufficient : known;
+}
+
+std::string Experiments::main_faults() const { return described(blamed()); }
+
+std::string Experiments::other_faults() const { return described(needed_.alternative); }
+
+std::string Experiments::extent() const {
+    if (!excerpt_) return {};
+    return words_.sentence(words_.say(
+        Message::why_excerpt, {{"length", duration_text(excerpt_->until - core::Instant{})}}));
+}
+
+std::int64_t Experiments::value_before() const {
+    return excerpt_ ? cause::value_of(excerpt_->harm, excerpt_->outcome)
+                    : cause::value_of(harm_, findings_.outcome);
 }
 
 std::string Experiments::fault_list(const std::vector<std::int32_t>& faults) const {
@@ -128,7 +158,7 @@ Arguments Experiments::measured(std::int64_t value) const {
                          std::ranges::count(findings_.harms, harm_.name, &cause::Harm::name) > 1;
     return {{"measure", is_part ? words_.say(Message::measure_such, {{"check", harm_.name}})
                                 : measure_name(harm_, words_)},
-            {"before", measure_text(harm_, cause::value_of(harm_, findings_.outcome))},
+            {"before", measure_text(harm_, value_before())},
             {"after", measure_text(harm_, value)}};
 }
 
@@ -137,6 +167,7 @@ std::vector<Sentence> Experiments::fault_sentences() const {
     const auto add = [&](Message message, const Arguments& arguments) {
         sentences.push_back({.text = words_.sentence(words_.say(message, arguments))});
     };
+    if (excerpt_) sentences.push_back({.text = extent()});
     if (needs_no_fault())
         add(needed_.without_any && !findings_.survey.firings.empty() ? Message::why_no_fault_rerun
                                                                      : Message::why_no_fault,
@@ -146,17 +177,24 @@ std::vector<Sentence> Experiments::fault_sentences() const {
             add(Message::why_not_rerun, {});
         return sentences;
     }
+    const std::vector<std::int32_t> main = blamed();
     std::vector<std::int32_t> irrelevant, untested;
     for (const cause::FaultRole& one : needed_.faults) {
-        const bool is_main = contains(needed_.sufficient, one.fault);
+        const bool is_main = contains(main, one.fault);
         if (!is_main && one.role == FaultRole::untested) untested.push_back(one.fault);
         if (!is_main && one.role == FaultRole::irrelevant) irrelevant.push_back(one.fault);
-        if (!is_main && one.role != FaultRole::contributes && one.role != FaultRole::needed)
+        const bool mitigates = !is_main && one.role == FaultRole::mitigates && !needs_no_fault();
+        if (!is_main && !mitigates && one.role != FaultRole::contributes &&
+            one.role != FaultRole::needed)
             continue;
         Message message = Message::why_fault_suffices;
         if (one.role == FaultRole::needed) message = Message::why_fault_needed;
         if (one.role == FaultRole::contributes) message = Message::why_fault_contributes;
-        if (one.role == FaultRole::untested || !one.without) message = Message::why_fault_in_set;
+        if (mitigates) message = Message::why_fault_mitigates;
+        if (one.role == FaultRole::untested || !one.without)
+            message = needed_.sufficient.size() == 1 && needed_.is_minimal
+                          ? Message::why_fault_alone
+                          : Message::why_fault_in_set;
         Arguments arguments = measured(one.without.value_or(0));
         arguments.emplace_back("fault",
                                words_.fault(one.fault) + words_.aside(describe(one.fault)));
@@ -169,11 +207,29 @@ std::vector<Sentence> Experiments::fault_sentences() const {
         add(Message::why_alternative, {{"faults", fault_list(needed_.alternative)}});
     if (!irrelevant.empty() && !needs_no_fault())
         add(Message::why_irrelevant, {{"faults", fault_list(irrelevant)}});
-    if (!needed_.is_minimal)
+    if (!needed_.is_minimal && main == needed_.sufficient)
         add(Message::why_not_minimal, {});
     else if (!untested.empty() && !needs_no_fault())
         add(Message::why_untested, {{"faults", fault_list(untested)}});
     return sentences;
+}
+
+std::string Experiments::setting_text(const cause::Setting& setting, bool as_it_was) const {
+    const auto is_absent = [](const std::string& value) {
+        return value.empty() || value == "null";
+    };
+    const std::string& value = as_it_was ? setting.was : setting.value;
+    const bool is_behavior = setting.owner == cause::Setting::Owner::application;
+    const Arguments arguments{{"key", setting.key}};
+    if (setting.key == "without")
+        return words_.say(as_it_was ? Message::word_missing_fixes : Message::word_all_fixes);
+    if (value == std::to_string(INT64_MAX)) return words_.say(Message::word_default, arguments);
+    if (!is_absent(value)) return setting.key + (is_behavior ? ": " : "=") + value;
+    if (setting.key == "sink") return words_.say(Message::word_no_inbox);
+    // A change that removes something does not record what it was.
+    if (as_it_was && is_absent(setting.value)) return words_.say(Message::word_present, arguments);
+    return words_.say(as_it_was || is_behavior ? Message::word_unset : Message::word_default,
+                      arguments);
 }
 
 /// `acks=all and retries=5 for shop`, with the settings of each owner together.
@@ -181,20 +237,14 @@ std::string Experiments::settings_text(const cause::Change& change, bool as_they
     using Owner = cause::Setting::Owner;
     std::vector<std::pair<std::string, std::vector<std::string>>> owners;
     for (const cause::Setting& setting : change.settings) {
+        // The assignment only spells out the new replication factor.
+        if (setting.key == "replicas" && !change.variant) continue;
         std::string owner = setting.target;
         if (setting.owner == Owner::topic)
             owner = words_.say(Message::word_topic, {{"topic", setting.target}});
         if (owner.empty()) owner = words_.say(Message::word_the_cluster);
-        const std::string& value = as_they_were ? setting.was : setting.value;
         if (owners.empty() || owners.back().first != owner) owners.push_back({owner, {}});
-        if (setting.key == "without")
-            owners.back().second.push_back(
-                words_.say(as_they_were ? Message::word_missing_fixes : Message::word_all_fixes));
-        else if (value.empty() || value == "null")
-            owners.back().second.push_back(words_.say(Message::word_unset, {{"key", setting.key}}));
-        else
-            owners.back().second.push_back(
-                setting.key + (setting.owner == Owner::application ? ": " : "=") + value);
+        owners.back().second.push_back(setting_text(setting, as_they_were));
     }
     std::vector<std::string> parts;
     parts.reserve(owners.size());
@@ -350,8 +400,8 @@ std::vector<ChangeTrial> Experiments::change_trials() const {
                 trial.settings.push_back(setting.set);
             trial.variant = attempt.change.variant;
             trial.result = result_name(attempt.result);
-            trial.harm = {is_unread(harm_) ? harm_.name : question_for(harm_),
-                          cause::value_of(harm_, findings_.outcome), attempt.value};
+            trial.harm = {is_unread(harm_) ? harm_.name : question_for(harm_), value_before(),
+                          attempt.value};
             trial.guaranteed = attempt.guaranteed;
             for (const cause::Cost& cost : attempt.costs)
                 trial.costs.push_back(

@@ -1,6 +1,7 @@
 #pragma once
 // Reruns a scenario to test faults and changes, and reports the results in words.
 
+#include "sim/judge/cause/excerpt.h"
 #include "sim/judge/cause/preventions.h"
 #include "sim/tell/explain/subject.h"
 
@@ -14,8 +15,15 @@ public:
     const cause::NeededFaults& needed() const { return needed_; }
     /// Whether the harm is known to occur without any fault.
     bool needs_no_fault() const;
-    /// `fault 0 (a crash of broker-1)`, for each fault of the main cause; empty if there is none.
+    /// The faults of the main cause. If the reruns were cut short, only those known to matter, if
+    /// there are any.
+    std::vector<std::int32_t> blamed() const;
+    /// `fault 0 (a crash of broker-1)`, for each of them; empty if there is none.
     std::string main_faults() const;
+    /// The same for another set of faults that is enough too; empty if none was found.
+    std::string other_faults() const;
+    /// The sentence that says how much of the run the reruns cover; empty if they cover all of it.
+    std::string extent() const;
     /// What the reruns showed about the faults.
     std::vector<Sentence> fault_sentences() const;
     /// The settings that the best fix changes, with the values that they had.
@@ -31,15 +39,20 @@ private:
     std::string describe(std::int32_t fault) const;
     std::string describe(const cause::Change& change) const;
     std::string settings_text(const cause::Change& change, bool as_they_were) const;
+    std::string setting_text(const cause::Setting& setting, bool as_it_was) const;
+    std::string described(const std::vector<std::int32_t>& faults) const;
     std::string fault_list(const std::vector<std::int32_t>& faults) const;
     std::string side_effects(const cause::Attempt& attempt) const;
     Sentence tell_fix(const cause::Attempt& attempt) const;
     Arguments measured(std::int64_t value) const;
+    /// The harm in the part of the run that the reruns cover, as a user reads it.
+    std::int64_t value_before() const;
 
     const Findings& findings_;
     const Words& words_;
     const cause::Harm& harm_;
     bool is_testable_ = false;
+    std::optional<cause::Excerpt> excerpt_;
     cause::NeededFaults needed_;
     cause::Preventions preventions_;
 };

@@ -219,7 +219,8 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     const Experiments experiments(findings_, tested);
     const cause::NeededFaults& needed = experiments.needed();
     Subject subject = subject_of(findings_, harm, needed.example);
-    subject.focus.needed_faults = {needed.sufficient.begin(), needed.sufficient.end()};
+    const std::vector<std::int32_t> blamed = experiments.blamed();
+    subject.focus.needed_faults = {blamed.begin(), blamed.end()};
     for (const cause::FaultRole& one : needed.faults)
         if (experiments.needs_no_fault() || (one.role == cause::FaultRole::Role::irrelevant &&
                                              !contains(needed.sufficient, one.fault)))
@@ -229,11 +230,20 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     made_.summary = made_.headline = headline_of(findings_, harm, subject, slice_);
 
     const std::string faults = experiments.main_faults();
-    const Arguments cause{{"faults", faults}, {"facts", in_one_sentence(facts, true)}};
-    if (!faults.empty() && !needed.is_minimal)
+    const std::string others = experiments.other_faults();
+    const Arguments cause{
+        {"faults", faults}, {"others", others}, {"facts", in_one_sentence(facts, true)}};
+    if (blamed != needed.sufficient)
+        add_to_summary(
+            facts.empty() ? Message::summary_some_faults : Message::summary_some_faults_and_facts,
+            cause);
+    else if (!faults.empty() && !needed.is_minimal)
         add_to_summary(
             facts.empty() ? Message::summary_with_faults : Message::summary_with_faults_and_facts,
             cause);
+    else if (!others.empty())
+        add_to_summary(facts.empty() ? Message::summary_either : Message::summary_either_and_facts,
+                       cause);
     else if (!faults.empty())
         add_to_summary(facts.empty() ? Message::summary_faults : Message::summary_faults_and_facts,
                        cause);
@@ -242,9 +252,10 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     else if (!facts.empty())
         add_to_summary(Message::summary_facts, {{"facts", in_one_sentence(facts, false)}});
     const std::string fix = experiments.fix();
-    if (!fix.empty())
-        made_.summary =
-            words_.say(Message::word_sentences, {{"first", made_.summary}, {"second", fix}});
+    for (const std::string& sentence : {fix, fix.empty() ? fix : experiments.extent()})
+        if (!sentence.empty())
+            made_.summary = words_.say(Message::word_sentences,
+                                       {{"first", made_.summary}, {"second", sentence}});
 
     made_.why = experiments.fault_sentences();
     tell_facts(facts);

@@ -44,6 +44,8 @@ struct Focus {
     std::set<std::int32_t> needed_faults;
     /// The harm also occurs without these, so nothing that they did is a reason for it.
     std::set<std::int32_t> irrelevant_faults;
+    /// The event at which an invariant was violated, and what was found.
+    std::optional<std::pair<Place, std::string>> violation;
     std::set<trace::EventId> decisive;  ///< events to include in any case
 };
 

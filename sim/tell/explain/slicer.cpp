@@ -144,6 +144,16 @@ bool Slicer::concerns(trace::Partition partition) const {
     return slice_.partitions.contains(partition);
 }
 
+/// A record that never reached a partition may have been meant for any topic of its sender.
+bool Slicer::concerns_topic(trace::Name topic) const {
+    if (!slice_.partitions.empty() || slice_.trail.fates.empty())
+        return contains(slice_.partitions, topic, &trace::Partition::topic);
+    const scenario::Client* sender =
+        words_.scenario.client(words_.names.text(slice_.trail.fates.front().id.client));
+    return sender != nullptr && sender->producer &&
+           contains(sender->producer->send, words_.names.text(topic), &scenario::Send::topic);
+}
+
 std::string Slicer::holders() {
     std::vector<std::string> nodes;
     for (const Replica& replica : progress().replicas)
@@ -171,6 +181,11 @@ Slice Slicer::run() && {
         }
         record_ = no_record;
         std::visit([this](const auto& fact) { on(fact); }, event.payload);
+        if (focus_.violation && focus_.violation->first == place_) {
+            tell(Message::step_invariant, {{"what", focus_.violation->second}});
+            // An event of the simulator itself, such as the end of the run, shows nothing.
+            if (std::holds_alternative<trace::RunPhase>(event.payload)) steps_.pop_back();
+        }
         // The cluster's startup sets up the state, but is not part of any story.
         if (event.time < core::Instant{}) steps_.resize(told);
     }

@@ -49,6 +49,7 @@ private:
         core::ErrorCode retried_for = core::ErrorCode::none;  ///< the first retry
         std::int32_t rejections = 0;  ///< requests that were answered with an error
         std::optional<trace::BatchAppended> first_write;
+        bool kept_a_retry = false;  ///< the first copy in the final log was written by a retry
         std::vector<Replica> replicas;
         std::map<std::string, Reading> readings;  ///< by group
         std::map<trace::Name, std::int32_t> calls;
@@ -69,6 +70,7 @@ private:
         trace::EventId event;
         core::Instant time;
         std::optional<std::size_t> step;
+        std::vector<trace::Name> disks = {};  ///< the nodes whose disks it affects
     };
     struct Watched {
         trace::Message message;
@@ -90,6 +92,7 @@ private:
     /// Calls `visit` with each record as the current one.
     void for_each_record(const std::function<void()>& visit);
     bool concerns(trace::Partition partition) const;
+    bool concerns_topic(trace::Name topic) const;
     std::string holders();
     void finish();
 
@@ -98,6 +101,7 @@ private:
     bool tell_node(Message message, const Arguments& arguments = {});
     void interrupt(Message step, Message fact, bool ends_process);
     const Firing* firing_behind() const;
+    bool is_irrelevant_disk_trouble() const;
     bool hits_slice(const trace::FaultFired& fact);
     bool is_our_log(trace::Name file) const;
     void tell_message(const Watched& watched, Message message, Message fact, Arguments arguments);
@@ -145,6 +149,10 @@ private:
     void about(const trace::CallRefused&);
     void about(const trace::ServiceEffect&);
     void on(const trace::ProducerIdentified&);
+    bool is_stalled_producer(trace::Partition partition) const;
+    void on(const trace::BatchRetried&);
+    void on(const trace::BatchAcknowledged&);
+    void on(const trace::BatchFailed&);
 
     // slicer_log.cpp
     void note_rewrite(const trace::BatchAppended& fact);
@@ -249,7 +257,7 @@ private:
     std::map<trace::MessageId, Watched> watched_;
     std::map<trace::Name, std::string> down_;                ///< with a clause that says how
     std::pair<trace::Partition, core::Offset> first_input_;  ///< of the first record, if emitted
-    std::set<trace::Name> halting_, wiped_, lost_unsynced_;
+    std::set<trace::Name> halting_, wiped_, lost_unsynced_, damaged_;
     std::set<trace::Name> deleted_topics_;
     std::set<std::string> fenced_, registering_;
     /// Of real clients.

@@ -408,8 +408,8 @@ void Slicer::note_order() {
         if (progress_[1].retried_for == core::ErrorCode::none || late.sends > 1)
             return add(Message::order_in_log);
         const std::optional<trace::BatchAppended>& write = progress_[0].first_write;
-        return add(write && write->producer_id.value < 0 ? Message::order_retry
-                                                         : Message::order_retry_idempotent);
+        if (!write || write->producer_id.value >= 0) return add(Message::order_retry_idempotent);
+        return add(progress_[0].kept_a_retry ? Message::order_both_retried : Message::order_retry);
     }
     if (progress_[0].readings.empty() || progress_[1].readings.empty()) return;
     const Reading& a = progress_[0].readings.begin()->second;

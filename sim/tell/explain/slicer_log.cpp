@@ -58,6 +58,9 @@ void Slicer::about(const trace::BatchAppended& fact) {
     }
     tell(writing.first_write ? Message::step_written_again : Message::step_written);
     if (has_it) note_rewrite(fact);
+    if (const auto& kept = fate().readable;
+        !kept.empty() && kept.front().offset == offset_ && !has_it)
+        writing.kept_a_retry = writing.attempts > 1;
     if (fact.partition != fate().partition && focus_.found_at)
         note(aspect::all, 3, Message::fact_wrong_partition,
              {{"intended", words_.partition(fate().partition)}});
@@ -107,6 +110,7 @@ bool Slicer::drop_from(trace::Partition partition, core::Offset end, Message ste
 
 void Slicer::on(const trace::LogTruncated& fact) {
     if (!concerns(fact.partition)) return;
+    damaged_.erase(event_->node);
     if (!drop_from(fact.partition, fact.to, Message::step_truncated_record,
                    Message::fact_truncated))
         tell(Message::step_truncated);
@@ -114,6 +118,8 @@ void Slicer::on(const trace::LogTruncated& fact) {
 
 void Slicer::on(const trace::LogRecovered& fact) {
     if (!concerns(fact.partition)) return;
+    // Recovery may have removed the damage.
+    damaged_.erase(event_->node);
     Message why = Message::fact_lost_in_recovery;
     if (lost_unsynced_.contains(event_->node)) why = Message::fact_lost_unsynced;
     if (wiped_.contains(event_->node)) why = Message::fact_lost_to_wipe;
@@ -130,6 +136,10 @@ void Slicer::on(const trace::FollowerStarted& fact) {
 void Slicer::on(const trace::LeaderStarted& fact) {
     if (!concerns(fact.partition)) return;
     on(trace::FollowerStarted{.partition = fact.partition, .log_end_offset = fact.log_end_offset});
+    if (damaged_.erase(event_->node) > 0) {
+        tell(Message::step_damaged_leader);
+        note(aspect::erased | aspect::skipped | aspect::delayed, 3, Message::fact_damaged_leader);
+    }
     for_each_record([&] {
         const Progress& writing = progress();
         if (!writing.first_write || writing.first_write->partition != fact.partition ||
@@ -190,15 +200,18 @@ void Slicer::on(const trace::LogDeleted& fact) {
 }
 
 void Slicer::on(const trace::TopicDeleted& fact) {
-    if (!contains(slice_.partitions, fact.topic, &trace::Partition::topic)) return;
+    if (!concerns_topic(fact.topic)) return;
     deleted_topics_.insert(fact.topic);
     tell(Message::step_topic_deleted);
     note(aspect::all, 3, Message::fact_topic_deleted);
 }
 
 void Slicer::on(const trace::TopicCreated& fact) {
-    if (contains(slice_.partitions, fact.topic, &trace::Partition::topic))
-        tell(Message::step_topic_created);
+    if (!concerns_topic(fact.topic)) return;
+    tell(Message::step_topic_created);
+    if (deleted_topics_.contains(fact.topic))
+        note(aspect::unwritten | aspect::skipped | aspect::reread, 2,
+             Message::fact_topic_recreated);
 }
 
 void Slicer::on(const trace::ProducersExpired& fact) {
@@ -210,7 +223,10 @@ void Slicer::on(const trace::ProducersExpired& fact) {
 }
 
 void Slicer::on(const trace::ReplicaOffline& fact) {
-    if (concerns(fact.partition)) tell(Message::step_replica_offline);
+    if (!concerns(fact.partition)) return;
+    tell(Message::step_replica_offline);
+    if (!is_irrelevant_disk_trouble())
+        note(aspect::unwritten | aspect::delayed, 2, Message::fact_replica_offline);
 }
 
 /// The controller tries the last known leader first (KIP-966), and other replicas only if it may.

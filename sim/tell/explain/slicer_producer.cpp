@@ -1,6 +1,7 @@
 // The rules for a record's way from send() to its result, and for direct calls and database rows.
 
 #include "sim/judge/guarantee/promises.h"
+#include "sim/scenario/forms.h"
 #include "sim/tell/explain/slicer.h"
 
 #include <algorithm>
@@ -24,7 +25,8 @@ const scenario::ProducerSpec* producer_called(const Words& words, trace::Name no
 void Slicer::interrupt_sends(const std::string& event, bool ends_process) {
     for_each_record([&] {
         Progress& sending = progress();
-        if (sending.pending && sending.awaits == event_->node)
+        if (sending.pending && sending.awaits == event_->node &&
+            sending.response == ErrorCode::none)
             note(unwritten | rewritten | reordered, 2, Message::fact_broker_interrupted,
                  {{"event", event}});
         if (fate().id.client != event_->node || !ends_process || place_ < fate().first) return;
@@ -67,8 +69,15 @@ void Slicer::about(const trace::RecordRefused& fact) {
     Message why = Message::fact_send_failed;
     if (fact.error == ErrorCode::message_too_large) why = Message::fact_send_too_large;
     if (fact.error == ErrorCode::request_timed_out) why = Message::fact_send_blocked;
+    const auto number = [&](std::string_view key, std::string_view otherwise) {
+        return scenario::parse_integer(words_.setting(sender, key, otherwise)).value_or(0);
+    };
+    if (fact.error == ErrorCode::unknown_server_error &&
+        number("batch.size", "16384") > number("buffer.memory", "33554432"))
+        why = Message::fact_batch_exceeds_buffer;
     note(unwritten | unpaired, 3, why,
-         {{"block", words_.setting(sender, "max.block.ms", "60000")},
+         {{"batch", number("batch.size", "16384")},
+          {"block", words_.setting(sender, "max.block.ms", "60000")},
           {"request", words_.setting(sender, "max.request.size", "1048576")},
           {"buffer", words_.setting(sender, "buffer.memory", "33554432")}});
     note_unhandled();
@@ -130,7 +139,9 @@ void Slicer::about(const trace::ProduceAnswered& fact) {
     if (fact.error != ErrorCode::none) {
         ++sending.rejections;
         tell(Message::step_error_response, {}, std::string(core::to_string(fact.error)));
-        return note_rejection(fact.partition, fact.error);
+        // A producer that has given up or crashed does not read the response.
+        if (sending.pending) note_rejection(fact.partition, fact.error);
+        return;
     }
     if (tells_log_) tell(Message::step_response);
     const Arguments arguments{{"holders", holders()},
@@ -210,6 +221,25 @@ void Slicer::on(const trace::ProducerIdentified&) {
         if (fate().id.client == event_->node && progress().pending && progress().attempts > 0)
             tell(Message::step_new_producer_epoch);
     });
+}
+
+/// A producer's stall has no record to follow, so its story has the results of all its batches.
+bool Slicer::is_stalled_producer(trace::Partition partition) const {
+    return progress_.empty() && concerns(partition) && focus_.nodes.contains(event_->node);
+}
+
+void Slicer::on(const trace::BatchRetried& fact) {
+    if (is_stalled_producer(fact.partition))
+        tell(Message::step_batch_retry, {}, std::string(core::to_string(fact.error)));
+}
+
+void Slicer::on(const trace::BatchAcknowledged& fact) {
+    if (is_stalled_producer(fact.partition) && place_ == focus_.until)
+        tell(Message::step_batch_acknowledged);
+}
+
+void Slicer::on(const trace::BatchFailed& fact) {
+    if (is_stalled_producer(fact.partition)) tell(Message::step_batch_failed);
 }
 
 void Slicer::about(const trace::RowWritten&) {

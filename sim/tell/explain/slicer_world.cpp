@@ -43,6 +43,17 @@ const Slicer::Firing* Slicer::firing_behind() const {
     return nullptr;
 }
 
+/// A disk's events do not name the fault behind them, so all faults on that disk count.
+bool Slicer::is_irrelevant_disk_trouble() const {
+    bool has_fault = false;
+    for (const auto& [number, firing] : firings_) {
+        if (!contains(firing.disks, event_->node)) continue;
+        if (!focus_.irrelevant_faults.contains(number)) return false;
+        has_fault = true;
+    }
+    return has_fault;
+}
+
 /// Tells an event of a node, and names the fault that caused it in place of that fault's own step.
 bool Slicer::tell_node(Message message, const Arguments& arguments) {
     const Firing* firing = firing_behind();
@@ -82,7 +93,14 @@ bool Slicer::hits_slice(const trace::FaultFired& fact) {
 void Slicer::on(const trace::FaultFired& fact) {
     Firing& firing = firings_[fact.fault] = {fact, event_->id, event_->time, std::nullopt};
     const bool is_needed = focus_.needed_faults.contains(fact.fault);
-    if (!is_needed && !focus_.decisive.contains(event_->id) && !hits_slice(fact)) return;
+    const scenario::Action* action = action_of(fact, words_);
+    if (action != nullptr && words_.names.text(fact.action).starts_with("disk.")) {
+        for (const scenario::NodeRefs* side : nodes_of(*action))
+            firing.disks = roles_.resolve(*side, nullptr);
+        if (contains(roles_.brokers(), fact.target)) firing.disks = {fact.target};
+    }
+    const bool may_matter = !focus_.irrelevant_faults.contains(fact.fault) && hits_slice(fact);
+    if (!is_needed && !focus_.decisive.contains(event_->id) && !may_matter) return;
     firing.step = steps_.size();
     tell(Message::step_fault, {{"name", words_.fault(fact.fault)}, {"what", words_.action(fact)}},
          std::to_string(fact.fault));
@@ -111,8 +129,10 @@ void Slicer::tell_message(const Watched& watched, Message message, Message fact,
                                        {"to", words_.name(sent.to)}}));
     tell(message, arguments, std::string(trace::name_of(sent.kind)));
     using namespace aspect;
+    // Once a send has its result, the producer ignores what becomes of its earlier attempts.
     if (watched.record)
-        note(unwritten | rewritten | reordered | delayed | (is_request ? erased : 0),
+        note((progress().pending ? unwritten | rewritten | reordered | delayed : 0) |
+                 (is_request ? erased : 0),
              fact == Message::fact_message_answered ? 3 : 2, fact, arguments);
     else
         note(reread, 2, fact, arguments);
@@ -253,7 +273,8 @@ void Slicer::on(const trace::NodeStopped&) {
     if (halting_.erase(event_->node) == 0)
         return interrupt(Message::step_exited, Message::past_exited, true);
     interrupt(Message::step_halted, Message::past_halted, true);
-    if (follows(event_->node)) note(aspect::unwritten | aspect::delayed, 2, Message::past_halted);
+    if (follows(event_->node) && !is_irrelevant_disk_trouble())
+        note(aspect::unwritten | aspect::delayed, 2, Message::past_halted);
 }
 
 void Slicer::on(const trace::NodePaused&) {
@@ -271,7 +292,12 @@ void Slicer::on(const trace::NodeStarted&) {
 
 void Slicer::on(const trace::ApplicationStopped& fact) {
     if (!follows(event_->node) && !members_.contains(event_->node)) return;
-    const Arguments arguments{{"meaning", words_.error(core::to_string(fact.error))}};
+    const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
+    const bool is_policy = !progress_.empty() && client != nullptr && client->producer &&
+                           client->producer->on_failure == scenario::OnFailure::stop;
+    const Arguments arguments{
+        {"meaning", words_.error(core::to_string(fact.error))},
+        {"policy", is_policy ? words_.say(Message::word_stops_on_failure) : ""}};
     const bool has_error = fact.error != core::ErrorCode::none;
     tell(has_error ? Message::step_stopped : Message::step_stopped_over_record);
     note(aspect::all & ~aspect::erased, 3,
@@ -311,6 +337,8 @@ void Slicer::on(const trace::DiskDamaged& fact) {
     const std::string damage = words_.say(
         find_message("damage", trace::name_of(fact.how)).value_or(Message::damage_flipped));
     tell(Message::step_disk_damaged, {{"damage", damage}});
+    if (is_irrelevant_disk_trouble()) return;
+    damaged_.insert(event_->node);
     note(aspect::erased | aspect::skipped | aspect::delayed, 3, Message::fact_disk_damaged,
          {{"damage", damage}});
 }
@@ -319,6 +347,7 @@ void Slicer::on(const trace::DiskFailed& fact) {
     if (!follows(event_->node)) return;
     const bool is_full = fact.refusal == trace::DiskRefusal::full;
     tell(is_full ? Message::step_disk_full : Message::step_disk_error);
+    if (is_irrelevant_disk_trouble()) return;
     note(aspect::unwritten | aspect::delayed, is_full ? 3 : 2,
          is_full ? Message::fact_disk_full : Message::fact_disk_error);
     const scenario::Cluster& cluster = words_.scenario.cluster;

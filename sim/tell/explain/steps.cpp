@@ -67,9 +67,10 @@ void limit_surroundings(const std::vector<Step>& steps, std::vector<bool>& kept)
 
 std::vector<Step> condense(std::vector<Step> steps, Place from, Place until, const Words& words) {
     std::ranges::stable_sort(steps, {}, &Step::place);
-    // An event that concerns several records is told once.
+    // An event that concerns several records, or several log directories, is told once.
     const auto repeats = std::ranges::unique(steps, [](const Step& left, const Step& right) {
-        return left.place == right.place && left.sentence.text == right.sentence.text;
+        const bool is_echo = left.sentence.time == right.sentence.time && !right.decisive;
+        return (left.place == right.place || is_echo) && left.sentence.text == right.sentence.text;
     });
     steps.erase(repeats.begin(), repeats.end());
     trim(steps, from, until);

@@ -3,6 +3,7 @@
 #include "core/base/printable.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/scenario/check_table.h"
+#include "sim/scenario/forms.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/tell/explain/contains.h"
 
@@ -74,6 +75,18 @@ std::optional<cause::Harm> harm_on_request(const Findings& findings, std::string
     return cause::Harm{.kind = Kind::figure, .name = std::string(name)};
 }
 
+/// The offset of a record that an event on a log drops, lacks or exposes.
+std::optional<core::Offset> offset_at_stake(const trace::Event& event) {
+    if (const auto* cut = std::get_if<trace::LogTruncated>(&event.payload)) return cut->to;
+    if (const auto* leader = std::get_if<trace::LeaderStarted>(&event.payload))
+        return leader->log_end_offset;
+    if (const auto* commit = std::get_if<trace::HwAdvanced>(&event.payload))
+        return core::Offset{commit->hw.value - 1};
+    if (const auto* write = std::get_if<trace::BatchAppended>(&event.payload))
+        return write->base_offset;
+    return std::nullopt;
+}
+
 class Locator {
 public:
     explicit Locator(const Findings& findings)
@@ -126,6 +139,7 @@ private:
     void witness(const cause::Harm& harm, Place place);
     void follow_outputs(const cause::Harm& harm);
     void borrow_consumer();
+    core::Instant end_of_process(trace::Name node, Place place);
     void find_wait();
     void invariant(const cause::Harm& harm);
     void unreadable();
@@ -233,6 +247,17 @@ void Locator::borrow_consumer() {
     }
 }
 
+/// When the process that runs on `node` at `place` ends, or else the run.
+core::Instant Locator::end_of_process(trace::Name node, Place place) {
+    for (; place < reader_.size(); ++place) {
+        const trace::Event& event = reader_.at(place);
+        if (event.node == node && (std::holds_alternative<trace::NodeCrashed>(event.payload) ||
+                                   std::holds_alternative<trace::NodeStopped>(event.payload)))
+            return std::min(event.time, findings_.survey.end);
+    }
+    return findings_.survey.end;
+}
+
 /// The time for which the first record waited: for a consumer, or else for its acknowledgment.
 void Locator::find_wait() {
     const Focus& about = subject_.focus;
@@ -244,9 +269,33 @@ void Locator::find_wait() {
     cause::Stall wait{.subject = Stalled::producer, .name = words_.name(fate.id.client)};
     if (fate.partition.topic != trace::Name{}) wait.partition = words_.partition(fate.partition);
     wait.from = wait.to = reader_.at(fate.first).time;
-    for (const Touch& touch : trail.touches)
-        if (const trace::Event& event = reader_.at(touch.place); event.node == fate.id.client)
-            wait.to = event.time;
+    const bool is_duplicate = (about.aspects & rewritten) != 0;
+    std::optional<Place> pending;
+    for (const Touch& touch : trail.touches) {
+        const trace::Event& event = reader_.at(touch.place);
+        if (event.node != fate.id.client) continue;
+        wait.to = event.time;
+        // No event marks the start of a blocked send(), but it lasted max.block.ms.
+        if (const auto* refused = std::get_if<trace::RecordRefused>(&event.payload);
+            refused != nullptr && refused->error == core::ErrorCode::request_timed_out) {
+            const auto limit =
+                scenario::parse_integer(words_.setting(wait.name, "max.block.ms", "60000"));
+            const std::int64_t blocked = std::min(limit.value_or(0), event.time.ns / 1'000'000);
+            wait.from = std::min(wait.from, event.time - core::milliseconds(blocked));
+        }
+        if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
+            pending = touch.place;
+            if (is_duplicate) wait.partition = words_.partition(sent->partition);
+        }
+        if (std::holds_alternative<trace::BatchAcknowledged>(event.payload) ||
+            std::holds_alternative<trace::BatchFailed>(event.payload)) {
+            pending.reset();
+            // Only the first send can explain why there was a second one.
+            if (is_duplicate) break;
+        }
+    }
+    if (pending && !words_.is_real(fate.id.client))
+        wait.to = std::max(wait.to, end_of_process(fate.id.client, *pending));
     if (about.aspects == delayed && !about.consumer.empty()) {
         const bool is_group = words_.consumer(about.consumer) != about.consumer;
         wait.subject = is_group ? Stalled::group : Stalled::consumer;
@@ -272,8 +321,17 @@ void Locator::invariant(const cause::Harm& harm) {
     const trace::Event event = reader_.at(*place);
     add_partition(field(event, "partition", words_.names).value_or(""));
     name_consumer(field(event, "group", words_.names).value_or(""));
+    if (const std::optional<core::Offset> offset = offset_at_stake(event);
+        offset && !about.partitions.empty())
+        add_record_at(*about.partitions.begin(), *offset, *place);
+    if (std::holds_alternative<trace::RunPhase>(event.payload) &&
+        !findings_.survey.unsettled.empty()) {
+        about.partitions = {findings_.survey.unsettled.front()};
+        about.aspects |= aspect::delayed;
+    }
     about.from = 0;
     about.until = *place;
+    about.violation = {*place, first->what};
     about.decisive.insert(shown);
 }
 

@@ -22,6 +22,9 @@ public:
     Survey finish() && {
         for (const auto& [partition, start] : starts_)
             if (has_consumer(partition.topic)) count_unread(partition, start);
+        for (const auto& [partition, replicas] : replicas_)
+            if (!replicas.offline.empty() || replicas.in_sync < replicas.most)
+                survey_.unsettled.push_back(partition);
         std::ranges::stable_sort(survey_.failures, std::greater{}, &FailureGroup::count);
         std::ranges::stable_sort(survey_.unread, std::greater{}, &UnreadRecords::count);
         return std::move(survey_);
@@ -31,6 +34,10 @@ private:
     struct OpenBatch {
         BatchContents records;
         core::ErrorCode retried_for = core::ErrorCode::none;
+    };
+    struct Replicas {
+        std::size_t in_sync = 0, most = 0;
+        std::set<trace::Name> offline;
     };
     using Range = std::pair<core::Offset, core::Offset>;
 
@@ -74,6 +81,23 @@ private:
         if (unread.count > 0) survey_.unread.push_back(unread);
     }
 
+    void set_isr(trace::Partition partition, std::size_t size) {
+        Replicas& replicas = replicas_[partition];
+        replicas.in_sync = size;
+        replicas.most = std::max(replicas.most, size);
+    }
+
+    void on(const trace::LeaderElected& fact) {
+        set_isr(fact.partition, fact.leader == core::no_broker ? 0 : fact.isr.view().size());
+    }
+    void on(const trace::IsrShrunk& fact) { set_isr(fact.partition, fact.isr.view().size()); }
+    void on(const trace::IsrExpanded& fact) { set_isr(fact.partition, fact.isr.view().size()); }
+    void on(const trace::ReplicaOffline& fact) {
+        replicas_[fact.partition].offline.insert(event_->node);
+    }
+    void on(const trace::LogRecovered& fact) {
+        replicas_[fact.partition].offline.erase(event_->node);
+    }
     void on(const trace::NodeStarted&) { batches_.erase(event_->node); }
     void on(const trace::RecordMade& fact) {
         std::vector<bool>& keyed = keyed_[event_->node];
@@ -165,6 +189,7 @@ private:
     std::map<trace::Name, std::vector<bool>> keyed_;
     std::map<trace::Partition, std::vector<Range>> polled_;
     std::map<trace::Partition, core::Offset> starts_;
+    std::map<trace::Partition, Replicas> replicas_;
     std::set<std::tuple<std::int32_t, trace::Name, trace::Name>> described_;
 };
 

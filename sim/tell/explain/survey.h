@@ -47,6 +47,8 @@ struct Survey {
     /// The last record that each consumer failed to process.
     std::map<trace::Name, trace::RecordProcessed> last_failed;
     std::vector<trace::Partition> unreadable;
+    /// Partitions that end with no leader, an offline replica, or a replica outside the ISR.
+    std::vector<trace::Partition> unsettled;
     core::Instant end;  ///< before the final read
 };
 

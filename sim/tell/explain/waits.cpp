@@ -11,11 +11,14 @@ Message message_for(const cause::Wait& wait) {
     switch (wait.reason) {
         case For::member_to_rejoin: return Message::wait_member_to_rejoin;
         case For::session_timeout: return Message::wait_session_timeout;
-        case For::rebalance: return Message::wait_rebalance;
+        case For::rebalance:
+            return wait.setting.empty() ? Message::wait_rebalance : Message::wait_first_rebalance;
         case For::no_member: return Message::wait_no_member;
         case For::coordinator:
             return wait.whom.empty() ? Message::wait_no_coordinator : Message::wait_coordinator;
-        case For::processing: return wait.offset ? Message::wait_processing : Message::wait_busy;
+        case For::processing:
+            if (wait.offset) return Message::wait_processing;
+            return wait.partition.empty() ? Message::wait_busy : Message::wait_busy_with;
         case For::failing_record: return Message::wait_failing_record;
         case For::no_leader: return Message::wait_no_leader;
         case For::leader: return Message::wait_leader;
@@ -27,13 +30,24 @@ Message message_for(const cause::Wait& wait) {
         case For::down: return Message::wait_down;
         case For::stopped: return Message::wait_stopped;
         case For::paused: return Message::wait_paused;
-        case For::network: return Message::wait_network;
+        case For::network:
+            return wait.request.empty() ? Message::wait_network : Message::wait_network_for_api;
         case For::slow_node: return Message::wait_slow_node;
         case For::throttled: return Message::wait_throttled;
-        case For::response: return Message::wait_response;
+        case For::response:
+            return wait.is_lost ? Message::wait_lost_request : Message::wait_response;
+        case For::fenced_rejoin: return Message::wait_fenced_rejoin;
         case For::retries: return Message::wait_retries;
     }
     return Message::wait_down;
+}
+
+/// The state of a node or a link, which may outlast the time in which it is the reason to wait.
+bool is_condition(const cause::Wait& wait) {
+    using For = cause::Wait::For;
+    constexpr For conditions[] = {For::down,      For::stopped,    For::paused,    For::network,
+                                  For::slow_node, For::controller, For::no_leader, For::min_isr};
+    return contains(conditions, wait.reason);
 }
 
 struct WaitTeller {
@@ -54,39 +68,49 @@ struct WaitTeller {
              bool is_main, int depth) {
         constexpr std::size_t waits_max = 3;
         constexpr int depth_max = 3;
-        std::size_t told = 0;
+        std::vector<Message> told;
         for (const cause::Wait& wait : waits) {
             if (is_irrelevant(wait)) continue;
-            if (depth > depth_max || told == waits_max ||
-                (told > 0 && wait.length().ns < (to - from).ns / 10))
+            if (depth > depth_max || told.size() == waits_max ||
+                (!told.empty() && wait.length().ns < (to - from).ns / 10))
                 break;
-            const bool is_first = is_main && told == 0;
-            ++told;
+            const bool is_first = is_main && told.empty();
+            const bool is_repeat = contains(told, message_for(wait));
+            told.push_back(message_for(wait));
             // That a node was down adds little to the wait that it explains.
             const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down;
             // A wait is cut to the time that it explains, and may have lasted longer.
-            tell(wait, is_obvious ? 1 : is_first ? 3 : 2, wait.from <= from || wait.to >= to);
+            tell(wait,
+                 is_obvious || is_repeat ? 1
+                 : is_first              ? 3
+                                         : 2,
+                 wait.from <= from || wait.to >= to || is_condition(wait));
             add(wait.because, wait.from, wait.to, is_first, depth + 1);
         }
     }
 
     void tell(const cause::Wait& wait, std::int32_t weight, bool is_cut) {
-        const std::string length = duration_text(wait.length());
+        std::string length = duration_text(wait.length());
+        const bool has_gaps = wait.gaps.ns * 20 > wait.length().ns ||
+                              (wait.gaps.ns > 0 && wait.reason == cause::Wait::For::response);
+        if (has_gaps || is_cut || wait.gaps.ns > 0)
+            length = words.say(has_gaps ? Message::word_in_total : Message::word_at_least,
+                               {{"length", length}});
         std::vector<std::string> details;
         if (!wait.value.empty())
             details.push_back(wait.setting.empty() ? wait.value : wait.setting + '=' + wait.value);
         else if (!wait.setting.empty())
             details.push_back(wait.setting);
         if (wait.fault) details.push_back(words.fault(*wait.fault));
-        const Statement statement = words.state(
-            message_for(wait),
-            {{"who", wait.who},
-             {"whom", wait.whom},
-             {"request", wait.request},
-             {"partition", wait.partition},
-             {"offset", wait.offset.value_or(-1)},
-             {"length", is_cut ? words.say(Message::word_at_least, {{"length", length}}) : length},
-             {"details", words.aside(words.join(details, Message::word_comma))}});
+        const Statement statement =
+            words.state(message_for(wait),
+                        {{"who", wait.who},
+                         {"whom", wait.whom},
+                         {"request", wait.request},
+                         {"partition", wait.partition},
+                         {"offset", wait.offset.value_or(-1)},
+                         {"length", length},
+                         {"details", words.aside(words.join(details, Message::word_comma))}});
         if (contains(facts, statement.text, [](const Fact& fact) { return fact.statement.text; }))
             return;
         facts.push_back(

@@ -134,15 +134,20 @@ std::string Words::aside(std::string_view text) const {
 
 std::string Words::join(const std::vector<std::string>& items, Message separator) const {
     std::string text;
-    for (const std::string& item : items) text += (text.empty() ? "" : say(separator)) + item;
+    for (const std::string& item : items) {
+        if (!text.empty()) text += say(separator);
+        // Chinese patterns put a space around Latin words, so two spaces can meet here.
+        if (text.ends_with(' ') && item.starts_with(' ')) text.pop_back();
+        text += item;
+    }
     return text;
 }
 
 std::string Words::list(const std::vector<std::string>& items) const {
     if (items.empty()) return say(Message::word_none);
     if (items.size() == 1) return items.front();
-    return join({items.begin(), items.end() - 1}, Message::word_comma) + say(Message::word_and) +
-           items.back();
+    return join({join({items.begin(), items.end() - 1}, Message::word_comma), items.back()},
+                Message::word_and);
 }
 
 std::string Words::partition(trace::Partition partition) const {
