@@ -1,5 +1,7 @@
 #include "sim/cli/compared_runs.h"
 
+#include "sim/scenario/stored_text.h"
+
 #include <algorithm>
 
 namespace brokerscope::sim::cli {
@@ -35,7 +37,8 @@ ComparedRun compared_with(const ScenarioChoice& run, std::string_view written) {
         else
             compared.choice.variant = part == "story" ? "" : part;
         compared.name += compared.name.empty() ? "" : ", ";
-        compared.name += is_setting ? last_part(part) : part;
+        compared.name +=
+            is_setting ? std::string(last_part(scenario::set_to_show(part))) : std::string(part);
     }
     return compared;
 }

@@ -8,6 +8,7 @@
 #include "sim/cli/verdict.h"
 #include "sim/run/run.h"
 #include "sim/scenario/forms.h"
+#include "sim/scenario/stored_text.h"
 #include "sim/session/stored_run.h"
 #include "sim/tell/report/side_by_side.h"
 
@@ -41,7 +42,8 @@ void report_assertion(std::string_view) {
 std::string command_line(const ScenarioChoice& choice, std::uint64_t seed) {
     std::string line = fmt::format("brokerscope run {} --seed {}", choice.name, seed);
     if (!choice.variant.empty()) line += " --variant " + choice.variant;
-    for (const std::string& set : choice.sets) line += fmt::format(" --set '{}'", set);
+    for (const std::string& set : choice.sets)
+        line += fmt::format(" --set '{}'", scenario::set_to_show(set));
     return core::printable(line);
 }
 

@@ -4,6 +4,7 @@
 #include "sim/cli/output_files.h"
 #include "sim/fault_search/fault_sweep.h"
 #include "sim/scenario/fault_models.h"
+#include "sim/scenario/stored_text.h"
 #include "sim/session/library.h"
 
 #include <fmt/format.h>
@@ -79,7 +80,8 @@ private:
                     variants.push_back(variant.name);
             std::string words = shell_word(name);
             if (!variants[i].empty()) words += " --variant " + shell_word(variants[i]);
-            for (const std::string& set : selection_.sets) words += " --set " + shell_word(set);
+            for (const std::string& set : selection_.sets)
+                words += " --set " + shell_word(scenario::set_to_show(set));
             if (!seen_.insert(words).second) continue;
             if (models_) loaded->fault_models = *models_;
             if (loaded->fault_models.empty())

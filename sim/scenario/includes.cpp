@@ -3,11 +3,14 @@
 #include "sim/config_files/config_file.h"
 #include "sim/scenario/document_walk.h"
 #include "sim/scenario/encoding.h"
+#include "sim/scenario/forms.h"
 #include "sim/scenario/setting_catalog.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <fstream>
+#include <sstream>
 #include <utility>
 
 namespace brokerscope::sim::scenario {
@@ -87,8 +90,7 @@ public:
         const auto known = std::ranges::find(includes_.sources_, path);
         source_ = static_cast<std::int32_t>(known - includes_.sources_.begin());
         if (known == includes_.sources_.end()) includes_.sources_.push_back(path);
-        for (const std::string& key : file_.ignored)
-            includes_.ignored.push_back({name_.place, key});
+        for (const std::string& key : file_.ignored) note_ignored(key);
         for (const files::Sentence& assumption : file_.assumptions)
             includes_.remarks.push_back({name_.place, "note: " + assumption.en});
         switch (includer) {
@@ -121,6 +123,31 @@ private:
         Node map = empty_map(name_.place);
         for (const files::Setting& setting : settings) put(map, setting.name, setting);
         return map;
+    }
+
+    /// The file's reader names a key only as `line N` if it could be part of a secret. That
+    /// includes a misspelling of a name without dots, which must not pass as having no bearing.
+    void note_ignored(const std::string& key) {
+        const auto number = key.starts_with("line ") ? parse_integer(key.substr(5)) : std::nullopt;
+        if (!number) return includes_.ignored.push_back({name_.place, key});
+        const Place place{static_cast<std::int32_t>(*number), 1, source_};
+        std::ostringstream bytes;
+        bytes << std::ifstream(file_.path, std::ios::binary).rdbuf();
+        std::istringstream lines(decode_text(bytes.str()).text);
+        std::string line;
+        for (std::int32_t i = 0; i < place.line; ++i) std::getline(lines, line);
+        line.erase(0, line.find_first_not_of(" \t"));
+        const std::string name = line.substr(0, line.find_first_of("=: \t\r"));
+        if (const std::string hint = did_you_mean(name, {"acks", "partitioner", "retries"});
+            !hint.empty())
+            includes_.errors.push_back(
+                {place, fmt::format("unknown producer setting \"{}\"{}", name, hint)});
+        else if (is_known_setting(ConfigRole::broker, name) ||
+                 is_known_setting(ConfigRole::consumer, name))
+            includes_.ignored.push_back({name_.place, name});
+        else
+            includes_.remarks.push_back(
+                {place, "note: ignoring this line, which sets no known setting"});
     }
 
     /// True if the scenario sets or removes the key itself.

@@ -32,6 +32,18 @@ std::string flow_text(const Node& node, bool is_prose) {
     return map.text();
 }
 
+/// Without secrets, and with included files expanded unless `includes` is null.
+std::string rewritten_set(std::string_view set, Includes* includes) {
+    Diagnostics diagnostics({"--set"});
+    std::string plain = set_without_secret(set);
+    std::optional<Setting> setting = parse_setting(plain, 0, diagnostics);
+    const auto path = setting ? split_path(setting->path) : std::nullopt;
+    if (!setting || !path) return plain;
+    const bool had_includes = includes != nullptr && includes->expand(setting->value, *path);
+    if (!hide_secrets(setting->value, *path) && !had_includes) return plain;
+    return fmt::format("{}={}", setting->path, flow_text(setting->value, false));
+}
+
 }  // namespace
 
 std::string text_to_store(std::string_view text, std::string_view file) {
@@ -53,15 +65,11 @@ std::string text_to_store(std::string_view text, std::string_view file) {
 }
 
 std::string set_to_store(std::string_view set, std::string_view file) {
-    Diagnostics diagnostics({std::string(file)});
-    std::string plain = set_without_secret(set);
-    std::optional<Setting> setting = parse_setting(plain, 0, diagnostics);
-    const auto path = setting ? split_path(setting->path) : std::nullopt;
-    if (!setting || !path) return plain;
     std::vector<std::string> sources{std::string(file)};
-    const bool had_includes = Includes(sources).expand(setting->value, *path);
-    if (!hide_secrets(setting->value, *path) && !had_includes) return plain;
-    return fmt::format("{}={}", setting->path, flow_text(setting->value, false));
+    Includes includes(sources);
+    return rewritten_set(set, &includes);
 }
+
+std::string set_to_show(std::string_view set) { return rewritten_set(set, nullptr); }
 
 }  // namespace brokerscope::sim::scenario

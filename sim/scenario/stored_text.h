@@ -13,4 +13,7 @@ std::string text_to_store(std::string_view text, std::string_view file);
 /// The same for a `--set` argument.
 std::string set_to_store(std::string_view set, std::string_view file);
 
+/// A `--set` argument without its secrets, for a command that is printed.
+std::string set_to_show(std::string_view set);
+
 }  // namespace brokerscope::sim::scenario

@@ -68,8 +68,10 @@ TEST_F(ScenarioText, pasted_properties_run_once_the_profile_fits) {
     EXPECT_EQ(java.lines.size(), 1u) << java.text;
     EXPECT_THAT(java.text, HasSubstr("delivery.timeout.ms"));
     EXPECT_THAT(java.text, Not(HasSubstr("request.timeout.ms")));
-    const Output fitting =
-        run("run", "server-properties.yaml", "--set clients.shop.profile=librdkafka-2.0");
+    const Output fitting = run_shell("sed 's/^  shop:/&\\n    profile: librdkafka-2.0/' '" +
+                                         input_file("server-properties.yaml") +
+                                         "' | " BROKERSCOPE_BINARY_DIR "/bin/brokerscope run -",
+                                     ".");
     EXPECT_EQ(fitting.exit, 0) << fitting.text;
     EXPECT_THAT(fitting.text, HasSubstr("ignoring 11 settings that have no bearing on delivery"));
 }

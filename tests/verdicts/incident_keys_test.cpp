@@ -94,7 +94,7 @@ TEST(Emit, a_record_that_is_emitted_again_is_a_duplicate) {
     EXPECT_THAT(why_of(name), HasSubstr("emitted its result a second time"));
     EXPECT_EQ(on_report("run", name,
                         "--set faults=[] --set 'expect={dup-effect: 0, dup-log: 0, "
-                        "processed: {downstream: 50}}'")
+                        "processed: 100}'")
                   .exit,
               0);
     EXPECT_EQ(on_report("run", name,

@@ -178,10 +178,14 @@ INSTANTIATE_TEST_SUITE_P(Actions, OneMistake, testing::ValuesIn(actions));
 const std::vector<Mistake> values = {
     {"every: 10ms", "every: 1,5s", "f:10:45: inside {}, a comma ends the value: write 1.5s"},
     {"at: 1s", "at: 1,500ms",
-     "f:17:9: \"1,500ms\" is not a time such as 3s or -1.5s: write 1500ms or 1.500ms"},
-    {"at: 1s", "at: 10", "f:17:9: \"10\" is not a time such as 3s or -1.5s: write 10ms or 10s"},
+     "f:17:9: \"1,500ms\" is not a time such as 3s or -1.5s, or a distribution such as uniform(1s, "
+     "5s): write 1500ms or 1.500ms"},
+    {"at: 1s", "at: 10",
+     "f:17:9: \"10\" is not a time such as 3s or -1.5s, or a distribution such as uniform(1s, 5s): "
+     "write 10ms or 10s"},
     {"at: 1s", "at: 5 seconds",
-     "f:17:9: \"5 seconds\" is not a time such as 3s or -1.5s: write 5s"},
+     "f:17:9: \"5 seconds\" is not a time such as 3s or -1.5s, or a distribution such as "
+     "uniform(1s, 5s): write 5s"},
     {"count: 10", "count: 1_000", "f:10:34: \"1_000\" is not an integer: write 1000"},
     {"count: 10", "count: 1e3", "f:10:34: \"1e3\" is not an integer: write 1000"},
     {"count: 10,", "count: 10, wait: yes,", "f:10:44: \"yes\" is not true or false: write true"},

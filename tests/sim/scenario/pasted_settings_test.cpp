@@ -79,7 +79,7 @@ TEST(PastedSettings, a_secret_is_in_no_message_and_is_not_stored) {
     EXPECT_EQ(text_to_store(good_file, "f"), good_file);
     for (const char* set : {"clients.shop.producer.\"ssl.key.password\"=hunter2",
                             "clients.shop.producer={ssl.key.password: hunter2}"})
-        EXPECT_THAT(set_to_store(set, "f"), Not(HasSubstr("hunter2")));
+        EXPECT_THAT(set_to_store(set, "f") + set_to_show(set), Not(HasSubstr("hunter2")));
 }
 
 TEST(LibrdkafkaProfile, translates_names_and_values) {
