@@ -181,8 +181,7 @@ void Injector::Impl::on_event(const trace::Event& event) {
                  {.kind = Work::Kind::start, .cause = event.id, .node = node});
     }
     if (!story_) return;
-    // Other scenarios keep their length, and with it their trace hashes.
-    if (!scenario_.fault_models.empty()) note_lost_offsets(event);
+    note_lost_offsets(event);
     note_silence(event);
     note_start(event);
     note_death(event);
