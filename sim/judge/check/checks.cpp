@@ -139,6 +139,7 @@ void Evidence::add_gap(CheckResults& results, std::initializer_list<Check> check
 /// a tombstone.
 void Evidence::note_superseded(const std::vector<Unread>& committed) {
     deletions_.resize(history.partitions().size());
+    superseded_.resize(history.partitions().size());
     const std::vector<std::vector<Reading>> readings = readings_of(committed);
     for (PartitionIndex partition = 0; partition < readings.size(); ++partition) {
         std::map<std::uint64_t, std::vector<LogEntry>> keys;
@@ -157,7 +158,18 @@ void Evidence::note_superseded(const std::vector<Unread>& committed) {
             for (const LogEntry& entry : entries) deletion.before.push_back(entry.offset);
             deletion.before.pop_back();
         }
+        if (keys.empty()) continue;
+        for_each_entry(partition, [&](const LogEntry& entry) {
+            const auto key =
+                entry.record ? keys.find(history.made_as(entry.record).key) : keys.end();
+            if (key != keys.end() && entry.offset < key->second.back().offset)
+                superseded_[partition].push_back(entry.offset);
+        });
     }
+}
+
+bool Evidence::is_superseded(PartitionIndex partition, core::Offset offset) const {
+    return std::ranges::binary_search(superseded_[partition], offset);
 }
 
 /// By partition.
@@ -193,7 +205,9 @@ std::int64_t Evidence::count_entries(PartitionIndex partition, core::Offset from
     for (auto batch = std::ranges::upper_bound(batches, from, {}, end);
          batch != batches.end() && batch->offset < to; ++batch)
         if (!batch->control) count += std::min(end(*batch), to) - std::max(batch->offset, from);
-    return count;
+    const std::vector<core::Offset>& superseded = superseded_[partition];
+    return count -
+           (std::ranges::lower_bound(superseded, to) - std::ranges::lower_bound(superseded, from));
 }
 
 std::string Evidence::partition_name(PartitionIndex partition) const {

@@ -106,7 +106,9 @@ public:
     const std::vector<Deletion>& deletions(PartitionIndex partition) const {
         return deletions_[partition];
     }
-    /// How many of them lie in [from, to).
+    /// Is this entry of the final log one that another replica may have compacted already?
+    bool is_superseded(PartitionIndex partition, core::Offset offset) const;
+    /// How many entries of the final log lie in [from, to), without the superseded ones.
     std::int64_t count_entries(PartitionIndex partition, core::Offset from, core::Offset to) const;
     /// Is it in a log, whether it can be read already or not, or was there for as long as it had
     /// to?
@@ -153,6 +155,7 @@ private:
     std::vector<std::vector<Copies>> copies_;
     std::vector<std::vector<Reading>> let_go_;  ///< by partition
     std::vector<std::vector<Deletion>> deletions_;
+    std::vector<std::vector<core::Offset>> superseded_;  ///< by partition, in order
     std::vector<std::vector<Reading>> written_;     ///< by partition; empty if nothing was removed
     std::vector<std::vector<Copies>> occurrences_;  ///< likewise
     std::set<RecordSlot> unread_;                   ///< held back, or let go

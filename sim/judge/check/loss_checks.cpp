@@ -125,7 +125,10 @@ public:
         });
         evidence_.for_each_entry(partition, [&](const LogEntry& entry) {
             if (entry.offset >= position_) return add_unseen(entry);
-            if (!deleted.contains({entry.offset, entry.record}))
+            // The consumer may have read from a former leader, which had compacted its log.
+            const bool was_compacted =
+                evidence_.is_superseded(partition, entry.offset) && !was_polled(entry.offset);
+            if (!was_compacted && !deleted.contains({entry.offset, entry.record}))
                 judge_passed(entry, Witness::Removed::no);
         });
         if (progress != nullptr) judge_removed(*progress);

@@ -189,8 +189,9 @@ Allowance RunRecord::destroyed(RecordSlot record, PartitionIndex partition) cons
 }
 
 /// The last event that a loss takes with it: a deposed leader may continue to write for a while.
-trace::EventId RunRecord::end_of(const LogLoss& loss) const {
-    const auto [end, is_new] = loss_ends_.try_emplace(&loss, loss.event);
+trace::EventId RunRecord::end_of(std::size_t index) const {
+    const LogLoss& loss = losses_[index];
+    const auto [end, is_new] = loss_ends_.try_emplace(index, loss.event);
     if (!is_new) return end->second;
     for (const LeaderWrite& write : incidents.writes)
         if (write.partition == loss.partition && write.epoch < loss.epoch)
@@ -203,7 +204,7 @@ Allowance RunRecord::rewritten(trace::Partition partition, std::optional<core::O
     if (const auto losses = losses_of_.find(partition); losses != losses_of_.end())
         for (const std::size_t index : losses->second) {
             const LogLoss& loss = losses_[index];
-            if (loss.event < since && end_of(loss) < since) continue;
+            if (loss.event < since && end_of(index) < since) continue;
             const bool is_probe = !offset && event == trace::no_event;
             if (is_probe ? loss.lost_records
                          : loss.event < event && offset.value_or(loss.from) >= loss.from)

@@ -113,7 +113,7 @@ private:
     };
     const WriteIndex& index_of(PartitionIndex partition) const;
     bool has_only_deleted_batches(const LeaderWrite& own, const SequenceBreak& reload) const;
-    trace::EventId end_of(const LogLoss& loss) const;
+    trace::EventId end_of(std::size_t index) const;
     Allowance allowance_for(std::size_t loss) const;
     Allowance corrupted(trace::Partition partition, trace::EventId event) const;
     Allowance corrupted(const Hit& hit, std::string subject) const;
@@ -126,7 +126,7 @@ private:
     /// Built on demand: most runs have no violation.
     mutable std::map<PartitionIndex, WriteIndex> writes_;
     mutable std::map<trace::Partition, std::vector<const LeaderWrite*>> writes_by_name_;
-    mutable std::map<const LogLoss*, trace::EventId> loss_ends_;
+    mutable std::map<std::size_t, trace::EventId> loss_ends_;
 };
 
 }  // namespace brokerscope::sim

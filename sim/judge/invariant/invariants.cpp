@@ -22,6 +22,14 @@ void note_reload(const trace::Event& event, trace::Partition partition, core::Of
         {.kind = SequenceBreak::Kind::producer_deleted, .event = event.id, .log_start = log_start});
 }
 
+/// Does `log` continue at `offset` with a batch from before `epoch` that was never committed?
+bool is_obsolete_from(const TracedLog& log, core::Offset offset, core::LeaderEpoch epoch,
+                      const TracedLog& committed) {
+    const auto batch = std::ranges::lower_bound(log.batches(), offset, {}, &TracedLog::Batch::base);
+    return batch != log.batches().end() && batch->base == offset && batch->epoch < epoch &&
+           log.hash_between(offset, batch->end()) != committed.hash_between(offset, batch->end());
+}
+
 }  // namespace
 
 void Invariants::set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others) {
@@ -207,6 +215,7 @@ void Invariants::on(const trace::Event& event, const trace::DiskLost& fact) {
             at->second.storage_lost = true;
             if (!took_all) continue;
             at->second.synced = core::Offset{0};
+            at->second.ended_badly = true;
             at->second.hit({Hit::Kind::wipe, event.node, event.id});
         }
 }
@@ -339,6 +348,10 @@ void Invariants::reopen(const trace::Event& event, trace::Partition partition, R
     const bool cut_is_undone = replica.storage_lost && replica.uncut;
     if (log_end > replica.log.end() && !cut_is_undone)
         add_untold(model(partition), replica, log_end);
+    // A follower that failed while it truncated its log may not have reported the truncation.
+    if (replica.ended_badly && !replica.storage_lost &&
+        is_obsolete_from(replica.log, log_end, replica.epoch, model(partition).canonical))
+        replica.truncate(log_end);
     const core::Offset before = replica.log.end();
     if (log_end == before) return;
     if (replica.storage_lost && log_end < replica.synced)
@@ -530,11 +543,11 @@ void Invariants::on(const trace::Event& event, const trace::LogRecovered& fact) 
                   "{} truncated {} bytes of {} during recovery, although it had shut down cleanly",
                   node_name(event), fact.cut_bytes, name(fact.partition)));
     replica.hw = fact.hw;
+    if (!fact.clean) replica.ended_badly = true;
     if (fact.log_end_offset != replica.log.end())
         reopen(event, fact.partition, replica, fact.log_start_offset, fact.log_end_offset);
     // What was let go may come back with the files that had not been renamed.
     if (fact.log_start_offset < replica.log.start()) replica.log.begin_at(fact.log_start_offset);
-    if (!fact.clean) replica.ended_badly = true;
     replica.storage_lost = false;
     replica.storage_open = true;
     note_reload(event, fact.partition, fact.log_start_offset, circumstances_.incidents);
