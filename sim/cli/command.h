@@ -110,6 +110,7 @@ void add_schema(CLI::App& app, const Common& common, int& exit);
 void add_lesson(CLI::App& app, const Common& common, int& exit);
 void add_run(CLI::App& app, const Common& common, int& exit);
 void add_sweep(CLI::App& app, const Common& common, int& exit);
+void add_audit(CLI::App& app, const Common& common, int& exit);
 void add_merge(CLI::App& app, const Common& common, int& exit);
 void add_shrink(CLI::App& app, const Common& common, int& exit);
 void add_explain(CLI::App& app, const Common& common, int& exit);

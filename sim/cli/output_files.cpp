@@ -30,7 +30,8 @@ FileRole role_of(std::string_view command, std::string_view option) {
     if (option == "--course") return FileRole::input;
     // Elsewhere --record names a Kafka record.
     if (option == "--record") return command == "serve" ? FileRole::output : FileRole::none;
-    for (const std::string_view name : {"--out", "--trace", "--junit", "--ready-file", "--control"})
+    for (const std::string_view name :
+         {"--out", "--trace", "--junit", "--html", "--ready-file", "--control"})
         if (option == name) return FileRole::output;
     return FileRole::none;
 }

@@ -77,6 +77,8 @@ KeyCounts count_keys(const Entries& entries) {
         counts.client += client && !readers.broker ? 1 : 0;
         counts.shared += client && readers.broker ? 1 : 0;
         counts.producer += readers.producer && !readers.consumer && !readers.broker ? 1 : 0;
+        // Hosted services put session.timeout.ms into the file that they give to every client.
+        if (entry.key == "session.timeout.ms") continue;
         counts.consumer += readers.consumer && !readers.producer && !readers.broker ? 1 : 0;
         counts.librdkafka = counts.librdkafka || readers.only_librdkafka;
         counts.java = counts.java || contains_any(entry.key, {"serializer", "jaas", "truststore"});
@@ -131,7 +133,10 @@ void read_client(Reading& reading, const Entries& entries, FileKind kind, Librar
 
 bool read_kafka_properties(Reading& reading, const Entries& entries) {
     const KeyCounts counts = count_keys(entries);
-    const std::optional<FileKind> wanted = reading.options.kind;
+    // This kind names only the library: the keys still decide between broker, producer and
+    // consumer.
+    const bool wants_librdkafka = reading.options.kind == FileKind::librdkafka;
+    const std::optional<FileKind> wanted = wants_librdkafka ? std::nullopt : reading.options.kind;
     const std::string name = lowercase(split(reading.file.path, '/').back());
     const bool named_broker = contains_any(name, {"server", "broker", "controller"});
     const bool named_client = contains_any(name, {"producer", "consumer", "client", "rdkafka"});
@@ -155,15 +160,13 @@ bool read_kafka_properties(Reading& reading, const Entries& entries) {
         return true;
     }
     const bool is_librdkafka =
-        wanted == FileKind::librdkafka ||
-        (!counts.java &&
-         (counts.librdkafka || contains_any(name, {"rdkafka", "kcat", "kafkacat"})));
+        wants_librdkafka || (!counts.java && (counts.librdkafka ||
+                                              contains_any(name, {"rdkafka", "kcat", "kafkacat"})));
     if (!is_librdkafka && !counts.java)
         reading.assume(
             "The client is the Java client. librdkafka has the same keys, but other defaults.",
             "按 Java 客户端读取。librdkafka 的配置项同名，但默认值不同。");
-    read_client(reading, entries,
-                wanted && wanted != FileKind::librdkafka ? *wanted : client_kind(counts, name),
+    read_client(reading, entries, wanted.value_or(client_kind(counts, name)),
                 is_librdkafka ? Library::librdkafka : Library::java);
     return true;
 }

@@ -7,7 +7,7 @@ file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/core/*.cpp ${PROJECT_SOURCE_DIR}/sim/*.cpp)
 foreach(unused
         "core/posix/"
-        "sim/(actions|bench|cli|fault_search|inspect|lesson|search|serve|tell|judge/cause|judge/view)/"
+        "sim/(actions|audit|bench|cli|fault_search|inspect|lesson|search|serve|tell|judge/cause|judge/view)/"
         "sim/scenario/(differences|schema|write)"
         "sim/run/(acts_from_outside|guest_recording)"
         "sim/session/(recording|replay|served_run|session|stored_|trial|version)"

@@ -3,6 +3,7 @@
 #include "core/base/printable.h"
 #include "sim/tell/explain/catalog.h"
 #include "sim/tell/explain/explanation.h"
+#include "sim/tell/explain/wrapped_text.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/thousandths.h"
 
@@ -205,6 +206,10 @@ void add_experiments(const Explanation& explanation, Json& json) {
 }
 
 }  // namespace
+
+std::string wrapped(std::string_view text, std::size_t first_column, std::size_t indent) {
+    return wrap(text, first_column, indent);
+}
 
 std::string to_text(const Explanation& explanation, std::string_view language, bool colour) {
     Page page(language, colour);

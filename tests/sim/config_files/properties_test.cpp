@@ -68,7 +68,7 @@ TEST(ConfigFiles, the_kind_follows_from_the_keys) {
     EXPECT_EQ(kind("broker.id=1\ncompression.type=lz4"), "broker");
     EXPECT_EQ(kind("bootstrap.servers=a:1\nacks=1\nmin.insync.replicas=2"), "producer");
     EXPECT_EQ(kind("group.id=g"), "consumer");
-    EXPECT_EQ(kind("bootstrap.servers=a:1"), "client");
+    EXPECT_EQ(kind("bootstrap.servers=a:1\nsession.timeout.ms=45000"), "client");
     EXPECT_EQ(kind("sasl.mechanisms=PLAIN\nmessage.max.bytes=5"), "librdkafka");
     EXPECT_EQ(kind("spring.kafka.producer.acks=1"), "spring");
     EXPECT_EQ(kind("KAFKA_MIN_INSYNC_REPLICAS=\"2\""), "compose");

@@ -1,0 +1,132 @@
+// How files become a scenario and changes, without running anything.
+
+#include "sim/audit/remedies.h"
+#include "sim/scenario/load.h"
+#include "tests/sim/audit/audited_files.h"
+
+#include <filesystem>
+
+namespace brokerscope::sim::audit {
+namespace {
+
+using scenario::FaultModel;
+
+Intake taken(const std::vector<ConfigFile>& files, const AuditOptions& options = {}) {
+    auto intake = take_in(files, options);
+    EXPECT_TRUE(intake.has_value()) << intake.error();
+    return intake.value_or(Intake{});
+}
+
+/// `file: text` for every change that could help.
+std::vector<std::string> changes_for(const std::vector<ConfigFile>& files, Question question,
+                                     FaultModel model = FaultModel::one_broker) {
+    const Intake intake = taken(files);
+    std::vector<std::string> lines;
+    for (const FileChange& change :
+         spell(intake.setup, remedies_for(intake.setup, question, model, {}), {}))
+        lines.push_back(change.file + ": " + change.spelled.text);
+    return lines;
+}
+
+TEST(AuditSetup, every_sample_gives_a_valid_scenario_with_every_remedy) {
+    for (const auto& sample : std::filesystem::directory_iterator(BROKERSCOPE_SOURCE_DIR
+                                                                  "/tests/inputs/files/configs")) {
+        const auto file = config_files::read_config_file(sample.path());
+        ASSERT_TRUE(file.has_value()) << file.error();
+        const std::vector files{*file};
+        const Intake intake = taken(files);
+        EXPECT_TRUE(intake.gaps.empty()) << sample.path();
+        for (std::size_t question = 0; question < question_names.size(); ++question) {
+            const std::string text = scenario_text(with_remedies(
+                intake.setup, remedies_for(intake.setup, static_cast<Question>(question),
+                                           FaultModel::power, {})));
+            const auto loaded = scenario::load(text, "audit");
+            EXPECT_TRUE(loaded.has_value()) << text << loaded.error().lines().front();
+        }
+    }
+}
+
+TEST(AuditSetup, the_least_durable_topic_and_its_worst_partition_are_simulated) {
+    const auto files = files_of(
+        {{"1.properties", "broker.id=1\nbroker.rack=a\nmin.insync.replicas=2"},
+         {"2.properties", "broker.id=2\nbroker.rack=a\nmin.insync.replicas=2"},
+         {"3.properties", "broker.id=3\nbroker.rack=B 1"},
+         {"topics.txt",
+          "Topic: safe PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas=2\n"
+          "Topic: weak PartitionCount: 3 ReplicationFactor: 2 Configs:\n"
+          "Topic: weak Partition: 0 Replicas: 1,3\nTopic: weak Partition: 1 Replicas: 3,2\n"
+          "Topic: weak Partition: 2 Replicas: 2,1\n"}});
+    const Intake intake = taken(files);
+    EXPECT_EQ(intake.setup.topic_name, "weak");
+    EXPECT_EQ(intake.setup.topic_setting("min.insync.replicas"), "1");
+    EXPECT_THAT(intake.setup.replicas, ElementsAre(ElementsAre(2, 1), ElementsAre(1, 3)));
+    EXPECT_THAT(intake.assumed, Contains(HasSubstr("settings differ")));
+    EXPECT_TRUE(scenario::load(scenario_text(intake.setup), "audit").has_value());
+    EXPECT_EQ(taken(files, {.topic = "safe"}).setup.replication_factor, 3);
+    EXPECT_FALSE(take_in(files, {.topic = "other"}).has_value());
+}
+
+TEST(AuditSetup, a_large_cluster_is_scaled_down_and_keeps_its_racks) {
+    const auto files = files_of({{"kafka.yaml",
+                                  "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\n"
+                                  "spec: {kafka: {replicas: 90, rack: {topologyKey: z}}}"}});
+    const Intake intake = taken(files);
+    EXPECT_EQ(intake.setup.brokers.size(), 6U);
+    EXPECT_EQ(std::ranges::count(intake.setup.brokers, "zone-3", &SetupBroker::rack), 2);
+}
+
+TEST(AuditSetup, a_later_file_overrides_but_its_defaults_do_not) {
+    const auto files =
+        files_of({{"application.yml",
+                   "spring.kafka.consumer: {enable-auto-commit: true, max-poll-records: 1}"},
+                  {"application-prod.yml", "spring.kafka.consumer.max-poll-records: 2"}});
+    const Intake intake = taken(files);
+    EXPECT_EQ(intake.setup.consumer.get("enable.auto.commit"), "true");
+    EXPECT_EQ(intake.setup.consumer.get("max.poll.records"), "2");
+}
+
+TEST(AuditSetup, changes_go_where_the_value_comes_from) {
+    EXPECT_THAT(
+        changes_for(
+            files_of({{"c.yml", "services: {k: {image: kafka, environment: [KAFKA_NODE_ID=1]}}"},
+                      {"t.txt",
+                       "Topic: t PartitionCount: 1 ReplicationFactor: 1 "
+                       "Configs: unclean.leader.election.enable=true"},
+                      {"p.conf", "request.required.acks=1"}}),
+            Question::loss),
+        ElementsAre("t.txt: kafka-reassign-partitions.sh: 3 replicas for each partition of t",
+                    "c.yml: run 3 brokers", "c.yml: KAFKA_MIN_INSYNC_REPLICAS=2",
+                    "t.txt: kafka-configs.sh --alter --topic t --add-config "
+                    "unclean.leader.election.enable=false",
+                    "p.conf: request.required.acks=all"));
+    EXPECT_THAT(
+        changes_for(files_of({{"p.conf", "message.timeout.ms=10"}}), Question::availability),
+        ElementsAre("p.conf: message.timeout.ms=120000"));
+}
+
+TEST(AuditSetup, what_is_not_simulated_is_a_gap_unless_it_is_waived) {
+    const auto files = files_of({{"p.properties",
+                                  "transactional.id=t\nacks=${ACKS}\nclient.id=${ID}\n"
+                                  "partitioner.class=com.example.Mine\nmin.insync.replicas=2"}});
+    const Intake intake = taken(files);
+    std::vector<std::string> keys;
+    keys.reserve(intake.gaps.size());
+    for (const Gap& gap : intake.gaps) keys.push_back(gap.key);
+    EXPECT_THAT(keys, ElementsAre("transactional.id", "partitioner.class", "acks"));
+    EXPECT_THAT(intake.assumed, Contains(HasSubstr("for this kind of file: min.insync.replicas")));
+    EXPECT_TRUE(taken(files, {.ignored = keys}).gaps.empty());
+}
+
+TEST(AuditSetup, an_invalid_value_is_reported_with_its_place) {
+    const auto result = audit(files_of({{"p.properties", "\nacks=all # hunter2"}}), {});
+    ASSERT_FALSE(result.has_value());
+    EXPECT_THAT(result.error(), HasSubstr("p.properties:2: acks: expected"));
+    EXPECT_THAT(result.error(), Not(HasSubstr("hunter2")));
+    const auto conflict =
+        audit(files_of({{"p.properties", "acks=1\nenable.idempotence=true"}}), {});
+    ASSERT_FALSE(conflict.has_value());
+    EXPECT_THAT(conflict.error(), HasSubstr("requires acks=all"));
+}
+
+}  // namespace
+}  // namespace brokerscope::sim::audit
