@@ -34,7 +34,8 @@ td a small { text-decoration: underline; }
 .no { color: var(--no); background: var(--no-box); }
 .unknown { color: var(--unknown); background: var(--unknown-box); }
 .verdict { padding: .6rem .9rem; border-radius: 6px; font-weight: 600; margin-top: 1rem; }
-article { border: 1px solid var(--line); border-radius: 8px; padding: .9rem 1.1rem; margin-top: 1rem; }
+article { border: 1px solid var(--line); border-radius: 8px; padding: .9rem 1.1rem;
+  margin-top: 1rem; }
 article:target { border-color: var(--yes); }
 article h2 { margin-top: 0; }
 dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: .3rem 1rem; margin: 0; }
@@ -70,8 +71,9 @@ std::string html_table(const Audit& audit, const Wording& say) {
         if (finding.model == audit.models.back()) html += "</tr>\n";
     }
     return html + "</tbody></table></div>\n<p><small>" +
-           say("“No” means that none of these runs found it. That is evidence, not proof.",
-               "“未发现”表示这些运行都没有发现该问题。这是证据，不是证明。") +
+           say("“No” means that none of these runs found it. That is evidence, not proof. "
+               "* means that the settings do not guarantee it.",
+               "“未发现”表示这些运行都没有发现该问题。这是证据，不是证明。* 表示配置并不保证。") +
            "</small></p>\n";
 }
 

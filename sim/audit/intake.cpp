@@ -33,7 +33,10 @@ std::string place_of(const config_files::Origin& origin) {
 std::string invalid_value_message(const Setting& setting, std::string why) {
     why = why.substr(0, why.find(", found"));
     if (why.starts_with(setting.name + ": ")) why.erase(0, setting.name.size() + 2);
-    if (why.contains(setting.value) && setting.value.size() > 8) why = "invalid value";
+    if (why.contains('"' + setting.value + '"') ||
+        (why.contains(setting.value) && setting.value.size() > 8))
+        why = "invalid value";
+    if (setting.value.starts_with('"')) why += ". Quotes are part of the value; remove them";
     return fmt::format("{}: {}: {}.{} To audit without this setting, add --ignore {}.",
                        core::printable(place_of(setting.origin)), setting.origin.spelling, why,
                        setting.value.contains('#') ? " A comment must be on its own line." : "",

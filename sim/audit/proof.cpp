@@ -53,7 +53,11 @@ void add_proof(Finding& finding, const Setup& setup, const Symptom& symptom,
                                      {.check = finding.check, .language = say.language});
     ASSERT(explanation.has_value(), "a symptom that cannot be explained");
     finding.faults = faults_text(*recording, reader, say);
-    finding.result = explanation->headline;
+    const Counts& counts = recording->report().counts;
+    finding.result = finding.question != Question::availability
+                         ? explanation->headline
+                         : say("{} of {} sends failed.", "{1} 次发送中有 {0} 次失败。",
+                               counts.failed + counts.unknown, counts.sent);
     // The summary is the headline, the decisive facts, and what the settings guarantee.
     finding.cause = explanation->summary.substr(
         std::min(explanation->headline.size(), explanation->summary.size()));

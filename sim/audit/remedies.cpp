@@ -104,6 +104,9 @@ public:
         if (topic_number("min.insync.replicas") >= replicas)
             remedies.push_back(
                 {{for_topic("min.insync.replicas", std::to_string(replicas - 1))}, ""});
+        // Otherwise the ISR can shrink to the leader, and nothing can replace it.
+        if (topic_number("min.insync.replicas") < 2)
+            remedies.push_back({{for_topic("min.insync.replicas", "2")}, ""});
         if (producer.number("delivery.timeout.ms") < 120'000)
             set(ConfigRole::producer, "delivery.timeout.ms", "120000");
         if (producer.number("max.block.ms") < 60'000)

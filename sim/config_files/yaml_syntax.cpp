@@ -201,6 +201,10 @@ std::expected<YamlFile, SyntaxError> parse_yaml(std::string_view text) {
         while (builder.documents.size() < documents_max && parser.HandleNextDocument(builder)) {
         }
     } catch (const YAML::Exception& error) {
+        for (std::size_t i = 0; i < lines.size() && file.tab_width > 0; ++i)
+            if (indentation_of(lines[i]).contains('\t'))
+                return std::unexpected(SyntaxError{static_cast<std::int32_t>(i + 1),
+                                                   "invalid YAML: indent with spaces, not tabs"});
         // After a colon, yaml-cpp quotes the file.
         return std::unexpected(SyntaxError{
             error.mark.line + 1, "invalid YAML: " + error.msg.substr(0, error.msg.find(':')) +

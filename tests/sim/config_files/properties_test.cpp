@@ -131,6 +131,8 @@ TEST(ConfigFiles, another_file_gets_the_list_of_kinds) {
         EXPECT_THAT(error_of("x", text), HasSubstr(supported_kinds())) << text;
     EXPECT_THAT(error_of("x.yaml", "scenario: a\ncluster: {}"), HasSubstr("sweep --faults"));
     EXPECT_THAT(error_of("x.yaml", "a: [\n"), HasSubstr("invalid YAML"));
+    EXPECT_THAT(error_of("x.yaml", "a:\n  b:\n\tc: 1\n    d: 2"),
+                HasSubstr("3: invalid YAML: indent"));
     EXPECT_THAT(error_of("x.yaml", ","), HasSubstr("invalid YAML"));
     EXPECT_THAT(error_of("x.yaml", "a: 1\n{{- if .Values.b }}"),
                 HasSubstr("x.yaml:2: this is a template"));
