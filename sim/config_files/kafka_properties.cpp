@@ -136,7 +136,8 @@ bool read_kafka_properties(Reading& reading, const Entries& entries) {
     // This kind names only the library: the keys still decide between broker, producer and
     // consumer.
     const bool wants_librdkafka = reading.options.kind == FileKind::librdkafka;
-    const std::optional<FileKind> wanted = wants_librdkafka ? std::nullopt : reading.options.kind;
+    std::optional<FileKind> wanted = reading.options.kind;
+    if (wants_librdkafka) wanted.reset();
     const std::string name = lowercase(split(reading.file.path, '/').back());
     const bool named_broker = contains_any(name, {"server", "broker", "controller"});
     const bool named_client = contains_any(name, {"producer", "consumer", "client", "rdkafka"});
