@@ -168,6 +168,9 @@ private:
         if (!finding.reason.empty() || !faultless_) return finding;
         finding.possible = false;
         finding.reason = missing_guarantee(*faultless_, wanted, say_);
+        if (question == Question::availability && model == FaultModel::network)
+            finding.reason = say_("a link can stay cut for longer than delivery.timeout.ms",
+                                  "链路中断的时间可能超过 delivery.timeout.ms");
         return finding;
     }
 
