@@ -5,6 +5,8 @@ namespace brokerscope::sim {
 void Committer::on_polled(const core::TopicPartition& partition, core::Offset from,
                           std::int32_t count) {
     progress_[partition].poll(from, count);
+    // After a truncation, a poll can end where the last commit did. It still needs its own commit.
+    if (rule_.when == scenario::Commit::When::before) told_[partition] = core::Offset{-1};
 }
 
 bool Committer::on_finished(const core::TopicPartition& partition, core::Offset offset) {
