@@ -12,7 +12,7 @@ try() {
 
 awk '/^```/ { inside = ($0 == "```yaml"); next } inside' "$readme" >my-first.yaml
 mapfile -t examples < <(awk '/^```/ { inside = ($0 == "```console") } inside && sub(/^[$] /, "")' "$readme" |
-    grep '^brokerscope ')
+    grep -E '^(brokerscope|echo) ')
 [ ${#examples[@]} -ge 5 ] || { echo "the README has ${#examples[@]} examples"; exit 1; }
 for example in "${examples[@]}" "brokerscope run my-first.yaml" "brokerscope list" "brokerscope lesson list" \
     "brokerscope lesson test life-of-a-record --seeds 2 --explore 20"; do
