@@ -93,7 +93,9 @@ void Controller::Impl::become_active() {
     if (image_.features().empty() && !commit(bootstrap_records())) return;
     env_.network().listen(options_.port);
     expect_tasks();
-    idle_.arm(options_.config.metadata_max_idle_interval);
+    // Zero turns the no-op records off (KafkaConfig.metadataMaxIdleIntervalNs).
+    if (options_.config.metadata_max_idle_interval > Duration{})
+        idle_.arm(options_.config.metadata_max_idle_interval);
 }
 
 MetadataRecords Controller::Impl::bootstrap_records() const {

@@ -114,6 +114,19 @@ expect: {}
     EXPECT_LT(result.json["virtual_time_ns"], 60'000'000'000);
 }
 
+TEST_F(OwnFacts, a_metadata_idle_interval_of_zero_turns_no_op_records_off) {
+    const std::string scenario = R"(
+cluster: {brokers: 1, topics: {orders: {}}}
+clients:
+  shop: {send: {topic: orders, start: 2s}}
+expect: {}
+)";
+    const JudgedRun off =
+        run(scenario, "--set 'cluster.config={metadata.max.idle.interval.ms: 0}'");
+    EXPECT_EQ(off.exit, 0);
+    EXPECT_LT(off.json["events"], run(scenario).json["events"]);
+}
+
 TEST_F(OwnFacts, a_healthy_run_leaves_nothing_unjudged) {
     for (const char* scenario : {"group-basics", "compaction-tombstone", "retention-replay"})
         for (const char* list : {"checks", "invariants"}) {
