@@ -225,7 +225,12 @@ private:
         if (found.empty()) found = of_partition(client, partition_, needs_commit);
         // It may still be waiting for a response from the previous leader.
         const auto known = node.known_leaders.find(partition_);
-        if (found.empty() && known != node.known_leaders.end() && known->second != trace::Name{})
+        // An unanswered request says more, and `of_response` reports it.
+        const auto is_unanswered = [&](const Situation::Request& one) {
+            return one.message.to == known->second && one.message.api != core::ApiKey::produce;
+        };
+        if (found.empty() && known != node.known_leaders.end() && known->second != trace::Name{} &&
+            std::ranges::none_of(node.unanswered, is_unanswered))
             found = of_peer(client, known->second, api);
         if (node.throttled_until > time_)
             found.push_back(
@@ -302,8 +307,10 @@ private:
         found = of_requests(producer, core::ApiKey::produce, needs_all);
         // An idempotent producer first needs a producer ID, which brokers get from the controller.
         if (found.empty() && needs_all && setting("enable.idempotence") == "true" &&
-            !now_.node(producer).has_sent_batch)
+            !now_.node(producer).has_sent_batch) {
             found = of_controller(producer);
+            if (!found.empty()) found.front().request = "InitProducerId";
+        }
         if (found.empty()) found = of_response(producer, core::ConfigRole::producer, settings);
         const auto& retrying = now_.node(producer).retrying;
         if (const auto last = retrying.find(partition_); found.empty() && last != retrying.end()) {

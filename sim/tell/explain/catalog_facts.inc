@@ -396,6 +396,10 @@ MESSAGE(wait_min_isr, "The ISR of {whom} was too small for {length}{details}",
 MESSAGE(wait_controller,
     "{whom} was unavailable for {length}, so no leader or ISR could change{details}",
     "{whom} 有 {length} 不可用，Leader 和 ISR 都无法变更{details}")
+MESSAGE(wait_producer_id,
+    "{whom} was unavailable for {length}, so {who} could not get the producer ID that idempotence "
+    "needs{details}",
+    "{whom} 有 {length} 不可用，所以 {who} 拿不到幂等所需的生产者 ID{details}")
 MESSAGE(wait_fencing, "The controller waited {length} before fencing {whom}{details}",
     "控制器等了 {length} 才隔离 {whom}{details}")
 MESSAGE(wait_registration,

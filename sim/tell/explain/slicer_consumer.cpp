@@ -145,6 +145,11 @@ void Slicer::about(const trace::RecordProcessed& fact) {
     if (state == nullptr) return;
     if (fact.failed) {
         tell(Message::step_processing_failed);
+        // An application that skips the record is done with it, whatever interrupts it later.
+        const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
+        if (client != nullptr && client->consumer &&
+            client->consumer->process.on_error == scenario::OnError::skip)
+            state->holders.erase(event_->node);
         return note(aspect::skipped | aspect::reordered | aspect::delayed, 3,
                     Message::fact_processing_failed);
     }

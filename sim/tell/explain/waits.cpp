@@ -24,7 +24,8 @@ Message message_for(const cause::Wait& wait) {
         case For::leader: return Message::wait_leader;
         case For::follower: return Message::wait_follower;
         case For::min_isr: return Message::wait_min_isr;
-        case For::controller: return Message::wait_controller;
+        case For::controller:
+            return wait.request.empty() ? Message::wait_controller : Message::wait_producer_id;
         case For::fencing: return Message::wait_fencing;
         case For::registration: return Message::wait_registration;
         case For::down: return Message::wait_down;

@@ -233,6 +233,10 @@ clients:
     subscribe: orders
     process: {takes: 1ms, sink: {sqlite: other}}
   loner: {assign: [orders/0]}
+  strict:
+    consumer: {group.id: strict}
+    subscribe: orders
+    process: {takes: 1ms, commit: {when: after, on.refusal: stop}}
 expect: {}
 )");
     Outcome outcome;
