@@ -136,8 +136,7 @@ bool read_kafka_properties(Reading& reading, const Entries& entries) {
     // This kind names only the library: the keys still decide between broker, producer and
     // consumer.
     const bool wants_librdkafka = reading.options.kind == FileKind::librdkafka;
-    std::optional<FileKind> wanted = reading.options.kind;
-    if (wants_librdkafka) wanted.reset();
+    const bool wanted = reading.options.kind.has_value() && !wants_librdkafka;
     const std::string name = lowercase(split(reading.file.path, '/').back());
     const bool named_broker = contains_any(name, {"server", "broker", "controller"});
     const bool named_client = contains_any(name, {"producer", "consumer", "client", "rdkafka"});
@@ -151,7 +150,7 @@ bool read_kafka_properties(Reading& reading, const Entries& entries) {
         return true;
     }
     const bool is_broker =
-        wanted ? wanted == FileKind::broker
+        wanted ? reading.options.kind == FileKind::broker
                : counts.broker > counts.client || (counts.broker == counts.client && named_broker);
     if (is_broker) {
         Settings settings;
@@ -167,7 +166,9 @@ bool read_kafka_properties(Reading& reading, const Entries& entries) {
         reading.assume(
             "The client is the Java client. librdkafka has the same keys, but other defaults.",
             "按 Java 客户端读取。librdkafka 的配置项同名，但默认值不同。");
-    read_client(reading, entries, wanted.value_or(client_kind(counts, name)),
+    const FileKind detected = client_kind(counts, name);
+    read_client(reading, entries,
+                wants_librdkafka ? detected : reading.options.kind.value_or(detected),
                 is_librdkafka ? Library::librdkafka : Library::java);
     return true;
 }
