@@ -179,12 +179,14 @@ core::ProducerOptions producer_options(const scenario::Scenario& scenario,
 core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
                                        const scenario::Client& client) {
     core::ConsumerOptions options{.client_id = client.id};
-    const auto config = scenario::consumer_config_of(client.consumer->config);
+    ASSERT(client.consumer.has_value());
+    const scenario::ConsumerSpec& consumer = *client.consumer;
+    const auto config = scenario::consumer_config_of(consumer.config);
     ASSERT(config.has_value(), config ? "" : config.error());
     options.config = *config;
     // An application that only polls has nothing to wait for.
-    options.auto_offset_store = scenario::stores_offsets_when_polled(client.consumer->config) ||
-                                !client.consumer->process.given;
+    options.auto_offset_store =
+        scenario::stores_offsets_when_polled(consumer.config) || !consumer.process.given;
     options.bootstrap = bootstrap_endpoints(scenario, options.config.client);
     // Who tells its group itself how far it is leaves nothing to the consumer.
     if (client.consumer->process.commit.when != scenario::Commit::When::automatic)

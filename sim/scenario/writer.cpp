@@ -35,6 +35,7 @@ public:
         services();
         list("faults", faults());
         std::vector<std::string> models;
+        models.reserve(scenario_.fault_models.size());
         for (const FaultModel model : scenario_.fault_models) models.emplace_back(to_string(model));
         if (!models.empty()) line(0, "fault.models", flow_list(models));
         expect();

@@ -87,8 +87,11 @@ private:
         if (outcome == SinkAnswer::fresh && application_.effect_ != trace::Name{})
             tracer().emit(
                 trace::RecordEffect{job_->partition, job_->offset, application_.effect_, index_});
-        if (outcome != SinkAnswer::failed && application_.emitter_)
-            return application_.emit(*std::exchange(job_, std::nullopt), index_);
+        if (outcome != SinkAnswer::failed && application_.emitter_ && job_) {
+            const Job done = std::move(*job_);
+            job_.reset();
+            return application_.emit(done, index_);
+        }
         if (outcome != SinkAnswer::failed) return succeed();
         tracer().emit(trace::RecordProcessed{job_->partition, job_->offset, index_, true});
         recover();

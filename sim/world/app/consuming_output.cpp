@@ -39,8 +39,10 @@ void ConsumingApplication::close_output(std::function<void()> done) {
 
 OutputRecord ConsumingApplication::output_of(const Job& job) {
     OutputRecord output{.partition = job.partition, .offset = job.offset};
-    ASSERT(job.details && job.details->bytes, "an application with output keeps its input");
-    const auto read = job.details->bytes->for_each(scratch_, [&](const core::RecordView& record) {
+    ASSERT(job.details != nullptr);
+    const auto& input = job.details->bytes;
+    ASSERT(input.has_value(), "an application with output keeps its input");
+    const auto read = input->for_each(scratch_, [&](const core::RecordView& record) {
         if (record.key) output.key = core::Bytes(record.key->begin(), record.key->end());
         if (record.value) output.value = core::Bytes(record.value->begin(), record.value->end());
         output.timestamp = record.timestamp;
