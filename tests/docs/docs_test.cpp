@@ -41,7 +41,8 @@ std::vector<Example> examples_of(const fs::path& page) {
     }
     // Blocks that show how to build are for people.
     std::erase_if(examples, [](const Example& example) {
-        return !example.command.starts_with("brokerscope ");
+        return !example.command.starts_with("brokerscope ") &&
+               !example.command.starts_with("echo ");
     });
     return examples;
 }
@@ -79,7 +80,9 @@ TEST(Docs, every_example_prints_what_the_page_shows) {
     for (const fs::path& page : pages()) {
         for (const Example& example : examples_of(page)) {
             ++examples;
-            const Output output = run_brokerscope(example.command.substr(12), folder.path());
+            const Output output = example.command.starts_with("echo ")
+                                      ? run_shell("(" + example.command + ")", folder.path())
+                                      : run_brokerscope(example.command.substr(12), folder.path());
             auto line = output.lines.begin();
             for (const std::string& expected : example.lines) {
                 line = std::find_if(line, output.lines.end(), [&](const std::string& actual) {
