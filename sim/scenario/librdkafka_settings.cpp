@@ -1,5 +1,6 @@
 #include "sim/scenario/librdkafka_settings.h"
 
+#include "sim/config_files/text.h"
 #include "sim/scenario/forms.h"
 
 #include <algorithm>
@@ -105,13 +106,6 @@ constexpr auto value_aliases = std::to_array<ValueAlias>({
     {"metadata.max.age.ms", "-1", never_ms},
 });
 
-std::string ascii_lowercase(std::string_view text) {
-    std::string lower(text);
-    for (char& c : lower)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    return lower;
-}
-
 /// linger.ms may have a fraction in librdkafka.
 std::string rounded_milliseconds(std::string_view text) {
     const std::size_t point = text.find('.');
@@ -144,7 +138,7 @@ std::string from_librdkafka_value(core::ConfigRole role, std::string_view name,
     const LibrdkafkaAlias* alias = find_librdkafka_alias(role, name);
     const std::string_view java = alias == nullptr ? name : alias->java;
     const core::ConfigKey* key = core::find_config(role, java);
-    std::string lower = ascii_lowercase(value);
+    std::string lower = config_files::lowercase(value);
     for (const ValueAlias& known : value_aliases)
         if (known.name == java && known.librdkafka == lower) return std::string(known.java);
     if (java == auto_offset_store || (key != nullptr && key->type == core::ConfigType::boolean)) {
