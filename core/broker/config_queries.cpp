@@ -1,6 +1,8 @@
 #include "core/broker/config_queries.h"
 
 #include "core/config/config_sources.h"
+#include "core/config/config_value.h"
+#include "core/config/parsed_value.h"
 #include "core/metadata/identifiers.h"
 #include "core/metadata/record_values.h"
 
@@ -17,30 +19,34 @@ using Result = DescribeConfigsResponse::DescribeConfigsResult;
 using Described = Result::DescribeConfigsResourceResult;
 using Resource = DescribeConfigsRequest::DescribeConfigsResource;
 
+constexpr std::int8_t group_resource = 32;
+
 /// DescribeConfigsResponse.ConfigType; 0 is unknown.
 enum class WireType : std::int8_t {
     boolean = 1,
     text = 2,
     integer = 3,
+    narrow = 4,
     wide = 5,
     fraction = 6,
     list = 7
 };
 
 WireType wire_type(const ConfigKey& key) {
-    if (key.name.ends_with("cleanup.policy")) return WireType::list;
-    if (key.name.ends_with("ratio")) return WireType::fraction;
+    if (is_list(key)) return WireType::list;
+    if (is_fraction(key)) return WireType::fraction;
     switch (key.type) {
         case ConfigType::boolean: return WireType::boolean;
         case ConfigType::choice:
         case ConfigType::text: return WireType::text;
-        case ConfigType::milliseconds: return WireType::wide;
+        case ConfigType::minutes:
+        case ConfigType::hours: return WireType::integer;
         case ConfigType::count:
         case ConfigType::bytes:
-        case ConfigType::seconds:
-        case ConfigType::minutes:
-        case ConfigType::hours: break;
+        case ConfigType::milliseconds:
+        case ConfigType::seconds: break;
     }
+    if (key.max == INT16_MAX) return WireType::narrow;
     return key.max <= INT32_MAX ? WireType::integer : WireType::wide;
 }
 
@@ -69,9 +75,16 @@ Result describe_topic(const MetadataImage& image, const BrokerSettings& broker,
         return {.error_code = ErrorCode::unknown_topic_or_partition};
     Result result;
     for (const ConfigKey& key : config_table(ConfigRole::topic)) {
-        const auto said = sources_of_topic(key, image.topic_config(topic), broker);
-        Described& described = result.configs.emplace_back(describe(key, said, include_synonyms));
-        described.value = value_for_topic(key, said.front());
+        const SaidConfig first = sources_of_topic(key, image.topic_config(topic), broker).front();
+        const std::string value = parsed_value(key, value_for_topic(key, first));
+        // ConfigHelper.createTopicConfigEntry
+        std::vector<SaidConfig> synonyms;
+        const std::string_view broker_name = config_synonym(ConfigRole::broker, key.name);
+        if (const ConfigKey* const of_broker = find_config(ConfigRole::broker, broker_name))
+            synonyms = sources_of_broker(*of_broker, broker);
+        if (first.source == ConfigSource::topic)
+            synonyms.insert(synonyms.begin(), {first.name, value, first.source});
+        result.configs.emplace_back(describe(key, synonyms, include_synonyms)).value = value;
     }
     return result;
 }
@@ -105,11 +118,42 @@ Result describe_all_brokers(const BrokerSettings& broker, bool include_synonyms)
     return result;
 }
 
+/// A group has no settings of its own here, so it reports those of the broker. Share and streams
+/// groups do not exist, but tools expect their defaults (GroupConfig.java).
+Result describe_group(const BrokerSettings& broker, bool include_synonyms) {
+    using enum ConfigType;
+    constexpr ConfigKey keys[] = {
+        {"consumer.heartbeat.interval.ms", milliseconds, "5000", true, 1, INT32_MAX},
+        {"consumer.session.timeout.ms", milliseconds, "45000", true, 1, INT32_MAX},
+        {"share.auto.offset.reset", text, "latest"},
+        {"share.heartbeat.interval.ms", milliseconds, "5000", false, 1, INT32_MAX},
+        {"share.isolation.level", text, "read_uncommitted"},
+        {"share.record.lock.duration.ms", milliseconds, "30000", false, 1, INT32_MAX},
+        {"share.session.timeout.ms", milliseconds, "45000", false, 1, INT32_MAX},
+        {"streams.heartbeat.interval.ms", milliseconds, "5000", false, 1, INT32_MAX},
+        {"streams.num.standby.replicas", count, "0", false, 0, INT32_MAX},
+        {"streams.session.timeout.ms", milliseconds, "45000", false, 1, INT32_MAX},
+    };
+    Result result;
+    for (const ConfigKey& key : keys) {
+        const auto own = broker.own.find(fmt::format("group.{}", key.name));
+        const std::string value =
+            parsed_value(key, own == broker.own.end() ? key.default_text : own->second);
+        const std::vector<SaidConfig> said{{std::string(key.name), value}};
+        result.configs.emplace_back(describe(key, said, include_synonyms)).value = value;
+    }
+    return result;
+}
+
 Result describe(const MetadataImage& image, const BrokerOptions& options, const Resource& resource,
                 bool include_synonyms) {
     const BrokerSettings broker{image.default_config(), options.config.settings};
     if (resource.resource_type == topic_resource)
         return describe_topic(image, broker, resource.resource_name, include_synonyms);
+    if (resource.resource_type == group_resource)
+        return resource.resource_name.empty()
+                   ? refuse(ErrorCode::invalid_request, "Group name must not be empty")
+                   : describe_group(broker, include_synonyms);
     if (resource.resource_type != broker_resource)
         return refuse(ErrorCode::invalid_request,
                       fmt::format("Unsupported resource type: {}", resource.resource_type));

@@ -9,6 +9,7 @@
 
 #include "core/config/config_table.h"
 #include "core/config/config_value.h"
+#include "core/config/parsed_value.h"
 
 #include <fmt/format.h>
 
@@ -54,6 +55,16 @@ Class class_of(Member Class::*);
 template <auto first, auto... rest>
 constexpr ReadInto<decltype(class_of(first))> field = read_field<first, rest...>;
 
+/// For a 64-bit duration that is added to the current time. No run lasts a century, and a longer
+/// delay would overflow the clock.
+template <auto member>
+ConfigResult delay_field(decltype(class_of(member))& config, const ConfigKey& key,
+                         std::string_view text) {
+    auto read = read_value(key, text, config.*member);
+    config.*member = std::min(config.*member, seconds(std::int64_t{100} * 365 * 86'400));
+    return read;
+}
+
 template <class Row, std::size_t left, std::size_t right>
 constexpr std::array<Row, left + right> join(const std::array<Row, left>& first,
                                              const std::array<Row, right>& second) {
@@ -87,15 +98,18 @@ public:
         if (key == nullptr)
             return std::unexpected(fmt::format("{}: Kafka has no {} configuration of this name",
                                                name, to_string(role)));
-        if (!key->modelled) return std::unexpected(fmt::format("{}: not modelled yet", name));
-        return read_[place_of(*key)](config, *key, text);
+        const std::string value = parsed_value(*key, text);
+        if (key->modelled) return read_[place_of(*key)](config, *key, value);
+        // Tools copy a topic's configuration with all its defaults.
+        if (role == ConfigRole::topic && value == key->default_text) return {};
+        return std::unexpected(fmt::format("{}: not modelled yet", name));
     }
     /// What the cluster's metadata says, judged when it was written: names that mean nothing to us
     /// are passed over.
     void take(ConfigRole role, Config& config, std::string_view name, std::string_view text) const {
         const ConfigKey* const key = find_config(role, name);
         if (key == nullptr || read_[place_of(*key)] == nullptr) return;
-        (void)read_[place_of(*key)](config, *key, text);
+        (void)read_[place_of(*key)](config, *key, parsed_value(*key, text));
     }
 
 private:

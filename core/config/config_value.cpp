@@ -1,8 +1,11 @@
 #include "core/config/config_value.h"
 
+#include "core/config/parsed_value.h"
+
 #include <fmt/format.h>
 
 #include <charconv>
+#include <limits>
 
 namespace brokerscope::core {
 
@@ -24,7 +27,87 @@ std::int64_t unit_ns(ConfigType type) {
     UNREACHABLE("a duration whose key has no unit");
 }
 
+/// String.trim
+std::string_view java_trim(std::string_view text) {
+    const auto is_blank = [](char c) { return static_cast<unsigned char>(c) <= ' '; };
+    while (!text.empty() && is_blank(text.front())) text.remove_prefix(1);
+    while (!text.empty() && is_blank(text.back())) text.remove_suffix(1);
+    return text;
+}
+
+std::string_view without_plus(std::string_view number) {
+    return number.starts_with('+') && !number.starts_with("+-") ? number.substr(1) : number;
+}
+
+/// The lowercase form of `text` if that is one of `choices`.
+std::string in_any_case(std::string_view choices, std::string_view text) {
+    std::string lower(text);
+    for (char& c : lower)
+        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    return find_choice(choices, lower) ? lower : std::string(text);
+}
+
+/// Double.toString
+std::string java_fraction(double value) {
+    const double size = value < 0 ? -value : value;
+    const bool is_plain = size == 0 || (size >= 1e-3 && size < 1e7);
+    char buffer[32];
+    const auto form = is_plain ? std::chars_format::fixed : std::chars_format::scientific;
+    const std::string_view text(buffer, std::to_chars(buffer, std::end(buffer), value, form).ptr);
+    std::string digits(text.substr(0, text.find('e')));
+    if (!digits.contains('.')) digits += ".0";
+    if (is_plain) return digits;
+    const auto exponent = parse_number(without_plus(text.substr(text.find('e') + 1)));
+    return fmt::format("{}E{}", digits, exponent.value_or(0));
+}
+
+std::string parsed_list(std::string_view text) {
+    std::string list;
+    for (std::size_t comma = text.find(','); comma != text.npos; comma = text.find(',')) {
+        list.append(java_trim(text.substr(0, comma))).push_back(',');
+        text.remove_prefix(comma + 1);
+    }
+    return list.append(java_trim(text));
+}
+
 }  // namespace
+
+bool is_fraction(const ConfigKey& key) {
+    return key.name.ends_with(".ratio") || key.name.ends_with(".load.factor") ||
+           key.name == "log.cleaner.io.max.bytes.per.second";
+}
+
+bool is_list(const ConfigKey& key) {
+    return key.name.ends_with("cleanup.policy") || key.name.ends_with(".throttled.replicas") ||
+           key.name == "group.consumer.assignors";
+}
+
+std::string parsed_value(const ConfigKey& key, std::string_view text) {
+    text = java_trim(text);
+    if (key.type == ConfigType::boolean) return in_any_case("true|false", text);
+    // These two have a CaseInsensitiveValidString.
+    if (key.name == "group.protocol" || key.name == "metadata.recovery.strategy")
+        return in_any_case(key.choices, text);
+    if (is_list(key)) return parsed_list(text);
+    if (is_fraction(key)) {
+        if (const auto fraction = parse_fraction(text)) return java_fraction(*fraction);
+    } else if (key.type != ConfigType::choice && key.type != ConfigType::text) {
+        if (const auto number = parse_number(without_plus(text))) return std::to_string(*number);
+    }
+    return std::string(text);
+}
+
+std::optional<double> parse_fraction(std::string_view text) {
+    if (!text.empty() && std::string_view("dDfF").contains(text.back())) text.remove_suffix(1);
+    text = without_plus(text);
+    double value = 0;
+    const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+    constexpr double largest = std::numeric_limits<double>::max();
+    const bool is_finite = value >= -largest && value <= largest;
+    if (error != std::errc{} || stop != text.data() + text.size() || !is_finite)
+        return std::nullopt;
+    return value;
+}
 
 std::optional<std::int64_t> parse_number(std::string_view text) {
     std::int64_t number = 0;

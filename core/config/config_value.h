@@ -17,6 +17,11 @@ namespace brokerscope::core {
 
 /// A whole number and nothing else.
 std::optional<std::int64_t> parse_number(std::string_view text);
+/// A finite number as Java's Double.parseDouble reads it, without its hexadecimal form.
+std::optional<double> parse_fraction(std::string_view text);
+/// Kafka's types DOUBLE and LIST, which `ConfigType` counts as text.
+bool is_fraction(const ConfigKey& key);
+bool is_list(const ConfigKey& key);
 /// The place of `text` among the words of `a|b|c`.
 std::optional<std::size_t> find_choice(std::string_view choices, std::string_view text);
 /// `key: expected …, found "…"`.

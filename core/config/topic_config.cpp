@@ -2,6 +2,8 @@
 
 #include "core/config/topic_rows.h"
 
+#include <ranges>
+
 namespace brokerscope::core {
 
 namespace {
@@ -19,34 +21,22 @@ std::span<const ConfigKey> topic_config_keys() { return table.keys(); }
 ConfigResult read_cleanup_policy(TopicConfig& config, const ConfigKey& key, std::string_view text) {
     bool compacts = false;
     bool deletes = false;
-    for (std::string_view rest = text; !rest.empty();) {
-        std::string_view policy = rest.substr(0, rest.find(','));
-        rest.remove_prefix(std::min(rest.size(), policy.size() + 1));
-        while (policy.starts_with(' ')) policy.remove_prefix(1);
-        while (policy.ends_with(' ')) policy.remove_suffix(1);
+    for (const auto part : std::views::split(text, ',')) {
+        const std::string_view policy(part.begin(), part.end());
         if (policy != "compact" && policy != "delete")
             return wrong_value(key, "compact, delete, or both", text);
         (policy == "compact" ? compacts : deletes) = true;
     }
-    if (!compacts && !deletes) return wrong_value(key, "compact, delete, or both", text);
     config.compacted = compacts;
     config.deletes = deletes;
     return {};
 }
 
 ConfigResult read_dirty_ratio(TopicConfig& config, const ConfigKey& key, std::string_view text) {
-    const auto wrong = [&] { return wrong_value(key, "a share from 0 to 1", text); };
-    const std::size_t point = std::min(text.find('.'), text.size());
-    const auto whole = parse_number(text.substr(0, point));
-    if (!whole || *whole < 0 || *whole > 1) return wrong();
-    std::int64_t millionths = *whole;
-    for (std::size_t i = 1; i <= 6; ++i) {
-        const char digit = point + i < text.size() ? text[point + i] : '0';
-        if (digit < '0' || digit > '9') return wrong();
-        millionths = 10 * millionths + (digit - '0');
-    }
-    if (millionths > 1'000'000) return wrong();
-    config.min_cleanable_dirty_ppm = millionths;
+    const auto ratio = parse_fraction(text);
+    if (!ratio || *ratio < 0 || *ratio > 1) return wrong_value(key, "a share from 0 to 1", text);
+    // Rounded to the nearest millionth.
+    config.min_cleanable_dirty_ppm = (static_cast<std::int64_t>(*ratio * 2e6) + 1) / 2;
     return {};
 }
 
@@ -88,8 +78,8 @@ void TopicConfig::take_from_broker(const ConfigMap& settings) {
         for (const BrokerName& name : row.broker_names()) {
             const auto found = settings.find(name.name);
             if (found == settings.end()) continue;
-            (void)row.setting.read(*this, *find_config(ConfigRole::broker, name.name),
-                                   found->second);
+            const ConfigKey& key = *find_config(ConfigRole::broker, name.name);
+            (void)row.setting.read(*this, key, parsed_value(key, found->second));
             break;
         }
     }

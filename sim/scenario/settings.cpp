@@ -2,6 +2,7 @@
 
 #include "core/config/broker_config.h"
 #include "core/config/consumer_config.h"
+#include "core/config/parsed_value.h"
 #include "core/config/producer_config.h"
 #include "sim/scenario/client_config.h"
 #include "sim/scenario/forms.h"
@@ -65,7 +66,7 @@ std::expected<std::string, std::string> in_kafkas_words(const core::ConfigKey& k
         return std::unexpected(fmt::format("{}: \"{}\" is neither an integer nor {}{}", name, text,
                                            describe(Form::size), write(Form::size)));
     }
-    return std::string(text);
+    return key.type == ConfigType::choice ? core::parsed_value(key, text) : std::string(text);
 }
 
 core::ConfigResult apply(ConfigRole role, std::string_view name, std::string_view text) {

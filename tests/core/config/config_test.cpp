@@ -331,5 +331,22 @@ TEST(ProducerConfig, delivery_timeout_covers_linger_and_one_request) {
     EXPECT_FALSE(strict.resolve());
 }
 
+TEST(ConsumerConfig, ignores_case_only_where_kafka_does) {
+    ConsumerConfig shouted;
+    ConsumerConfig plain;
+    ASSERT_TRUE(shouted.apply("group.protocol", " CONSUMER "));
+    ASSERT_TRUE(plain.apply("group.protocol", "consumer"));
+    EXPECT_EQ(shouted, plain);
+    EXPECT_TRUE(shouted.apply("metadata.recovery.strategy", "NONE"));
+    EXPECT_FALSE(shouted.apply("isolation.level", "READ_COMMITTED"));
+}
+
+TEST(BrokerConfig, a_delay_of_64_bits_does_not_overflow_the_clock) {
+    BrokerConfig broker;
+    ASSERT_TRUE(broker.apply("log.retention.check.interval.ms", "9223372036854775807"));
+    EXPECT_GT(broker.log_retention_check_interval, milliseconds(INT32_MAX));
+    EXPECT_LT(broker.log_retention_check_interval, Duration{INT64_MAX / 2});
+}
+
 }  // namespace
 }  // namespace brokerscope::core
