@@ -102,7 +102,10 @@ void AdminHandler::handle_init_producer_id(const Request& request) {
     const auto body = responder_.read<InitProducerIdRequest>(request);
     if (!body) return;
     InitProducerIdResponse response{.producer_epoch = -1};
-    if (body->transactional_id) {
+    // KafkaApis.handleInitProducerIdRequest and TransactionCoordinator.handleInitProducerId
+    if (body->transactional_id == "" || (body->producer_id == -1) != (body->producer_epoch == -1)) {
+        response.error_code = ErrorCode::invalid_request;
+    } else if (body->transactional_id) {
         // As `FindCoordinator` answers: nobody coordinates transactions here.
         response.error_code = ErrorCode::transactional_id_authorization_failed;
     } else if (const auto id = producer_ids_.next()) {
@@ -128,6 +131,9 @@ void AdminHandler::pass_on(const Request& request, const auto& timed_out) {
     renew(*body);
     using Response = Body::Response;
     Response failed = timed_out(*body);
+    // Without any time, the request expires in the controller's queue (ControllerApis).
+    if constexpr (requires { body->timeout_ms; })
+        if (body->timeout_ms <= 0) return responder_.answer(request.id, failed);
     client_.send<Body>(
         options_.controller_endpoint, *std::move(body),
         [this, id = request.id, failed = std::move(failed)](const Answer<Response>& answer) {
@@ -138,9 +144,11 @@ void AdminHandler::pass_on(const Request& request, const auto& timed_out) {
 void AdminHandler::handle_create_topics(const Request& request) {
     pass_on<CreateTopicsRequest>(request, [](const CreateTopicsRequest& body) {
         CreateTopicsResponse failed;
-        for (const auto& topic : body.topics)
+        for (const auto& topic : body.topics) {
             failed.topics.push_back(
                 {.name = topic.name, .error_code = ErrorCode::request_timed_out});
+            failed.topics.back().configs.emplace();
+        }
         return failed;
     });
 }

@@ -97,6 +97,8 @@ public:
     GroupHandler group_requests_;
     std::unique_ptr<BrokerLifecycle> lifecycle_;  ///< from the end of recovery on
 
+    bool is_serving() const { return is_serving_ && !is_stopped_; }
+
 private:
     NetworkClientConfig client_config(std::string purpose) const;
     void recover();
@@ -343,12 +345,13 @@ void Broker::Impl::on_news(Partition& partition, PartitionNews news) {
     if (is_stopped_) return;
     if (news.proposal) proposer_.propose(partition, *std::move(news.proposal));
     if (news.role_changed || is_leaving()) fetchers_.update(partition);
-    if (news.hw_advanced || news.role_changed) produce_.check(partition);
+    const bool has_committed = news.hw_advanced && partition.is_leader();
+    if (has_committed || news.role_changed) produce_.check(partition);
     if (news.appended || news.hw_advanced || news.role_changed) fetch_.check(partition);
     if (news.start_advanced || news.role_changed) deletions_.check(partition);
     // Last: a coordinator may append again, and that is news, too.
     if (news.role_changed) groups_.on_role(partition);
-    if (news.hw_advanced) groups_.on_watermark(partition);
+    if (has_committed) groups_.on_watermark(partition);
 }
 
 void Broker::Impl::handle(const Request& request) {
@@ -407,6 +410,8 @@ void Broker::on_closed(ConnectionId connection, CloseReason reason) {
     impl_->fetch_.on_closed(connection);
 }
 void Broker::on_shutdown() { impl_->shut_down(); }
+bool Broker::is_serving() const { return impl_->is_serving(); }
+const MetadataImage& Broker::image() const { return impl_->observer_.image(); }
 void Broker::emit_digests() { impl_->replicas_.emit_digests(); }
 
 }  // namespace brokerscope::core

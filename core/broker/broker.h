@@ -39,6 +39,8 @@ struct BrokerOptions {
     std::int32_t connections_max = 10'000;   ///< max.connections: more are closed at once
 };
 
+class MetadataImage;
+
 class Broker final : public Handler {
 public:
     /// `env` outlives the broker.
@@ -54,6 +56,10 @@ public:
 
     /// Reports a state.digest for each replica now. Call it inside an input of this node.
     void emit_digests();
+    /// Does it accept connections?
+    bool is_serving() const;
+    /// The cluster metadata, as far as this broker has fetched it.
+    const MetadataImage& image() const;
 
 private:
     class Impl;

@@ -2,6 +2,7 @@
 
 #include "core/base/hash.h"
 #include "core/broker/metadata_queries.h"
+#include "core/protocol/repeated_partitions.h"
 
 #include <algorithm>
 #include <utility>
@@ -10,6 +11,7 @@ namespace brokerscope::core {
 
 namespace {
 
+constexpr std::int16_t first_version_for_followers = 11;  // KIP-392
 constexpr std::int16_t first_version_by_id = 13;
 constexpr std::int16_t first_version_with_replica_state = 15;
 constexpr std::int16_t first_version_with_leader_tags = 16;
@@ -19,6 +21,11 @@ BrokerId replica_of(const RequestId& id, const FetchRequest& body) {
     const bool has_state = id.version >= first_version_with_replica_state;
     const BrokerId replica{has_state ? body.replica_state.replica_id : body.replica_id};
     return replica.value >= 0 ? replica : no_broker;
+}
+
+/// FetchRequest.optionalEpoch
+LeaderEpoch optional_epoch(std::int32_t raw) {
+    return raw < 0 ? no_leader_epoch : LeaderEpoch{raw};
 }
 
 }  // namespace
@@ -37,6 +44,7 @@ FetchHandler::FetchHandler(Env& env, const BrokerOptions& options, ReplicaManage
 void FetchHandler::handle(const Request& request) {
     auto body = responder_.read<FetchRequest>(request);
     if (!body) return;
+    if (replica_of(request.id, *body) == no_broker) drop_repeated_partitions(*body);
     auto session = sessions_.begin(*body,
                                    {.uses_topic_ids = request.id.version >= first_version_by_id,
                                     .is_follower = replica_of(request.id, *body) != no_broker},
@@ -77,6 +85,7 @@ FetchHandler::Parked FetchHandler::take_apart(const RequestId& id, FetchRequest&
         std::min<std::int64_t>(std::min(body.max_bytes, options_.config.fetch_max_bytes),
                                responder_.fetch_bytes_max(parked.request)));
     parked.min_bytes = std::min(body.min_bytes, parked.max_bytes);
+    parked.is_read_committed = body.isolation_level == 1 && replica_of(id, body) == no_broker;
     for (FetchRequest::FetchTopic& topic : body.topics)
         for (const FetchRequest::FetchPartition& partition : topic.partitions) {
             Asked asked = ask(id, body, topic, partition);
@@ -97,11 +106,14 @@ FetchHandler::Asked FetchHandler::ask(const RequestId& id, const FetchRequest& b
                 .question = {
                     .replica = replica_of(id, body),
                     .replica_epoch = BrokerEpoch{has_state ? body.replica_state.replica_epoch : -1},
-                    .current_leader_epoch = LeaderEpoch{partition.current_leader_epoch},
-                    .last_fetched_epoch = LeaderEpoch{partition.last_fetched_epoch},
+                    .current_leader_epoch = optional_epoch(partition.current_leader_epoch),
+                    .last_fetched_epoch = optional_epoch(partition.last_fetched_epoch),
                     .offset = Offset{partition.fetch_offset},
                     .log_start_offset = Offset{partition.log_start_offset},
                     .max_bytes = partition.partition_max_bytes}};
+    // FetchParams.fetchOnlyLeader
+    asked.question.needs_leader =
+        asked.question.is_from_follower() || id.version < first_version_for_followers;
     asked.partition = by_id ? replicas_.find(topic.topic_id, partition.partition)
                             : replicas_.find(topic.topic, partition.partition);
     if (asked.partition != nullptr) return asked;
@@ -128,6 +140,12 @@ FetchHandler::Read FetchHandler::read(Parked& parked, bool peek) {
     for (const Asked& asked : parked.asked) {
         // The first records are sent whatever their size, so that a large batch cannot block.
         FetchResponse::PartitionData data = read_one(asked, room, result.bytes == 0, peek);
+        // Null means that the log was read without looking for aborted transactions, or failed.
+        const bool is_unknown =
+            asked.error != ErrorCode::none && asked.error != ErrorCode::not_leader_or_follower;
+        const bool was_read = data.error_code == ErrorCode::none && data.diverging_epoch.epoch < 0;
+        if (is_unknown || (was_read && parked.is_read_committed))
+            data.aborted_transactions.emplace();
         const std::int64_t size = static_cast<std::int64_t>(data.records->size());
         result.bytes += size;
         room = std::max<std::int64_t>(0, room - size);

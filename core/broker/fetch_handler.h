@@ -1,5 +1,5 @@
 #pragma once
-// Fetch: read from the partitions that we lead, for consumers and followers, and wait a while if
+// Fetch: read from this broker's replicas, for consumers and followers, and wait a while if
 // there is nothing to read (DelayedFetch.scala).
 //
 // Answered at once: an error, a follower's log that differs from ours, or `min_bytes` of records.
@@ -42,6 +42,7 @@ private:
         std::vector<Asked> asked;
         std::int32_t max_bytes = 0;
         std::int32_t min_bytes = 0;
+        bool is_read_committed = false;
     };
     struct Read {
         FetchResponse response;

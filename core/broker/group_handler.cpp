@@ -10,6 +10,7 @@ namespace brokerscope::core {
 
 namespace {
 
+constexpr std::int16_t join_first_version_with_null_protocol = 7;
 constexpr std::int16_t leave_first_version_of_many = 3;
 constexpr std::int16_t sync_first_version_with_protocol = 5;
 constexpr std::int16_t fetch_first_version_with_error = 2;
@@ -37,6 +38,19 @@ Response refuse_unknown(const MetadataImage& image, Request& request) {
     }
     std::erase_if(request.topics, [](const auto& topic) { return topic.partitions.empty(); });
     return response;
+}
+
+/// Adds the partitions in `refused` to their topics in `response`.
+template <class Response>
+void merge_refused(Response& response, const Response& refused) {
+    for (const auto& topic : refused.topics) {
+        const auto same = std::ranges::find_if(
+            response.topics, [&](const auto& other) { return other.name == topic.name; });
+        if (same == response.topics.end())
+            response.topics.push_back(topic);
+        else
+            std::ranges::copy(topic.partitions, std::back_inserter(same->partitions));
+    }
 }
 
 /// Says of each group that exists what its asker may do with it.
@@ -119,8 +133,15 @@ void GroupHandler::complete_part(PartedAnswers<Response>& parted, std::uint64_t 
 void GroupHandler::join(const Request& request) {
     with_body<JoinGroupRequest>(request, [&](const JoinGroupRequest& body) {
         const RequestId& id = request.id;
-        coordinator_.join(body, {id.version, std::string(request.client_id), id.client},
-                          reply_to<JoinGroupResponse>(id));
+        coordinator_.join(
+            body, {id.version, std::string(request.client_id), id.client},
+            [id, reply = reply_to<JoinGroupResponse>(id)](JoinGroupResponse response) {
+                // JoinGroupResponse.java
+                if (id.version >= join_first_version_with_null_protocol &&
+                    response.protocol_name == "")
+                    response.protocol_name.reset();
+                reply(response);
+            });
         tell_parked(id);
     });
 }
@@ -170,7 +191,11 @@ static std::optional<std::string> advice(ErrorCode refusal) {
         case ErrorCode::group_max_size_reached:
             return "The group has group.consumer.max.size members";
         case ErrorCode::invalid_regular_expression:
-            return "Nobody can subscribe by a regular expression here";
+            return "SubscribedTopicRegex is not a valid RE2 expression";
+        case ErrorCode::unknown_member_id: return "The group has no such member";
+        case ErrorCode::fenced_instance_id: return "Another member ID has this group.instance.id";
+        case ErrorCode::fenced_member_epoch:
+            return "The member epoch is wrong; the member must give up its partitions and rejoin";
         case ErrorCode::unreleased_instance_id: return "Another member has this group.instance.id";
         case ErrorCode::unsupported_assignor:
             return "The assignor is not among group.consumer.assignors";
@@ -185,7 +210,8 @@ void GroupHandler::heartbeat_of_consumers(const Request& request) {
                                [this, id](ConsumerGroupHeartbeatResponse response) {
                                    const bool is_plain = response.error_code == ErrorCode::none &&
                                                          !response.assignment;
-                                   response.error_message = advice(response.error_code);
+                                   if (!response.error_message)
+                                       response.error_message = advice(response.error_code);
                                    responder_.answer(id, response, is_plain);
                                });
     });
@@ -203,8 +229,7 @@ void GroupHandler::commit(const Request& request) {
             body, {id.version, std::string(request.client_id), id.client},
             [this, id, refused = std::move(refused)](const OffsetCommitResponse& taken) {
                 OffsetCommitResponse response = taken;
-                response.topics.insert(response.topics.end(), refused.topics.begin(),
-                                       refused.topics.end());
+                merge_refused(response, refused);
                 answered_.push_back(id.connection);
                 responder_.answer(id, response);
             });
@@ -264,9 +289,7 @@ void GroupHandler::forget_offsets(const Request& request) {
         coordinator_.forget_offsets(body, [this, id = request.id, refused = std::move(refused)](
                                               const OffsetDeleteResponse& forgotten) {
             OffsetDeleteResponse response = forgotten;
-            if (response.error_code == ErrorCode::none)
-                response.topics.insert(response.topics.end(), refused.topics.begin(),
-                                       refused.topics.end());
+            if (response.error_code == ErrorCode::none) merge_refused(response, refused);
             responder_.answer(id, response);
         });
     });

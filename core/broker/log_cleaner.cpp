@@ -25,6 +25,7 @@ void LogCleaner::start() {
 
 void LogCleaner::work() {
     if (cleaning_ == nullptr && !begin()) {
+        apply_retention();
         timer_.arm(config_.log_cleaner_backoff);
         return;
     }
@@ -34,8 +35,20 @@ void LogCleaner::work() {
         // A truncation or retention may have come between: then it is looked at again.
         if (cleaning_->is_clean(clean_to_)) logs_.checkpoint_clean(cleaning_->name(), clean_to_);
         cleaning_ = nullptr;
+        apply_retention();
     }
     timer_.arm(Duration{});
+}
+
+/// LogCleaner.CleanerThread.cleanFilthiestLog
+void LogCleaner::apply_retention() {
+    for (std::size_t slot = 0; slot < replicas_.size(); ++slot) {
+        Partition& partition = replicas_.at(static_cast<PartitionSlot>(slot));
+        if (partition.role() == ReplicaRole::idle || !partition.log().config().compacted) continue;
+        while (partition.retain_step()) {
+        }
+        replicas_.settle(partition);
+    }
 }
 
 bool LogCleaner::begin() {

@@ -1,7 +1,8 @@
 #pragma once
 // Compacts the logs of this broker, one after the other and a step an input (Kafka's LogCleaner):
 // always the one of which the largest share is dirty, if that is more than
-// min.cleanable.dirty.ratio, or if some of it has waited for max.compaction.lag.ms.
+// min.cleanable.dirty.ratio, or if some of it has waited for max.compaction.lag.ms. After each
+// round it applies the retention of the compacted logs.
 
 #include "core/broker/replica_manager.h"
 
@@ -17,6 +18,7 @@ public:
 private:
     void work();
     bool begin();
+    void apply_retention();
 
     const BrokerConfig& config_;
     ReplicaManager& replicas_;

@@ -3,6 +3,9 @@
 #include "core/broker/authorized_operations.h"
 #include "core/metadata/identifiers.h"
 
+#include <set>
+#include <utility>
+
 namespace brokerscope::core {
 
 namespace {
@@ -42,6 +45,16 @@ MetadataResponse::MetadataResponseTopic describe_known(const MetadataImage& imag
         described.partitions.push_back(
             describe_partition(image, static_cast<std::int32_t>(i), topic.partitions[i]));
     return described;
+}
+
+/// Version 0 lists only live replicas (KRaftMetadataCache.getPartitionMetadata).
+void omit_dead_replicas(const MetadataImage& image,
+                        MetadataResponse::MetadataResponsePartition& partition) {
+    const auto is_dead = [&](std::int32_t broker) { return !is_alive(image, BrokerId{broker}); };
+    std::erase_if(partition.isr_nodes, is_dead);
+    if (std::erase_if(partition.replica_nodes, is_dead) > 0 &&
+        partition.error_code == ErrorCode::none)
+        partition.error_code = ErrorCode::replica_not_available;
 }
 
 /// Kafka's Admin leaves an empty name beside an id.
@@ -110,9 +123,14 @@ MetadataResponse describe_cluster(const MetadataImage& image, const MetadataRequ
         for (const auto& [name, topic] : image.topic_ids())
             response.topics.push_back(describe_known(image, *image.find_topic(topic)));
     } else {
+        std::set<std::pair<Uuid, std::optional<std::string>>> seen;
         for (const auto& asked : *request.topics)
-            response.topics.push_back(describe_topic(image, asked));
+            if (seen.emplace(asked.topic_id, asked.name).second)
+                response.topics.push_back(describe_topic(image, asked));
     }
+    if (id.version == 0)
+        for (auto& topic : response.topics)
+            for (auto& partition : topic.partitions) omit_dead_replicas(image, partition);
     if (request.include_topic_authorized_operations)
         for (auto& topic : response.topics)
             if (topic.name) topic.topic_authorized_operations = all_of_topic;

@@ -35,7 +35,7 @@ void tell_leader(const MetadataImage& image, const PartitionRegistration& regist
                  std::string_view listener, Response& response, Partition& partition) {
     const bool is_stale = partition.error_code == ErrorCode::not_leader_or_follower ||
                           partition.error_code == ErrorCode::fenced_leader_epoch;
-    if (!is_stale || !registration.has_leader()) return;
+    if (!is_stale) return;
     partition.current_leader = {.leader_id = registration.leader.value,
                                 .leader_epoch = registration.leader_epoch.value};
     const Endpoint* endpoint = live_endpoint(image, registration.leader, listener);

@@ -1,17 +1,25 @@
 #include "core/broker/offsets_handler.h"
 
+#include <algorithm>
+#include <map>
+#include <string_view>
 #include <utility>
 
 namespace brokerscope::core {
 
 namespace {
 
-// ListOffsetsRequest.java
-constexpr std::int64_t latest = -1;
-constexpr std::int64_t earliest = -2;
-constexpr std::int64_t max_timestamp = -3;
-constexpr std::int64_t earliest_local = -4;
-constexpr std::int64_t latest_tiered = -5;
+/// ReplicaManager.isListOffsetsTimestampUnsupported
+bool is_supported(std::int64_t timestamp, std::int16_t version) {
+    switch (OffsetsQuery{timestamp}) {
+        case OffsetsQuery::latest:
+        case OffsetsQuery::earliest: return true;
+        case OffsetsQuery::max_timestamp: return version >= 7;
+        case OffsetsQuery::earliest_local: return version >= 8;
+        case OffsetsQuery::latest_tiered: return version >= 9;
+    }
+    return timestamp >= 0;
+}
 
 /// Clients of before KIP-207 do not know OFFSET_NOT_AVAILABLE (ReplicaManager.fetchOffset).
 constexpr std::int16_t first_version_with_offset_not_available = 5;
@@ -26,32 +34,20 @@ ErrorCode OffsetsHandler::absence(const std::string& topic, std::int32_t partiti
 }
 
 OffsetsHandler::Found OffsetsHandler::find_offset(const std::string& topic, const Asked& asked,
-                                                  bool from_follower, std::int16_t version) {
+                                                  OffsetsAsker asker, std::int16_t version) {
     Found found{.partition_index = asked.partition_index};
+    if (!is_supported(asked.timestamp, version)) {
+        found.error_code = ErrorCode::unsupported_version;
+        return found;
+    }
     Partition* partition = replicas_.find(topic, asked.partition_index);
     if (partition == nullptr) {
         found.error_code = absence(topic, asked.partition_index);
         return found;
     }
-    const LeaderEpoch epoch{asked.current_leader_epoch};
-    std::expected<TimedOffset, ErrorCode> answer = TimedOffset{};
-    const auto plain =
-        [](std::expected<Offset, ErrorCode> offset) -> std::expected<TimedOffset, ErrorCode> {
-        if (!offset) return std::unexpected(offset.error());
-        return TimedOffset{.offset = *offset};
-    };
-    switch (asked.timestamp) {
-        case latest: answer = plain(partition->latest_offset(epoch, from_follower)); break;
-        case earliest:
-        case earliest_local: answer = plain(partition->earliest_offset(epoch)); break;
-        case max_timestamp: answer = partition->offset_of_max_time(epoch); break;
-        case latest_tiered: break;  // nothing is tiered: no offset
-        default:
-            if (asked.timestamp < 0)
-                answer = std::unexpected(ErrorCode::unsupported_for_message_format);
-            else
-                answer = partition->offset_for_time(epoch, WallTime{asked.timestamp});
-    }
+    const OffsetsQuery query{asked.timestamp};
+    const auto answer =
+        partition->list_offset(LeaderEpoch{asked.current_leader_epoch}, query, asker);
     replicas_.settle(*partition);
     if (!answer) {
         const bool too_old = version < first_version_with_offset_not_available;
@@ -63,23 +59,38 @@ OffsetsHandler::Found OffsetsHandler::find_offset(const std::string& topic, cons
     found.offset = answer->offset.value;
     found.timestamp = answer->timestamp.value;
     if (found.offset < 0) return found;
+    // The epochs below the log start offset are gone, but the latest timestamp can be there.
+    const Offset at = std::max(answer->offset, partition->log_start_offset());
     found.leader_epoch =
-        asked.timestamp == latest
+        query == OffsetsQuery::latest
             ? partition->leader_epoch().value
-            : partition->log().epochs().epoch_at(answer->offset).value_or(no_leader_epoch).value;
+            : partition->log().epochs().epoch_at(at).value_or(no_leader_epoch).value;
     return found;
 }
 
 void OffsetsHandler::handle_list_offsets(const Request& request) {
     const auto body = responder_.read<ListOffsetsRequest>(request);
     if (!body) return;
+    const OffsetsAsker asker = body->replica_id == -1   ? OffsetsAsker::consumer
+                               : body->replica_id == -2 ? OffsetsAsker::debugger
+                                                        : OffsetsAsker::replica;
+    std::map<std::pair<std::string_view, std::int32_t>, int> mentions;
+    for (const auto& topic : body->topics)
+        for (const Asked& asked : topic.partitions) ++mentions[{topic.name, asked.partition_index}];
     ListOffsetsResponse response;
     for (const auto& topic : body->topics) {
         auto& answered = response.topics.emplace_back();
         answered.name = topic.name;
-        for (const Asked& asked : topic.partitions)
-            answered.partitions.push_back(
-                find_offset(topic.name, asked, body->replica_id >= 0, request.id.version));
+        for (const Asked& asked : topic.partitions) {
+            // A repeated partition gets one error (ReplicaManager.fetchOffset).
+            const int count = std::exchange(mentions[{topic.name, asked.partition_index}], 0);
+            if (count == 1)
+                answered.partitions.push_back(
+                    find_offset(topic.name, asked, asker, request.id.version));
+            else if (count > 1)
+                answered.partitions.push_back({.partition_index = asked.partition_index,
+                                               .error_code = ErrorCode::invalid_request});
+        }
     }
     responder_.answer(request.id, response);
 }

@@ -20,7 +20,7 @@ private:
     using Found = ListOffsetsResponse::ListOffsetsPartitionResponse;
     using Asked = ListOffsetsRequest::ListOffsetsPartition;
 
-    Found find_offset(const std::string& topic, const Asked& asked, bool from_follower,
+    Found find_offset(const std::string& topic, const Asked& asked, OffsetsAsker asker,
                       std::int16_t version);
     /// Why a partition that is not here cannot answer.
     ErrorCode absence(const std::string& topic, std::int32_t partition) const;

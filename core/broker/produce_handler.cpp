@@ -3,6 +3,7 @@
 #include "core/base/mutant.h"
 #include "core/broker/metadata_queries.h"
 #include "core/metadata/identifiers.h"
+#include "core/protocol/repeated_partitions.h"
 
 #include <algorithm>
 #include <utility>
@@ -16,6 +17,22 @@ constexpr std::int16_t acks_leader = 1;
 constexpr std::int16_t acks_all = -1;
 constexpr std::int16_t first_version_by_id = 13;
 
+/// Kafka omits the log start offset for the errors that it expects
+/// (ReplicaManager.appendToLocalLog).
+bool reports_log_start(const AppendAnswer& appended) {
+    switch (appended.error) {
+        case ErrorCode::unknown_topic_or_partition:
+        case ErrorCode::not_leader_or_follower:
+        case ErrorCode::message_too_large:
+        case ErrorCode::record_list_too_large:
+        case ErrorCode::corrupt_message:
+        case ErrorCode::kafka_storage_error:
+        case ErrorCode::invalid_topic:
+        case ErrorCode::transactional_id_authorization_failed: return false;
+        default: return !appended.is_malformed;
+    }
+}
+
 }  // namespace
 
 ProduceHandler::ProduceHandler(Env& env, ReplicaManager& replicas, const MetadataImage& image,
@@ -27,8 +44,9 @@ ProduceHandler::ProduceHandler(Env& env, ReplicaManager& replicas, const Metadat
       deadline_(env.clock(), [this] { on_deadline(); }) {}
 
 void ProduceHandler::handle(const Request& request) {
-    const auto body = responder_.read<ProduceRequest>(request);
+    auto body = responder_.read<ProduceRequest>(request);
     if (!body) return;
+    drop_repeated_partitions(*body);
     if (body->acks != acks_none && body->acks != acks_leader && body->acks != acks_all) {
         refuse_all(request.id, *body, ErrorCode::invalid_required_acks);
         return;
@@ -103,15 +121,25 @@ ProduceHandler::Outcome ProduceHandler::append(const RequestId& id, const Produc
     else
         appended.error = known == nullptr && by_id ? ErrorCode::unknown_topic_id
                                                    : ErrorCode::unknown_topic_or_partition;
+    if (appended.error == ErrorCode::invalid_txn_state && !request.transactional_id)
+        appended.error = ErrorCode::transactional_id_authorization_failed;
     outcome.error_code = appended.error;
+    if (partition != nullptr && reports_log_start(appended))
+        outcome.log_start_offset = partition->log_start_offset().value;
     if (appended.error == ErrorCode::none) {
         outcome.base_offset = appended.base_offset.value;
         outcome.log_append_time_ms = appended.append_time.value;
-        outcome.log_start_offset = partition->log_start_offset().value;
         waiting.slot = partition->slot();
         waiting.required = appended.required;
     } else {
-        if (!appended.reason.empty()) outcome.error_message = std::string(appended.reason);
+        for (const InvalidRecord& record : appended.invalid_records)
+            outcome.record_errors.push_back({record.index, std::string(record.reason)});
+        // Only invalid records (LogAppendResult.errorMessage) and unreadable requests come with a
+        // message.
+        const bool is_unreadable =
+            appended.is_malformed && appended.error == ErrorCode::corrupt_message;
+        if (is_unreadable || !outcome.record_errors.empty())
+            outcome.error_message = std::string(appended.reason);
         if (exists)
             tell_leader(image_, known->partitions[static_cast<std::size_t>(data.index)],
                         id.listener, response, outcome);

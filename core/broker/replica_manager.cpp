@@ -202,7 +202,9 @@ void ReplicaManager::retain() {
     if (!std::exchange(looked_for_old_, true)) flush_old_logs();
     while (retained_ < partitions_.size()) {
         Partition& partition = *partitions_[retained_];
-        const bool has_more = partition.retain_step();
+        // The cleaner applies the retention of compacted logs.
+        const bool has_more = partition.role() != ReplicaRole::idle &&
+                              !partition.log().config().compacted && partition.retain_step();
         settle(partition);
         if (has_more) {
             retention_timer_.arm(Duration{});

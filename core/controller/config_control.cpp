@@ -41,14 +41,13 @@ const ConfigMap& current(const ConfigControl& control, const Resource& resource)
                                            : control.image.default_config();
 }
 
-Rejection check_resource(const ConfigControl& control, const Resource& resource) {
+Rejection check_resource(const Resource& resource) {
     if (resource.type == topic_resource) {
+        if (resource.name.empty())
+            return {ErrorCode::invalid_request, "Default topic resources are not allowed."};
         if (!is_legal_topic_name(resource.name))
             return {ErrorCode::invalid_topic,
                     fmt::format("'{}' is no legal topic name", resource.name)};
-        if (control.image.find_topic(resource.name) == nullptr)
-            return {ErrorCode::unknown_topic_or_partition,
-                    fmt::format("The topic '{}' does not exist.", resource.name)};
         return {};
     }
     if (resource.type != broker_resource)
@@ -73,6 +72,10 @@ Rejection check_topic(const ConfigControl& control, const std::string& topic,
     }
     if (auto possible = probe.check(); !possible)
         return {ErrorCode::invalid_config, std::move(possible.error())};
+    // Last, as in ConfigurationControlManager.validateAlterConfig.
+    if (control.image.find_topic(topic) == nullptr)
+        return {ErrorCode::unknown_topic_or_partition,
+                fmt::format("The topic '{}' does not exist.", topic)};
     return {};
 }
 
@@ -108,8 +111,7 @@ Rejection check_values(const Changes& changes) {
 void forget_eligible(const MetadataImage& image, const Resource& resource,
                      MetadataRecords& records) {
     for (const auto& [id, topic] : image.topics()) {
-        const bool has_own = image.topic_config(topic.name).contains(min_isr);
-        if (resource.type == topic_resource ? topic.name != resource.name : has_own) continue;
+        if (resource.type == topic_resource && topic.name != resource.name) continue;
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             const PartitionRegistration& partition = topic.partitions[i];
             if (partition.elr.empty() && partition.last_known_elr.empty()) continue;
@@ -142,7 +144,8 @@ Rejection change(const ConfigControl& control, const Resource& resource, const C
         const auto known = before.find(name);
         const bool is_same =
             value ? known != before.end() && known->second == *value : known == before.end();
-        if (is_same) continue;
+        // For brokers, ConfigurationControlManager also writes a value that has not changed.
+        if (is_same && is_topic) continue;
         records.emplace_back(ConfigRecord{resource.type, resource.name, name, value});
         changes_min_isr |= name == min_isr;
     }
@@ -229,7 +232,7 @@ Response alter_all(const ConfigControl& control, const Request& request, Metadat
     MetadataRecords altered;
     for (const auto& resource : request.resources) {
         const Resource which{resource.resource_type, resource.resource_name};
-        Rejection rejection = check_resource(control, which);
+        Rejection rejection = check_resource(which);
         if (named[{which.type, which.name}] > 1)
             rejection = {ErrorCode::invalid_request, "Each resource must appear at most once."};
         Changes changes;

@@ -116,12 +116,9 @@ void Controller::Impl::register_broker(const Request& request) {
 void Controller::Impl::heartbeat(const Request& request) {
     handle<BrokerHeartbeatRequest>(request, [&](const BrokerHeartbeatRequest& body) {
         const BrokerId broker{body.broker_id};
-        const BrokerRegistration* known = image_.find_broker(broker);
         BrokerHeartbeatResponse response;
-        if (known == nullptr)
-            response.error_code = ErrorCode::broker_id_not_registered;
-        else if (known->epoch.value != body.broker_epoch)
-            response.error_code = ErrorCode::stale_broker_epoch;
+        // Also for a broker that has not registered (QuorumController.processBrokerHeartbeat).
+        response.error_code = check_broker(body.broker_id, body.broker_epoch);
         if (response.error_code != ErrorCode::none) return answer(request, response);
 
         const Offset before = news_end_;

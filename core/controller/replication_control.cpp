@@ -171,6 +171,18 @@ ErrorCode ReplicationControl::elect(const TopicImage* topic, std::int32_t partit
     return ErrorCode::none;
 }
 
+static std::optional<std::string> election_message(ErrorCode error) {
+    switch (error) {
+        case ErrorCode::none: return std::nullopt;
+        case ErrorCode::election_not_needed: return "The partition needs no election.";
+        case ErrorCode::preferred_leader_not_available:
+            return "The preferred leader is not available.";
+        case ErrorCode::eligible_leaders_not_available: return "No replica can become the leader.";
+        case ErrorCode::unknown_topic_or_partition: return "The partition does not exist.";
+        default: return std::string(to_string(error));
+    }
+}
+
 ElectLeadersResponse ReplicationControl::elect_leaders(const ElectLeadersRequest& request,
                                                        MetadataRecords& records) const {
     ElectLeadersResponse response;
@@ -186,7 +198,7 @@ ElectLeadersResponse ReplicationControl::elect_leaders(const ElectLeadersRequest
             const TopicImage* topic = image_.find_topic(asked.topic);
             for (const std::int32_t partition : asked.partitions) {
                 const ErrorCode error = elect(topic, partition, election, records);
-                answer.partition_result.push_back({partition, error, std::nullopt});
+                answer.partition_result.push_back({partition, error, election_message(error)});
             }
         }
         return response;
@@ -200,7 +212,7 @@ ElectLeadersResponse ReplicationControl::elect_leaders(const ElectLeadersRequest
         for (std::int32_t partition = 0; partition < std::ssize(topic->partitions); ++partition) {
             const ErrorCode error = elect(topic, partition, election, records);
             if (error != ErrorCode::election_not_needed)
-                answer.partition_result.push_back({partition, error, std::nullopt});
+                answer.partition_result.push_back({partition, error, election_message(error)});
         }
     }
     return response;

@@ -220,7 +220,8 @@ CreateTopicsResponse refuse_all(const CreateTopicsRequest& request, std::string_
     for (const Topic& topic : request.topics)
         response.topics.push_back({.name = topic.name,
                                    .error_code = ErrorCode::policy_violation,
-                                   .error_message = std::string(why)});
+                                   .error_message = std::string(why),
+                                   .configs = decltype(Result::configs)(std::in_place)});
     return response;
 }
 
@@ -254,9 +255,7 @@ Decided<std::vector<Replicas>> place_growth(const MetadataImage& image, const Gr
 Decided<void> grow_topic(const MetadataImage& image, const Growth& wanted, RandomStream& placement,
                          MetadataRecords& records) {
     const TopicImage* topic = image.find_topic(wanted.name);
-    if (topic == nullptr)
-        return refuse(ErrorCode::unknown_topic_or_partition,
-                      "This server does not host this topic-partition.");
+    if (topic == nullptr) return refuse(ErrorCode::unknown_topic_or_partition, "");
     ASSERT(!topic->partitions.empty());
     const std::int64_t before = std::ssize(topic->partitions);
     if (wanted.count <= before)
@@ -304,6 +303,7 @@ CreateTopicsResponse create_topics(const TopicCreator& creator, const CreateTopi
             refused.name = topic.name;
             refused.error_code = made.error().error;
             refused.error_message = made.error().why;
+            refused.configs.emplace();
             continue;
         }
         response.topics.push_back(std::move(*made));
@@ -329,7 +329,7 @@ CreatePartitionsResponse create_partitions(const MetadataImage& image,
         result.name = topic.name;
         if (grown) continue;
         result.error_code = grown.error().error;
-        result.error_message = grown.error().why;
+        if (!grown.error().why.empty()) result.error_message = grown.error().why;
     }
     if (!request.validate_only) records.insert(records.end(), added.begin(), added.end());
     return response;

@@ -36,8 +36,8 @@ DeletionResult delete_topic(const MetadataImage& image, const Wanted& wanted,
                     : refuse(ErrorCode::unknown_topic_id,
                              "This server does not host this topic ID.");
     if (all.contains(name ? Wanted{std::nullopt, topic->id} : Wanted{topic->name, Uuid{}}))
-        return refuse(ErrorCode::invalid_request,
-                      "The provided topic name maps to an ID that was already supplied.");
+        return {topic->name, topic->id, ErrorCode::invalid_request,
+                "The provided topic name maps to an ID that was already supplied."};
     return {topic->name, topic->id};
 }
 
@@ -50,8 +50,10 @@ DeleteTopicsResponse delete_topics(const MetadataImage& image, const DeleteTopic
     for (const std::string& name : request.topic_names) ++all[{name, Uuid{}}];
     DeleteTopicsResponse response;
     for (const auto& [wanted, times] : all) {
-        const DeletionResult& result =
-            response.responses.emplace_back(delete_topic(image, wanted, all));
+        const DeletionResult result = delete_topic(image, wanted, all);
+        // A topic that is given by name and by ID gets one response (ControllerApis.deleteTopics).
+        if (!wanted.first && result.name && result.error_code != ErrorCode::none) continue;
+        response.responses.push_back(result);
         if (result.error_code == ErrorCode::none)
             records.emplace_back(RemoveTopicRecord{result.topic_id});
     }

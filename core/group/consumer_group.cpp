@@ -117,20 +117,31 @@ private:
     std::optional<ConsumerGroupState> after_;
 };
 
-ErrorCode ConsumerGroup::check(const ConsumerGroupHeartbeatRequest& request, std::int16_t version,
-                               const GroupConfig& config) {
-    const auto is_empty = [](const std::optional<std::string>& text) { return text == ""; };
+/// GroupCoordinatorService.throwIfConsumerGroupHeartbeatRequestIsInvalid
+std::optional<std::string> ConsumerGroup::why_invalid(const ConsumerGroupHeartbeatRequest& request,
+                                                      std::int16_t version) {
     const std::int32_t epoch = request.member_epoch;
     // From version 1 on members make their own ids (KIP-1082).
     const bool needs_id = version >= 1 || epoch > 0 || epoch == leaves;
-    if ((needs_id && request.member_id.empty()) || request.group_id.empty() ||
-        is_empty(request.instance_id) || is_empty(request.rack_id) || epoch < leaves_for_a_while)
-        return ErrorCode::invalid_request;
-    if (epoch == leaves_for_a_while && !request.instance_id) return ErrorCode::invalid_request;
-    if (epoch == 0 && (request.rebalance_timeout_ms == -1 || !request.topic_partitions ||
-                       !request.topic_partitions->empty() ||
-                       (!request.subscribed_topic_names && !request.subscribed_topic_regex)))
-        return ErrorCode::invalid_request;
+    if (needs_id && request.member_id.empty()) return "MemberId must not be empty";
+    if (request.group_id.empty()) return "GroupId must not be empty";
+    if (request.instance_id == "") return "InstanceId must not be empty";
+    if (request.rack_id == "") return "RackId must not be empty";
+    if (epoch < leaves_for_a_while) return "MemberEpoch must be at least -2";
+    if (epoch == leaves_for_a_while && !request.instance_id)
+        return "MemberEpoch -2 needs an InstanceId";
+    if (epoch != 0) return std::nullopt;
+    if (request.rebalance_timeout_ms == -1) return "A joining member must send RebalanceTimeoutMs";
+    if (!request.topic_partitions || !request.topic_partitions->empty())
+        return "A joining member must send empty TopicPartitions";
+    if (!request.subscribed_topic_names && !request.subscribed_topic_regex)
+        return "A joining member must send SubscribedTopicNames or SubscribedTopicRegex";
+    return std::nullopt;
+}
+
+ErrorCode ConsumerGroup::check(const ConsumerGroupHeartbeatRequest& request, std::int16_t version,
+                               const GroupConfig& config) {
+    if (why_invalid(request, version)) return ErrorCode::invalid_request;
     if (request.subscribed_topic_regex && !is_topic_pattern(*request.subscribed_topic_regex))
         return ErrorCode::invalid_regular_expression;
     if (request.server_assignor &&
@@ -310,10 +321,8 @@ void ConsumerGroup::advance(const GroupHeartbeat& heartbeat, const std::string& 
 
 ConsumerGroup::Turn ConsumerGroup::leave(const GroupHeartbeat& heartbeat) {
     const ConsumerGroupHeartbeatRequest& request = heartbeat.body;
-    const std::string* const holder =
-        request.instance_id ? state_.static_member(*request.instance_id) : &request.member_id;
-    if (holder == nullptr || !state_.members.contains(*holder))
-        return {.response = {.error_code = ErrorCode::unknown_member_id}};
+    const auto holder = identify(request.member_id, request.instance_id);
+    if (!holder) return {.response = {.error_code = holder.error()}};
     if (*holder != request.member_id)
         return {.response = {.error_code = ErrorCode::fenced_instance_id}};
     Draft draft{id_, state_};
@@ -324,19 +333,47 @@ ConsumerGroup::Turn ConsumerGroup::leave(const GroupHeartbeat& heartbeat) {
         deadlines_[request.member_id].revocation = Instant::never();
         draft.write_assignment(request.member_id, assignment);
     } else {
-        remove(request.member_id, trace::Departure::left, draft);
+        remove({request.member_id}, trace::Departure::left, draft);
     }
     draft.turn.response.member_id = request.member_id;
     draft.turn.response.member_epoch = request.member_epoch;
     return std::move(draft.turn);
 }
 
-void ConsumerGroup::remove(const std::string& member, trace::Departure departure,
+/// The ID of the member that a request means. With an instance ID, the member ID may be empty.
+std::expected<std::string, ErrorCode> ConsumerGroup::identify(
+    const std::string& member, const std::optional<std::string>& instance) const {
+    const std::string* const holder = instance ? state_.static_member(*instance) : &member;
+    if (holder == nullptr || !state_.members.contains(*holder))
+        return std::unexpected(ErrorCode::unknown_member_id);
+    if (!member.empty() && *holder != member) return std::unexpected(ErrorCode::fenced_instance_id);
+    return *holder;
+}
+
+/// GroupMetadataManager.classicGroupLeaveToConsumerGroup
+ConsumerGroup::Turn ConsumerGroup::remove_members(const LeaveGroupRequest& request,
+                                                  LeaveGroupResponse& response) const {
+    std::set<std::string> leaving;
+    for (const auto& member : request.members) {
+        const auto id = identify(member.member_id, member.group_instance_id);
+        if (id) leaving.insert(*id);
+        response.members.push_back(
+            {member.member_id, member.group_instance_id, id ? ErrorCode::none : id.error()});
+    }
+    Draft draft{id_, state_};
+    if (!leaving.empty()) remove(leaving, trace::Departure::left, draft);
+    return std::move(draft.turn);
+}
+
+void ConsumerGroup::remove(const std::set<std::string>& members, trace::Departure departure,
                            Draft& draft) const {
-    const std::string client = draft.state().members.at(member).metadata.client_id;
-    draft.turn.events.push_back(
-        trace::MemberLeft{name(id_), name(member), name(client), departure});
-    draft.forget_member(member);
+    std::string client;
+    for (const std::string& member : members) {
+        client = draft.state().members.at(member).metadata.client_id;
+        draft.turn.events.push_back(
+            trace::MemberLeft{name(id_), name(member), name(client), departure});
+        draft.forget_member(member);
+    }
     begin_epoch(client, trace::Rebalance::left, draft);
     // There is nobody whose heartbeat could ask for a new assignment.
     if (draft.state().members.empty()) tell_assigned({}, "", draft);
@@ -387,7 +424,7 @@ ConsumerGroup::Turn ConsumerGroup::on_time(Instant now) {
     for (auto& [member, deadlines] : deadlines_) {
         if (std::min(deadlines.session, deadlines.revocation) > now) continue;
         const bool was_silent = deadlines.session <= now;
-        remove(member, was_silent ? trace::Departure::expired : trace::Departure::late, draft);
+        remove({member}, was_silent ? trace::Departure::expired : trace::Departure::late, draft);
         (was_silent ? deadlines.session : deadlines.revocation) = now + retry_after;
     }
     return std::move(draft.turn);
@@ -403,9 +440,11 @@ ConsumerGroupDescribeResponse::DescribedGroup ConsumerGroup::describe() const {
     using Response = ConsumerGroupDescribeResponse;
     const auto named = [this](const AssignedPartitions& assigned) {
         Response::Assignment assignment;
+        // Deleted topics are omitted (ConsumerGroupMember.partitionsFromMap).
         for (const auto& [topic, partitions] : assigned)
-            assignment.topic_partitions.push_back(
-                {topic, topics_.name_of(topic), {partitions.begin(), partitions.end()}});
+            if (std::string topic_name = topics_.name_of(topic); !topic_name.empty())
+                assignment.topic_partitions.push_back(
+                    {topic, std::move(topic_name), {partitions.begin(), partitions.end()}});
         return assignment;
     };
     Response::DescribedGroup group;
@@ -415,17 +454,18 @@ ConsumerGroupDescribeResponse::DescribedGroup ConsumerGroup::describe() const {
     group.assignment_epoch = state_.target_epoch;
     group.assignor_name = assignor_of(state_);
     for (const auto& [id, member] : state_.members)
-        group.members.push_back({.member_id = id,
-                                 .instance_id = member.metadata.instance_id,
-                                 .rack_id = member.metadata.rack_id,
-                                 .member_epoch = member.assignment.epoch,
-                                 .client_id = member.metadata.client_id,
-                                 .client_host = member.metadata.client_host,
-                                 .subscribed_topic_names = member.metadata.subscribed_topic_names,
-                                 .subscribed_topic_regex = member.metadata.subscribed_topic_regex,
-                                 .assignment = named(member.assignment.assigned),
-                                 .target_assignment = named(state_.target_of(id)),
-                                 .member_type = 1});
+        group.members.push_back(
+            {.member_id = id,
+             .instance_id = member.metadata.instance_id,
+             .rack_id = member.metadata.rack_id,
+             .member_epoch = member.assignment.epoch,
+             .client_id = member.metadata.client_id,
+             .client_host = member.metadata.client_host,
+             .subscribed_topic_names = member.metadata.subscribed_topic_names,
+             .subscribed_topic_regex = member.metadata.subscribed_topic_regex.value_or(""),
+             .assignment = named(member.assignment.assigned),
+             .target_assignment = named(state_.target_of(id)),
+             .member_type = 1});
     return group;
 }
 

@@ -16,6 +16,7 @@
 #include "core/group/group_topics.h"
 #include "core/protocol/consumer_group_describe.h"
 #include "core/protocol/consumer_group_heartbeat.h"
+#include "core/protocol/leave_group.h"
 #include "core/trace/tracer.h"
 
 #include <expected>
@@ -59,8 +60,15 @@ public:
     static ErrorCode check(const ConsumerGroupHeartbeatRequest& request, std::int16_t version,
                            const GroupConfig& config);
 
+    /// The message for INVALID_REQUEST, if the request deserves that error.
+    static std::optional<std::string> why_invalid(const ConsumerGroupHeartbeatRequest& request,
+                                                  std::int16_t version);
+
     /// Pre: `check` found nothing.
     Turn heartbeat(const GroupHeartbeat& heartbeat);
+    /// Removes the members that a LeaveGroup request names, and adds a result for each to
+    /// `response`.
+    Turn remove_members(const LeaveGroupRequest& request, LeaveGroupResponse& response) const;
     /// May these offsets be committed? STALE_MEMBER_EPOCH: the member has to hear of its epoch
     /// first.
     ErrorCode check_commit(const std::string& member, std::int32_t epoch,
@@ -101,7 +109,11 @@ private:
     void advance(const GroupHeartbeat& heartbeat, const std::string& member, Draft& draft);
 
     Turn leave(const GroupHeartbeat& heartbeat);
-    void remove(const std::string& member, trace::Departure departure, Draft& draft) const;
+    std::expected<std::string, ErrorCode> identify(
+        const std::string& member, const std::optional<std::string>& instance) const;
+    /// All of them go in one new epoch. Pre: `members` is not empty.
+    void remove(const std::set<std::string>& members, trace::Departure departure,
+                Draft& draft) const;
     void begin_epoch(const std::string& client, trace::Rebalance why, Draft& draft) const;
     /// Of all members, by name and by pattern.
     std::set<std::string> subscribed_topics(const ConsumerGroupState& state) const;

@@ -66,6 +66,17 @@ void ConsumerGroups::heartbeat(const ConsumerGroupHeartbeatRequest& request, con
     refuse(error);
 }
 
+void ConsumerGroups::leave(const LeaveGroupRequest& request,
+                           const Reply<LeaveGroupResponse>& reply) {
+    ConsumerGroup& group = groups_.at(request.group_id);
+    LeaveGroupResponse response;
+    ConsumerGroup::Turn turn = group.remove_members(request, response);
+    const ErrorCode error = store(group, turn, [reply, response](ErrorCode stored) {
+        reply(stored == ErrorCode::none ? response : LeaveGroupResponse{.error_code = stored});
+    });
+    if (error != ErrorCode::none) reply({.error_code = error});
+}
+
 ErrorCode ConsumerGroups::store(ConsumerGroup& group, ConsumerGroup::Turn& turn,
                                 GroupLog::OnStored on_stored) {
     if (turn.records.empty()) {

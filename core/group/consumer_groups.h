@@ -39,6 +39,9 @@ public:
     void heartbeat(const ConsumerGroupHeartbeatRequest& request, const Caller& caller,
                    std::string new_member_id, Reply<ConsumerGroupHeartbeatResponse> reply);
 
+    /// Pre: the group exists.
+    void leave(const LeaveGroupRequest& request, const Reply<LeaveGroupResponse>& reply);
+
     /// When a group needs an input next.
     Instant due() const;
     void on_time();

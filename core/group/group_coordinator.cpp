@@ -60,8 +60,10 @@ void GroupCoordinator::join(const JoinGroupRequest& request, const Caller& calle
         error = ErrorCode::invalid_session_timeout;
     if (error == ErrorCode::none)
         (*shard)->join(request, caller, std::move(reply));
-    else
+    else if (error == ErrorCode::invalid_group_id || error == ErrorCode::invalid_session_timeout)
         reply({.error_code = error, .member_id = request.member_id});
+    else
+        reply({.error_code = error});
 }
 
 void GroupCoordinator::sync(const SyncGroupRequest& request, Reply<SyncGroupResponse> reply) {
@@ -92,6 +94,9 @@ void GroupCoordinator::leave(const LeaveGroupRequest& request, Reply<LeaveGroupR
 void GroupCoordinator::heartbeat(const ConsumerGroupHeartbeatRequest& request, const Caller& caller,
                                  Reply<ConsumerGroupHeartbeatResponse> reply) {
     const ErrorCode error = ConsumerGroup::check(request, caller.version, context_.config);
+    if (error == ErrorCode::invalid_request)
+        return reply({.error_code = error,
+                      .error_message = ConsumerGroup::why_invalid(request, caller.version)});
     if (error != ErrorCode::none) return reply({.error_code = error});
     if (const auto shard = shard_of(request.group_id))
         (*shard)->heartbeat(request, caller, std::move(reply));

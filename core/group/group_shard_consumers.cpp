@@ -46,7 +46,10 @@ ConsumerGroupDescribeResponse::DescribedGroup GroupShard::describe_consumers(
     const std::string& id) const {
     const ConsumerGroup* const group = consumer_groups_.find(id);
     if (group != nullptr) return group->describe();
-    return {.error_code = ErrorCode::group_id_not_found, .group_id = id};
+    const char* const why = groups_.contains(id) ? " is not a consumer group." : " not found.";
+    return {.error_code = ErrorCode::group_id_not_found,
+            .error_message = "Group " + id + why,
+            .group_id = id};
 }
 
 /// Returns whether the group keeps no offset any more.

@@ -102,6 +102,11 @@ void GroupShard::heartbeat(const HeartbeatRequest& request, Reply<HeartbeatRespo
 }
 
 void GroupShard::leave(const LeaveGroupRequest& request, Reply<LeaveGroupResponse> reply) {
+    if (consumer_groups_.find(request.group_id) != nullptr) {
+        consumer_groups_.leave(request, reply);
+        finish();
+        return;
+    }
     LeaveGroupResponse response;
     const auto found = groups_.find(request.group_id);
     if (found == groups_.end()) {

@@ -9,6 +9,17 @@ namespace brokerscope::core {
 
 namespace {
 
+/// The number of UTF-16 units, which Kafka compares with offset.metadata.max.bytes
+/// (OffsetMetadataManager.isMetadataInvalid).
+std::int64_t java_length(std::string_view utf8) {
+    std::int64_t units = 0;
+    for (const char c : utf8) {
+        const auto byte = static_cast<unsigned char>(c);
+        if ((byte & 0xc0) != 0x80) units += byte >= 0xf0 ? 2 : 1;
+    }
+    return units;
+}
+
 /// Before it, a commit to a group that is unknown is one of another generation.
 constexpr std::int16_t first_version_of_not_found = 9;
 /// Tombstones in one batch: some hundred KiB at most.
@@ -72,7 +83,7 @@ void GroupShard::commit(const OffsetCommitRequest& request, const Caller& caller
         for (std::size_t j = 0; j < topic.partitions.size(); ++j) {
             const auto& asked = topic.partitions[j];
             const std::string metadata = asked.committed_metadata.value_or("");
-            if (std::cmp_greater(metadata.size(), context_.config.offset_metadata_max_bytes)) {
+            if (java_length(metadata) > context_.config.offset_metadata_max_bytes) {
                 response.topics[i].partitions[j].error_code = ErrorCode::offset_metadata_too_large;
                 trace_rejected(request, topic, asked, caller, ErrorCode::offset_metadata_too_large);
                 continue;

@@ -52,8 +52,10 @@ MemberAssignment approach(const MemberAssignment& member, std::int32_t epoch,
     }
     next.pending_revocation.clear();
     const AssignedPartitions missing = without(input.target, next.assigned);
+    // What the member has just revoked is free for it (CurrentAssignmentBuilder).
+    const AssignedPartitions held = without(input.held, member.pending_revocation);
     const AssignedPartitions free =
-        mutated(Mutant::given_while_in_use) ? missing : without(missing, input.held);
+        mutated(Mutant::given_while_in_use) ? missing : without(missing, held);
     next.state = free == missing ? MemberState::stable : MemberState::unreleased_partitions;
     next.assigned = together(std::move(next.assigned), free);
     next.epoch = input.target_epoch;

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <expected>
 #include <string_view>
+#include <vector>
 
 namespace brokerscope::core {
 
@@ -21,10 +22,19 @@ struct AppendRules {
     WallTime now{0};
 };
 
-/// Why a batch is refused; `reason` is for the answer's error message and lives for ever.
+/// A record that makes its batch invalid (KIP-467).
+struct InvalidRecord {
+    std::int32_t index = 0;
+    std::string_view reason;
+};
+
+/// Why a batch is refused. All reasons are static strings.
 struct Refusal {
     ErrorCode error;
     std::string_view reason;
+    std::vector<InvalidRecord> records = {};
+    /// The request does not hold one batch of its version (ProduceRequest.validateRecords).
+    bool is_malformed = false;
 };
 
 /// A client's batch that may enter a log: only `validate_client_append` makes one. A view, which
@@ -50,7 +60,8 @@ private:
 };
 
 /// The one batch in `records`, or why it is refused: INVALID_RECORD, CORRUPT_MESSAGE,
-/// MESSAGE_TOO_LARGE, UNSUPPORTED_COMPRESSION_TYPE, INVALID_TIMESTAMP, INVALID_TXN_STATE.
+/// MESSAGE_TOO_LARGE, UNSUPPORTED_COMPRESSION_TYPE, INVALID_TIMESTAMP, INVALID_TXN_STATE,
+/// UNKNOWN_SERVER_ERROR.
 /// `scratch` is room to decompress in, kept by the caller to be used again.
 std::expected<ValidatedBatch, Refusal> validate_client_append(BytesView records,
                                                               const AppendRules& rules,

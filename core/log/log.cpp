@@ -140,14 +140,15 @@ std::expected<ReadResult, LogError> Log::read_marked(const ReadRequest& request)
                                                marks_.end(), begin + limit, {}, &Mark::end_bytes);
     const auto count = static_cast<std::size_t>(last - marks_.begin());
     if (count <= first) return nothing;
-    auto bytes = segment->read(*position, bytes_until(count) - begin);
+    const std::int64_t whole = bytes_until(count) - begin;
+    auto bytes = segment->read(*position, request.may_cut ? limit : whole);
     if (!bytes) return fail(bytes.error());
     if (bytes->size() < batch_header_size) return std::unexpected(LogError::corrupt);
     ReadResult result;
     result.base_offset = Offset{load_big_endian<std::int64_t>(bytes->data())};
     result.next_offset = marks_[count - 1].next;
     ASSERT(result.next_offset > request.start, "a reader that goes on would read this again");
-    segment->remember(result.next_offset, *position + static_cast<std::int64_t>(bytes->size()));
+    segment->remember(result.next_offset, *position + std::min(whole, std::ssize(*bytes)));
     result.bytes = SharedBytes(std::move(*bytes));
     return result;
 }
@@ -188,7 +189,8 @@ std::expected<ReadResult, LogError> Log::read_unmarked(const ReadRequest& reques
         if (is_damaged) return std::unexpected(LogError::corrupt);
         return result;
     }
-    bytes->resize(whole);
+    const bool is_cut = error && !is_damaged && result.next_offset < request.end;
+    if (!request.may_cut || !is_cut) bytes->resize(whole);
     segment.remember(result.next_offset, *position + static_cast<std::int64_t>(whole));
     result.bytes = SharedBytes(std::move(*bytes));
     return result;
@@ -206,11 +208,15 @@ std::expected<std::optional<TimedOffset>, LogError> Log::find_time(WallTime time
 }
 
 std::expected<std::optional<TimedOffset>, LogError> Log::find_latest_time() {
+    if (auto usable = check_usable(); !usable) return std::unexpected(usable.error());
     const auto latest = std::ranges::max_element(
         segments_, {}, [](const auto& segment) { return segment->latest().timestamp; });
     const WallTime time = (*latest)->latest().timestamp;
     if (time.value < 0) return std::nullopt;
-    return find_time(time);
+    // Also below the log start offset, as in UnifiedLog.fetchOffsetByTimestamp.
+    const auto found = (*latest)->find_time(time, (*latest)->base());
+    if (!found) return fail(found.error());
+    return *found;
 }
 
 Log::Done Log::add_segment(Offset base) {

@@ -69,7 +69,7 @@ struct AppendInfo {
     std::int64_t records = 0;
     std::int64_t bytes = 0;
     bool duplicate = false;    ///< nothing was written: the log had the batch
-    WallTime append_time{-1};  ///< of a topic with LogAppendTime
+    WallTime append_time{-1};  ///< with LogAppendTime, and of every duplicate
 };
 
 struct ReadRequest {
@@ -80,6 +80,9 @@ struct ReadRequest {
     Offset end;
     /// A first batch that is larger than `max_bytes` is returned all the same (KIP-74).
     bool min_one = false;
+    /// After the last whole batch, the start of the next one fills `max_bytes`, as in a Fetch
+    /// response (LogSegment.read).
+    bool may_cut = false;
 };
 
 /// Whole batches. The first may begin below the requested offset; empty: nothing to read yet.

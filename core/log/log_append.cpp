@@ -46,12 +46,6 @@ std::expected<Accepted, LogError> accept_batches(BytesView batches, Offset log_e
     return accepted;
 }
 
-/// What a client is told of the time of its batch: only what it does not know.
-WallTime batch_time(const TopicConfig& config, WallTime latest) {
-    const bool is_ours = config.message_timestamp_type == TimestampType::log_append_time;
-    return is_ours ? latest : WallTime{-1};
-}
-
 }  // namespace
 
 std::expected<std::optional<AppendInfo>, LogError> Log::judge_producer(const BatchView& batch) {
@@ -66,11 +60,12 @@ std::expected<std::optional<AppendInfo>, LogError> Log::judge_producer(const Bat
                                                 .count = original.offset_delta + 1,
                                                 .producer_id = batch.producer_id(),
                                                 .base_sequence = batch.base_sequence()});
+    // Kafka returns the timestamp with CreateTime too (UnifiedLog.append).
     return AppendInfo{.base_offset = original.base_offset(),
                       .last_offset = original.last_offset,
                       .records = original.offset_delta + 1,
                       .duplicate = true,
-                      .append_time = batch_time(options_.config, original.timestamp)};
+                      .append_time = original.timestamp};
 }
 
 std::expected<AppendInfo, LogError> Log::append_as_leader(const ValidatedBatch& batch,

@@ -29,7 +29,15 @@ Log::Dirt Log::find_dirt(Offset clean_to, Offset high_watermark) const {
         if (end > high_watermark || (lag_ms > 0 && age_ms < lag_ms)) break;
         dirt.dirty_bytes += segment.size();
         dirt.to = end;
-        dirt.is_overdue |= age_ms > config.max_compaction_lag.ns / 1'000'000;
+    }
+    if (config.max_compaction_lag == Duration{INT64_MAX}) return dirt;
+    // The lag counts from the first batch of any inactive dirty segment
+    // (LogCleanerManager.maxCompactionDelay).
+    const WallTime overdue{now.value - config.max_compaction_lag.ns / 1'000'000};
+    for (std::size_t i = 0; i + 1 < segments_.size() && !dirt.is_overdue; ++i) {
+        if (segments_[i + 1]->base() <= dirt.from) continue;
+        const WallTime first = segments_[i]->first_timestamp();
+        dirt.is_overdue = first.value > 0 && first < overdue;
     }
     return dirt;
 }

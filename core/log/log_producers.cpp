@@ -53,6 +53,7 @@ std::expected<bool, LogError> Log::load_snapshot(Offset offset) {
     ProducerStateManager loaded;
     if (!*bytes || !loaded.decode_snapshot(**bytes)) return false;
     producers_ = std::move(loaded);
+    remove_expired_producers();  // ProducerStateManager.loadFromSnapshot
     return true;
 }
 

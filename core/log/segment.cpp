@@ -85,6 +85,14 @@ WallTime Segment::largest_timestamp() const {
     return latest_.timestamp.value >= 0 ? latest_.timestamp : created_;
 }
 
+WallTime Segment::first_timestamp() {
+    if (first_timestamp_.value >= 0 || size_ == 0) return first_timestamp_;
+    const auto first = read(0, place_and_time_bytes);
+    if (first && std::ssize(*first) == place_and_time_bytes)
+        first_timestamp_ = max_timestamp_at(first->data());
+    return first_timestamp_;
+}
+
 std::int64_t Segment::waited_ms(WallTime timestamp, WallTime now) const {
     const WallTime since = first_timestamp_.value >= 0 ? first_timestamp_ : created_;
     const WallTime until = first_timestamp_.value >= 0 ? timestamp : now;

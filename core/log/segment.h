@@ -49,6 +49,9 @@ public:
     /// timestamps, how long it is there at all (LogSegment.timeWaitedForRoll).
     std::int64_t waited_ms(WallTime timestamp, WallTime now) const;
 
+    /// The largest timestamp of its first batch, read from the file if necessary; -1 if unknown.
+    WallTime first_timestamp();
+
     /// How much earlier than others it is to be the active one no longer (segment.jitter.ms).
     void end_earlier(Duration by) { jitter_ = by; }
     Duration jitter() const { return jitter_; }

@@ -147,13 +147,14 @@ FollowerProgress* Partition::find_follower(BrokerId id) {
     return found == followers_.end() ? nullptr : &*found;
 }
 
-ErrorCode Partition::check_epoch(LeaderEpoch current_epoch) const {
+ErrorCode Partition::check_epoch(LeaderEpoch current_epoch, bool needs_leader) const {
     if (!is_served()) return gone_;
     if (current_epoch != no_leader_epoch && !mutated(Mutant::fetch_ignores_epochs)) {
         if (current_epoch < leader_epoch_) return ErrorCode::fenced_leader_epoch;
         if (current_epoch > leader_epoch_) return ErrorCode::unknown_leader_epoch;
     }
-    return is_leader() ? ErrorCode::none : ErrorCode::not_leader_or_follower;
+    const bool may_serve = needs_leader ? is_leader() : role_ != ReplicaRole::idle;
+    return may_serve ? ErrorCode::none : ErrorCode::not_leader_or_follower;
 }
 
 std::expected<void, ErrorCode> Partition::truncate_to(Offset offset) {

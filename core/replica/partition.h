@@ -86,13 +86,15 @@ struct AppendQuestion {
 
 struct AppendAnswer {
     ErrorCode error = ErrorCode::none;
-    std::string_view reason;  ///< for the answer's message; lives for ever
+    std::string_view reason;  ///< a static string
     Offset base_offset{-1};   ///< of the first copy, if this is a duplicate
     std::int32_t count = 0;
     bool duplicate = false;
     WallTime append_time{-1};  ///< of a topic with LogAppendTime
     /// acks=all: answer once the high watermark is here.
     Offset required{0};
+    std::vector<InvalidRecord> invalid_records = {};
+    bool is_malformed = false;  ///< see Refusal
 };
 
 /// What somebody wants to read. `replica` -1: a consumer.
@@ -105,7 +107,8 @@ struct FetchQuestion {
     Offset log_start_offset{-1};
     std::int32_t max_bytes = 0;
     bool at_least_one_batch = false;  ///< even if it is larger than `max_bytes` (KIP-74)
-    Offset segment{-1};  ///< where `offset` lay when the question was parked; -1: it was not
+    Offset segment{-1};        ///< where `offset` lay when the question was parked; -1: it was not
+    bool needs_leader = true;  ///< false: a follower may serve it too (KIP-392)
 
     bool is_from_follower() const { return replica != no_broker; }
 };
@@ -116,6 +119,22 @@ struct FetchAnswer {
     Offset log_start_offset{-1};
     std::optional<EpochEnd> diverging;
     SharedBytes records;
+};
+
+/// Who sends a ListOffsets request.
+enum class OffsetsAsker : std::uint8_t {
+    consumer,  ///< sees committed records, at the leader
+    replica,   ///< sees all records, at the leader
+    debugger,  ///< sees all records, at any replica (replica ID -2)
+};
+
+/// The timestamps in a ListOffsets request that have a special meaning (ListOffsetsRequest.java).
+enum class OffsetsQuery : std::int64_t {
+    latest = -1,
+    earliest = -2,
+    max_timestamp = -3,
+    earliest_local = -4,
+    latest_tiered = -5,
 };
 
 /// Is it worth answering a parked fetch? `complete`: at once, whatever it will say.
@@ -195,6 +214,9 @@ public:
     /// End of `epoch` in our log, for OffsetForLeaderEpoch (KIP-101, KIP-279).
     std::expected<EpochEnd, ErrorCode> end_offset_for(LeaderEpoch current_epoch,
                                                       LeaderEpoch epoch) const;
+    /// What ListOffsets returns for a timestamp (Partition.fetchOffsetForTimestamp).
+    std::expected<TimedOffset, ErrorCode> list_offset(LeaderEpoch current_epoch, OffsetsQuery query,
+                                                      OffsetsAsker asker);
     /// The end that ListOffsets(latest) tells. OFFSET_NOT_AVAILABLE while our watermark is below
     /// the start of our epoch.
     std::expected<Offset, ErrorCode> latest_offset(LeaderEpoch current_epoch,
@@ -257,7 +279,8 @@ public:
 
 private:
     FollowerProgress* find_follower(BrokerId id);
-    ErrorCode check_epoch(LeaderEpoch current_epoch) const;
+    ErrorCode check_epoch(LeaderEpoch current_epoch, bool needs_leader = true) const;
+    std::expected<ReadResult, LogError> read_for_consumer(ReadRequest request);
     std::optional<FetchAnswer> check_divergence(const FetchQuestion& question) const;
     std::int32_t effective_min_isr() const;
     void become_leader(const PartitionAssignment& assignment);
@@ -274,8 +297,6 @@ private:
     AppendAnswer refuse(const AppendQuestion& question, ErrorCode error, std::string_view reason);
     void count_append();
     ErrorCode storage_error(LogError error);
-    std::expected<TimedOffset, ErrorCode> tell_committed(
-        const std::expected<std::optional<TimedOffset>, LogError>& found);
 
     ReplicaContext& context_;
     TopicPartition name_;

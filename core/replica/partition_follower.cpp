@@ -59,6 +59,7 @@ void Partition::set_follower_hw(Offset leader_hw) {
                                       .role = trace::Role::follower});
     else
         tracer.emit(trace::HwLowered{.partition = trace_name_, .hw = hw, .from = hw_});
+    news_.hw_advanced |= hw > hw_;  // consumers may be waiting here (KIP-392)
     hw_ = hw;
 }
 

@@ -5,6 +5,7 @@
 #include "core/replica/partition.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope::core {
 
@@ -50,7 +51,12 @@ AppendAnswer Partition::append_as_leader(const AppendQuestion& question) {
                                                .topic = log_.config(),
                                                .now = context_.env.clock().wall()},
                                               scratch_);
-    if (!batch) return refuse(question, batch.error().error, batch.error().reason);
+    if (!batch) {
+        AppendAnswer refused = refuse(question, batch.error().error, batch.error().reason);
+        refused.invalid_records = batch.error().records;
+        refused.is_malformed = batch.error().is_malformed;
+        return refused;
+    }
 
     if (mutated(Mutant::append_lost))
         return {.base_offset = log_end_offset(), .count = batch->view().record_count()};
@@ -96,7 +102,8 @@ std::optional<FetchAnswer> Partition::check_divergence(const FetchQuestion& ques
 }
 
 FetchAnswer Partition::fetch(const FetchQuestion& question, bool peek) {
-    if (const ErrorCode error = check_epoch(epoch_of(question)); error != ErrorCode::none)
+    if (const ErrorCode error = check_epoch(epoch_of(question), question.needs_leader);
+        error != ErrorCode::none)
         return {.error = error};
     FollowerProgress* follower = nullptr;
     if (question.is_from_follower()) {
@@ -117,15 +124,36 @@ FetchAnswer Partition::fetch(const FetchQuestion& question, bool peek) {
     FetchAnswer answer{.hw = hw_, .log_start_offset = log_start_offset()};
     const Offset end = follower != nullptr ? log_end_offset() : hw_;
     if (question.offset < end && (question.max_bytes > 0 || question.at_least_one_batch)) {
-        auto read = log_.read({.start = question.offset,
-                               .max_bytes = question.max_bytes,
-                               .end = end,
-                               .min_one = question.at_least_one_batch});
+        const ReadRequest request{.start = question.offset,
+                                  .max_bytes = question.max_bytes,
+                                  .end = end,
+                                  .min_one = question.at_least_one_batch,
+                                  .may_cut = true};
+        auto read = follower != nullptr ? log_.read(request) : read_for_consumer(request);
         if (!read) return {.error = storage_error(read.error())};
         answer.records = std::move(read->bytes);
     }
     if (follower != nullptr && !peek) record_fetch(question, *follower);
     return answer;
+}
+
+/// Compaction leaves an empty batch at the end of a segment, so that recovery can tell a cleaned
+/// segment from a torn one. Kafka's Cleaner drops these, and some clients fail on a response that
+/// has nothing else, so the read continues after them.
+std::expected<ReadResult, LogError> Partition::read_for_consumer(ReadRequest request) {
+    const auto has_records = [](BytesView bytes) {
+        BatchIterator batches(bytes);
+        while (const auto batch = batches.next())
+            if (batch->record_count() != 0) return true;
+        return false;
+    };
+    auto read = log_.read(request);
+    while (read && read->next_offset > request.start && read->next_offset < request.end &&
+           !has_records(read->bytes.view())) {
+        request.start = read->next_offset;
+        read = log_.read(request);
+    }
+    return read;
 }
 
 std::expected<ReadResult, ErrorCode> Partition::read_own(Offset from, std::int64_t max_bytes) {
@@ -137,7 +165,8 @@ std::expected<ReadResult, ErrorCode> Partition::read_own(Offset from, std::int64
 }
 
 FetchProspect Partition::prospect(const FetchQuestion& question) const {
-    if (check_epoch(epoch_of(question)) != ErrorCode::none) return {.complete = true};
+    if (check_epoch(epoch_of(question), question.needs_leader) != ErrorCode::none)
+        return {.complete = true};
     if (check_divergence(question)) return {.complete = true};
     if (question.offset < log_start_offset() || question.offset > log_end_offset())
         return {.complete = true};
@@ -167,8 +196,6 @@ std::expected<Offset, ErrorCode> Partition::latest_offset(LeaderEpoch current_ep
     if (const ErrorCode error = check_epoch(current_epoch); error != ErrorCode::none)
         return std::unexpected(error);
     if (from_follower) return log_end_offset();
-    // Until our watermark reaches the start of our epoch it may be behind what an earlier leader
-    // has shown: an end that seems to move backwards (KIP-207).
     if (hw_ < epoch_start_) return std::unexpected(ErrorCode::offset_not_available);
     return hw_;
 }
@@ -179,27 +206,37 @@ std::expected<Offset, ErrorCode> Partition::earliest_offset(LeaderEpoch current_
     return log_start_offset();
 }
 
-/// It is looked for in the whole log, and not told before it is committed
-/// (ReplicaManager.fetchOffset).
-std::expected<TimedOffset, ErrorCode> Partition::tell_committed(
-    const std::expected<std::optional<TimedOffset>, LogError>& found) {
-    if (!found) return std::unexpected(storage_error(found.error()));
-    if (*found && (*found)->offset < hw_) return **found;
-    if (hw_ < epoch_start_) return std::unexpected(ErrorCode::offset_not_available);
-    return TimedOffset{};
+std::expected<TimedOffset, ErrorCode> Partition::list_offset(LeaderEpoch current_epoch,
+                                                             OffsetsQuery query,
+                                                             OffsetsAsker asker) {
+    const ErrorCode error = check_epoch(current_epoch, asker != OffsetsAsker::debugger);
+    if (error != ErrorCode::none) return std::unexpected(error);
+    if (query == OffsetsQuery::earliest || query == OffsetsQuery::earliest_local)
+        return TimedOffset{.offset = log_start_offset()};
+    const bool is_consumer = asker == OffsetsAsker::consumer;
+    const Offset end = is_consumer ? hw_ : log_end_offset();
+    if (query != OffsetsQuery::latest && query != OffsetsQuery::latest_tiered) {
+        const auto found = query == OffsetsQuery::max_timestamp
+                               ? log_.find_latest_time()
+                               : log_.find_time(WallTime{std::to_underlying(query)});
+        if (!found) return std::unexpected(storage_error(found.error()));
+        if (const std::optional<TimedOffset>& record = *found; record && record->offset < end)
+            return *record;
+    }
+    // Until our watermark reaches the start of our epoch it may be behind what an earlier leader
+    // has shown: an end that seems to move backwards (KIP-207).
+    if (is_consumer && hw_ < epoch_start_) return std::unexpected(ErrorCode::offset_not_available);
+    return query == OffsetsQuery::latest ? TimedOffset{.offset = end} : TimedOffset{};
 }
 
 std::expected<TimedOffset, ErrorCode> Partition::offset_for_time(LeaderEpoch current_epoch,
                                                                  WallTime time) {
-    if (const ErrorCode error = check_epoch(current_epoch); error != ErrorCode::none)
-        return std::unexpected(error);
-    return tell_committed(log_.find_time(time));
+    const OffsetsQuery query{std::max<std::int64_t>(time.value, 0)};
+    return list_offset(current_epoch, query, OffsetsAsker::consumer);
 }
 
 std::expected<TimedOffset, ErrorCode> Partition::offset_of_max_time(LeaderEpoch current_epoch) {
-    if (const ErrorCode error = check_epoch(current_epoch); error != ErrorCode::none)
-        return std::unexpected(error);
-    return tell_committed(log_.find_latest_time());
+    return list_offset(current_epoch, OffsetsQuery::max_timestamp, OffsetsAsker::consumer);
 }
 
 std::expected<Offset, ErrorCode> Partition::delete_records(Offset before) {

@@ -1,6 +1,7 @@
 #include "sim/run/convergence.h"
 
 #include "sim/judge/guarantee/because_of_limits.h"
+#include "sim/judge/guarantee/because_of_operators.h"
 
 namespace brokerscope::sim {
 
@@ -25,6 +26,20 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
         Invariant::conv, {.because = std::string(had_time ? because::still_impaired(scenario, node)
                                                           : because::ends_unsettled),
                           .subject = std::string(node)});
+}
+
+bool excuse_cleared_elr(const core::MetadataImage& image, Invariants& invariants) {
+    for (const auto& [id, topic] : image.topics())
+        for (const core::PartitionRegistration& partition : topic.partitions) {
+            if (!partition.isr.empty() || !partition.elr.empty() ||
+                !partition.last_known_elr.empty())
+                continue;
+            invariants.leave_unjudged(
+                Invariant::conv,
+                {.because = std::string(because::elr_cleared), .subject = topic.name});
+            return true;
+        }
+    return false;
 }
 
 }  // namespace brokerscope::sim

@@ -1,6 +1,7 @@
 #pragma once
 // Whether replicas had to converge by the end of a run.
 
+#include "core/metadata/metadata_image.h"
 #include "sim/events/impairments.h"
 #include "sim/judge/invariant/invariants.h"
 #include "sim/scenario/scenario.h"
@@ -11,5 +12,9 @@ namespace brokerscope::sim {
 void judge_convergence(const scenario::Scenario& scenario, const Impairments& impairments,
                        const trace::NameTable& names, trace::EventId audit, core::Instant time,
                        Invariants& invariants);
+
+/// Leaves Q-conv unchecked, and returns true, if only an unclean election can give some partition
+/// a leader again: its ISR is empty, and a change of min.insync.replicas has cleared its ELR.
+bool excuse_cleared_elr(const core::MetadataImage& image, Invariants& invariants);
 
 }  // namespace brokerscope::sim

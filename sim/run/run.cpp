@@ -225,8 +225,13 @@ void Run::begin_audit() {
     disks_.end();
     impairments_ = injector_->impairments();
     const trace::EventId began = enter(trace::Phase::audit);
-    judge_convergence(scenario_, impairments_, world_.names(), began, world_.now(),
-                      observers_.invariants());
+    const auto* controller =
+        process_of<core::Controller>(world_, world_.node(scenario_.cluster.controllers.front().id));
+    // Only a real client can change a setting while the cluster runs.
+    if (!guests_ || controller == nullptr ||
+        !excuse_cleared_elr(controller->image(), observers_.invariants()))
+        judge_convergence(scenario_, impairments_, world_.names(), began, world_.now(),
+                          observers_.invariants());
     for (const scenario::Broker& broker : scenario_.cluster.brokers)
         world_.call(world_.node(broker.id),
                     [](core::Handler& handler) { as<core::Broker>(handler).emit_digests(); });

@@ -48,12 +48,12 @@ fetch from=1 offset=0 max=1
 ----
 -> read [0, 1), hw 2
 
-# Only the leader serves; offsets outside the log do not exist.
+# A follower serves a consumer too (KIP-392); offsets outside the log do not exist.
 fetch from=2 offset=0
 fetch from=1 offset=9
 fetch from=1 offset=0 epoch=7
 ----
--> NOT_LEADER_OR_FOLLOWER
+-> read [0, 1) [1, 2), hw 2
 -> OFFSET_OUT_OF_RANGE
 -> UNKNOWN_LEADER_EPOCH
 
@@ -71,7 +71,7 @@ epoch-end of=1 epoch=0
 -> epoch 0 ends at 2
 
 # A parked fetch hears of a change of leader: broker 1 stops in good order while it waits.
-fetch from=1 offset=2 wait=20000
+fetch from=1 offset=2 wait=20000 epoch=0
 stop 1
 wait 5s
 metadata from=2
@@ -81,7 +81,7 @@ broker-1 request.parked client=reader api=Fetch
 controller-1 isr.shrunk removed=1 isr=[2]
 controller-1 leader.elected leader=2 epoch=1 unclean=false isr=[2]
 broker-2 leader.started epoch=1 log_end_offset=2 hw=2
--> NOT_LEADER_OR_FOLLOWER
+-> FENCED_LEADER_EPOCH
 controller-1 broker.fenced broker=1
 -> brokers 2 3
 -> orders/0 leader 2 epoch 1 isr [2]

@@ -3,6 +3,7 @@
 #include "sim/tell/report/report_text.h"
 
 #include "sim/judge/guarantee/because_of_limits.h"
+#include "sim/judge/guarantee/because_of_operators.h"
 
 #include <fmt/format.h>
 
@@ -64,6 +65,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::tombstones_expire, "墓碑消息过了 delete.retention.ms 就清除"},
     {because::dead_letters, "死信还等着有人处理"},
     {because::emits_again, "没有事务的处理程序可能重复或乱序地输出消息"},
+    {because::elr_cleared, "设置 min.insync.replicas 清空了一个没有 Leader 的分区的 ELR"},
     {because::disk_filled_up, "有磁盘写满了"},
     {because::partitions_added, "有主题增加分区"},
     {because::without_kafka_19012, "生产者没有 KAFKA-19012"},

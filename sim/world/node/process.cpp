@@ -236,28 +236,33 @@ void Process::free_connection(End end) {
 }
 
 void Process::release_effects(Lane& lane) {
-    // Responses on one connection leave in the order of their requests, even if the input that
-    // produced the earlier one takes longer.
+    // The frames of one connection leave in the order of their correlation IDs, even if the input
+    // that produced an earlier one takes longer.
+    const auto precedes = [](const Effect& first, const Effect& second) {
+        const auto* one = std::get_if<Send>(&first);
+        const auto* other = std::get_if<Send>(&second);
+        return one != nullptr && other != nullptr && one->connection == other->connection &&
+               one->frame.info.correlation_id < other->frame.info.correlation_id;
+    };
     const auto lane_ahead_of = [&](const Effect& effect) -> Lane* {
-        const auto* own = std::get_if<Send>(&effect);
-        if (own == nullptr || own->frame.info.kind != core::FrameKind::response) return nullptr;
+        if (!std::holds_alternative<Send>(effect)) return nullptr;
         for (Lane& other : lanes_) {
             if (&other == &lane) continue;
             for (const Effect& pending : other.effects)
-                if (const auto* send = std::get_if<Send>(&pending);
-                    send != nullptr && send->connection == own->connection &&
-                    send->frame.info.correlation_id < own->frame.info.correlation_id)
-                    return &other;
+                if (precedes(pending, effect)) return &other;
         }
         return nullptr;
     };
     // A fault may kill this process as one of its messages leaves; the rest then never does.
     for (Effect& effect : lane.effects) {
         if (killed_) return;
-        if (Lane* ahead = lane_ahead_of(effect))
-            ahead->effects.push_back(std::move(effect));
-        else
+        if (Lane* ahead = lane_ahead_of(effect)) {
+            const auto place = std::ranges::find_if(
+                ahead->effects, [&](const Effect& pending) { return precedes(effect, pending); });
+            ahead->effects.insert(place, std::move(effect));
+        } else {
             apply(lane, effect);
+        }
     }
     lane.effects.clear();
 }

@@ -69,7 +69,7 @@ TEST_F(Administration, a_topics_setting_is_changed_and_tells_who_set_it) {
     auto retention = setting(topic_type, "orders", "retention.ms");
     EXPECT_EQ(retention.value, "604800000") << "brokers say it in hours";
     EXPECT_EQ(retention.config_source, 5);
-    EXPECT_EQ(retention.synonyms.at(0).name, "log.retention.hours");
+    EXPECT_TRUE(retention.synonyms.empty()) << "log.retention.ms is not set";
     EXPECT_EQ(setting(topic_type, "orders", "min.insync.replicas").config_source, 1);
 
     const auto altered = alter(topic_type, "orders", "retention.ms", "7000");

@@ -1,3 +1,4 @@
+#include "core/protocol/broker_heartbeat.h"
 #include "tests/core/controller/quorum_world.h"
 
 namespace brokerscope::tests {
@@ -228,6 +229,13 @@ TEST_F(ControllerWorld, blocks_of_producer_ids_never_repeat) {
     const auto second = ask(request);
     EXPECT_EQ(second.producer_id_start, 1000);
     EXPECT_EQ(second.producer_id_len, 1000);
+}
+
+TEST_F(ControllerWorld, the_heartbeat_of_an_unregistered_broker_has_a_stale_epoch) {
+    boot();
+    core::BrokerHeartbeatRequest request;
+    request.broker_id = 77;
+    EXPECT_EQ(ask(request).error_code, ErrorCode::stale_broker_epoch);
 }
 
 TEST_F(ControllerWorld, proposal_of_a_stale_broker_is_refused_as_a_whole) {

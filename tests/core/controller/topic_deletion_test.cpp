@@ -60,7 +60,7 @@ TEST_F(TopicDeletion, what_cannot_be_is_refused_and_the_rest_is_done) {
     EXPECT_EQ(submit({.topics = {{"orders", {}}, {"orders", {}}}}),
               Errors{ErrorCode::invalid_request});
     EXPECT_EQ(submit({.topics = {{"orders", {}}, {std::nullopt, id_of("orders")}}}),
-              (Errors{ErrorCode::invalid_request, ErrorCode::invalid_request}));
+              Errors{ErrorCode::invalid_request});
     EXPECT_NE(image.find_topic("orders"), nullptr);
 }
 

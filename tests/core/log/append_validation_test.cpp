@@ -59,7 +59,7 @@ TEST(AppendValidation, exactly_one_whole_batch_is_needed) {
     EXPECT_EQ(ErrorCode::invalid_record, verdict(twice));
     Bytes cut = two_records();
     cut.pop_back();
-    EXPECT_EQ(ErrorCode::corrupt_message, verdict(cut));
+    EXPECT_EQ(ErrorCode::invalid_record, verdict(cut));
 }
 
 TEST(AppendValidation, a_damaged_byte_is_a_corrupt_message) {

@@ -215,5 +215,19 @@ TEST_F(LogProducers, expire) {
     EXPECT_EQ(log->producers().producers().size(), 1u);
 }
 
+TEST_F(LogProducers, an_expired_producer_is_not_loaded_from_a_snapshot) {
+    options.producer_id_expiration = seconds(60);
+    open();
+    const NewBatch old{.producer = ProducerId{1}, .timestamp = 0};
+    append(old);
+    ASSERT_TRUE(log->close());
+    restart(true);
+    EXPECT_TRUE(append_as_leader(*log, batch_of(old))->duplicate);
+    ASSERT_TRUE(log->close());
+    options.producer_id_expiration = Duration{};
+    restart(true);
+    EXPECT_FALSE(append_as_leader(*log, batch_of(old))->duplicate);
+}
+
 }  // namespace
 }  // namespace brokerscope::tests

@@ -222,6 +222,26 @@ TEST_F(BusyServer, an_exit_lets_other_lanes_finish) {
         EXPECT_EQ(run.look<Pinger>(name).closed.front(), core::CloseReason::orderly);
 }
 
+TEST(Lanes, requests_on_one_connection_leave_in_order_even_if_earlier_ones_cost_more) {
+    RecordedWorld run;
+    sim::NodeOptions client;
+    client.lanes = 4;
+    client.cpu.per_kib = milliseconds(100);
+    run.add("ponger", make<Ponger>);
+    run.add("client", [](core::Env& env) { return std::make_unique<Pinger>(env); }, client);
+    run.start("ponger");
+    run.start("client");
+    run.world.run_for(milliseconds(50));
+    for (const std::int32_t count : {9, 5, 1})
+        run.world.call(run.world.node("client"), [count](core::Handler& handler) {
+            dynamic_cast<Pinger&>(handler).burst(count);
+        });
+    run.world.run_for(milliseconds(50));
+    const std::vector<std::int32_t>& pings = run.look<Ponger>("ponger").pings;
+    EXPECT_GT(pings.size(), 15u);
+    EXPECT_TRUE(std::ranges::is_sorted(pings));
+}
+
 TEST(TimerQueue, what_is_disarmed_and_armed_again_and_again_takes_no_room) {
     class NoClock final : public core::Clock {
     public:

@@ -1,0 +1,43 @@
+#pragma once
+// Kafka puts the partitions of a Produce or Fetch request into a map (KafkaApis.scala). So the last
+// entry for a partition replaces earlier ones, and a topic without partitions disappears.
+
+#include "core/protocol/fetch.h"
+#include "core/protocol/produce.h"
+
+#include <algorithm>
+#include <ranges>
+#include <set>
+#include <string_view>
+#include <tuple>
+
+namespace brokerscope::core {
+
+template <class Topic, class Part>
+void drop_repeated_partitions(std::vector<Topic>& topics, std::string Topic::* name,
+                              std::vector<Part> Topic::* parts, std::int32_t Part::* index) {
+    if (topics.size() == 1 && (topics.front().*parts).size() == 1) return;
+    std::set<std::tuple<std::string_view, Uuid, std::int32_t>> seen;
+    for (Topic& topic : std::views::reverse(topics)) {
+        std::ranges::reverse(topic.*parts);
+        std::erase_if(topic.*parts, [&](const Part& part) {
+            return !seen.emplace(topic.*name, topic.topic_id, part.*index).second;
+        });
+        std::ranges::reverse(topic.*parts);
+    }
+    std::erase_if(topics, [&](const Topic& topic) { return (topic.*parts).empty(); });
+}
+
+inline void drop_repeated_partitions(ProduceRequest& request) {
+    using Topic = ProduceRequest::TopicProduceData;
+    drop_repeated_partitions(request.topic_data, &Topic::name, &Topic::partition_data,
+                             &ProduceRequest::PartitionProduceData::index);
+}
+
+inline void drop_repeated_partitions(FetchRequest& request) {
+    using Topic = FetchRequest::FetchTopic;
+    drop_repeated_partitions(request.topics, &Topic::topic, &Topic::partitions,
+                             &FetchRequest::FetchPartition::partition);
+}
+
+}  // namespace brokerscope::core
