@@ -1,5 +1,7 @@
 #include "sim/run/guests.h"
 
+#include "core/broker/broker.h"
+#include "core/metadata/metadata_image.h"
 #include "sim/run/process_of.h"
 #include "sim/scenario/forms.h"
 #include "sim/world/guest/guest.h"
@@ -69,7 +71,24 @@ Guests::Program& Guests::program(const std::string& client_id) {
     return fresh;
 }
 
+/// A broker that serves a request by topic ID has that ID in its metadata.
+std::string Guests::look_up_topic(const core::Uuid& id) const {
+    for (const auto& node : scenario_.cluster.brokers) {
+        const auto* broker = process_of<core::Broker>(world_, world_.node(node.id));
+        if (broker == nullptr) continue;
+        if (const auto* topic = broker->image().find_topic(id)) return topic->name;
+    }
+    return {};
+}
+
+bool Guests::is_listening(std::size_t broker) const {
+    const NodeId node = world_.node(scenario_.cluster.brokers.at(broker).id);
+    const auto* process = process_of<core::Broker>(world_, node);
+    return process != nullptr && process->is_serving();
+}
+
 void Guests::add_node(Program& fresh) {
+    fresh.memory.look_up_topic = [this](const core::Uuid& id) { return look_up_topic(id); };
     fresh.memory.on_group = [this, &fresh](const std::string& group) {
         on_reader_(world_.names().intern(fresh.name), group);
     };

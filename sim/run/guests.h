@@ -81,6 +81,8 @@ public:
     void add_to(scenario::Scenario& scenario) const;
     /// Lines for whoever runs the programs: which of them the checks cannot tell apart.
     const std::vector<std::string>& advice() const { return advice_; }
+    /// Does the broker at this position in the scenario accept connections?
+    bool is_listening(std::size_t broker) const;
     /// Names of those that are there.
     std::vector<std::string> present() const;
 
@@ -97,6 +99,7 @@ private:
 
     Program& program(const std::string& client_id);
     void add_node(Program& program);
+    std::string look_up_topic(const core::Uuid& id) const;
     void open(const GuestInput& input);
     void close(GuestLink link);
     void send_away();

@@ -68,6 +68,10 @@ public:
     };
     std::vector<Outgoing> outgoing_;  ///< of the world's thread
     void send(std::vector<Outgoing> all);
+    std::vector<bool> should_listen_;  ///< by broker; of the world's thread
+    void post_listening(std::size_t broker, bool is_listening) {
+        asio::post(io_, [this, broker, is_listening] { set_listening(broker, is_listening); });
+    }
     void hear_closed(std::string who, std::string why) {
         asio::post(io_,
                    [this, who = std::move(who), why = std::move(why)] { note_closed(who, why); });
@@ -114,6 +118,7 @@ private:
     using Pointer = std::shared_ptr<Connection>;
 
     void stop();
+    void set_listening(std::size_t broker, bool is_listening);
     void accept(std::size_t broker);
     void read(const Pointer& connection);
     bool read_some(Connection& connection);
@@ -128,6 +133,8 @@ private:
 
     asio::io_context io_;
     std::vector<tcp::acceptor> acceptors_;
+    std::vector<tcp::endpoint> bound_;
+    std::vector<std::uint64_t> reopened_;  ///< how often each acceptor was replaced
     asio::steady_timer idle_;
     std::map<Connection*, Pointer> connections_;
     std::array<std::byte, 64 << 10> buffer_;  ///< for whoever has something to read
@@ -164,11 +171,14 @@ std::expected<void, std::string> Gateway::Impl::listen() {
                                                core::printable(options_.address), port,
                                                error.message()));
         endpoints_.push_back({host, acceptor.local_endpoint().port()});
+        bound_.push_back(acceptor.local_endpoint());
+        should_listen_.push_back(true);
     }
     return {};
 }
 
 void Gateway::Impl::start() {
+    reopened_.resize(acceptors_.size());
     for (std::size_t broker = 0; broker < acceptors_.size(); ++broker) accept(broker);
     look_for_idle();
     thread_ = std::thread([this] { io_.run(); });
@@ -190,9 +200,29 @@ void Gateway::Impl::stop() {
     thread_.join();
 }
 
+/// A socket that is bound but does not listen refuses connections, and keeps the port from being
+/// handed out again.
+void Gateway::Impl::set_listening(std::size_t broker, bool is_listening) {
+    tcp::acceptor& acceptor = acceptors_[broker];
+    ++reopened_[broker];
+    error_code error;
+    (void)acceptor.close(error);
+    (void)acceptor.open(bound_[broker].protocol(), error);
+    if (!error) (void)acceptor.set_option(tcp::acceptor::reuse_address(true), error);
+    if (!error) (void)acceptor.bind(bound_[broker], error);
+    if (!is_listening) return;
+    if (!error) (void)acceptor.listen(asio::socket_base::max_listen_connections, error);
+    if (!error) return accept(broker);
+    note("listen",
+         fmt::format("cannot listen on {} again: {}", name_of(bound_[broker]), error.message()));
+}
+
 void Gateway::Impl::accept(std::size_t broker) {
-    acceptors_[broker].async_accept([this, broker](const error_code& error, tcp::socket socket) {
-        if (!acceptors_[broker].is_open()) return;
+    const auto is_current = [this, broker, reopened = reopened_[broker]] {
+        return acceptors_[broker].is_open() && reopened_[broker] == reopened;
+    };
+    acceptors_[broker].async_accept([=, this](const error_code& error, tcp::socket socket) {
+        if (!is_current()) return;
         if (!error && connections_.size() >= options_.connections_max)
             note("max.connections", fmt::format("refused a connection: the limit of {} connections "
                                                 "is reached (max.connections)",
@@ -216,7 +246,9 @@ void Gateway::Impl::accept(std::size_t broker) {
         // Out of file descriptors or memory: an immediate retry would fail too, and spin.
         const auto later =
             std::make_shared<asio::steady_timer>(io_, std::chrono::milliseconds(100));
-        later->async_wait([this, broker, later](const error_code&) { accept(broker); });
+        later->async_wait([this, broker, is_current, later](const error_code&) {
+            if (is_current()) accept(broker);
+        });
     });
 }
 
@@ -444,6 +476,12 @@ void Gateway::on_answer(GuestLink link, const core::SharedBytes& frame) {
 }
 void Gateway::on_gone(GuestLink link) {
     impl_->outgoing_.push_back({.link = link, .is_last = true});
+}
+
+void Gateway::set_listening(std::size_t broker, bool is_listening) {
+    if (impl_->should_listen_.at(broker) == is_listening) return;
+    impl_->should_listen_[broker] = is_listening;
+    impl_->post_listening(broker, is_listening);
 }
 
 void Gateway::flush() {

@@ -44,6 +44,8 @@ public:
     std::vector<GuestInput> take(std::chrono::steady_clock::time_point until);
     void on_answer(GuestLink link, const core::SharedBytes& frame) override;
     void on_gone(GuestLink link) override;
+    /// While a broker does not listen, connections to its port are refused.
+    void set_listening(std::size_t broker, bool is_listening);
     /// What was answered since the last call leaves now.
     void flush();
     /// A broker has hung up on `who`: that is one of the `notes`.

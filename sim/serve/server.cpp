@@ -83,6 +83,8 @@ bool Server::catch_up() {
     const auto deadline = RealTime::Clock::now() + work_max;
     do {
         run_->run_until(std::min(now, run_->now() + slice));
+        for (std::size_t broker = 0; broker < endpoints().size(); ++broker)
+            gateway_->set_listening(broker, run_->guests()->is_listening(broker));
         gateway_->flush();
     } while (run_->now() < now && !run_->has_ended() && RealTime::Clock::now() < deadline);
     if (control_) control_->answer_waits();

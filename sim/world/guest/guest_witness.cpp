@@ -7,6 +7,7 @@
 #include "core/protocol/metadata.h"
 #include "core/protocol/offset_commit.h"
 #include "core/protocol/produce.h"
+#include "core/protocol/repeated_partitions.h"
 #include "core/record/record.h"
 
 #include <algorithm>
@@ -26,7 +27,10 @@ GuestWitness::GuestWitness(core::Env& env, GuestMemory& memory) : env_(env), mem
 
 trace::Partition GuestWitness::partition(const std::string& name, const core::Uuid& id,
                                          std::int32_t index) {
-    const auto known = memory_.topics.find(id);
+    auto known = memory_.topics.find(id);
+    if (known == memory_.topics.end() && !id.is_zero() && memory_.look_up_topic)
+        if (std::string found = memory_.look_up_topic(id); !found.empty())
+            known = memory_.topics.emplace(id, std::move(found)).first;
     return {env_.tracer().intern(known == memory_.topics.end() ? name : known->second), index};
 }
 
@@ -71,9 +75,10 @@ void GuestWitness::note_group(const core::SharedBytes& frame,
 
 void GuestWitness::on_produce(Asked asked, trace::Name broker, const core::SharedBytes& frame,
                               const core::DecodedHeader<core::RequestHeader>& header) {
-    const auto body = core::decode_request_body<core::ProduceRequest>(frame, header.body_at,
-                                                                      header.header.api_version);
+    auto body = core::decode_request_body<core::ProduceRequest>(frame, header.body_at,
+                                                                header.header.api_version);
     if (!body) return;
+    core::drop_repeated_partitions(*body);
     const bool is_answered = body->acks != 0;
     // 1 is less than all (-1), and nobody (0) is the least.
     const auto worth = [](std::int16_t acks) { return acks < 0 ? 2 : acks; };

@@ -36,6 +36,9 @@ struct GuestMemory {
     GuestBatches batches;
     std::map<Asked, std::vector<GuestBatch>> unanswered;
     std::map<core::Uuid, std::string> topics;
+    /// Asks the cluster for the name of a topic whose ID the client did not get from Metadata.
+    /// Returns an empty name for an unknown ID.
+    std::function<std::string(const core::Uuid& id)> look_up_topic;
     std::set<core::trace::Name> read_topics;
     std::string group;                                       ///< that it named before it read
     std::function<void(const std::string& group)> on_group;  ///< told once
