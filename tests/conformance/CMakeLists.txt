@@ -1,0 +1,26 @@
+# Brokerscope against what Apache Kafka did (docs/conformance.md). No test here starts Kafka.
+
+# In these scenarios, `expect` holds Kafka's value.
+foreach(scenario compact-delete-retention max-compaction-lag own-partition-back)
+    add_test(NAME conformance.scenario.${scenario}
+        COMMAND brokerscope run ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/${scenario}.yaml)
+    set_tests_properties(conformance.scenario.${scenario} PROPERTIES LABELS compat TIMEOUT 60)
+endforeach()
+
+if(NOT DEBIAN_PYTHON)
+    return()
+endif()
+
+# The message schemas come from the kafka-clients jar that tests/clients installs.
+set(jars ${PROJECT_SOURCE_DIR}/build/tools/clients/java)
+add_test(NAME conformance.requests
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py --stored
+            --brokerscope $<TARGET_FILE:brokerscope> --jars ${jars})
+add_test(NAME conformance.scenario.clear-elr
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/clear_elr.py
+            $<TARGET_FILE:brokerscope> ${jars})
+set_tests_properties(conformance.requests conformance.scenario.clear-elr PROPERTIES
+                     LABELS compat TIMEOUT 300 FIXTURES_REQUIRED clients)
+add_test(NAME conformance.differences
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/differences_test.py)
+set_tests_properties(conformance.differences PROPERTIES LABELS compat TIMEOUT 60)

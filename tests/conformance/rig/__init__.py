@@ -1,0 +1,1 @@
+"""What every part of the comparison needs: the two clusters and Kafka's wire protocol."""

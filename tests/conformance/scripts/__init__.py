@@ -1,0 +1,30 @@
+"""The scripts of the Requests part."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import partial
+
+from . import admin, groups, outage, records, sequences
+from rig.session import Script
+
+# Of both clusters. All other settings have Kafka's defaults.
+SETTINGS = {
+    "offsets.topic.num.partitions": "3",
+    "group.initial.rebalance.delay.ms": "0",
+    "auto.leader.rebalance.enable": "false",
+    "log.initial.task.delay.ms": "3600000",  # retention must not delete the old records
+    "log.cleaner.backoff.ms": "200",
+}
+
+
+def all_scripts(seeds: Iterable[int]) -> Iterator[Script]:
+    for run in (*records.SCRIPTS, *groups.SCRIPTS, *admin.SCRIPTS, *admin.ALONE):
+        name = run.__name__.replace("_", "-")
+        yield Script(f"{name}-lowest", run, min, run in admin.ALONE)
+        yield Script(f"{name}-highest", run, max, run in admin.ALONE)
+    for seed in seeds:
+        for kind in sequences.KINDS:
+            dice = sequences.Dice(name := f"random-{kind.__name__}-{seed}")
+            yield Script(name, partial(kind, dice=dice), dice.pick)
+    yield Script("outage", outage.outage, max, alone=True)
