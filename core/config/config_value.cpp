@@ -83,6 +83,9 @@ bool is_list(const ConfigKey& key) {
 }
 
 std::string parsed_value(const ConfigKey& key, std::string_view text) {
+    // A scenario refers to a name, such as a group.id, exactly as it is written.
+    if (key.type == ConfigType::text && !is_list(key) && !is_fraction(key))
+        return std::string(text);
     text = java_trim(text);
     if (key.type == ConfigType::boolean) return in_any_case("true|false", text);
     // These two have a CaseInsensitiveValidString.
@@ -91,7 +94,7 @@ std::string parsed_value(const ConfigKey& key, std::string_view text) {
     if (is_list(key)) return parsed_list(text);
     if (is_fraction(key)) {
         if (const auto fraction = parse_fraction(text)) return java_fraction(*fraction);
-    } else if (key.type != ConfigType::choice && key.type != ConfigType::text) {
+    } else if (key.type != ConfigType::choice) {
         if (const auto number = parse_number(without_plus(text))) return std::to_string(*number);
     }
     return std::string(text);
