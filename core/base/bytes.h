@@ -7,6 +7,7 @@
 
 #include "core/base/assert.h"
 
+#include <bit>
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
@@ -73,22 +74,16 @@ private:
 /// The big-endian integer at `at`. Pre: sizeof(Int) bytes are readable there.
 template <std::integral Int>
 Int load_big_endian(const std::byte* at) {
-    using Unsigned = std::make_unsigned_t<Int>;
-    Unsigned value = 0;
-    for (std::size_t i = 0; i < sizeof(Int); ++i)
-        value = static_cast<Unsigned>((value << 7 << 1) | std::to_integer<Unsigned>(at[i]));
-    return static_cast<Int>(value);
+    Int value = 0;
+    std::memcpy(&value, at, sizeof value);
+    return std::endian::native == std::endian::big ? value : std::byteswap(value);
 }
 
 /// Writes `value` big-endian to `at`. Pre: sizeof(Int) bytes are writable there.
 template <std::integral Int>
 void store_big_endian(std::byte* at, Int value) {
-    using Unsigned = std::make_unsigned_t<Int>;
-    auto rest = static_cast<Unsigned>(value);
-    for (std::size_t i = sizeof(Int); i-- > 0;) {
-        at[i] = static_cast<std::byte>(rest & 0xff);
-        rest = static_cast<Unsigned>(rest >> 7 >> 1);
-    }
+    if constexpr (std::endian::native != std::endian::big) value = std::byteswap(value);
+    std::memcpy(at, &value, sizeof value);
 }
 
 }  // namespace brokerscope::core

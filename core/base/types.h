@@ -5,6 +5,8 @@
 #include "core/base/strong.h"
 
 #include <array>
+#include <bit>
+#include <compare>
 #include <cstdint>
 #include <string>
 
@@ -45,7 +47,18 @@ constexpr Sequence advance(Sequence sequence, std::int32_t count) {
 /// 128 bits, big-endian as on the wire. All zero is Kafka's "no id".
 struct Uuid {
     std::array<std::uint8_t, 16> bytes{};
-    friend constexpr auto operator<=>(const Uuid&, const Uuid&) = default;
+    // The order of `bytes`, compared eight at a time: every Fetch looks up topic IDs.
+    friend constexpr bool operator==(const Uuid& a, const Uuid& b) {
+        return a.word(0) == b.word(0) && a.word(1) == b.word(1);
+    }
+    friend constexpr std::strong_ordering operator<=>(const Uuid& a, const Uuid& b) {
+        return a.word(0) != b.word(0) ? a.word(0) <=> b.word(0) : a.word(1) <=> b.word(1);
+    }
+    /// The most (0) or least (1) significant 64 bits.
+    constexpr std::uint64_t word(std::size_t index) const {
+        const std::uint64_t word = std::bit_cast<std::array<std::uint64_t, 2>>(bytes)[index];
+        return std::endian::native == std::endian::big ? word : std::byteswap(word);
+    }
     bool is_zero() const { return *this == Uuid{}; }
 };
 /// 22 characters of URL-safe base64 without padding, as in Kafka's files.

@@ -277,6 +277,7 @@ void Broker::Impl::shut_down() {
         return;
     }
     shutdown_timer_.arm(controlled_shutdown_max);
+    replicas_.report_all();  // `on_news` also looks for replicas that have left the ISR
     lifecycle_->begin_controlled_shutdown();
 }
 

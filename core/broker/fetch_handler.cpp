@@ -42,173 +42,217 @@ FetchHandler::FetchHandler(Env& env, const BrokerOptions& options, ReplicaManage
       deadline_(env.clock(), [this] { on_deadline(); }) {}
 
 void FetchHandler::handle(const Request& request) {
-    auto body = responder_.read<FetchRequest>(request);
-    if (!body) return;
-    if (replica_of(request.id, *body) == no_broker) drop_repeated_partitions(*body);
-    auto session = sessions_.begin(*body,
-                                   {.uses_topic_ids = request.id.version >= first_version_by_id,
-                                    .is_follower = replica_of(request.id, *body) != no_broker},
-                                   env_.clock().now());
-    if (!session)
-        return responder_.answer(request.id, FetchResponse{.error_code = session.error()});
-    Parked parked = take_apart(request.id, *body);
-    parked.session = *std::move(session);
-    Read found = read(parked, false);
-    for (Asked& asked : parked.asked)
+    Parked& known = fetches_[request.id.connection];
+    if (!known) known = std::make_shared<Fetch>();
+    Fetch& fetch = *known;
+    if (!is_repeated(fetch, request) && !take_apart(request, fetch)) return;
+    fetch.request = request.id;
+    fetch.request.is_exempt = fetch.is_follower;
+    fetch.max_bytes = static_cast<std::int32_t>(
+        std::min<std::int64_t>(std::min(fetch.asked_max_bytes, options_.config.fetch_max_bytes),
+                               responder_.fetch_bytes_max(fetch.request)));
+    fetch.min_bytes = std::min(fetch.asked_min_bytes, fetch.max_bytes);
+    read(fetch, false);
+    for (Asked& asked : fetch.asked)
         if (asked.partition != nullptr) asked.partition->park(asked.question);
-    const bool at_once = body->max_wait_ms <= 0 || parked.asked.empty() || found.is_urgent ||
-                         found.bytes >= parked.min_bytes || is_complete(parked);
     // News come after the read: what a follower's fetch commits is not for its own answer, and
     // whoever is woken by it must find this request either answered or parked.
-    if (at_once) answer(parked, std::move(found));
-    std::vector<PartitionSlot> slots;
-    for (const Asked& asked : parked.asked)
-        if (asked.partition != nullptr) slots.push_back(asked.partition->slot());
-    std::ranges::sort(slots);
-    slots.erase(std::unique(slots.begin(), slots.end()), slots.end());
-    if (!at_once) {
+    if (fetch.max_wait_ms <= 0 || fetch.asked.empty() || fetch.is_urgent ||
+        fetch.bytes >= fetch.min_bytes || (!fetch.is_at_end && is_complete(fetch))) {
+        answer(fetch);
+    } else {
         if (!request.id.quiet)
             env_.tracer().emit(trace::RequestParked{.client = request.id.client,
                                                     .api = ApiKey::fetch,
                                                     .correlation_id = request.id.correlation_id});
-        const Instant due = env_.clock().now() + milliseconds(body->max_wait_ms);
-        parked_.park(std::move(parked), slots, due);
+        parked_.park(known, fetch.slots, env_.clock().now() + milliseconds(fetch.max_wait_ms));
         rearm();
     }
-    for (const PartitionSlot slot : slots) replicas_.settle(replicas_.at(slot));
+    for (const PartitionSlot slot : fetch.slots) replicas_.settle(replicas_.at(slot));
 }
 
-FetchHandler::Parked FetchHandler::take_apart(const RequestId& id, FetchRequest& body) const {
-    Parked parked{.request = id};
-    parked.request.is_exempt = replica_of(id, body) != no_broker;
-    parked.max_bytes = static_cast<std::int32_t>(
-        std::min<std::int64_t>(std::min(body.max_bytes, options_.config.fetch_max_bytes),
-                               responder_.fetch_bytes_max(parked.request)));
-    parked.min_bytes = std::min(body.min_bytes, parked.max_bytes);
-    parked.is_read_committed = body.isolation_level == 1 && replica_of(id, body) == no_broker;
-    for (FetchRequest::FetchTopic& topic : body.topics)
+bool FetchHandler::is_repeated(const Fetch& fetch, const Request& request) {
+    return !fetch.body.empty() && fetch.request.version == request.id.version &&
+           as_text(fetch.body.view()) == as_text(request.frame.view().subspan(request.body_at)) &&
+           std::ranges::all_of(fetch.asked, [](const Asked& asked) {
+               return asked.partition != nullptr && asked.partition->is_served();
+           });
+}
+
+/// False: the request was rejected.
+bool FetchHandler::take_apart(const Request& request, Fetch& fetch) {
+    fetch.body = {};
+    fetch.response.clear();
+    auto body = responder_.read<FetchRequest>(request);
+    if (!body) return false;
+    fetch.is_follower = replica_of(request.id, *body) != no_broker;
+    fetch.is_read_committed = body->isolation_level == 1 && !fetch.is_follower;
+    if (!fetch.is_follower) drop_repeated_partitions(*body);
+    auto session = sessions_.begin(*body,
+                                   {.uses_topic_ids = request.id.version >= first_version_by_id,
+                                    .is_follower = fetch.is_follower},
+                                   env_.clock().now());
+    if (!session) {
+        responder_.answer(request.id, FetchResponse{.error_code = session.error()});
+        return false;
+    }
+    fetch.session = *std::move(session);
+    if (body->session_id == 0 && fetch.session.kind == FetchSessions::Context::Kind::sessionless)
+        fetch.body = request.frame.slice(request.body_at, request.frame.size() - request.body_at);
+    fetch.max_wait_ms = body->max_wait_ms;
+    fetch.asked_max_bytes = body->max_bytes;
+    fetch.asked_min_bytes = body->min_bytes;
+    fetch.asked.clear();
+    fetch.slots.clear();
+    for (const FetchRequest::FetchTopic& topic : body->topics)
         for (const FetchRequest::FetchPartition& partition : topic.partitions) {
-            Asked asked = ask(id, body, topic, partition);
-            asked.topic = static_cast<std::uint32_t>(&topic - body.topics.data());
-            parked.asked.push_back(asked);
+            Asked& asked = fetch.asked.emplace_back();
+            asked.topic = static_cast<std::uint32_t>(&topic - body->topics.data());
+            ask(request.id, *body, topic, partition, asked);
+            if (asked.partition != nullptr) fetch.slots.push_back(asked.partition->slot());
         }
-    for (FetchRequest::FetchTopic& topic : body.topics) topic.partitions.clear();
-    parked.topics = std::move(body.topics);
-    return parked;
+    std::ranges::sort(fetch.slots);
+    fetch.slots.erase(std::unique(fetch.slots.begin(), fetch.slots.end()), fetch.slots.end());
+    fetch.topics = std::move(body->topics);
+    return true;
 }
 
-FetchHandler::Asked FetchHandler::ask(const RequestId& id, const FetchRequest& body,
-                                      const FetchRequest::FetchTopic& topic,
-                                      const FetchRequest::FetchPartition& partition) const {
+void FetchHandler::ask(const RequestId& id, const FetchRequest& body,
+                       const FetchRequest::FetchTopic& topic,
+                       const FetchRequest::FetchPartition& partition, Asked& asked) const {
     const bool by_id = id.version >= first_version_by_id;
     const bool has_state = id.version >= first_version_with_replica_state;
-    Asked asked{.index = partition.partition,
-                .question = {
-                    .replica = replica_of(id, body),
-                    .replica_epoch = BrokerEpoch{has_state ? body.replica_state.replica_epoch : -1},
-                    .current_leader_epoch = optional_epoch(partition.current_leader_epoch),
-                    .last_fetched_epoch = optional_epoch(partition.last_fetched_epoch),
-                    .offset = Offset{partition.fetch_offset},
-                    .log_start_offset = Offset{partition.log_start_offset},
-                    .max_bytes = partition.partition_max_bytes}};
+    asked.index = partition.partition;
+    asked.question = {
+        .replica = replica_of(id, body),
+        .replica_epoch = BrokerEpoch{has_state ? body.replica_state.replica_epoch : -1},
+        .current_leader_epoch = optional_epoch(partition.current_leader_epoch),
+        .last_fetched_epoch = optional_epoch(partition.last_fetched_epoch),
+        .offset = Offset{partition.fetch_offset},
+        .log_start_offset = Offset{partition.log_start_offset},
+        .max_bytes = partition.partition_max_bytes};
     // FetchParams.fetchOnlyLeader
     asked.question.needs_leader =
         asked.question.is_from_follower() || id.version < first_version_for_followers;
     asked.partition = by_id ? replicas_.find(topic.topic_id, partition.partition)
                             : replicas_.find(topic.topic, partition.partition);
-    if (asked.partition != nullptr) return asked;
+    if (asked.partition != nullptr) return;
     const TopicImage* known =
         by_id ? image_.find_topic(topic.topic_id) : image_.find_topic(topic.topic);
     if (known == nullptr)
-        asked.error = by_id ? ErrorCode::unknown_topic_id : ErrorCode::unknown_topic_or_partition;
+        asked.found.error =
+            by_id ? ErrorCode::unknown_topic_id : ErrorCode::unknown_topic_or_partition;
     else if (partition.partition < 0 ||
              std::cmp_greater_equal(partition.partition, known->partitions.size()))
-        asked.error = ErrorCode::unknown_topic_or_partition;
+        asked.found.error = ErrorCode::unknown_topic_or_partition;
     else
-        asked.error = ErrorCode::not_leader_or_follower;
-    return asked;
+        asked.found.error = ErrorCode::not_leader_or_follower;
 }
 
-FetchHandler::Read FetchHandler::read(Parked& parked, bool peek) {
-    Read result;
-    std::int64_t room = parked.max_bytes;
-    result.response.responses.resize(parked.topics.size());
-    for (std::size_t i = 0; i < parked.topics.size(); ++i) {
-        result.response.responses[i].topic = parked.topics[i].topic;
-        result.response.responses[i].topic_id = parked.topics[i].topic_id;
+void FetchHandler::read(Fetch& fetch, bool peek) {
+    const Instant now = env_.clock().now();
+    fetch.bytes = 0;
+    fetch.is_urgent = false;
+    fetch.is_at_end = true;
+    for (Asked& asked : fetch.asked) {
+        FetchAnswer& found = asked.found;
+        Partition* const partition = asked.partition;
+        if (partition != nullptr && partition->is_at_end(asked.question)) {
+            const Offset hw = partition->high_watermark();
+            const Offset start = partition->log_start_offset();
+            if (partition->fetch_at_end(asked.question, peek, now)) {
+                if (found.hw == hw && found.log_start_offset == start && !found.diverging &&
+                    found.error == ErrorCode::none && found.records.empty())
+                    continue;
+                found = {.hw = hw, .log_start_offset = start};
+                fetch.response.clear();
+                continue;
+            }
+        }
+        fetch.is_at_end = false;
+        fetch.response.clear();
+        if (partition != nullptr) {
+            FetchQuestion question = asked.question;
+            const std::int64_t room = std::max<std::int64_t>(fetch.max_bytes - fetch.bytes, 0);
+            question.max_bytes =
+                static_cast<std::int32_t>(std::min<std::int64_t>(question.max_bytes, room));
+            // The first records are sent whatever their size, so that a large batch cannot block.
+            question.at_least_one_batch = fetch.bytes == 0;
+            found = partition->fetch(question, peek);
+        }
+        fetch.bytes += static_cast<std::int64_t>(found.records.size());
+        fetch.is_urgent |= found.error != ErrorCode::none ||
+                           (found.diverging && found.diverging->epoch.value >= 0);
     }
-    for (const Asked& asked : parked.asked) {
-        // The first records are sent whatever their size, so that a large batch cannot block.
-        FetchResponse::PartitionData data = read_one(asked, room, result.bytes == 0, peek);
+}
+
+/// Moves the records out of `fetch`.
+FetchResponse FetchHandler::response_to(Fetch& fetch) const {
+    FetchResponse response;
+    response.responses.resize(fetch.topics.size());
+    for (std::size_t i = 0; i < fetch.topics.size(); ++i) {
+        response.responses[i].topic = fetch.topics[i].topic;
+        response.responses[i].topic_id = fetch.topics[i].topic_id;
+        response.responses[i].partitions.reserve(fetch.topics[i].partitions.size());
+    }
+    for (Asked& asked : fetch.asked) {
+        FetchAnswer& found = asked.found;
+        auto& data = response.responses[asked.topic].partitions.emplace_back();
+        data.partition_index = asked.index;
+        data.error_code = found.error;
+        data.high_watermark = found.hw.value;
+        // Without transactions everything committed is stable.
+        data.last_stable_offset = found.hw.value;
+        data.log_start_offset = found.log_start_offset.value;
+        if (found.diverging)
+            data.diverging_epoch = {.epoch = found.diverging->epoch.value,
+                                    .end_offset = found.diverging->end.value};
         // Null means that the log was read without looking for aborted transactions, or failed.
         const bool is_unknown =
-            asked.error != ErrorCode::none && asked.error != ErrorCode::not_leader_or_follower;
+            asked.partition == nullptr && found.error != ErrorCode::not_leader_or_follower;
         const bool was_read = data.error_code == ErrorCode::none && data.diverging_epoch.epoch < 0;
-        if (is_unknown || (was_read && parked.is_read_committed))
+        if (is_unknown || (was_read && fetch.is_read_committed))
             data.aborted_transactions.emplace();
-        const std::int64_t size = static_cast<std::int64_t>(data.records->size());
-        result.bytes += size;
-        room = std::max<std::int64_t>(0, room - size);
-        result.is_urgent |= data.error_code != ErrorCode::none || data.diverging_epoch.epoch >= 0;
-        if (data.error_code != ErrorCode::none &&
-            parked.request.version >= first_version_with_leader_tags) {
-            const auto& topic = parked.topics[asked.topic];
-            const TopicImage* known = image_.find_topic(topic.topic_id);
-            if (known != nullptr && asked.index >= 0 &&
-                std::cmp_less(asked.index, known->partitions.size()))
-                tell_leader(image_, known->partitions[static_cast<std::size_t>(asked.index)],
-                            parked.request.listener, result.response, data);
-        }
-        result.response.responses[asked.topic].partitions.push_back(std::move(data));
+        data.records.emplace();
+        if (!found.records.empty()) data.records = std::exchange(found.records, {});
+        if (found.error == ErrorCode::none ||
+            fetch.request.version < first_version_with_leader_tags)
+            continue;
+        const TopicImage* known = image_.find_topic(fetch.topics[asked.topic].topic_id);
+        if (known != nullptr && asked.index >= 0 &&
+            std::cmp_less(asked.index, known->partitions.size()))
+            tell_leader(image_, known->partitions[static_cast<std::size_t>(asked.index)],
+                        fetch.request.listener, response, data);
     }
-    return result;
+    return response;
 }
 
-FetchResponse::PartitionData FetchHandler::read_one(const Asked& asked, std::int64_t room,
-                                                    bool at_least_one, bool peek) {
-    FetchResponse::PartitionData data{.partition_index = asked.index,
-                                      .error_code = asked.error,
-                                      .high_watermark = -1,
-                                      .records = SharedBytes{}};
-    if (asked.partition == nullptr) return data;
-    FetchQuestion question = asked.question;
-    question.max_bytes =
-        static_cast<std::int32_t>(std::min<std::int64_t>(question.max_bytes, room));
-    question.at_least_one_batch = at_least_one;
-    FetchAnswer answer = asked.partition->fetch(question, peek);
-    data.error_code = answer.error;
-    data.high_watermark = answer.hw.value;
-    // Without transactions everything committed is stable.
-    data.last_stable_offset = answer.hw.value;
-    data.log_start_offset = answer.log_start_offset.value;
-    if (answer.diverging)
-        data.diverging_epoch = {.epoch = answer.diverging->epoch.value,
-                                .end_offset = answer.diverging->end.value};
-    data.records = std::move(answer.records);
-    return data;
-}
-
-bool FetchHandler::is_complete(const Parked& parked) const {
+bool FetchHandler::is_complete(const Fetch& fetch) {
     std::int64_t bytes = 0;
-    for (const Asked& asked : parked.asked) {
+    for (const Asked& asked : fetch.asked) {
         if (asked.partition == nullptr) return true;
+        if (asked.partition->is_at_end(asked.question)) continue;
         const FetchProspect prospect = asked.partition->prospect(asked.question);
         if (prospect.complete) return true;
         bytes += prospect.bytes;
     }
-    return bytes > 0 && bytes >= parked.min_bytes;
+    return bytes > 0 && bytes >= fetch.min_bytes;
+}
+
+void FetchHandler::answer_parked(Fetch& fetch) {
+    // The progress of a follower was recorded when its request came.
+    read(fetch, true);
+    answer(fetch);
 }
 
 void FetchHandler::check(Partition& partition) {
     parked_.check(
-        partition.slot(), [this](Parked& parked) { return is_complete(parked); },
-        // The progress of a follower was recorded when its request came.
-        [this](Parked&& parked) { answer(parked, read(parked, true)); });
+        partition.slot(), [](const Parked& parked) { return is_complete(*parked); },
+        [this](const Parked& parked) { answer_parked(*parked); });
 }
 
 void FetchHandler::on_deadline() {
-    parked_.expire(env_.clock().now(),
-                   [this](Parked&& parked) { answer(parked, read(parked, true)); });
+    parked_.expire(env_.clock().now(), [this](const Parked& parked) { answer_parked(*parked); });
     rearm();
 }
 
@@ -217,28 +261,35 @@ void FetchHandler::rearm() {
     if (parked_.next_deadline() < deadline_.due()) deadline_.arm_at(parked_.next_deadline());
 }
 
-bool FetchHandler::tells_nothing_new(const Parked& parked, const Read& read) {
+bool FetchHandler::tells_nothing_new(Fetch& fetch) {
     std::uint64_t told = 0;
-    for (const auto& topic : read.response.responses)
-        for (const auto& partition : topic.partitions) {
-            told = hash_step(told, static_cast<std::uint64_t>(partition.partition_index));
-            told = hash_step(told, static_cast<std::uint64_t>(partition.high_watermark));
-            told = hash_step(told, static_cast<std::uint64_t>(partition.log_start_offset));
-        }
-    std::uint64_t& before = told_[parked.request.connection];
-    const bool same = before == told;
-    before = told;
-    return same && read.bytes == 0 && !read.is_urgent;
+    for (const Asked& asked : fetch.asked) {
+        told = hash_step(told, static_cast<std::uint64_t>(asked.index));
+        told = hash_step(told, static_cast<std::uint64_t>(asked.found.hw.value));
+        told = hash_step(told, static_cast<std::uint64_t>(asked.found.log_start_offset.value));
+    }
+    return std::exchange(fetch.told, told) == told && fetch.bytes == 0 && !fetch.is_urgent;
 }
 
-void FetchHandler::answer(const Parked& parked, Read read) {
-    const bool quiet = tells_nothing_new(parked, read);
-    const FetchResponse throttled =
-        sessions_.prepare(parked.session, read.response, env_.clock().now());
-    if (responder_.answer(parked.request, read.response, throttled, quiet))
-        sessions_.on_sent(parked.session, read.response);
+void FetchHandler::answer(Fetch& fetch) {
+    const RequestId& to = fetch.request;
+    if (!fetch.response.empty()) {
+        Bytes frame = fetch.response;
+        store_big_endian(frame.data(), to.correlation_id);
+        return responder_.answer_bytes(to, std::move(frame), true);
+    }
+    const bool quiet = tells_nothing_new(fetch);
+    FetchResponse response = response_to(fetch);
+    // Neither a quota nor a session can change the response to such a follower.
+    if (fetch.is_follower && fetch.is_at_end && !fetch.body.empty()) {
+        fetch.response = encode_response({to.correlation_id}, response, to.version);
+        return responder_.answer_bytes(to, fetch.response, quiet);
+    }
+    const FetchResponse throttled = sessions_.prepare(fetch.session, response, env_.clock().now());
+    if (responder_.answer(to, response, throttled, quiet))
+        sessions_.on_sent(fetch.session, response);
     else
-        sessions_.on_withheld(parked.session, read.response);
+        sessions_.on_withheld(fetch.session, response);
 }
 
 }  // namespace brokerscope::core

@@ -32,7 +32,10 @@ std::expected<Offset, ErrorCode> offset_in(const Answer<ListOffsetsResponse>& an
 }  // namespace
 
 ReplicaFetcher::ReplicaFetcher(FetcherContext& context, BrokerId leader)
-    : context_(context), leader_(leader), wake_(context.env.clock(), [this] { fetch(); }) {}
+    : context_(context),
+      leader_(leader),
+      request_([this](const Answer<FetchResponse>& answer) { on_answer(answer); }),
+      wake_(context.env.clock(), [this] { fetch(); }) {}
 
 void ReplicaFetcher::add(const Partition& partition) {
     remove(partition);
@@ -51,6 +54,7 @@ void ReplicaFetcher::remove(const Partition& partition) {
     const auto place = places_.extract({partition.topic_id(), partition.name().partition});
     if (place.empty()) return;
     following_.erase(place.mapped());
+    has_removed_ = true;
     quiet_ = false;
 }
 
@@ -64,6 +68,7 @@ void ReplicaFetcher::stop() {
     wake_.disarm();
     places_.clear();
     following_.clear();
+    has_removed_ = true;
 }
 
 ReplicaFetcher::Following* ReplicaFetcher::find(const Key& key, LeaderEpoch epoch) {
@@ -71,20 +76,15 @@ ReplicaFetcher::Following* ReplicaFetcher::find(const Key& key, LeaderEpoch epoc
     return found != places_.end() && found->second->epoch == epoch ? &*found->second : nullptr;
 }
 
-bool ReplicaFetcher::build(FetchRequest& request) {
-    const BrokerOptions& options = context_.options;
-    request.replica_id = options.id.value;
-    request.replica_state = {.replica_id = options.id.value,
-                             .replica_epoch = context_.own_epoch().value};
-    request.max_wait_ms =
-        static_cast<std::int32_t>(options.config.replica_fetch_wait_max.ns / 1'000'000);
-    request.min_bytes = options.config.replica_fetch_min_bytes;
-    request.max_bytes = options.config.replica_fetch_response_max_bytes;
-    sent_.clear();
+/// Brings `sent_` and the request up to date. False: no partition is ready.
+bool ReplicaFetcher::choose_partitions() {
+    const BrokerEpoch own_epoch = context_.own_epoch();
+    bool has_changed = std::exchange(sent_epoch_, own_epoch) != own_epoch;
+    if (std::exchange(has_removed_, false)) sent_.clear();
     const Instant now = context_.env.clock().now();
     Instant next = Instant::never();
-    for (const Following& following : following_) {
-        const Key& key = following.key;
+    std::size_t count = 0;
+    for (Following& following : following_) {
         if (following.is_blocked) continue;
         if (following.ready_at > now) {
             next = std::min(next, following.ready_at);
@@ -92,23 +92,56 @@ bool ReplicaFetcher::build(FetchRequest& request) {
         }
         const Partition& partition = context_.replicas.at(following.slot);
         const Partition::FetchPosition position = partition.fetch_position();
-        if (request.topics.empty() || request.topics.back().topic_id != key.topic_id) {
-            auto& topic = request.topics.emplace_back();
-            topic.topic = partition.name().topic;
-            topic.topic_id = key.topic_id;
-        }
-        request.topics.back().partitions.push_back(
-            {.partition = key.partition,
-             .current_leader_epoch = following.epoch.value,
-             .fetch_offset = position.offset.value,
-             .last_fetched_epoch = position.last_epoch.value,
-             .log_start_offset = partition.log_start_offset().value,
-             .partition_max_bytes = options.config.replica_fetch_max_bytes});
-        sent_.push_back({key, following.epoch, position.offset});
+        if (count == sent_.size()) sent_.emplace_back();
+        Sent& sent = sent_[count++];
+        if (sent.following == &following && sent.offset == position.offset &&
+            sent.last_epoch == position.last_epoch &&
+            sent.log_start == partition.log_start_offset())
+            continue;
+        has_changed = true;
+        sent = {.key = following.key,
+                .epoch = following.epoch,
+                .offset = position.offset,
+                .last_epoch = position.last_epoch,
+                .log_start = partition.log_start_offset(),
+                .slot = following.slot,
+                .following = &following};
     }
-    if (!sent_.empty()) return true;
-    if (next != Instant::never()) wake_.arm_at(next);
-    return false;
+    has_changed |= count != sent_.size();
+    sent_.resize(count);
+    if (count > 0 && has_changed) build(request_.change());
+    if (count == 0 && next != Instant::never()) wake_.arm_at(next);
+    return count > 0;
+}
+
+void ReplicaFetcher::build(FetchRequest& request) const {
+    const BrokerOptions& options = context_.options;
+    request.replica_id = options.id.value;
+    request.replica_state = {.replica_id = options.id.value, .replica_epoch = sent_epoch_.value};
+    request.max_wait_ms =
+        static_cast<std::int32_t>(options.config.replica_fetch_wait_max.ns / 1'000'000);
+    request.min_bytes = options.config.replica_fetch_min_bytes;
+    request.max_bytes = options.config.replica_fetch_response_max_bytes;
+    // The topics of the previous request are overwritten, which keeps their memory.
+    std::size_t topics = 0;
+    for (const Sent& sent : sent_) {
+        if (topics == 0 || request.topics[topics - 1].topic_id != sent.key.topic_id) {
+            if (topics == request.topics.size()) request.topics.emplace_back();
+            FetchRequest::FetchTopic& topic = request.topics[topics++];
+            if (topic.topic_id != sent.key.topic_id)
+                topic.topic = context_.replicas.at(sent.slot).name().topic;
+            topic.topic_id = sent.key.topic_id;
+            topic.partitions.clear();
+        }
+        FetchRequest::FetchPartition& asked = request.topics[topics - 1].partitions.emplace_back();
+        asked.partition = sent.key.partition;
+        asked.current_leader_epoch = sent.epoch.value;
+        asked.fetch_offset = sent.offset.value;
+        asked.last_fetched_epoch = sent.last_epoch.value;
+        asked.log_start_offset = sent.log_start.value;
+        asked.partition_max_bytes = options.config.replica_fetch_max_bytes;
+    }
+    request.topics.resize(topics);
 }
 
 void ReplicaFetcher::fetch() {
@@ -119,11 +152,10 @@ void ReplicaFetcher::fetch() {
         if (!following_.empty()) wake_.arm(context_.options.config.replica_fetch_backoff);
         return;
     }
-    FetchRequest request;
-    if (!build(request)) return;
+    if (!choose_partitions()) return;
     in_flight_ = true;
-    context_.client.send<FetchRequest>(
-        *endpoint, std::move(request), [this](Answer<FetchResponse> answer) { on_answer(answer); },
+    context_.client.send_again(
+        *endpoint, request_,
         {.timeout = context_.options.config.replica_socket_timeout, .quiet = quiet_});
 }
 
@@ -137,14 +169,14 @@ void ReplicaFetcher::on_answer(const Answer<FetchResponse>& answer) {
         return;
     }
     bool news = false;
-    const std::vector<Sent> sent = std::exchange(sent_, {});
     // The answer has the order of the request; there may be thousands.
-    auto asked = sent.begin();
+    auto asked = sent_.cbegin();
     for (const auto& topic : answer->responses)
         for (const auto& data : topic.partitions) {
-            const Key key{topic.topic_id, data.partition_index};
-            asked = std::ranges::find(asked, sent.end(), key, &Sent::key);
-            if (asked == sent.end()) break;
+            while (asked != sent_.cend() && (asked->key.partition != data.partition_index ||
+                                             asked->key.topic_id != topic.topic_id))
+                ++asked;
+            if (asked == sent_.cend()) break;
             news |= take(*asked++, data);
         }
     quiet_ = !news;
@@ -153,11 +185,11 @@ void ReplicaFetcher::on_answer(const Answer<FetchResponse>& answer) {
 
 bool ReplicaFetcher::take(const Sent& sent, const FetchResponse::PartitionData& data) {
     // Metadata may have overtaken the answer: it is of an epoch that we do not follow any more.
-    Following* following = find(sent.key, sent.epoch);
+    Following* following = has_removed_ ? find(sent.key, sent.epoch) : sent.following;
     if (following == nullptr) return true;
     Partition& partition = context_.replicas.at(following->slot);
     if (partition.leader_epoch() != sent.epoch || partition.role() != ReplicaRole::follower ||
-        partition.fetch_position().offset != sent.offset)
+        partition.log_end_offset() != sent.offset)
         return true;
     if (data.error_code != ErrorCode::none) {
         on_refused(*following, partition, data.error_code);

@@ -55,10 +55,15 @@ private:
         Key key;
         LeaderEpoch epoch;
         Offset offset;
+        LeaderEpoch last_epoch;
+        Offset log_start;
+        PartitionSlot slot = 0;
+        Following* following = nullptr;  ///< valid unless `has_removed_`
     };
 
     void fetch();
-    bool build(FetchRequest& request);
+    bool choose_partitions();
+    void build(FetchRequest& request) const;
     void on_answer(const Answer<FetchResponse>& answer);
     bool take(const Sent& sent, const FetchResponse::PartitionData& data);
     void on_refused(Following& following, Partition& partition, ErrorCode error);
@@ -77,7 +82,10 @@ private:
     /// wait for the others (PartitionStates.updateAndMoveToEnd).
     std::list<Following> following_;
     std::map<Key, Place> places_;
-    std::vector<Sent> sent_;
+    std::vector<Sent> sent_;  ///< the partitions of `request_`
+    BrokerEpoch sent_epoch_{-1};
+    RecurringRequest<FetchRequest> request_;
+    bool has_removed_ = false;  ///< a partition, since `sent_` was made
     bool in_flight_ = false;
     bool stopped_ = false;
     bool quiet_ = false;  ///< the last exchange told nothing new and asked for the same

@@ -115,9 +115,11 @@ Partition* ReplicaManager::create(const TopicImage& topic, std::int32_t index,
     const auto slot = static_cast<PartitionSlot>(partitions_.size());
     partitions_.push_back(std::make_unique<Partition>(context_, name, topic.id, slot, *log,
                                                       logs_.high_watermark(name)));
-    Topic& known = topics_[topic.name];
+    const auto entry = topics_.try_emplace(topic.name).first;
+    Topic& known = entry->second;
+    if (known.id != topic.id) by_id_.erase(known.id);
     known.id = topic.id;
-    names_[topic.id] = topic.name;
+    by_id_[topic.id] = entry;
     const auto at = static_cast<std::size_t>(index);
     if (known.partitions.size() <= at) known.partitions.resize(at + 1, nullptr);
     known.partitions[at] = partitions_.back().get();
@@ -126,9 +128,9 @@ Partition* ReplicaManager::create(const TopicImage& topic, std::int32_t index,
 
 /// Nobody finds its partitions any more when those who wait are told.
 void ReplicaManager::stop_topic(const Uuid& id) {
-    const auto name = names_.extract(id);
-    if (name.empty()) return;
-    const auto topic = topics_.extract(name.mapped());
+    const auto known = by_id_.extract(id);
+    if (known.empty()) return;
+    const auto topic = topics_.extract(known.mapped());
     ASSERT(!topic.empty());
     for (Partition* partition : topic.mapped().partitions) {
         if (partition == nullptr) continue;
@@ -148,15 +150,12 @@ void ReplicaManager::leave_failed_logs() {
 
 Partition* ReplicaManager::find(std::string_view topic, std::int32_t partition) {
     const auto found = topics_.find(topic);
-    if (found == topics_.end() || partition < 0) return nullptr;
-    const auto& partitions = found->second.partitions;
-    const auto at = static_cast<std::size_t>(partition);
-    return at < partitions.size() ? partitions[at] : nullptr;
+    return found == topics_.end() ? nullptr : found->second.find(partition);
 }
 
 Partition* ReplicaManager::find(const Uuid& topic_id, std::int32_t partition) {
-    const auto name = names_.find(topic_id);
-    return name == names_.end() ? nullptr : find(name->second, partition);
+    const auto found = by_id_.find(topic_id);
+    return found == by_id_.end() ? nullptr : found->second->second.find(partition);
 }
 
 TopicConfig ReplicaManager::config_of(const std::string& topic) const {
@@ -174,8 +173,6 @@ void ReplicaManager::apply_config(const std::string& topic) {
         settle(*partition);
     }
 }
-
-void ReplicaManager::settle(Partition& partition) { on_news_(partition, partition.take_news()); }
 
 void ReplicaManager::emit_digests() {
     for (const auto& partition : partitions_) partition->emit_digest();
@@ -234,6 +231,14 @@ void ReplicaManager::flush_old_logs() {
 
 void ReplicaManager::checkpoint() {
     checkpoint_timer_.arm(options_.config.replica_high_watermark_checkpoint_interval);
+    bool has_changed = false;
+    checkpointed_by_slot_.resize(partitions_.size(), Offset{-1});
+    for (const auto& partition : partitions_) {
+        const Offset hw =
+            partition->role() == ReplicaRole::idle ? Offset{-1} : partition->high_watermark();
+        has_changed |= std::exchange(checkpointed_by_slot_[partition->slot()], hw) != hw;
+    }
+    if (!has_changed) return;
     LogDirs::HighWatermarks now;
     for (const auto& partition : partitions_)
         if (partition->role() != ReplicaRole::idle)

@@ -50,7 +50,11 @@ public:
     std::size_t size() const { return partitions_.size(); }
 
     /// Tells the listener what happened to `partition`.
-    void settle(Partition& partition);
+    void settle(Partition& partition) {
+        if (reports_all_ || partition.has_news()) on_news_(partition, partition.take_news());
+    }
+    /// From now on `settle` calls the listener even if nothing happened.
+    void report_all() { reports_all_ = true; }
     void emit_digests();
 
     Eligibility eligibility(BrokerId broker) const override;
@@ -59,6 +63,11 @@ private:
     struct Topic {
         Uuid id;
         std::vector<Partition*> partitions;  ///< by number; null: not here
+
+        Partition* find(std::int32_t number) const {
+            const auto at = static_cast<std::size_t>(number);
+            return number >= 0 && at < partitions.size() ? partitions[at] : nullptr;
+        }
     };
 
     void apply(const TopicImage& topic, std::int32_t partition);
@@ -82,7 +91,7 @@ private:
     ReplicaContext context_;
     std::vector<std::unique_ptr<Partition>> partitions_;  ///< by slot, never reused
     std::map<std::string, Topic, std::less<>> topics_;
-    std::map<Uuid, std::string> names_;
+    std::map<Uuid, decltype(topics_)::iterator> by_id_;
     /// Replicas that were ours before this process began, and whose logs it did not find.
     std::set<TopicIdPartition> missed_;
     LogDirs::HighWatermarks checkpointed_;
@@ -94,6 +103,8 @@ private:
     std::size_t retained_ = 0;     ///< so many partitions were looked at in this round of retention
     std::size_t flushed_ = 0;      ///< likewise for flush.ms
     bool looked_for_old_ = false;  ///< for flush.ms, at least once
+    bool reports_all_ = false;
+    std::vector<Offset> checkpointed_by_slot_;  ///< -1: no replica; to notice a change quickly
 };
 
 }  // namespace brokerscope::core

@@ -121,6 +121,12 @@ Frame NetworkClient::frame(Bytes bytes, bool quiet) {
     return Frame{info, SharedBytes(std::move(bytes))};
 }
 
+bool NetworkClient::is_same_response(const SharedBytes& frame, const SharedBytes& earlier) {
+    return frame.size() == earlier.size() &&
+           as_text(frame.view().subspan(correlation_id_size)) ==
+               as_text(earlier.view().subspan(correlation_id_size));
+}
+
 void NetworkClient::put(Peer& to, const InFlight& request, Frame frame) {
     frame.info.api = request.api;
     frame.info.version = request.version;

@@ -63,6 +63,34 @@ struct SendOptions {
     bool lent = false;
 };
 
+/// A request that is sent over and over, one at a time, like the Fetch of a follower. It is encoded
+/// again only after a change, and a response that equals the previous one is not decoded again.
+template <class Request>
+class RecurringRequest {
+public:
+    using Response = ResponseOf<Request>;
+
+    /// The response is valid until the next one arrives.
+    explicit RecurringRequest(std::function<void(const Answer<Response>&)> on_answer)
+        : on_answer_(std::move(on_answer)) {}
+
+    Request& change() {
+        frame_.clear();
+        return request_;
+    }
+
+private:
+    friend class NetworkClient;
+
+    std::function<void(const Answer<Response>&)> on_answer_;
+    Request request_;
+    Endpoint to_;
+    std::int16_t version_ = -1;  ///< of both frames
+    Bytes frame_;                ///< of `request_`; empty: not encoded yet
+    SharedBytes response_frame_;
+    Answer<Response> response_;
+};
+
 class NetworkClient {
 public:
     NetworkClient(Env& env, NetworkClientConfig config);
@@ -77,6 +105,10 @@ public:
     template <class Request>
     std::int32_t send(const Endpoint& to, Request body, OnAnswer<ResponseOf<Request>> on_answer,
                       SendOptions options = {});
+
+    /// The same for a recurring request, which must live until its callback was called.
+    template <class Request>
+    void send_again(const Endpoint& to, RecurringRequest<Request>& request, SendOptions options);
 
     /// Sends a request to which the peer never answers (Produce with acks=0).
     /// Pre: `is_ready(to)`. Returns its correlation id.
@@ -169,6 +201,10 @@ private:
     void put_in_flight(Peer& to, InFlight request, Frame frame);
     void put(Peer& to, const InFlight& request, Frame frame);
     static Frame frame(Bytes bytes, bool quiet);
+    /// Apart from the correlation ID.
+    static bool is_same_response(const SharedBytes& frame, const SharedBytes& earlier);
+    /// After the API key and version.
+    static constexpr std::size_t request_correlation_id_at = 4;
     void let_wait(Peer& to, Waiting request);
 
     void connect(Peer& to);
@@ -191,6 +227,8 @@ private:
     void heed_throttle(Peer& from, const RawAnswer& answer, ApiKey api, std::int32_t time_ms);
     template <class Response>
     OnRaw decoding(Peer& from, OnAnswer<Response> on_answer);
+    template <class Request>
+    void deliver(RecurringRequest<Request>& request, const std::expected<RawAnswer, Failure>& raw);
 
     Env& env_;
     NetworkClientConfig config_;
@@ -245,6 +283,50 @@ std::int32_t NetworkClient::send(const Endpoint& to, Request body,
         let_wait(target, std::move(request));
     }
     return id;
+}
+
+template <class Request>
+void NetworkClient::send_again(const Endpoint& to, RecurringRequest<Request>& request,
+                               SendOptions options) {
+    Peer& target = peer(to);
+    const auto known = version(target, Request::api, options.version_max);
+    if (!known || !has_room(target) || !target.waiting.empty()) {
+        send<Request>(to, request.request_, request.on_answer_, options);
+        return;
+    }
+    const std::int32_t id = correlation_id_++;
+    if (std::exchange(request.version_, *known) != *known) {
+        request.frame_.clear();
+        request.response_frame_ = {};
+    }
+    if (request.to_ != to) request.to_ = to;
+    if (request.frame_.empty())
+        request.frame_ = encode_request(header(Request::api, *known, id), request.request_);
+    Bytes bytes = request.frame_;
+    store_big_endian(bytes.data() + request_correlation_id_at, id);
+    const Instant deadline = env_.clock().now() + options.timeout.value_or(config_.request_timeout);
+    put_in_flight(target,
+                  InFlight{Request::api, *known, id, deadline,
+                           [this, &request](const std::expected<RawAnswer, Failure>& raw) {
+                               deliver(request, raw);
+                           }},
+                  frame(std::move(bytes), options.quiet));
+}
+
+template <class Request>
+void NetworkClient::deliver(RecurringRequest<Request>& request,
+                            const std::expected<RawAnswer, Failure>& raw) {
+    if (!raw) return request.on_answer_(std::unexpected(raw.error()));
+    if (!is_same_response(raw->frame, request.response_frame_)) {
+        auto decoded = decode_response<ResponseOf<Request>>(raw->frame, raw->version);
+        if (!decoded)
+            return request.on_answer_(std::unexpected(Failure{Failure::Kind::malformed, true}));
+        request.response_ = std::move(decoded->body);
+        request.response_frame_ = raw->frame;
+    }
+    if (const std::int32_t throttle_ms = request.response_->throttle_time_ms; throttle_ms > 0)
+        heed_throttle(peer(request.to_), *raw, Request::api, throttle_ms);
+    request.on_answer_(request.response_);
 }
 
 template <class Request>

@@ -2,6 +2,7 @@
 
 #include "core/base/assert.h"
 
+#include <map>
 #include <variant>
 
 namespace brokerscope::core {
@@ -68,14 +69,22 @@ private:
         if (!image_.apply(record, delta_)) return false;
         trace::TopicCreated created;
         created.topic = tracer_.intern(topic.name);
-        for (const MetadataRecord& other : records_) {
-            const auto* partition = std::get_if<PartitionRecord>(&other);
-            if (partition == nullptr || partition->topic_id != topic.topic_id) continue;
-            ++created.partitions;
-            created.replication_factor = static_cast<std::int32_t>(partition->replicas.size());
-        }
+        if (sizes_.empty()) count_partitions();
+        const TopicSize& size = sizes_[topic.topic_id];
+        created.partitions = size.partitions;
+        created.replication_factor = size.replication_factor;
         tracer_.emit(created);
         return true;
+    }
+
+    void count_partitions() {
+        for (const MetadataRecord& record : records_) {
+            const auto* partition = std::get_if<PartitionRecord>(&record);
+            if (partition == nullptr) continue;
+            TopicSize& size = sizes_[partition->topic_id];
+            ++size.partitions;
+            size.replication_factor = static_cast<std::int32_t>(partition->replicas.size());
+        }
     }
 
     bool fold(const MetadataRecord& record, const RemoveTopicRecord& removal) {
@@ -155,7 +164,13 @@ private:
         }
     }
 
+    struct TopicSize {
+        std::int32_t partitions = 0;
+        std::int32_t replication_factor = 0;
+    };
+
     std::span<const MetadataRecord> records_;
+    std::map<Uuid, TopicSize> sizes_;  ///< of the topics that `records_` create
     MetadataImage& image_;
     MetadataDelta& delta_;
     Tracer& tracer_;

@@ -104,11 +104,6 @@ std::optional<LeaderEpoch> LeaderEpochCache::epoch_at(Offset offset) const {
     return std::prev(above)->epoch;
 }
 
-std::optional<LeaderEpoch> LeaderEpochCache::latest_epoch() const {
-    if (entries_.empty()) return std::nullopt;
-    return entries_.back().epoch;
-}
-
 std::optional<LeaderEpoch> LeaderEpochCache::previous_epoch(LeaderEpoch epoch) const {
     const auto at = std::ranges::lower_bound(entries_, epoch, {}, &Entry::epoch);
     if (at == entries_.begin()) return std::nullopt;

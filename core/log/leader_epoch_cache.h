@@ -60,7 +60,9 @@ public:
     EpochEnd end_offset_for(LeaderEpoch requested, Offset log_end_offset) const;
     /// The epoch that wrote the record at `offset`.
     std::optional<LeaderEpoch> epoch_at(Offset offset) const;
-    std::optional<LeaderEpoch> latest_epoch() const;
+    std::optional<LeaderEpoch> latest_epoch() const {
+        return entries_.empty() ? std::nullopt : std::optional(entries_.back().epoch);
+    }
     /// The largest known epoch below `epoch`.
     std::optional<LeaderEpoch> previous_epoch(LeaderEpoch epoch) const;
     std::span<const Entry> entries() const { return entries_; }

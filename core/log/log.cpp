@@ -69,6 +69,10 @@ std::int64_t Log::size_bytes() const {
 
 /// How many batches end at or below `offset`.
 std::size_t Log::marks_until(Offset offset) const {
+    // Nearly every read is at the end of the log, or one batch before it.
+    const std::size_t count = marks_.size();
+    if (count >= 2 && offset >= marks_[count - 2].next)
+        return offset >= marks_.back().next ? count : count - 1;
     const auto above = std::ranges::upper_bound(marks_, offset, {}, &Mark::next);
     return static_cast<std::size_t>(above - marks_.begin());
 }
@@ -101,6 +105,7 @@ std::uint64_t Log::hash_between(Offset from, Offset to) const {
 }
 
 std::size_t Log::segment_holding(Offset offset) const {
+    if (!segments_.empty() && offset >= segments_.back()->base()) return segments_.size() - 1;
     const auto above = std::ranges::upper_bound(
         segments_, offset, {}, [](const auto& segment) { return segment->base(); });
     ASSERT(above != segments_.begin(), "an offset below the log's start");

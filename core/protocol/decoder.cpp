@@ -20,13 +20,7 @@ void Decoder::fail(DecodeFault reason, std::size_t position) {
     if (!error_) error_ = DecodeError{reason, position};
 }
 
-bool Decoder::need(std::size_t count) {
-    if (!error_ && count <= end_ - at_) return true;
-    fail(DecodeFault::truncated);
-    return false;
-}
-
-std::uint32_t Decoder::uvarint() {
+std::uint32_t Decoder::long_uvarint() {
     if (error_) return 0;
     const auto number = load_unsigned_varint<std::uint32_t>(frame_.view().subspan(at_, end_ - at_));
     if (!number) {

@@ -39,50 +39,64 @@ public:
     /// A struct's fields, and behind them its tagged ones.
     template <class Struct>
     void structure(Struct& value) {
-        const Mode outer = mode_;
-        mode_ = Mode::fields;
         Struct::describe(*this, value);
-        if (flexible_) {
-            const std::uint32_t tags = uvarint();
-            std::int64_t previous = -1;
-            for (std::uint32_t i = 0; i < tags && !error_; ++i) tagged_field(value, previous);
-        }
-        mode_ = outer;
+        if (!flexible_) return;
+        const std::uint32_t tags = uvarint();
+        std::int64_t previous = -1;
+        for (std::uint32_t i = 0; i < tags && !error_; ++i) tagged_field(value, previous);
     }
 
+    /// Inlined by force: most fields are one integer, for which a call costs more than the work.
     template <class T>
-    void field(T& value, Versions versions = every) {
-        if (mode_ == Mode::fields && versions.contain(version_) && !error_) get(value, versions);
+    [[gnu::always_inline]] void field(T& value, Versions versions = every) {
+        if (versions.contain(version_) && !error_) get(value, versions);
     }
 
+    /// Tagged fields follow the others, and are read in a walk each.
     template <class T>
-    void tagged(std::uint32_t tag, T& value, Versions versions,
-                const std::type_identity_t<T>& = T{}) {
-        if (mode_ != Mode::tag || tag != wanted_tag_ || !versions.contain(version_)) return;
-        // What the value holds inside are plain fields again.
-        tag_found_ = true;
-        mode_ = Mode::fields;
-        get(value, versions);
-        mode_ = Mode::tag;
-    }
+    void tagged(std::uint32_t, T&, Versions, const std::type_identity_t<T>& = T{}) {}
 
     template <std::integral Int>
-    Int integer() {
+    [[gnu::always_inline]] Int integer() {
         if (!need(sizeof(Int))) return 0;
         const Int value = load_big_endian<Int>(frame_.data() + at_);
         at_ += sizeof(Int);
         return value;
     }
-    std::uint32_t uvarint();
+    std::uint32_t uvarint() {
+        if (error_ || at_ == end_ || frame_.data()[at_] >= std::byte{0x80}) return long_uvarint();
+        return std::to_integer<std::uint32_t>(frame_.data()[at_++]);
+    }
 
     void fail(DecodeFault reason) { fail(reason, at_); }
 
 private:
-    enum class Mode : std::uint8_t { fields, tag };
+    /// Reads the field with the tag `wanted`, if the struct has one.
+    struct TagReader {
+        Decoder& decoder;
+        std::uint32_t wanted = 0;
+        bool found = false;
+
+        template <class T>
+        void field(T&, Versions = every) {}
+        template <class T>
+        void tagged(std::uint32_t tag, T& value, Versions versions,
+                    const std::type_identity_t<T>& = T{}) {
+            if (tag != wanted || !versions.contain(decoder.version_)) return;
+            found = true;
+            decoder.get(value, versions);
+        }
+    };
     static constexpr std::int64_t null = -1;
 
     void fail(DecodeFault reason, std::size_t position);
-    bool need(std::size_t count);
+    [[gnu::always_inline]] bool need(std::size_t count) {
+        if (!error_ && count <= end_ - at_) [[likely]]
+            return true;
+        fail(DecodeFault::truncated);
+        return false;
+    }
+    std::uint32_t long_uvarint();
 
     template <class Struct>
     void tagged_field(Struct& value, std::int64_t& previous) {
@@ -94,17 +108,15 @@ private:
         previous = tag;
         const std::size_t outer_end = end_;
         end_ = at_ + size;
-        tag_found_ = false;
-        wanted_tag_ = tag;
-        mode_ = Mode::tag;
-        Struct::describe(*this, value);
-        if (!tag_found_) at_ = end_;  // from a later Kafka: skipped, as the rules of tags ask
+        TagReader reader{*this, tag};
+        Struct::describe(reader, value);
+        if (!reader.found) at_ = end_;  // from a later Kafka: skipped, as the rules of tags ask
         if (at_ != end_) fail(DecodeFault::bad_tag, tag_at);
         end_ = outer_end;
     }
 
     template <class T>
-    void get(T& value, Versions versions) {
+    [[gnu::always_inline]] void get(T& value, Versions versions) {
         if constexpr (std::same_as<T, bool>) {
             value = integer<std::int8_t>() != 0;
         } else if constexpr (std::integral<T>) {
@@ -157,7 +169,7 @@ private:
         elements.clear();
         // Every element takes up a byte or more.
         if (!countable(count)) return;
-        constexpr std::int64_t reserved_max = 16;
+        constexpr std::int64_t reserved_max = 32;
         elements.reserve(static_cast<std::size_t>(std::min(count, reserved_max)));
         for (std::int64_t i = 0; i < count && !error_; ++i) get(elements.emplace_back(), versions);
     }
@@ -173,9 +185,6 @@ private:
     std::size_t end_;
     std::int16_t version_;
     bool flexible_;
-    Mode mode_ = Mode::fields;
-    bool tag_found_ = false;
-    std::uint32_t wanted_tag_ = 0;
     std::optional<DecodeError> error_;
 };
 

@@ -51,6 +51,20 @@ private:
     std::byte* at_;
 };
 
+/// Counts the tagged fields of one struct that have to be written.
+struct TagCounter {
+    std::int16_t version = 0;
+    std::uint32_t count = 0;
+
+    template <class T>
+    void field(const T&, Versions = every) {}
+    template <class T>
+    [[gnu::always_inline]] void tagged(std::uint32_t, const T& value, Versions versions,
+                                       const std::type_identity_t<T>& absent = T{}) {
+        if (versions.contain(version) && !(value == absent)) ++count;
+    }
+};
+
 template <class Sink>
 class Encoder {
 public:
@@ -60,46 +74,29 @@ public:
     /// A struct's fields, and behind them its tagged ones.
     template <class Struct>
     void structure(const Struct& value) {
-        const Mode outer = mode_;
-        mode_ = Mode::fields;
         Struct::describe(*this, value);
-        if (flexible_) {
-            tag_count_ = 0;
-            mode_ = Mode::count_tags;
-            Struct::describe(*this, value);
-            sink_.uvarint(tag_count_);
-            if (tag_count_ > 0) {
-                mode_ = Mode::write_tags;
-                Struct::describe(*this, value);
-            }
-        }
-        mode_ = outer;
+        if (!flexible_) return;
+        TagCounter tags{version_};
+        Struct::describe(tags, value);
+        sink_.uvarint(tags.count);
+        if (tags.count == 0) return;
+        TagWriter writer{*this};
+        Struct::describe(writer, value);
     }
 
+    /// Inlined by force: most fields are one integer, for which a call costs more than the work.
     template <class T>
-    void field(const T& value, Versions versions = every) {
-        if (mode_ == Mode::fields && versions.contain(version_)) put(value, versions);
+    [[gnu::always_inline]] void field(const T& value, Versions versions = every) {
+        if (versions.contain(version_)) put(value, versions);
     }
 
+    /// Tagged fields follow the others, in walks of their own.
     template <class T>
-    void tagged(std::uint32_t tag, const T& value, Versions versions,
-                const std::type_identity_t<T>& absent = T{}) {
-        if (mode_ == Mode::fields || !versions.contain(version_) || value == absent) return;
-        if (mode_ == Mode::count_tags) {
-            ++tag_count_;
-            return;
-        }
-        ByteCounter counter;
-        Encoder<ByteCounter> measure{counter, version_, flexible_};
-        measure.put(value, versions);
-        sink_.uvarint(tag);
-        sink_.uvarint(length_of(counter.count()));
-        put(value, versions);
-    }
+    void tagged(std::uint32_t, const T&, Versions, const std::type_identity_t<T>& = T{}) {}
 
     /// One value without regard to versions, as it would stand in a struct.
     template <class T>
-    void put(const T& value, Versions versions) {
+    [[gnu::always_inline]] void put(const T& value, Versions versions) {
         if constexpr (std::same_as<T, bool>) {
             sink_.integer(static_cast<std::int8_t>(value));
         } else if constexpr (std::integral<T>) {
@@ -114,7 +111,23 @@ public:
     }
 
 private:
-    enum class Mode : std::uint8_t { fields, count_tags, write_tags };
+    struct TagWriter {
+        Encoder& encoder;
+
+        template <class T>
+        void field(const T&, Versions = every) {}
+        template <class T>
+        void tagged(std::uint32_t tag, const T& value, Versions versions,
+                    const std::type_identity_t<T>& absent = T{}) {
+            if (!versions.contain(encoder.version_) || value == absent) return;
+            ByteCounter counter;
+            Encoder<ByteCounter> measure{counter, encoder.version_, encoder.flexible_};
+            measure.put(value, versions);
+            encoder.sink_.uvarint(tag);
+            encoder.sink_.uvarint(length_of(counter.count()));
+            encoder.put(value, versions);
+        }
+    };
 
     static std::uint32_t length_of(std::size_t size) {
         ASSERT(size < std::size_t{INT32_MAX}, "no frame is as large as 2 GiB");
@@ -171,8 +184,6 @@ private:
     Sink& sink_;
     std::int16_t version_;
     bool flexible_;
-    Mode mode_ = Mode::fields;
-    std::uint32_t tag_count_ = 0;
 };
 
 }  // namespace brokerscope::core

@@ -25,7 +25,20 @@ public:
           client_(client),
           config_(std::move(config)),
           on_change_(std::move(on_change)),
-          next_(env.clock(), [this] { go_on(); }) {}
+          next_(env.clock(), [this] { go_on(); }),
+          fetch_([this](const Answer<FetchResponse>& answer) { on_answer(answer); }) {
+        FetchRequest& request = fetch_.change();
+        request.cluster_id = config_.cluster_id;
+        request.replica_id = config_.broker.value;
+        request.replica_state = {config_.broker.value, -1};
+        request.max_wait_ms = static_cast<std::int32_t>(fetch_wait.ns / milliseconds(1).ns);
+        request.min_bytes = 0;
+        request.max_bytes = fetch_bytes_max;
+        auto& topic = request.topics.emplace_back();
+        topic.topic = metadata_topic;
+        topic.topic_id = metadata_topic_id;
+        topic.partitions.emplace_back();
+    }
 
     void start() {
         ASSERT(log_ == nullptr, "an observer starts once");
@@ -77,17 +90,7 @@ private:
     }
 
     void fetch() {
-        FetchRequest request;
-        request.cluster_id = config_.cluster_id;
-        request.replica_id = config_.broker.value;
-        request.replica_state = {config_.broker.value, -1};
-        request.max_wait_ms = static_cast<std::int32_t>(fetch_wait.ns / milliseconds(1).ns);
-        request.min_bytes = 0;
-        request.max_bytes = fetch_bytes_max;
-        auto& topic = request.topics.emplace_back();
-        topic.topic = metadata_topic;
-        topic.topic_id = metadata_topic_id;
-        auto& partition = topic.partitions.emplace_back();
+        auto& partition = fetch_.change().topics.front().partitions.front();
         partition.current_leader_epoch = epoch_.value;
         partition.fetch_offset = log_->log_end_offset().value;
         partition.last_fetched_epoch = log_->last_epoch().value;
@@ -97,9 +100,7 @@ private:
         SendOptions options;
         options.timeout = config_.request_timeout;
         options.quiet = true;
-        client_.send<FetchRequest>(
-            config_.controller_endpoint, std::move(request),
-            [this](const Answer<FetchResponse>& answer) { on_answer(answer); }, options);
+        client_.send_again(config_.controller_endpoint, fetch_, options);
     }
 
     void on_answer(const Answer<FetchResponse>& answer) {
@@ -175,6 +176,7 @@ private:
     bool ready_ = false;
     bool stopped_ = false;
     Timer next_;
+    RecurringRequest<FetchRequest> fetch_;
 };
 
 MetadataObserver::MetadataObserver(Env& env, NetworkClient& client, MetadataObserverConfig config,

@@ -42,7 +42,7 @@ public:
     /// Keeps `operation` until `check` or `expire` lets it go, or `cancel` drops it.
     OperationId park(Operation operation, std::vector<PartitionSlot> slots, Instant deadline) {
         const OperationId id = next_id_++;
-        std::ranges::sort(slots);
+        if (!std::ranges::is_sorted(slots)) std::ranges::sort(slots);
         slots.erase(std::unique(slots.begin(), slots.end()), slots.end());
         for (const PartitionSlot slot : slots) {
             if (slot >= watchers_.size()) watchers_.resize(slot + 1);
@@ -98,7 +98,17 @@ private:
     Operation take(typename Operations::iterator found) {
         ASSERT(found != operations_.end());
         const OperationId id = found->first;
-        for (const PartitionSlot slot : found->second.slots) std::erase(watchers_[slot], id);
+        for (const PartitionSlot slot : found->second.slots) {
+            std::vector<OperationId>& watchers = watchers_[slot];
+            // Without a branch on where it is, which a CPU cannot predict.
+            std::size_t kept = 0;
+            for (const OperationId other : watchers) {
+                watchers[kept] = other;
+                kept += other != id ? 1 : 0;
+            }
+            ASSERT(kept + 1 == watchers.size());
+            watchers.pop_back();
+        }
         deadlines_.erase({found->second.deadline, id});
         Operation operation = std::move(found->second.operation);
         operations_.erase(found);

@@ -259,11 +259,12 @@ void Partition::advance_hw() {
                                                  .role = trace::Role::leader});
 }
 
-void Partition::record_fetch(const FetchQuestion& question, FollowerProgress& follower) {
+void Partition::record_fetch(const FetchQuestion& question, FollowerProgress& follower,
+                             Instant now) {
     const Offset before = follower.log_end_offset;
     news_.start_advanced |= question.log_start_offset > follower.log_start_offset;
     follower.record_fetch(question.offset, question.log_start_offset, log_end_offset(),
-                          question.replica_epoch, context_.env.clock().now());
+                          question.replica_epoch, now);
     if (!isr_.is_inflight() && !isr_.contains(follower.id) &&
         may_join(follower, context_.membership.eligibility(follower.id), context_.fixes) &&
         reached(follower, hw_, epoch_start_)) {

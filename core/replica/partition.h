@@ -76,6 +76,11 @@ struct PartitionNews {
     bool start_advanced = false;  ///< of this log or a follower's: DeleteRecords may be done
     bool storage_failed = false;  ///< the log takes no more calls, nor does its directory
     std::optional<IsrProposal> proposal;
+
+    bool empty() const {
+        return !(appended || hw_advanced || role_changed || truncated || start_advanced ||
+                 storage_failed || proposal);
+    }
 };
 
 struct AppendQuestion {
@@ -195,6 +200,7 @@ public:
     bool is_served() const { return gone_ == ErrorCode::none; }
     /// What happened since the last call.
     PartitionNews take_news();
+    bool has_news() const { return !news_.empty(); }
 
     // As leader.
 
@@ -205,6 +211,16 @@ public:
     AckStatus ack_status(Offset required) const;
     /// Reads; a follower's question is also remembered as its progress, unless `peek`.
     FetchAnswer fetch(const FetchQuestion& question, bool peek = false);
+    /// Is the question valid and at the end of the log? Then `fetch` returns only the high
+    /// watermark and the log start offset. A quick test for idle partitions: false proves nothing.
+    bool is_at_end(const FetchQuestion& question) const {
+        return is_leader() && question.current_leader_epoch == leader_epoch_ &&
+               question.offset == log_end_offset() &&
+               (question.last_fetched_epoch == no_leader_epoch ||
+                question.last_fetched_epoch == log_.epochs().latest_epoch());
+    }
+    /// `fetch` for a question that `is_at_end`. False: nothing was done, and `fetch` has an error.
+    bool fetch_at_end(const FetchQuestion& question, bool peek, Instant now);
     /// Reads what is in the log, committed or not: for a coordinator that keeps its records here.
     std::expected<ReadResult, ErrorCode> read_own(Offset from, std::int64_t max_bytes);
     /// What `fetch` would find, without reading it.
@@ -245,7 +261,10 @@ public:
         Offset offset;
         LeaderEpoch last_epoch = no_leader_epoch;
     };
-    FetchPosition fetch_position() const;
+    FetchPosition fetch_position() const {
+        return {.offset = log_end_offset(),
+                .last_epoch = log_.epochs().latest_epoch().value_or(no_leader_epoch)};
+    }
     struct FetchedData {
         BytesView records;
         Offset leader_hw;
@@ -288,7 +307,7 @@ private:
     void adopt_isr(const std::vector<BrokerId>& isr, PartitionEpoch epoch);
     void set_replicas(const std::vector<BrokerId>& replicas, bool is_new_leader);
     void judge_eligibility();
-    void record_fetch(const FetchQuestion& question, FollowerProgress& follower);
+    void record_fetch(const FetchQuestion& question, FollowerProgress& follower, Instant now);
     void propose();
     void advance_hw();
     std::expected<void, ErrorCode> begin_with_batch(BytesView records);

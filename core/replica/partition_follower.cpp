@@ -8,11 +8,6 @@
 
 namespace brokerscope::core {
 
-Partition::FetchPosition Partition::fetch_position() const {
-    return {.offset = log_end_offset(),
-            .last_epoch = log_.epochs().latest_epoch().value_or(no_leader_epoch)};
-}
-
 std::expected<void, ErrorCode> Partition::take_fetched(const FetchedData& data) {
     ASSERT(role_ == ReplicaRole::follower);
     if (!data.records.empty()) {

@@ -21,6 +21,11 @@ LeaderEpoch epoch_of(const FetchQuestion& question) {
     return mutated(Mutant::fetch_unfenced) ? no_leader_epoch : question.current_leader_epoch;
 }
 
+/// A frame of a process that is no more, overtaken by its successor's (KIP-903).
+bool is_from_earlier_process(const FetchQuestion& question, const FollowerProgress& follower) {
+    return question.replica_epoch.value >= 0 && question.replica_epoch < follower.broker_epoch;
+}
+
 }  // namespace
 
 AppendAnswer Partition::refuse(const AppendQuestion& question, ErrorCode error,
@@ -113,8 +118,7 @@ FetchAnswer Partition::fetch(const FetchQuestion& question, bool peek) {
             return {.error = question.current_leader_epoch != no_leader_epoch
                                  ? ErrorCode::unknown_leader_epoch
                                  : ErrorCode::not_leader_or_follower};
-        // A frame of a process that is no more, overtaken by its successor's (KIP-903).
-        if (question.replica_epoch.value >= 0 && question.replica_epoch < follower->broker_epoch)
+        if (is_from_earlier_process(question, *follower))
             return {.error = ErrorCode::not_leader_or_follower};
     }
     if (auto diverging = check_divergence(question)) return *std::move(diverging);
@@ -133,7 +137,7 @@ FetchAnswer Partition::fetch(const FetchQuestion& question, bool peek) {
         if (!read) return {.error = storage_error(read.error())};
         answer.records = std::move(read->bytes);
     }
-    if (follower != nullptr && !peek) record_fetch(question, *follower);
+    if (follower != nullptr && !peek) record_fetch(question, *follower, context_.env.clock().now());
     return answer;
 }
 
@@ -154,6 +158,14 @@ std::expected<ReadResult, LogError> Partition::read_for_consumer(ReadRequest req
         read = log_.read(request);
     }
     return read;
+}
+
+bool Partition::fetch_at_end(const FetchQuestion& question, bool peek, Instant now) {
+    if (!question.is_from_follower()) return true;
+    FollowerProgress* follower = find_follower(question.replica);
+    if (follower == nullptr || is_from_earlier_process(question, *follower)) return false;
+    if (!peek) record_fetch(question, *follower, now);
+    return true;
 }
 
 std::expected<ReadResult, ErrorCode> Partition::read_own(Offset from, std::int64_t max_bytes) {
