@@ -16,6 +16,7 @@
 #include <cerrno>
 #include <charconv>
 #include <chrono>
+#include <cmath>
 #include <cstdio>
 #include <cstring>
 #include <expected>
@@ -203,16 +204,18 @@ void Progress::show(double done, std::string_view figures) {
         return;
     }
     const double share = std::clamp(done, 0.001, 1.0);
-    const auto left_s =
-        static_cast<std::int64_t>(static_cast<double>(elapsed) * (1 - share) / share / 1000);
+    // Neither "100 %" nor "0 s left" while there is work left.
+    const double percent = std::floor(share * 100);
+    const auto left_s = static_cast<std::int64_t>(
+        std::ceil(static_cast<double>(elapsed) * (1 - share) / share / 1000));
     if (!terminal_) {
-        complain(fmt::format("{}: {:.0f} %, {}, {} s left", what_, share * 100, details, left_s));
+        complain(fmt::format("{}: {:.0f} %, {}, {} s left", what_, percent, details, left_s));
         return;
     }
     const auto bars = static_cast<std::size_t>(share * 30);
     std::fprintf(stderr, "\r\x1b[K%s",
                  fmt::format("{} [{:<30}] {:3.0f} %  {}  {} s left", what_, std::string(bars, '='),
-                             share * 100, details, left_s)
+                             percent, details, left_s)
                      .c_str());
 }
 

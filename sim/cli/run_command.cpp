@@ -7,6 +7,7 @@
 #include "sim/cli/output_files.h"
 #include "sim/cli/verdict.h"
 #include "sim/run/run.h"
+#include "sim/run/run_progress.h"
 #include "sim/scenario/forms.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/session/stored_run.h"
@@ -52,24 +53,10 @@ struct Finished {
     int exit = exit_ok;
 };
 
-/// How many records its clients are to send; nothing where only time sets an end.
-std::int64_t planned_records(const scenario::Scenario& scenario) {
-    std::int64_t planned = 0;
-    for (const scenario::Client& client : scenario.clients) {
-        if (!client.producer) continue;
-        for (const scenario::Send& send : client.producer->send) {
-            if (send.count == INT64_MAX) return 0;
-            planned += send.count;
-        }
-    }
-    return planned;
-}
-
-void show_progress(Progress& progress, Run& run) {
-    const std::int64_t planned = planned_records(run.scenario());
+void show_progress(Progress& progress, const RunProgress& estimate, Run& run) {
     const std::int64_t sent = run.history().counts().sent;
     progress.show(
-        planned == 0 ? 0 : static_cast<double>(sent) / static_cast<double>(planned),
+        estimate.share_done(run.now(), sent).value_or(0),
         fmt::format("{:.1f} s of virtual time, {} records sent",
                     static_cast<double>(std::max<std::int64_t>(run.now().ns, 0)) / 1e9, sent));
 }
@@ -79,10 +66,11 @@ std::optional<Finished> run_one(const Common& common, const std::string& trace_f
                                 const ScenarioChoice& choice, const LoadedScenario& loaded,
                                 core::Instant until) {
     replay_line() = command_line(choice, loaded.scenario.seed);
-    Run run(loaded.scenario);
+    Run run(loaded.scenario, {.store_trace = !trace_file.empty()});
+    const RunProgress estimate(loaded.scenario, until);
     Progress progress(common, choice.name);
     const auto go_on = [&] {
-        if (progress.is_due()) show_progress(progress, run);
+        if (progress.is_due()) show_progress(progress, estimate, run);
         return !was_interrupted();
     };
     if (until == core::Instant::never())

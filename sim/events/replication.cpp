@@ -1,5 +1,7 @@
 #include "sim/events/replication.h"
 
+#include "sim/events/dispatch.h"
+
 #include <algorithm>
 #include <variant>
 
@@ -8,8 +10,9 @@ namespace brokerscope::sim {
 namespace trace = core::trace;
 
 void Replication::on_event(const trace::Event& event) {
-    if (deleted_logs_.on_event(event)) return;
-    std::visit([&](const auto& fact) { on(event, fact); }, event.payload);
+    if (is_record_step(event.payload) || deleted_logs_.on_event(event)) return;
+    visit_handled(event.payload,
+                  [&](const auto& fact) -> decltype(this->on(event, fact)) { on(event, fact); });
 }
 
 core::Offset Replication::committed(trace::Partition partition) const {

@@ -69,8 +69,6 @@ private:
     void on(const core::trace::Event& event, const core::trace::LogRecovered& fact);
     void on(const core::trace::Event& event, const core::trace::ReplicaOffline& fact);
     void on(const core::trace::Event& event, const core::trace::TopicDeleted& fact);
-    template <class Other>
-    void on(const core::trace::Event&, const Other&) {}
 
     const core::trace::NameTable& names_;
     std::map<core::trace::Partition, State> states_;

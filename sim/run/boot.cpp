@@ -1,7 +1,5 @@
 #include "sim/run/boot.h"
 
-#include "sim/run/builder.h"
-
 #include <fmt/format.h>
 
 #include <variant>
@@ -24,12 +22,11 @@ std::string Boot::missing() const {
     if (unfenced_ < scenario_.cluster.brokers.size())
         add(fmt::format("{} of {} brokers are registered and unfenced", unfenced_,
                         scenario_.cluster.brokers.size()));
-    for (const core::TopicPartition& partition : partitions_of(scenario_)) {
-        const scenario::Topic& declared = *scenario_.topic(partition.topic);
-        if (declared.later || partition.partition >= declared.partitions) continue;
-        const trace::Name* topic = names_.find(partition.topic);
-        if (topic == nullptr || !led_.contains({*topic, partition.partition}))
-            add(to_string(partition) + " has no leader");
+    for (const scenario::Topic& declared : scenario_.cluster.topics) {
+        const trace::Name* topic = names_.find(declared.name);
+        for (std::int32_t i = 0; i < declared.partitions && !declared.later; ++i)
+            if (topic == nullptr || !led_.contains({*topic, i}))
+                add(to_string(core::TopicPartition{declared.name, i}) + " has no leader");
     }
     return missing;
 }

@@ -8,6 +8,7 @@
 #include "sim/scenario/bootstrap.h"
 #include "sim/scenario/client_config.h"
 #include "sim/scenario/disk_size.h"
+#include "sim/scenario/limits.h"
 #include "sim/world/app/admin.h"
 #include "sim/world/app/application.h"
 #include "sim/world/app/service.h"
@@ -412,6 +413,10 @@ Judgement judgement_of(const scenario::Scenario& scenario, trace::NameTable& nam
 void set_groups(const scenario::Scenario& scenario, trace::NameTable& names,
                 ClientHistory& history) {
     for (const scenario::Client& client : scenario.clients) {
+        if (client.producer)
+            for (const scenario::Send& send : client.producer->send)
+                history.expect_records(names.intern(client.id),
+                                       scenario::planned_records(send, scenario.duration));
         if (!client.consumer) continue;
         const trace::Name node = names.intern(client.id);
         if (!client.consumer->group().empty())
@@ -439,7 +444,7 @@ std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
         for (std::int32_t i = 0; i < topic.partitions_max(); ++i)
             rules.push_back({{names.intern(topic.name), i},
                              effective_min_isr(scenario, topic),
-                             topic_setting(scenario, topic.name, "unclean.leader.election.enable",
+                             topic_setting(scenario, topic, "unclean.leader.election.enable",
                                            "false") == "true"});
     return rules;
 }

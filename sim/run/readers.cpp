@@ -1,5 +1,7 @@
 #include "sim/run/readers.h"
 
+#include "sim/events/dispatch.h"
+
 #include <algorithm>
 #include <variant>
 
@@ -34,7 +36,8 @@ Readers::Readers(const scenario::Scenario& scenario, trace::NameTable& names,
 }
 
 void Readers::on_event(const trace::Event& event) {
-    std::visit([&](const auto& fact) { on(event, fact); }, event.payload);
+    visit_handled(event.payload,
+                  [&](const auto& fact) -> decltype(this->on(event, fact)) { on(event, fact); });
 }
 
 Readers::Scope& Readers::judge(ClientIndex consumer) {

@@ -84,8 +84,6 @@ private:
     void on(const core::trace::Event& event, const core::trace::HwAdvanced& fact);
     void on(const core::trace::Event& event, const core::trace::LeaderStarted& fact);
     void on(const core::trace::Event& event, const core::trace::TopicDeleted& fact);
-    template <class Other>
-    void on(const core::trace::Event&, const Other&) {}
 
     const Replication& replication_;
     std::vector<Scope> scopes_;

@@ -24,6 +24,8 @@ constexpr core::Duration audit_limit = core::seconds(600);
 constexpr core::Duration calm_limit = core::seconds(10);
 /// Beyond them a second thread is worth its start.
 constexpr std::uint64_t events_of_a_short_run = 50'000;
+/// With fewer events per input, as in an idle cluster, handing them over costs more than it saves.
+constexpr std::uint64_t events_per_busy_input = 3;
 
 /// Those who joined an earlier run come again by themselves, and show again what they do.
 scenario::Scenario without_joined(scenario::Scenario scenario) {
@@ -351,7 +353,8 @@ void Run::finish(const std::function<bool()>& go_on) {
     for (std::uint64_t next_ask = work(); step();) {
         if (work() < next_ask) continue;
         next_ask = work() + ask_every;
-        if (events() > events_of_a_short_run) observers_.lag();
+        if (events() > std::max(events_of_a_short_run, events_per_busy_input * inputs()))
+            observers_.lag();
         if (go_on && !go_on()) break;
     }
     observers_.keep_up();

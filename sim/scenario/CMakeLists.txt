@@ -6,6 +6,6 @@ brokerscope_library(sim/scenario
             client_config.cpp document_walk.cpp includes.cpp librdkafka_settings.cpp pasted_settings.cpp pipelines.cpp
             secrets.cpp setting_catalog.cpp stored_text.cpp
             writer.cpp yaml_mistake.cpp yaml_text.cpp
-            fault_models.cpp
+            fault_models.cpp clock_forward.cpp
     DEPENDS sim/config_files core/trace core/config core/base
     LIBRARIES yaml-cpp fmt::fmt)

@@ -140,6 +140,11 @@ constexpr Key skew_keys[] = {
     {"by", &shift_shape, {}, "how far the clock is ahead; a negative value sets it behind", true},
 };
 const Shape skew_shape{.what = "a clock skew", .keys = skew_keys};
+constexpr Key forward_keys[] = {
+    {"by", &duration_shape, {}, "how much time to skip", true},
+    {"over", &duration_shape, "1h", "the virtual time that skipping takes"},
+};
+const Shape forward_shape{.what = "a time to skip", .scalar = Form::duration, .keys = forward_keys};
 const Shape ppm_shape{.what = "a drift in parts per million",
                       .scalar = Form::integer,
                       .least = -500'000,
@@ -227,6 +232,7 @@ constexpr Key action_keys[] = {
     {"cpu.slow", &slowed_shape, {}, "slow down a node's CPU"},
     {"clock.skew", &skew_shape, {}, "set a node's wall clock ahead or behind"},
     {"clock.drift", &drift_shape, {}, "make a node's clock run fast or slow"},
+    {"clock.forward", &forward_shape, {}, "skip idle time by moving all wall clocks forward"},
     {"heal", &heal_shape, {}, "end one fault, or all of them"},
     {"scale", &scale_shape, {}, "change the number of instances of a client"},
     {"create-topic", &create_topic_shape, {}, "create a topic"},

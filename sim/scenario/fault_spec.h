@@ -213,6 +213,17 @@ struct ClockDrift {
     std::int64_t ppm = 0;
     friend bool operator==(const ClockDrift&, const ClockDrift&) = default;
 };
+/// Skips idle time: all wall clocks gain `by` during the next `over` of virtual time.
+struct ClockForward {
+    static constexpr std::string_view word = "clock.forward";
+    core::Duration by;
+    core::Duration over = core::seconds(3600);
+
+    /// The clocks run normally for this long at the start, so that pending timeouts expire, and at
+    /// the end, so that every periodic check sees the new time.
+    core::Duration margin() const { return over / 3; }
+    friend bool operator==(const ClockForward&, const ClockForward&) = default;
+};
 struct Wipe {
     static constexpr std::string_view word = "wipe";
     NodeRefs node;
@@ -304,7 +315,8 @@ inline constexpr bool is_done_at_once =
     std::is_same_v<What, Scale> || std::is_same_v<What, CreateTopic> ||
     std::is_same_v<What, DeleteTopic> || std::is_same_v<What, AddPartitions> ||
     std::is_same_v<What, DeleteRecords> || std::is_same_v<What, ResetOffsets> ||
-    std::is_same_v<What, SetQuota> || std::is_same_v<What, SendMore>;
+    std::is_same_v<What, SetQuota> || std::is_same_v<What, SendMore> ||
+    std::is_same_v<What, ClockForward>;
 
 /// Copied, compared and destroyed in fault_spec.cpp, so that not every reader of a scenario
 /// compiles that anew for all alternatives; the same holds for `Fault` and `Scenario`.
@@ -323,7 +335,7 @@ struct Action {
                  PowerLoss, Pause, Shutdown, Start, Elect, DiskFlush, DiskFull, Wipe, Heal, Scale,
                  CpuSlow, DiskSlow, DiskError, DiskStall, DiskLoseWrite, DiskMisdirect, DiskCorrupt,
                  CrashAt, ClockSkew, ClockDrift, CreateTopic, DeleteTopic, AddPartitions,
-                 DeleteRecords, ResetOffsets, SetQuota, SendMore, OneOf>
+                 DeleteRecords, ResetOffsets, SetQuota, SendMore, OneOf, ClockForward>
         what;
     friend bool operator==(const Action&, const Action&);
 };

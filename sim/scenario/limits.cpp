@@ -1,5 +1,7 @@
 #include "sim/scenario/limits.h"
 
+#include "sim/scenario/clock_forward.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -100,8 +102,13 @@ void check_limits(const Scenario& scenario, const ShapedValue& clients, Diagnost
     check_limits_of_faults(scenario, diagnostics);
 }
 
+std::int64_t planned_records(const Send& send, core::Duration bound) {
+    return std::min(records_of(send, bound), records_max);
+}
+
 void check_limits_of_faults(const Scenario& scenario, Diagnostics& diagnostics) {
     for (const Fault& fault : scenario.faults) check_fault(scenario, fault, diagnostics);
+    check_clock_forwards(scenario, diagnostics);
 }
 
 namespace {
@@ -127,7 +134,7 @@ std::int64_t memory_needed(const Scenario& scenario) {
         for (const Send& send : client.producer->send) {
             const bool stays_small = is_compressed && !is_unpacked(scenario.cluster, send.topic);
             const std::int64_t own = stays_small ? 0 : send.size.value_or(0);
-            const std::int64_t records = std::min(records_of(send, scenario.duration), records_max);
+            const std::int64_t records = planned_records(send, scenario.duration);
             needed += records * (record_memory + own);
         }
     }

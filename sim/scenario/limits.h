@@ -22,6 +22,9 @@ void check_limits(const Scenario& scenario, const ShapedValue& clients, Diagnost
 /// The part of it that concerns faults.
 void check_limits_of_faults(const Scenario& scenario, Diagnostics& diagnostics);
 
+/// How many records an entry sends before `bound` if nothing holds it up.
+std::int64_t planned_records(const Send& send, core::Duration bound);
+
 /// The bytes of memory that a run takes at least, by the records of its clients: whether a machine
 /// has them, only it knows.
 std::int64_t memory_needed(const Scenario& scenario);

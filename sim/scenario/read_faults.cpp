@@ -222,6 +222,11 @@ private:
         return {nodes(view), view["ppm"].integer()};
     }
 
+    ClockForward read(Kind<ClockForward>, const ShapedValue& view) {
+        if (view.is_scalar()) return {view.duration()};
+        return {view["by"].duration(), view["over"].duration()};
+    }
+
     Elect read(Kind<Elect>, const ShapedValue& view) {
         Elect elect;
         elect.partition = view["partition"].partition();
@@ -361,8 +366,10 @@ public:
         fault.end = end(view);
         if (fault.end.index() != 0 && view["do"].in_file() && !lasts(fault.action))
             add(view[view["for"].in_file() ? "for" : "until"].place(),
-                fmt::format("{} is instantaneous; remove \"for\" or \"until\"",
-                            name_of(fault.action)));
+                fmt::format("{} {}; remove \"for\" or \"until\"", name_of(fault.action),
+                            std::holds_alternative<ClockForward>(fault.action.what)
+                                ? "cannot be undone, and \"over\" sets its length"
+                                : "is instantaneous"));
         return fault;
     }
 

@@ -171,6 +171,12 @@ struct ActionWriter {
         map.add("node", write_nodes(drift.node)).add("ppm", fmt::to_string(drift.ppm));
         return FlowMap{}.add("clock.drift", map.text()).text();
     }
+    std::string operator()(const ClockForward& forward) const {
+        FlowMap map;
+        map.add("by", yaml_scalar(to_string(forward.by)));
+        map.add("over", yaml_scalar(to_string(forward.over)));
+        return FlowMap{}.add("clock.forward", map.text()).text();
+    }
     std::string operator()(const Elect& elect) const {
         FlowMap map;
         map.add("partition", yaml_scalar(core::to_string(elect.partition)));

@@ -430,7 +430,7 @@ void retention(Draft& d) {
     for (const scenario::Topic* topic : d.topics) {
         d.set(*topic, "retention.bytes", "-1");
         if (topic->config.contains("retention.ms") || cluster_sets(d, "log.retention.m") ||
-            cluster_sets(d, "log.retention.h") || d.had({"clock.skew"}))
+            cluster_sets(d, "log.retention.h") || d.had({"clock.skew", "clock.forward"}))
             d.set(*topic, "retention.ms", "-1");
     }
 }

@@ -103,7 +103,13 @@ RecordSlot ClientHistory::record_at(PartitionIndex at, const Reading& reading,
 ClientIndex ClientHistory::client(trace::Name node) {
     const auto [at, fresh] =
         client_of_.try_emplace(node, static_cast<ClientIndex>(clients_.size()));
-    if (fresh) clients_.push_back({.name = node});
+    if (!fresh) return at->second;
+    clients_.push_back({.name = node});
+    // A run may end long before its clients have sent all that they planned to.
+    constexpr std::int64_t reserved_max = 2'000'000;
+    const std::int64_t expected = expected_records_[node];
+    const std::int64_t reserved = std::min(expected, reserved_max / std::ssize(expected_records_));
+    clients_.back().records.reserve(static_cast<std::size_t>(reserved));
     return at->second;
 }
 
@@ -253,6 +259,7 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordMade& fact)
     record(maker, fact.record.value);
     std::vector<MadeAs>& made = clients_[maker].made;
     const auto place = static_cast<std::size_t>(fact.record.value - 1);
+    if (made.empty()) made.reserve(clients_[maker].records.capacity());
     if (made.size() <= place) made.resize(place + 1);
     made[place] = {fact.key, fact.number};
 }

@@ -196,6 +196,9 @@ public:
     /// `node` does nothing with what it polls: no record of it waits to be processed.
     void set_only_polls(trace::Name node) { only_polls_.insert(node); }
 
+    /// `node` will probably send `count` more records. Reserving room for them halves the memory.
+    void expect_records(trace::Name node, std::int64_t count) { expected_records_[node] += count; }
+
     /// Does its process run, by the last event?
     bool is_running(trace::Name node) const { return running_.contains(node); }
 
@@ -341,6 +344,7 @@ private:
     bool is_over_ = false;  ///< what clients do while the logs are read out is no part of the run
     std::map<trace::Name, trace::Name> group_of_;
     std::set<trace::Name> only_polls_;
+    std::map<trace::Name, std::int64_t> expected_records_;
     /// What compaction left of batches, and where they lie.
     struct Left {
         PartitionIndex partition;

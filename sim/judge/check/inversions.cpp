@@ -48,10 +48,14 @@ Inversions count_inversions(const std::vector<std::int64_t>& ranks, std::size_t 
 
 Standings::Standings(std::vector<std::uint64_t> all)
     : sorted_(std::move(all)), sums_(sorted_.size() + 1) {
+    // Ranks from 0 on are their own places.
+    if (std::ranges::all_of(sorted_, [&](std::uint64_t one) { return one < sorted_.size(); }))
+        sorted_ = std::vector<std::uint64_t>();
     std::ranges::sort(sorted_);
 }
 
 std::size_t Standings::place(std::uint64_t number) const {
+    if (sorted_.empty()) return std::min<std::size_t>(number, sums_.size() - 1);
     return static_cast<std::size_t>(std::ranges::lower_bound(sorted_, number) - sorted_.begin());
 }
 

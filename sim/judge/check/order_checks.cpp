@@ -7,6 +7,7 @@
 #include "sim/judge/check/inversions.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -26,6 +27,7 @@ struct Standing {
 class Sequence {
 public:
     void add(const Evidence& evidence, RecordSlot record) {
+        ++size_;
         const std::pair sending(evidence.history.state(record).sent, record);
         is_as_sent_ = is_as_sent_ && sending >= last_sending_;
         last_sending_ = sending;
@@ -38,6 +40,7 @@ public:
         last_number_ = number;
         some_numbered_ = true;
     }
+    std::size_t size() const { return size_; }
     bool is_as_sent() const { return is_as_sent_; }
     /// Those that have a number.
     bool is_as_numbered() const { return is_as_numbered_; }
@@ -47,6 +50,7 @@ public:
 private:
     std::pair<trace::EventId, RecordSlot> last_sending_;
     std::int64_t last_number_ = INT64_MIN;
+    std::uint32_t size_ = 0;
     bool is_as_sent_ = true;
     bool is_as_numbered_ = true;
     bool some_numbered_ = false;
@@ -60,12 +64,15 @@ bool rank_by_sending(const Evidence& evidence, std::vector<Standing>& places) {
         return std::pair(evidence.history.state(place.record).sent, place.record);
     };
     if (std::ranges::is_sorted(places, {}, sending)) return false;
-    std::vector<Standing*> by_sending;
+    using Sent = std::pair<trace::EventId, Standing*>;
+    std::vector<Sent> by_sending;
     by_sending.reserve(places.size());
-    for (Standing& place : places) by_sending.push_back(&place);
-    std::ranges::sort(by_sending, {}, [&](const Standing* place) { return sending(*place); });
+    for (Standing& place : places) by_sending.emplace_back(sending(place).first, &place);
+    std::ranges::sort(by_sending, [](const Sent& a, const Sent& b) {
+        return a.first != b.first ? a.first < b.first : a.second->record < b.second->record;
+    });
     std::int64_t rank = 0;
-    for (Standing* place : by_sending) place->rank = ++rank;
+    for (const Sent& sent : by_sending) sent.second->rank = ++rank;
     return true;
 }
 
@@ -117,21 +124,20 @@ private:
 
 /// Counts pairs of `places` that stand against their rank and adds them to a check.
 void add_inversions(const std::vector<Standing>& places, const PairCounter& counter) {
-    std::vector<std::int64_t> ranks;
-    ranks.reserve(places.size());
-    for (const Standing& place : places) ranks.push_back(place.rank);
-    if (count_inversions(ranks, 0).count == 0) return;
-    const auto lowest = static_cast<std::uint64_t>(std::ranges::min(ranks));
-    std::vector<std::uint64_t> heights;
-    heights.reserve(ranks.size());
-    for (const std::int64_t rank : ranks)
-        heights.push_back(static_cast<std::uint64_t>(rank) - lowest);
-    Standings earlier(heights);
+    if (std::ranges::is_sorted(places, {}, &Standing::rank)) return;
+    const auto lowest =
+        static_cast<std::uint64_t>(std::ranges::min(places, {}, &Standing::rank).rank);
+    const auto height = [&](const Standing& place) {
+        return static_cast<std::uint64_t>(place.rank) - lowest;
+    };
+    std::vector<std::uint64_t> heights(places.size());
+    std::ranges::transform(places, heights.begin(), height);
+    Standings earlier(std::move(heights));
     Overtakers overtakers;
     for (std::size_t i = 0; i < places.size(); ++i) {
         if (const Standing* early = overtakers.above(places[i].rank, places[i].partition))
-            counter.add(*early, places[i], earlier.count_from(heights[i] + 1));
-        earlier.add(heights[i]);
+            counter.add(*early, places[i], earlier.count_from(height(places[i]) + 1));
+        earlier.add(height(places[i]));
         overtakers.add(places[i]);
     }
 }
@@ -238,12 +244,36 @@ void judge_one_key(std::vector<Standing> places, const PairCounter& counter) {
     if (by_client.size() > 1) add_pairs_across_clients(std::move(places), counter);
 }
 
+/// A filter for the keys that several records have. It may take a unique key for one of them, but
+/// never the reverse. A unique key cannot be out of order, and a run may have millions.
+class RepeatedKeys {
+public:
+    explicit RepeatedKeys(const ClientHistory& history) {
+        constexpr std::size_t bits_per_key = 16;
+        std::size_t keys = 1;
+        for (const ClientState& client : history.clients()) keys += client.made.size();
+        repeated_.resize(std::bit_ceil(keys * bits_per_key));
+        std::vector<bool> seen(repeated_.size());
+        for (const ClientState& client : history.clients())
+            for (const MadeAs& made : client.made)
+                (seen[bit(made.key)] ? repeated_ : seen)[bit(made.key)] = true;
+    }
+    bool may_contain(std::uint64_t key) const { return key != 0 && repeated_[bit(key)]; }
+
+private:
+    std::size_t bit(std::uint64_t key) const { return key & (repeated_.size() - 1); }
+
+    std::vector<bool> repeated_;
+};
+
 /// The effects of each key, of all keys at once.
 class KeySequences {
 public:
+    explicit KeySequences(const RepeatedKeys& repeated) : repeated_(repeated) {}
+
     void add(const Evidence& evidence, RecordSlot record) {
         const std::uint64_t key = evidence.history.made_as(record).key;
-        if (key == 0) return;
+        if (!repeated_.may_contain(key)) return;
         std::uint32_t index = index_of_.find(key);
         if (index == core::FlatMap::none) {
             index = static_cast<std::uint32_t>(sequences_.size());
@@ -255,7 +285,9 @@ public:
     }
     /// Some key's effects came out of order, perhaps this one's.
     bool found() const { return found_; }
-    bool is_ordered(std::uint64_t key) const { return is_ordered(sequences_[index_of_.find(key)]); }
+    bool is_ordered(std::uint64_t key) const {
+        return !repeated_.may_contain(key) || is_ordered(sequences_[index_of_.find(key)]);
+    }
 
 private:
     /// Where some have no number, what counts is when they were sent.
@@ -263,6 +295,7 @@ private:
         return sequence.all_numbered() ? sequence.is_as_numbered() : sequence.is_as_sent();
     }
 
+    const RepeatedKeys& repeated_;
     core::FlatMap index_of_;
     std::vector<Sequence> sequences_;
     bool found_ = false;
@@ -284,6 +317,7 @@ void judge_keys(const Evidence& evidence, const Scope& scope, const KeySequences
 void judge_global(const Evidence& evidence, const Scope& scope, const Sequence& sequence,
                   CheckResults& results) {
     std::vector<Standing> effects;
+    effects.reserve(sequence.size());
     for_each_first_effect(evidence, scope, [&](Standing place) {
         place.rank = evidence.history.made_as(place.record).number;
         if (place.rank != 0 || !sequence.some_numbered()) effects.push_back(place);
@@ -312,9 +346,10 @@ bool has_batch_of_old_life(const ClientHistory& history) {
 void judge_order(const Evidence& evidence, const std::vector<Scope>& scopes,
                  CheckResults& results) {
     judge_log(evidence, results);
+    const RepeatedKeys repeated(evidence.history);
     for (const Scope& scope : scopes) {
         Sequence all;
-        KeySequences keys;
+        KeySequences keys(repeated);
         for_each_first_effect(evidence, scope, [&](const Standing& place) {
             all.add(evidence, place.record);
             keys.add(evidence, place.record);

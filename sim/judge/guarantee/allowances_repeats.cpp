@@ -2,6 +2,7 @@
 
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because_of_limits.h"
+#include "sim/scenario/clock_forward.h"
 
 #include <algorithm>
 #include <array>
@@ -79,7 +80,8 @@ Allowance Allowances::inbox_failed(const GroupTerms& group, const Case& one) con
     if (!group.inbox_ttl) return {};
     const bool clocks_are_wrong =
         run_.has_fired(scenario::ClockSkew::word) || run_.has_fired(scenario::ClockDrift::word);
-    const core::Duration age = run_.time_between(one.witness.earlier_event, one.witness.event);
+    const core::Duration age = run_.time_between(one.witness.earlier_event, one.witness.event) +
+                               scenario::most_time_skipped(run_.scenario);
     if (!clocks_are_wrong && age < *group.inbox_ttl) return {};
     return {because::inbox_expires, group.name};
 }

@@ -1,5 +1,7 @@
 #include "sim/judge/guarantee/circumstances.h"
 
+#include "sim/events/dispatch.h"
+
 #include <algorithm>
 #include <variant>
 
@@ -18,9 +20,6 @@ bool is_work(const trace::Payload& payload) {
 }
 
 // Incidents that one event tells completely.
-
-template <class Other>
-void note_incident(const trace::Event&, const Other&, Incidents&) {}
 
 void note_incident(const trace::Event& event, const trace::BatchAppended& batch, Incidents& all) {
     if (batch.role != trace::Role::leader || batch.control) return;
@@ -180,8 +179,11 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
         note_phase(event, next->phase, circumstances);
     if (const auto* message = std::get_if<trace::MessageDelivered>(&event.payload))
         note_commit(*message, circumstances);
-    std::visit([&](const auto& fact) { note_incident(event, fact, circumstances.incidents); },
-               event.payload);
+    Incidents& all = circumstances.incidents;
+    visit_handled(event.payload,
+                  [&](const auto& fact) -> decltype(note_incident(event, fact, all)) {
+                      note_incident(event, fact, all);
+                  });
 }
 
 }  // namespace brokerscope::sim

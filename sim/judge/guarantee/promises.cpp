@@ -190,18 +190,26 @@ bool asks_unclean_election(const scenario::Action& action) {
     });
 }
 
-std::string topic_setting(const Scenario& scenario, std::string_view topic, std::string_view name,
-                          std::string_view otherwise) {
+std::string topic_setting(const Scenario& scenario, const scenario::Topic& topic,
+                          std::string_view name, std::string_view otherwise) {
     const auto& changed = scenario.came.topic_settings;
-    if (const auto seen = changed.find(topic); seen != changed.end())
+    if (const auto seen = changed.find(topic.name); seen != changed.end())
         if (const auto at = seen->second.find(name); at != seen->second.end()) return at->second;
-    if (const scenario::Topic* known = scenario.topic(topic))
-        if (const auto at = known->config.find(name); at != known->config.end()) return at->second;
+    if (const auto at = topic.config.find(name); at != topic.config.end()) return at->second;
     return setting_or(scenario.cluster.config, name, otherwise);
 }
 
+std::string topic_setting(const Scenario& scenario, std::string_view topic, std::string_view name,
+                          std::string_view otherwise) {
+    if (const scenario::Topic* known = scenario.topic(topic))
+        return topic_setting(scenario, *known, name, otherwise);
+    scenario::Topic undeclared;
+    undeclared.name = topic;
+    return topic_setting(scenario, undeclared, name, otherwise);
+}
+
 std::int32_t effective_min_isr(const Scenario& scenario, const scenario::Topic& topic) {
-    const std::string text = topic_setting(scenario, topic.name, "min.insync.replicas", "1");
+    const std::string text = topic_setting(scenario, topic, "min.insync.replicas", "1");
     std::int64_t wanted = 1;
     std::from_chars(text.data(), text.data() + text.size(), wanted);
     return static_cast<std::int32_t>(

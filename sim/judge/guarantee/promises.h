@@ -56,6 +56,8 @@ bool asks_unclean_election(const scenario::Action& action);
 /// `otherwise`.
 std::string topic_setting(const scenario::Scenario& scenario, std::string_view topic,
                           std::string_view name, std::string_view otherwise);
+std::string topic_setting(const scenario::Scenario& scenario, const scenario::Topic& topic,
+                          std::string_view name, std::string_view otherwise);
 /// min.insync.replicas as the broker applies it: never more than there are replicas.
 std::int32_t effective_min_isr(const scenario::Scenario& scenario, const scenario::Topic& topic);
 

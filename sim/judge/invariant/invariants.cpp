@@ -1,5 +1,6 @@
 #include "sim/judge/invariant/invariants.h"
 
+#include "sim/events/dispatch.h"
 #include "sim/judge/invariant/broker_number.h"
 
 #include <fmt/format.h>
@@ -42,18 +43,17 @@ void Invariants::set_rules(const std::vector<PartitionRule>& rules, const Partit
 
 void Invariants::on_event(const trace::Event& event) {
     circumstance_finder_.on_event(event, circumstances_);
+    if (is_record_step(event.payload)) return;  // the invariants are about brokers and groups
     renumbering_finder_.on_event(event, circumstances_);
     const std::vector<DamagedFile>& damaged = circumstances_.incidents.damaged_files;
     while (damage_noted_ < damaged.size()) note_damage(damaged[damage_noted_++]);
     if (!deleted_logs_.on_event(event))
-        std::visit(
-            [&](const auto& fact) {
-                if constexpr (requires { fact.partition.topic; }) {
-                    if (!damaged.empty()) exemption_ = damage_of(fact.partition, event.node);
-                }
-                on(event, fact);
-            },
-            event.payload);
+        visit_handled(event.payload, [&](const auto& fact) -> decltype(this->on(event, fact)) {
+            if constexpr (requires { fact.partition.topic; }) {
+                if (!damaged.empty()) exemption_ = damage_of(fact.partition, event.node);
+            }
+            on(event, fact);
+        });
     exemption_.reset();
     if (auto fault = responses_.on_event(event)) broke(Invariant::pid, event, std::move(*fault));
     if (auto fault = owners_.on_event(event)) broke_group(event.id, event.time, std::move(*fault));
@@ -246,10 +246,10 @@ void Invariants::on(const trace::Event&, const trace::BrokerUnfenced& fact) {
 /// One that comes back because a client asked for it may have fewer copies than it was declared
 /// with.
 void Invariants::on(const trace::Event&, const trace::TopicCreated& fact) {
-    for (auto& [partition, model] : models_)
-        if (partition.topic == fact.topic)
-            model.min_insync_replicas =
-                std::min(model.min_insync_replicas, fact.replication_factor);
+    for (auto at = models_.lower_bound({fact.topic, INT32_MIN});
+         at != models_.end() && at->first.topic == fact.topic; ++at)
+        at->second.min_insync_replicas =
+            std::min(at->second.min_insync_replicas, fact.replication_factor);
 }
 
 /// What its replicas still do concerns nobody. A topic of that name that is made later has nothing

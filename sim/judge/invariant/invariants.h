@@ -275,8 +275,6 @@ private:
     void on(const trace::Event&, const trace::ReplicaOffline&);
     void on(const trace::Event&, const trace::ProducersExpired&);
     void on(const trace::Event&, const trace::StateDigest&);
-    template <class Other>
-    void on(const trace::Event&, const Other&) {}
 
     const trace::NameTable& names_;
     GroupOwners owners_;

@@ -1,4 +1,4 @@
 brokerscope_library(sim/judge/metrics
     SOURCES compared_figures.cpp distribution.cpp metric_values.cpp metrics.cpp traffic.cpp
-    DEPENDS sim/scenario core/trace core/base
+    DEPENDS sim/events sim/scenario core/trace core/base
     LIBRARIES fmt::fmt)

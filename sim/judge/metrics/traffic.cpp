@@ -1,6 +1,7 @@
 #include "sim/judge/metrics/traffic.h"
 
 #include "core/base/int128.h"
+#include "sim/events/dispatch.h"
 
 #include <algorithm>
 #include <array>
@@ -15,7 +16,8 @@ constexpr std::size_t asked_max = 1'000;
 }  // namespace
 
 void Traffic::on_event(const trace::Event& event) {
-    std::visit([&](const auto& fact) { on(event, fact); }, event.payload);
+    visit_handled(event.payload,
+                  [&](const auto& fact) -> decltype(this->on(event, fact)) { on(event, fact); });
 }
 
 /// A client's new life numbers its batches anew.

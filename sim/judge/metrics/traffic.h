@@ -86,8 +86,6 @@ private:
     void on(const trace::Event& event, const trace::BatchAppended& fact);
     void on(const trace::Event& event, const trace::PositionReset& fact);
     void on(const trace::Event& event, const trace::RecordPolled& fact);
-    template <class Other>
-    void on(const trace::Event&, const Other&) {}
 
     const trace::NameTable& names_;
     std::map<BatchKey, Open> open_;

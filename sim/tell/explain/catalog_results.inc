@@ -392,6 +392,7 @@ MESSAGE(fault_disk_corrupt, "a flipped bit on the disk of {target}",
 MESSAGE(fault_cpu_slow, "a CPU on {target} that is {value} times slower",
     "{target} 的 CPU 慢 {value} 倍")
 MESSAGE(fault_clock_skew, "a clock error of {value} on {target}", "{target} 的时钟偏差 {value}")
+MESSAGE(fault_clock_forward, "a wait of {target}", "等待 {target}")
 MESSAGE(fault_clock_drift, "clock drift on {target}", "{target} 的时钟漂移")
 MESSAGE(fault_wipe, "a disk wipe on {target}", "清空 {target} 的磁盘")
 MESSAGE(fault_heal, "the end of other faults", "结束其他故障")

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 namespace brokerscope::sim {
 
@@ -65,16 +66,18 @@ void Admin::make_topics() {
 
 void Admin::on_answer(const core::Answer<core::CreateTopicsResponse>& answer) {
     if (answer) {
+        std::set<std::string_view> existing;
         for (const auto& topic : answer->topics) {
             const bool exists = topic.error_code == core::ErrorCode::none ||
                                 topic.error_code == core::ErrorCode::topic_already_exists;
             if (exists)
-                std::erase_if(tasks_.topics,
-                              [&](const auto& wanted) { return wanted.name == topic.name; });
+                existing.insert(topic.name);
             else
                 complaint_ = fmt::format("{}: {} {}", topic.name, to_string(topic.error_code),
                                          topic.error_message.value_or(""));
         }
+        std::erase_if(tasks_.topics,
+                      [&](const auto& wanted) { return existing.contains(wanted.name); });
     }
     if (!tasks_.topics.empty()) return again_.arm(admin_backoff);
     complaint_.clear();

@@ -54,9 +54,16 @@ void Outbox::answered(std::int64_t first, std::int64_t count) {
             ++at;
             continue;
         }
-        at = open_.erase(at);
-        if (from < first) open_[from] = first;
-        if (to > end) at = open_.emplace(end, to).first;
+        if (from < first) {
+            (at++)->second = first;
+            if (to > end) open_.emplace_hint(at, end, to);
+        } else if (to > end) {
+            auto node = open_.extract(at++);
+            node.key() = end;
+            open_.insert(at, std::move(node));
+        } else {
+            at = open_.erase(at);
+        }
     }
 }
 

@@ -135,39 +135,37 @@ private:
 
     /// Records `first` on, with their bytes side by side in `bytes_`.
     void lay_out(std::int64_t n, std::int64_t first, std::int64_t count) {
-        struct Sizes {
-            std::optional<std::size_t> key;
-            std::optional<std::size_t> value;
-        };
-        std::vector<Sizes> all;
+        // `bytes_` moves while it grows, so the views get their addresses in a second pass.
         bytes_.clear();
-        const auto lay = [&](const std::optional<core::BytesView>& part) {
-            if (!part) return std::optional<std::size_t>{};
-            bytes_.insert(bytes_.end(), part->begin(), part->end());
-            return std::optional(part->size());
+        sizes_.clear();
+        const auto lay = [&](core::BytesView part) {
+            bytes_.insert(bytes_.end(), part.begin(), part.end());
+            sizes_.push_back(part.size());
         };
+        records_.clear();
         for (std::int64_t i = 0; i < count; ++i) {
             const RecordMaker::Made made = maker_.make(n + i);
-            const auto key = lay(made.key);
-            all.push_back({key, lay(made.value)});
+            core::ProducerRecord& record = records_.emplace_back();
+            record.number = trace::RecordNumber{first + i};
+            record.partition = spec_.partition;
+            if (const auto time = timestamp(n + i)) record.timestamp = *time;
+            if (made.key) {
+                lay(*made.key);
+                record.key.emplace();
+            }
+            if (made.value) {
+                lay(*made.value);
+                record.value.emplace();
+            }
         }
-        records_.clear();
-        core::BytesView rest = bytes_;
-        const auto take = [&rest](std::optional<std::size_t> size) {
-            if (!size) return std::optional<core::BytesView>{};
-            const core::BytesView part = rest.first(*size);
-            rest = rest.subspan(*size);
-            return std::optional(part);
-        };
-        for (std::int64_t i = 0; i < count; ++i) {
-            const Sizes& sizes = all[static_cast<std::size_t>(i)];
-            core::ProducerRecord record{.number = trace::RecordNumber{first + i},
-                                        .partition = spec_.partition};
-            record.timestamp = timestamp(n + i);
-            record.key = take(sizes.key);
-            record.value = take(sizes.value);
-            records_.push_back(record);
-        }
+        const std::byte* at = bytes_.data();
+        auto size = sizes_.begin();
+        for (core::ProducerRecord& record : records_)
+            for (auto* part : {&record.key, &record.value}) {
+                if (!*part) continue;
+                part->emplace(at, *size);
+                at += *size++;
+            }
     }
 
     std::optional<core::WallTime> timestamp(std::int64_t n) const {
@@ -188,11 +186,11 @@ private:
 
     void announce(std::int64_t number) {
         if (!spec_.key && !spec_.number) return;
-        const RecordMaker::Made made = maker_.make(application_.outbox_.origin(number).n);
+        const RecordMaker::Made made = maker_.make_key(application_.outbox_.origin(number).n);
         const std::uint64_t key = made.key ? core::hash64(*made.key) : 0;
         application_.env_.tracer().emit(
             trace::RecordMade{trace::RecordNumber{number}, key, made.number});
-        if (made.key && !made.value)
+        if (made.key && spec_.is_tombstone && !spec_.size)
             application_.env_.tracer().emit(trace::TombstoneMade{trace::RecordNumber{number}});
     }
 
@@ -207,6 +205,7 @@ private:
     std::int64_t waiting_count_ = 0;
     std::int64_t awaited_ = 0;  ///< `wait`: nothing more is sent before its outcome
     core::Bytes bytes_;
+    std::vector<std::size_t> sizes_;  ///< of the keys and values in `bytes_`
     std::vector<core::ProducerRecord> records_;
     bool blocked_ = false;
     bool pumping_ = false;

@@ -38,13 +38,20 @@ void RecordMaker::fill(std::int64_t n) {
     }
 }
 
-RecordMaker::Made RecordMaker::make(std::int64_t n) {
+RecordMaker::Made RecordMaker::make_key(std::int64_t n) {
     Made made;
     if (entry_.key) {
         key_.clear();
         if (!entry_.key->expand_to(n, key_)) key_.clear();
         made.key = core::as_bytes(key_);
     }
+    if (entry_.number)
+        if (const auto number = entry_.number->evaluate(n)) made.number = *number;
+    return made;
+}
+
+RecordMaker::Made RecordMaker::make(std::int64_t n) {
+    Made made = make_key(n);
     if (entry_.size) {
         fill(n);
         made.value = bytes_;
@@ -57,8 +64,6 @@ RecordMaker::Made RecordMaker::make(std::int64_t n) {
         }
         made.value = core::as_bytes(text_);
     }
-    if (entry_.number)
-        if (const auto number = entry_.number->evaluate(n)) made.number = *number;
     return made;
 }
 

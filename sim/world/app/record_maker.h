@@ -24,6 +24,8 @@ public:
     /// Valid until the next call. An expression that cannot be computed (checked when the scenario
     /// was read for its first values) gives an empty text.
     Made make(std::int64_t n);
+    /// The same without the value, which costs the most.
+    Made make_key(std::int64_t n);
 
 private:
     void fill(std::int64_t n);

@@ -37,6 +37,9 @@ std::string target_of(const scenario::OneWay&) { return {}; }
 std::string target_of(const scenario::PartitionNetwork&) { return {}; }
 std::string target_of(const scenario::Heal&) { return {}; }
 std::string target_of(const scenario::OneOf&) { return {}; }
+std::string target_of(const scenario::ClockForward& forward) {
+    return scenario::to_string(forward.by);
+}
 std::string target_of(const scenario::Elect& elect) { return core::to_string(elect.partition); }
 std::string target_of(const scenario::Scale& scale) {
     return fmt::format("{}, {}", scale.client, scale.instances);

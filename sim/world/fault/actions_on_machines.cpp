@@ -14,6 +14,9 @@ namespace {
 
 using Of = Alteration::Of;
 
+/// Small steps keep expiries in order: for a week, each is ten minutes.
+constexpr std::int64_t forward_steps = 1000;
+
 std::int64_t usual(Of of) { return of == Of::processor || of == Of::disk ? 1 : 0; }
 
 void set(World& world, const Alteration& altered, std::int64_t value, trace::EventId cause) {
@@ -74,6 +77,31 @@ Verdict Injector::Impl::act(const scenario::ClockSkew& skew, const Doing& doing)
 }
 Verdict Injector::Impl::act(const scenario::ClockDrift& drift, const Doing& doing) {
     return alter(drift.node, Of::clock, drift.ppm, doing);
+}
+
+/// Only wall clocks move. Kafka measures retention and expiry by them, and timeouts by timers.
+Verdict Injector::Impl::act(const scenario::ClockForward& forward, const Doing& doing) {
+    plan(world_.now() + forward.margin(), {.kind = Work::Kind::forward,
+                                           .fault = doing.effect.fault,
+                                           .cause = doing.effect.fired,
+                                           .forward = forward});
+    return {};
+}
+
+void Injector::Impl::continue_forward(Work work) {
+    const scenario::ClockForward forward = work.forward;
+    if (work.step == forward_steps) {
+        // Only now does it count as having had an effect, so a run that ends earlier cannot pass.
+        ++row(work.fault).processes;
+        world_.emit(trace::FaultTouched{work.fault, trace::Touched::process, 1, {}}, work.cause);
+        return;
+    }
+    const bool is_last = ++work.step == forward_steps;
+    const core::Duration gain = forward.by / forward_steps;
+    const core::Duration pause = forward.margin() / forward_steps;
+    world_.forward_wall_clocks(is_last ? forward.by - gain * (forward_steps - 1) : gain);
+    const core::Duration rest = forward.over - forward.margin() - pause * (forward_steps - 1);
+    plan(world_.now() + (is_last ? rest : pause), std::move(work));
 }
 
 Verdict Injector::Impl::act(const scenario::CrashAt& crash, const Doing& doing) {

@@ -13,11 +13,12 @@ namespace brokerscope::sim {
 
 struct Work {
     enum class Kind : std::uint8_t {
-        fire,   ///< the fault acts
-        end,    ///< `effect` ends
-        start,  ///< `node` starts again: its orderly end came after the fault's
-        touch,  ///< `effect` has reached one `touched`
-        wait,   ///< nothing happens, but the run does not end before
+        fire,     ///< the fault acts
+        end,      ///< `effect` ends
+        start,    ///< `node` starts again: its orderly end came after the fault's
+        touch,    ///< `effect` has reached one `touched`
+        wait,     ///< nothing happens, but the run does not end before
+        forward,  ///< the next step of a `clock.forward`
     };
     Kind kind = Kind::fire;
     std::int32_t fault = 0;
@@ -25,6 +26,8 @@ struct Work {
     std::shared_ptr<FaultEffect> effect;
     NodeId node;
     core::trace::Touched touched = core::trace::Touched::connection;
+    scenario::ClockForward forward;
+    std::int64_t step = 0;  ///< of `forward`: how many are done
 };
 
 class Agenda {

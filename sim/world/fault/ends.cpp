@@ -147,7 +147,9 @@ void Injector::Impl::end_on(const std::set<trace::Name>& core) {
 void Injector::Impl::settle(scenario::Settle how) {
     for (Armed& armed : armed_) armed.disarmed = true;
     waiting_for_step_.clear();
-    agenda_.remove_if([](const Work& work) { return work.kind == Work::Kind::fire; });
+    agenda_.remove_if([](const Work& work) {
+        return work.kind == Work::Kind::fire || work.kind == Work::Kind::forward;
+    });
     if (how == scenario::Settle::none) return;
     std::set<trace::Name> core(roles_.controllers().begin(), roles_.controllers().end());
     core.insert(roles_.clients().begin(), roles_.clients().end());

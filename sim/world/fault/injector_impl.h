@@ -55,6 +55,9 @@ private:
 
     // When (triggers.cpp).
     void on_event(const core::trace::Event& event) override;
+    void note_change(const core::trace::Event& event);
+    void match_triggers(const core::trace::Event& event);
+    bool is_watching() const override;
     Verdict on_sent(const core::trace::Message& message, core::trace::EventId event,
                     core::BytesView bytes) override;
     Verdict on_delivered(const core::trace::Message& message, core::trace::EventId event,
@@ -121,6 +124,8 @@ private:
     Verdict act(const scenario::DiskSlow& slow, const Doing& doing);
     Verdict act(const scenario::ClockSkew& skew, const Doing& doing);
     Verdict act(const scenario::ClockDrift& drift, const Doing& doing);
+    Verdict act(const scenario::ClockForward& forward, const Doing& doing);
+    void continue_forward(Work work);
     Verdict act(const scenario::DiskError& error, const Doing& doing);
     Verdict act(const scenario::DiskStall& stall, const Doing& doing);
     Verdict act(const scenario::DiskLoseWrite& write, const Doing& doing);

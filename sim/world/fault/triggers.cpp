@@ -1,6 +1,7 @@
 // When faults act. See injector_impl.h.
 
 #include "core/protocol/coordinator_partition.h"
+#include "sim/events/dispatch.h"
 #include "sim/scenario/draw.h"
 #include "sim/world/fault/injector_impl.h"
 
@@ -154,10 +155,10 @@ void Injector::Impl::touch_soon(const std::shared_ptr<FaultEffect>& effect, trac
                         .touched = what});
 }
 
-void Injector::Impl::on_event(const trace::Event& event) {
+/// What the cluster's machines, roles and connections do.
+void Injector::Impl::note_change(const trace::Event& event) {
     roles_.on_event(event);
     track_connections(event);
-    consequences_.on_event(event);
     if (acting_ != nullptr && event.cause == acting_->fired) {
         if (const auto* lost = std::get_if<trace::DiskLost>(&event.payload))
             acting_bytes_ += lost->bytes;
@@ -185,6 +186,16 @@ void Injector::Impl::on_event(const trace::Event& event) {
     note_silence(event);
     note_start(event);
     note_death(event);
+}
+
+void Injector::Impl::on_event(const trace::Event& event) {
+    consequences_.on_event(event);
+    if (!is_message_step(event.payload) && !is_record_step(event.payload)) note_change(event);
+    if (story_ && !(by_kind_[event.payload.index()].empty() && effects_.empty()))
+        match_triggers(event);
+}
+
+void Injector::Impl::match_triggers(const trace::Event& event) {
     for (const std::size_t index : by_kind_[event.payload.index()]) {
         Armed& armed = armed_[index];
         const auto& on = std::get<scenario::OnEvent>(armed.fault.trigger);
@@ -234,6 +245,10 @@ void Injector::Impl::run_due() {
     while (agenda_.is_due(world_.now())) {
         const Work work = agenda_.take();
         if (work.kind == Work::Kind::wait) continue;
+        if (work.kind == Work::Kind::forward) {
+            continue_forward(work);
+            continue;
+        }
         if (work.kind == Work::Kind::end) {
             if (work.effect->active) end(*work.effect);
             continue;
@@ -281,6 +296,10 @@ bool Injector::Impl::watches_messages(trace::KindIndex kind) const {
     if (!story_) return false;
     if (!by_kind_[kind].empty()) return true;
     return kind == sent_kind && !effects_.empty();
+}
+
+bool Injector::Impl::is_watching() const {
+    return watches_messages(sent_kind) || watches_messages(delivered_kind);
 }
 
 Verdict Injector::Impl::on_sent(const trace::Message& message, trace::EventId event,

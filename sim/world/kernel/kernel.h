@@ -56,8 +56,8 @@ public:
 
     /// Handles the next event if it is due at `limit` or before; moves the clock to it.
     bool step(core::Instant limit = core::Instant::never()) {
-        const auto event = pending_.pop(limit);
-        if (!event) return false;
+        const PendingEvent* event = pending_.take(limit);
+        if (event == nullptr) return false;
         now_ = event->time;
         cause_ = event->cause;
         targets_[event->target]->on_due(event->argument);

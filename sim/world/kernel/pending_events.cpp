@@ -5,6 +5,23 @@
 
 namespace brokerscope::sim {
 
+void PendingEvents::add(PendingEvent event) {
+    if (occupied_ == 0 && front_.size() < 2 * front_size)
+        front_until_ = std::max(front_until_, event.time);
+    put(event);
+}
+
+const PendingEvent* PendingEvents::take_from_front(core::Instant limit) {
+    if (!cancelled_.empty()) drop_cancelled_front();
+    if (front_.empty() && !fill_front(limit)) return nullptr;
+    if (front_.front().time > limit) return nullptr;
+    next_ = front_.front();
+    std::pop_heap(front_.begin(), front_.end(), later);
+    front_.pop_back();
+    --stored_;
+    return &next_;
+}
+
 /// Takes cancelled events out of `events`. Returns whether there were any.
 bool PendingEvents::forget_cancelled(std::vector<PendingEvent>& events) {
     const std::size_t before = events.size();
@@ -44,6 +61,7 @@ bool PendingEvents::fill_front(core::Instant limit) {
     const std::size_t at = first_bucket();
     if (at == 0 || buckets_[at].first > limit) return false;
     deal_out(at);
+    if (stored_ <= 2 * front_size) gather_all();
     ASSERT(!front_.empty());
     return true;
 }
@@ -72,6 +90,19 @@ void PendingEvents::deal_out(std::size_t from) {
     bucket.first = core::Instant::never();
 }
 
+void PendingEvents::gather_all() {
+    for (; occupied_ != 0; occupied_ &= occupied_ - 1) {
+        Bucket& bucket = buckets_[static_cast<std::size_t>(std::countr_zero(occupied_)) + 1];
+        for (const PendingEvent& event : bucket.events) {
+            front_until_ = std::max(front_until_, event.time);
+            front_.push_back(event);
+        }
+        bucket.events.clear();
+        bucket.first = core::Instant::never();
+    }
+    std::make_heap(front_.begin(), front_.end(), later);
+}
+
 void PendingEvents::spill() {
     const auto middle = front_.begin() + static_cast<std::ptrdiff_t>(front_size);
     std::nth_element(front_.begin(), middle, front_.end());
@@ -88,6 +119,7 @@ void PendingEvents::spill() {
 }
 
 core::Instant PendingEvents::first_time() {
+    if (has_next_) return next_.time;
     if (!cancelled_.empty()) drop_cancelled_front();
     if (!front_.empty()) return front_.front().time;
     const std::size_t at = first_bucket();
@@ -95,6 +127,23 @@ core::Instant PendingEvents::first_time() {
 }
 
 void PendingEvents::cancel(std::uint64_t order) {
+    if (has_next_ && next_.order == order) {
+        has_next_ = false;
+        --stored_;
+        return;
+    }
+    // In a small front, removing the entry is cheaper than looking for marks at every step.
+    if (occupied_ == 0 && cancelled_.empty() && front_.size() <= 2 * front_size) {
+        const auto found = std::ranges::find(front_, order, &PendingEvent::order);
+        ASSERT(found != front_.end(), "cancelled twice, or after it happened");
+        // It rises to the top as if it were the first.
+        for (auto at = static_cast<std::size_t>(found - front_.begin()); at > 0; at = (at - 1) / 2)
+            front_[at] = front_[(at - 1) / 2];
+        std::pop_heap(front_.begin(), front_.end(), later);
+        front_.pop_back();
+        --stored_;
+        return;
+    }
     const std::size_t before = cancelled_.size();
     cancelled_.set(order, 0);
     ASSERT(cancelled_.size() > before && cancelled_.size() <= stored_,

@@ -13,6 +13,9 @@
 // Looking at the first time deals nothing out: a run that stops before it may still add earlier
 // events. Cancelling marks; a marked entry goes when it comes to the front, or when marks outweigh
 // the rest.
+//
+// Two shortcuts serve small clusters. While there are few entries, all of them lie in the front.
+// And an entry that is earlier than all others, as most new ones are, waits in a slot of its own.
 
 #include "core/base/assert.h"
 #include "core/base/flat_map.h"
@@ -47,22 +50,31 @@ struct PendingEvent {
 class PendingEvents {
 public:
     /// Pre: `event.time` is not before the time of the last event taken.
-    void push(const PendingEvent& event) {
+    [[gnu::always_inline]] void push(PendingEvent event) {
         ASSERT(event.time >= last_);
         ++stored_;
-        put(event);
+        if (has_next_) {
+            if (event < next_) std::swap(event, next_);
+        } else if (front_.empty() ? occupied_ == 0 : event < front_.front()) {
+            next_ = event;
+            has_next_ = true;
+            return;
+        }
+        add(event);
     }
 
     /// Takes the first event if its time is at most `limit`.
     std::optional<PendingEvent> pop(core::Instant limit) {
-        if (!cancelled_.empty()) drop_cancelled_front();
-        if (front_.empty() && !fill_front(limit)) return std::nullopt;
-        if (front_.front().time > limit) return std::nullopt;
-        std::pop_heap(front_.begin(), front_.end(), later);
-        const PendingEvent first = front_.back();
-        front_.pop_back();
+        const PendingEvent* first = take(limit);
+        return first == nullptr ? std::nullopt : std::optional(*first);
+    }
+    /// The same without a copy: null, or valid until the next change.
+    const PendingEvent* take(core::Instant limit) {
+        if (!has_next_) return take_from_front(limit);
+        if (next_.time > limit) return nullptr;
+        has_next_ = false;
         --stored_;
-        return first;
+        return &next_;
     }
 
     /// The time of the first event, `Instant::never()` if there is none. Changes no order.
@@ -85,7 +97,9 @@ private:
     };
 
     /// For std's heaps, which bring the greatest to the front.
-    static bool later(const PendingEvent& a, const PendingEvent& b) { return b < a; }
+    static constexpr auto later = [](const PendingEvent& a, const PendingEvent& b) {
+        return b < a;
+    };
 
     std::size_t bucket_of(core::Instant time) const {
         return static_cast<std::size_t>(std::bit_width(static_cast<std::uint64_t>(time.ns) ^
@@ -105,11 +119,14 @@ private:
         occupied_ |= std::uint64_t{1} << (at - 1);
         if (event.time < bucket.first) bucket.first = event.time;
     }
+    void add(PendingEvent event);
+    const PendingEvent* take_from_front(core::Instant limit);
     /// The first bucket that has an event to come, or 0; its `first` is then exact.
     std::size_t first_bucket();
     /// Pre: the front is empty. False if nothing is due at `limit` or before.
     bool fill_front(core::Instant limit);
     void deal_out(std::size_t from);
+    void gather_all();
     /// Gives what the front need not hold to the buckets.
     void spill();
     bool forget_cancelled(std::vector<PendingEvent>& events);
@@ -117,6 +134,8 @@ private:
     void drop_cancelled_front();
     void compact();
 
+    PendingEvent next_;  ///< if `has_next_`: before all other entries, and never cancelled
+    bool has_next_ = false;
     std::vector<PendingEvent> front_;  ///< a heap: all entries at `front_until_` or before
     core::Instant front_until_{INT64_MIN};
     std::size_t spill_at_ = 4 * front_size;

@@ -38,6 +38,9 @@ class Interference {
 public:
     virtual ~Interference() = default;
 
+    /// False: every message would pass, so the network need not ask.
+    virtual bool is_watching() const { return true; }
+
     /// `message.sent` was emitted as `event`; the network carries the message on as told. `bytes`
     /// is the frame.
     virtual Verdict on_sent(const core::trace::Message& message, core::trace::EventId event,

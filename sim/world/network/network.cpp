@@ -84,7 +84,7 @@ void SimNetwork::send(End from, core::Frame frame, trace::EventId cause) {
     const bool is_response = message.kind == trace::Kind::response;
     item.frame = std::move(frame);
     put(index, to, std::move(item), message.bytes);
-    if (interference_) judge_sending(index, to, id);
+    if (interference_ && interference_->is_watching()) judge_sending(index, to, id);
     if (is_response) give_late_answers(from);
 }
 
@@ -111,13 +111,7 @@ void SimNetwork::close(End end, trace::EventId cause) {
     forget_if_over(index);
 }
 
-bool SimNetwork::has_arrival(End end) const {
-    return connection(end).flows[side_of(end)].arrived > 0;
-}
-
 void SimNetwork::set_tag(End end, std::int64_t tag) { tags_[end.value / 2][side_of(end)] = tag; }
-
-std::int64_t SimNetwork::tag(End end) const { return tags_[end.value / 2][side_of(end)]; }
 
 std::optional<Arrival> SimNetwork::take(End end) {
     const std::uint32_t index = end.value / 2;
@@ -237,7 +231,7 @@ void SimNetwork::emit_lost(const Item& item) {
 
 // --- On the way.
 
-void SimNetwork::put(std::uint32_t index, std::uint32_t to, Item item, std::int64_t bytes) {
+void SimNetwork::put(std::uint32_t index, std::uint32_t to, Item&& item, std::int64_t bytes) {
     Connection& way = *connections_[index];
     Flow& flow = way.flows[to];
     const core::Instant due =

@@ -79,12 +79,12 @@ public:
     void send(End from, core::Frame frame, core::trace::EventId cause);
     void close(End end, core::trace::EventId cause);
     /// Has something arrived at `end`?
-    bool has_arrival(End end) const;
+    bool has_arrival(End end) const { return connection(end).flows[side_of(end)].arrived > 0; }
     /// Takes the first arrival; nothing if a fault keeps or loses it. Pre: there is one.
     std::optional<Arrival> take(End end);
     /// A word that the host keeps with an end.
     void set_tag(End end, std::int64_t tag);
-    std::int64_t tag(End end) const;
+    std::int64_t tag(End end) const { return tags_[end.value / 2][side_of(end)]; }
 
     /// The process on `node` ended in good order: its connections are closed.
     void close_all(NodeId node, core::trace::EventId cause);
@@ -186,7 +186,7 @@ private:
     static std::uint32_t other(std::uint32_t side) { return 1 - side; }
 
     // On the way.
-    void put(std::uint32_t index, std::uint32_t to, Item item, std::int64_t bytes);
+    void put(std::uint32_t index, std::uint32_t to, Item&& item, std::int64_t bytes);
     void put_control(std::uint32_t index, std::uint32_t to, Item::Kind kind,
                      core::trace::EventId cause);
     static void write(Flow& flow);

@@ -59,6 +59,7 @@ bool SimNetwork::judge_delivery(std::uint32_t index, std::uint32_t to) {
     Item& front = flow.items.front();
     if (!interference_ || front.judged) return true;
     front.judged = true;
+    if (!interference_->is_watching()) return true;
     const trace::Message about = front.message;
     const trace::EventId cause = front.cause;
     const core::SharedBytes bytes = front.frame.bytes;

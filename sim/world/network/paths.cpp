@@ -12,6 +12,7 @@ namespace {
 core::Duration transmission(std::int64_t bytes, Bandwidth bandwidth) {
     constexpr std::int64_t second = 1'000'000'000;
     if (bandwidth <= 0 || bytes <= 0) return {};
+    if (bytes <= INT32_MAX) return core::Duration{(bytes * second - 1) / bandwidth + 1};
     const std::int64_t whole = bytes / bandwidth;
     const std::int64_t rest = bytes % bandwidth;
     const core::Int128 part = (core::Int128{rest} * second + bandwidth - 1) / bandwidth;
@@ -84,12 +85,14 @@ void Paths::find_routes() {
 }
 
 Paths::Path& Paths::path(NodeId from, NodeId to) {
-    std::unique_ptr<Path>& path = paths_[{from.value, to.value}];
-    if (!path) {
-        path = std::make_unique<Path>();
-        find_route({from.value, to.value}, *path);
-    }
-    return *path;
+    const std::uint64_t key = std::uint64_t{from.value} << 32 | to.value;
+    if (const std::uint32_t known = path_index_.find(key); known != core::FlatMap::none)
+        return *indexed_[known];
+    Path& path = *(paths_[{from.value, to.value}] = std::make_unique<Path>());
+    path_index_.set(key, static_cast<std::uint32_t>(indexed_.size()));
+    indexed_.push_back(&path);
+    find_route({from.value, to.value}, path);
+    return path;
 }
 
 core::Instant Paths::Link::pass(core::Instant at, core::Duration took) {

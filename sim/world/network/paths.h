@@ -9,6 +9,7 @@
 // Cuts and slow pairs are changes with a number, undone one by one; of several slowings of a pair
 // the latest holds.
 
+#include "core/base/flat_map.h"
 #include "sim/world/kernel/kernel.h"
 #include "sim/world/network/latency.h"
 #include "sim/world/network/topology.h"
@@ -124,6 +125,9 @@ private:
     std::map<Pair, int> links_down_;
     std::map<Pair, std::unique_ptr<Link>> links_;
     std::map<Pair, std::unique_ptr<Path>> paths_;
+    /// An index of `paths_`, which every message looks up twice: pair -> place in `indexed_`.
+    core::FlatMap path_index_;
+    std::vector<Path*> indexed_;
     std::map<NetworkChange, Change> changes_;
     NetworkChange next_change_{1};
 };

@@ -15,8 +15,7 @@ constexpr std::int64_t floor_divide(core::Int128 dividend, std::int64_t divisor)
 }
 }  // namespace
 
-core::Instant LocalClock::local(core::Instant world) const {
-    if (parts_per_million_ == 0) return since_local_ + (world - since_world_);
+core::Instant LocalClock::drifted(core::Instant world) const {
     const core::Int128 passed =
         core::Int128{(world - since_world_).ns} * (million + parts_per_million_);
     return since_local_ + core::Duration{floor_divide(passed, million)};
@@ -31,8 +30,8 @@ core::Instant LocalClock::world(core::Instant local) const {
     return since_world_ + core::Duration{floor_divide(passed, rate)};
 }
 
-core::WallTime LocalClock::wall(core::Instant world) const {
-    const std::int64_t ns = local(world).ns + skew_.ns;
+core::WallTime LocalClock::wall(core::Instant world, core::Duration gain) const {
+    const core::Int128 ns = core::Int128{local(world).ns} + skew_.ns + gain.ns;
     return core::WallTime{zero_.value + floor_divide(ns, million)};
 }
 

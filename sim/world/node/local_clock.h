@@ -15,10 +15,13 @@ public:
     explicit LocalClock(core::WallTime zero = core::WallTime{epoch_ms}) : zero_(zero) {}
 
     /// What this clock says when the world's time is `world`.
-    core::Instant local(core::Instant world) const;
+    core::Instant local(core::Instant world) const {
+        return parts_per_million_ == 0 ? since_local_ + (world - since_world_) : drifted(world);
+    }
     /// The first instant of the world at which this clock says at least `local`.
     core::Instant world(core::Instant local) const;
-    core::WallTime wall(core::Instant world) const;
+    /// `gain`: how far all wall clocks of the world were moved forward.
+    core::WallTime wall(core::Instant world, core::Duration gain = {}) const;
 
     void set_skew(core::Duration skew) { skew_ = skew; }
     /// From `now` on it gains `parts_per_million` (loses, if negative). It does not jump. Pre:
@@ -26,6 +29,8 @@ public:
     void set_drift(core::Instant now, std::int64_t parts_per_million);
 
 private:
+    core::Instant drifted(core::Instant world) const;
+
     core::WallTime zero_;
     core::Instant since_world_;
     core::Instant since_local_;

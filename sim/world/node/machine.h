@@ -27,6 +27,7 @@ struct Surroundings {
 
     std::uint64_t seed;
     core::WallTime time_zero;
+    core::Duration clock_gain;  ///< of every wall clock, beyond the time that has passed
     std::map<std::string, std::shared_ptr<const core::Overrides>, std::less<>> choices;
     Kernel kernel;
     EventStream events;

@@ -28,15 +28,16 @@ Process::Process(Machine& machine, trace::EventId started)
 
 Process::~Process() = default;
 
-void Process::begin() { enqueue(Start{}); }
-
 // --- The queue of inputs and the lanes.
 
-void Process::enqueue(Input input) {
+template <class Kind>
+void Process::enqueue(Kind input) {
     if (killed_) return;
     inputs_.emplace_back(std::move(input));
     wake();
 }
+
+void Process::begin() { enqueue(Start{}); }
 
 bool Process::is_request(const Input& input) {
     const auto* readable = std::get_if<Readable>(&input);
@@ -70,7 +71,7 @@ Process::Lane& Process::lane_for_next() {
 
 bool Process::can_run() {
     if (killed_ || paused_ || exiting_ || inputs_.empty()) return false;
-    return next_input() != inputs_.end();
+    return free_lane() != nullptr || next_input() != inputs_.end();
 }
 
 void Process::wake() {
@@ -81,7 +82,10 @@ void Process::run_one() {
     while (can_run()) {
         const auto place = next_input();
         Input next = std::move(*place);
-        inputs_.erase(place);
+        if (place == inputs_.begin())
+            inputs_.pop_front();
+        else
+            inputs_.erase(place);
         if (deliver(lane_for_next(), next)) break;
     }
     wake();
@@ -133,11 +137,11 @@ bool Process::deliver_arrival(Lane& lane, End end) {
         lane.is_frame = true;
         lane.received = static_cast<std::int64_t>(arrival->frame.bytes.size());
     }
-    run_input(lane, arrival->cause, [&] { hand_over(id, std::move(*arrival)); });
+    run_input(lane, arrival->cause, [&] { hand_over(id, *arrival); });
     return true;
 }
 
-void Process::hand_over(core::ConnectionId id, Arrival arrival) {
+void Process::hand_over(core::ConnectionId id, Arrival& arrival) {
     switch (arrival.kind) {
         case Arrival::Kind::accepted:
             at(id).established = true;
@@ -361,7 +365,9 @@ void Process::exit() {
 
 core::Instant Process::now() const { return machine_.clock().local(machine_.now()); }
 
-core::WallTime Process::wall() const { return machine_.clock().wall(machine_.now()); }
+core::WallTime Process::wall() const {
+    return machine_.clock().wall(machine_.now(), machine_.world().clock_gain);
+}
 
 core::Duration Process::spent() const {
     return current_ != nullptr ? current_->charge + cpu_cost(*current_) : core::Duration{};
@@ -403,7 +409,7 @@ core::ConnectionId Process::connect(const core::Endpoint& to) {
 void Process::send(core::ConnectionId connection, core::Frame frame) {
     if (!is_live() || at(connection).closed) return;
     ASSERT(at(connection).established, "sends before the connection is there");
-    current_->effects.emplace_back(Send{connection, std::move(frame)});
+    current_->effects.emplace_back(std::in_place_type<Send>, connection, std::move(frame));
 }
 
 void Process::close(core::ConnectionId connection) {

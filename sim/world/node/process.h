@@ -85,6 +85,7 @@ private:
     using Input = std::variant<Start, Readable, TimerDue, Shutdown, Call>;
 
     struct Send {
+        Send(core::ConnectionId on, core::Frame&& sent) : connection(on), frame(std::move(sent)) {}
         core::ConnectionId connection;
         core::Frame frame;
     };
@@ -152,7 +153,8 @@ private:
         Process& process_;
     };
 
-    void enqueue(Input input);
+    template <class Kind>
+    void enqueue(Kind input);
     void wake();
     bool can_run();
     bool is_request(const Input& input);
@@ -161,7 +163,7 @@ private:
     Lane& lane_for_next();
     bool deliver(Lane& lane, Input& input);
     bool deliver_arrival(Lane& lane, End end);
-    void hand_over(core::ConnectionId id, Arrival arrival);
+    void hand_over(core::ConnectionId id, Arrival& arrival);
     template <class Body>
     void run_input(Lane& lane, core::trace::EventId cause, Body&& body);
     void finish_input(Lane& lane);
@@ -193,7 +195,7 @@ private:
     core::trace::EventId exit_cause_ = core::trace::no_event;
     std::vector<std::uint32_t> ended_while_paused_;
     std::vector<std::int32_t> ports_;
-    std::deque<Connection> connections_;
+    std::vector<Connection> connections_;
     std::int64_t first_connection_ = 0;
 };
 

@@ -51,11 +51,6 @@ void TimerQueue::drop_disarmed() {
     }
 }
 
-core::Instant TimerQueue::first_due() {
-    drop_disarmed();
-    return heap_.empty() ? core::Instant::never() : heap_.front().due;
-}
-
 std::optional<TimerQueue::TimerTicket> TimerQueue::take_due(core::Instant now) {
     if (first_due() > now || heap_.empty()) return std::nullopt;
     const TimerTicket ticket = heap_.front().ticket;

@@ -28,7 +28,10 @@ public:
     core::trace::EventId cause(TimerTicket ticket) const { return slot(ticket).cause; }
 
     /// When the first is due; `never` if there is none.
-    core::Instant first_due();
+    core::Instant first_due() {
+        if (!heap_.empty() && !is_armed(heap_.front().ticket)) drop_disarmed();
+        return heap_.empty() ? core::Instant::never() : heap_.front().due;
+    }
     /// Takes the first that is due at `now` or before out of the queue. It stays armed.
     std::optional<TimerTicket> take_due(core::Instant now);
     /// Ends the arming and returns the timer. Pre: it is armed.
@@ -45,9 +48,9 @@ private:
         core::Instant due;
         TimerTicket ticket = 0;
     };
-    static bool later(const Entry& a, const Entry& b) {
+    static constexpr auto later = [](const Entry& a, const Entry& b) {
         return a.due != b.due ? a.due > b.due : a.ticket > b.ticket;
-    }
+    };
 
     Slot& slot(TimerTicket ticket) { return slots_[ticket & ((1U << slot_bits) - 1)]; }
     const Slot& slot(TimerTicket ticket) const { return slots_[ticket & ((1U << slot_bits) - 1)]; }

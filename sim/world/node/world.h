@@ -142,6 +142,8 @@ public:
     void wipe_disk(DiskId id, core::trace::EventId cause = core::trace::no_event);
     void set_cpu_factor(NodeId node, std::int64_t factor) { machine(node).set_cpu_factor(factor); }
     void set_clock_skew(NodeId node, core::Duration skew) { machine(node).clock().set_skew(skew); }
+    /// Moves the wall clocks of all machines forward. Timers and monotonic clocks are not affected.
+    void forward_wall_clocks(core::Duration by) { shared_.clock_gain += by; }
     void set_clock_drift(NodeId node, std::int64_t parts_per_million) {
         machine(node).set_clock_drift(parts_per_million);
     }

@@ -261,7 +261,7 @@ const std::vector<Mistake> faults = {
       "delay, hold, answer, cut, partition, one-way, isolate, slow, crash, power-loss, pause, "
       "shutdown, start, elect, disk.flush, disk.full, wipe, disk.slow, disk.error, "
       "disk.stall, disk.lose-write, disk.misdirect, disk.corrupt, crash-at, cpu.slow, clock.skew, "
-      "clock.drift, heal, scale, create-topic, delete-topic, "
+      "clock.drift, clock.forward, heal, scale, create-topic, delete-topic, "
       "add-partitions, delete-records, reset-offsets, set-quota, send, one.of"}},
     {fault,
      "    at: 1s\n    do: {set-quota: {client: shop}}\n",

@@ -162,14 +162,15 @@ const std::vector<Mistake> actions = {
      "delay, hold, answer, cut, partition, one-way, isolate, slow, crash, power-loss, pause, "
      "shutdown, start, elect, disk.flush, disk.full, wipe, disk.slow, disk.error, "
      "disk.stall, disk.lose-write, disk.misdirect, disk.corrupt, crash-at, cpu.slow, clock.skew, "
-     "clock.drift, heal, scale, create-topic, delete-topic, "
+     "clock.drift, clock.forward, heal, scale, create-topic, delete-topic, "
      "add-partitions, delete-records, reset-offsets, set-quota, send, one.of"},
     {"crash: leader", "explode: leader",
      "f:18:10: there is no action \"explode\". The actions are lose, delay, hold, answer, "
      "cut, partition, one-way, isolate, slow, crash, power-loss, pause, shutdown, start, "
      "elect, disk.flush, disk.full, wipe, disk.slow, disk.error, disk.stall, "
      "disk.lose-write, disk.misdirect, disk.corrupt, crash-at, cpu.slow, "
-     "clock.skew, clock.drift, heal, scale, create-topic, delete-topic, add-partitions, "
+     "clock.skew, clock.drift, clock.forward, heal, scale, create-topic, delete-topic, "
+     "add-partitions, "
      "delete-records, reset-offsets, set-quota, send, one.of"},
     {"crash: leader", "set-config: leader", "f:18:10: set-config is not modeled yet; remove it"},
 };

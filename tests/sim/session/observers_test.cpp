@@ -15,7 +15,10 @@ title: {en: A long run}
 cluster: {brokers: 3, topics: {orders: {partitions: 3, replication.factor: 3}}}
 clients:
   shop:
-    send: {topic: orders, count: 60000, rate: 20000/s}
+    send:  # in bursts: a run with few events per input stays on one thread
+      - {topic: orders, count: 30000}
+      - {topic: orders, count: 30000, start: 990ms}
+      - {topic: orders, count: 30000, start: 4s}
   billing:
     consumer: {group.id: billing, auto.offset.reset: earliest}
     subscribe: orders
