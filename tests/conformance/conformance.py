@@ -23,7 +23,8 @@ from scripts import SETTINGS, all_scripts
 HERE = Path(__file__).resolve().parent
 RECORDED = HERE / "recorded"
 PAGE = HERE.parents[1] / "docs/kafka-differences.md"
-RECORDED_SEEDS = range(1, 9)
+# With seed 17, a producer resends a batch after five newer ones of its client.id.
+RECORDED_SEEDS = (*range(1, 9), 17)
 
 
 def play(

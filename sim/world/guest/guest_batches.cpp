@@ -17,6 +17,7 @@ namespace {
 constexpr std::size_t open_bytes_max = 64 << 20;
 /// As many as a broker knows again (ProducerStateEntry.NUM_BATCHES_TO_RETAIN).
 constexpr std::size_t done_max = 5;
+constexpr std::size_t done_producers_max = 64;
 
 std::uint64_t hash_of(const std::optional<core::BytesView>& bytes, std::uint64_t seed) {
     return bytes ? core::hash64(*bytes, seed) : core::hash_step(seed, 1);
@@ -161,7 +162,10 @@ void GuestBatches::succeed(const GuestBatch& batch) {
     if (!place) return;
     std::deque<Place>& done = done_[batch.partition];
     done.push_back(*place);
-    if (done.size() > done_max) done.pop_front();
+    // A broker remembers the last batches of each producer, and several can share a client.id.
+    if (std::cmp_greater(std::ranges::count(done, place->producer, &Place::producer), done_max))
+        done.erase(std::ranges::find(done, place->producer, &Place::producer));
+    if (done.size() > done_max * done_producers_max) done.pop_front();
 }
 
 void GuestBatches::put_back(GuestBatch batch, core::ErrorCode error) {
