@@ -5,13 +5,15 @@
 
 namespace brokerscope::sim {
 
-void PendingEvents::add(PendingEvent event) {
+// Every event passes through `add` and `take_from_front`, so all but the rare steps are inlined.
+
+[[gnu::flatten]] void PendingEvents::add(PendingEvent event) {
     if (occupied_ == 0 && front_.size() < 2 * front_size)
         front_until_ = std::max(front_until_, event.time);
     put(event);
 }
 
-const PendingEvent* PendingEvents::take_from_front(core::Instant limit) {
+[[gnu::flatten]] const PendingEvent* PendingEvents::take_from_front(core::Instant limit) {
     if (!cancelled_.empty()) drop_cancelled_front();
     if (front_.empty() && !fill_front(limit)) return nullptr;
     if (front_.front().time > limit) return nullptr;
@@ -66,7 +68,7 @@ bool PendingEvents::fill_front(core::Instant limit) {
     return true;
 }
 
-void PendingEvents::deal_out(std::size_t from) {
+[[gnu::noinline, gnu::flatten]] void PendingEvents::deal_out(std::size_t from) {
     Bucket& bucket = buckets_[from];
     occupied_ &= ~(std::uint64_t{1} << (from - 1));
     spill_at_ = 4 * front_size;
@@ -103,7 +105,7 @@ void PendingEvents::gather_all() {
     std::make_heap(front_.begin(), front_.end(), later);
 }
 
-void PendingEvents::spill() {
+[[gnu::noinline]] void PendingEvents::spill() {
     const auto middle = front_.begin() + static_cast<std::ptrdiff_t>(front_size);
     std::nth_element(front_.begin(), middle, front_.end());
     front_until_ = middle->time;
