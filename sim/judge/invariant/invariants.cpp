@@ -47,6 +47,7 @@ void Invariants::on_event(const trace::Event& event) {
     renumbering_finder_.on_event(event, circumstances_);
     const std::vector<DamagedFile>& damaged = circumstances_.incidents.damaged_files;
     while (damage_noted_ < damaged.size()) note_damage(damaged[damage_noted_++]);
+    if (blocked_flushes_.on_event(event)) return;
     if (!deleted_logs_.on_event(event))
         visit_handled(event.payload, [&](const auto& fact) -> decltype(this->on(event, fact)) {
             if constexpr (requires { fact.partition.topic; }) {

@@ -19,6 +19,7 @@
 #include "sim/judge/guarantee/circumstances.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/renumbering.h"
+#include "sim/judge/invariant/blocked_flushes.h"
 #include "sim/judge/invariant/group_owners.h"
 #include "sim/judge/invariant/response_order.h"
 #include "sim/judge/invariant/traced_log.h"
@@ -71,7 +72,7 @@ struct PartitionRule {
 class Invariants {
 public:
     explicit Invariants(const trace::NameTable& names)
-        : names_(names), owners_(names), responses_(names) {}
+        : names_(names), owners_(names), responses_(names), blocked_flushes_(names) {}
 
     /// `others`: of partitions that no rule names, as of __consumer_offsets.
     void set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others = {});
@@ -279,6 +280,7 @@ private:
     const trace::NameTable& names_;
     GroupOwners owners_;
     ResponseOrder responses_;
+    BlockedFlushes blocked_flushes_;
     std::map<trace::Partition, PartitionModel> models_;
     DeletedLogs deleted_logs_;
     std::map<trace::Name, bool> registered_;  ///< under its present incarnation
