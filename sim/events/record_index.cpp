@@ -130,7 +130,7 @@ private:
     void on(const trace::Event& event, const trace::BatchSent& fact) {
         const BatchIndex sent = find(event.node, fact.batch);
         if (sent == none) return;
-        requests_[{event.node, fact.correlation_id, fact.partition}] = sent;
+        requests_[{event.node, fact.correlation_id, fact.partition}].push_back(sent);
         batches_[sent].content = fact.content;
         latest_[{fact.content, fact.partition}] = sent;
     }
@@ -170,10 +170,17 @@ private:
 
     /// The leader names the request, which settles whose batch it has just appended.
     void on(const trace::Event& event, const trace::ProduceHandled& fact) {
-        const auto request = requests_.extract({fact.client, fact.correlation_id, fact.partition});
-        if (!request || fact.error != core::ErrorCode::none) return;
-        if (Stored* stored = stored_on(event.node, fact.partition, fact.base_offset))
-            if (!fact.duplicate) stored->batch = request.mapped();
+        const auto request = requests_.find({fact.client, fact.correlation_id, fact.partition});
+        if (request == requests_.end()) return;
+        const bool is_written = fact.error == core::ErrorCode::none && !fact.duplicate;
+        Stored* stored =
+            is_written ? stored_on(event.node, fact.partition, fact.base_offset) : nullptr;
+        std::vector<BatchIndex>& open = request->second;
+        auto handled = stored != nullptr ? std::ranges::find(open, stored->batch) : open.end();
+        if (handled == open.end()) --handled;
+        if (stored != nullptr) stored->batch = *handled;
+        open.erase(handled);
+        if (open.empty()) requests_.erase(request);
     }
 
     /// The rest of a compacted batch has other bytes, but is still that batch.
@@ -227,8 +234,9 @@ private:
                              trace::ContentHash content) const {
         for (const ProduceQueues::Request& one : queues_.candidates(event)) {
             const auto request = requests_.find({one.client, one.correlation_id, partition});
-            if (request != requests_.end() && batches_[request->second].content == content)
-                return request->second;
+            if (request == requests_.end()) continue;
+            for (const BatchIndex batch : request->second | std::views::reverse)
+                if (batches_[batch].content == content) return batch;
         }
         return latest_with(partition, content);
     }
@@ -336,7 +344,8 @@ private:
     std::vector<Batch> batches_;
     std::map<trace::Name, std::map<trace::BatchNumber, BatchIndex>> numbered_;
     std::map<std::pair<trace::ContentHash, trace::Partition>, BatchIndex> latest_;
-    std::map<Request, BatchIndex> requests_;  // not handled yet
+    // Not handled yet, oldest first. A restarted client uses the same correlation IDs again.
+    std::map<Request, std::vector<BatchIndex>> requests_;
     ProduceQueues queues_;
     Stored recompressed_;  // about to be appended
     std::map<trace::Partition, Log> logs_;
