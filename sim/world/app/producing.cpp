@@ -330,7 +330,9 @@ void ProducingApplication::on_refused(std::int64_t record, core::ErrorCode error
 
 void ProducingApplication::on_given_up(std::int64_t first, std::int64_t count,
                                        core::ErrorCode error) {
-    switch (spec_.on_failure) {
+    // An application that is shutting down cannot resend, so it reports the failure.
+    const bool is_too_late = stopped_ && spec_.on_failure == scenario::OnFailure::resend;
+    switch (is_too_late ? scenario::OnFailure::alarm : spec_.on_failure) {
         case scenario::OnFailure::ignore: return;
         case scenario::OnFailure::alarm:
             env_.tracer().emit(
@@ -351,6 +353,8 @@ void ProducingApplication::on_given_up(std::int64_t first, std::int64_t count,
 
 void ProducingApplication::shut_down(std::function<void()> done) {
     stopped_ = true;
+    for (const std::int64_t number : std::exchange(resend_, {}))
+        env_.tracer().emit(trace::AlarmRaised{trace::RecordNumber{number}, 1});
     for (const auto& entry : entries_) entry->stop();
     for (const auto& [topic, table] : tables_) table->stop();
     caller_.close();
