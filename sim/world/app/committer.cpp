@@ -57,10 +57,25 @@ core::Offsets Committer::news() const {
 }
 
 void Committer::commit(core::CommitMode mode, const core::OnCommitted& then) {
+    if (mode == core::CommitMode::async || !has_news()) return send(mode, then);
+    waiting_.push_back(then);
+    send_waiting();
+}
+
+void Committer::send_waiting() {
+    while (!is_blocked_ && !waiting_.empty()) {
+        const core::OnCommitted then = std::move(waiting_.front());
+        waiting_.pop_front();
+        send(core::CommitMode::sync, then);
+    }
+}
+
+void Committer::send(core::CommitMode mode, const core::OnCommitted& then) {
     core::Offsets offsets = news();
     if (offsets.empty()) return then(core::ErrorCode::none);
     for (const auto& [partition, next] : offsets) told_[partition] = next.offset;
     ++open_;
+    if (mode == core::CommitMode::sync) is_blocked_ = true;
     const auto on_answer = [this, offsets, then, mode](core::ErrorCode error) {
         --open_;
         if (error != core::ErrorCode::none)
@@ -69,7 +84,10 @@ void Committer::commit(core::CommitMode mode, const core::OnCommitted& then) {
                     told != told_.end() && told->second == next.offset)
                     told_.erase(told);
         if (error != core::ErrorCode::none && on_failure_) on_failure_(error);
-        if (mode == core::CommitMode::sync) then(error);
+        if (mode == core::CommitMode::async) return;
+        is_blocked_ = false;
+        then(error);
+        send_waiting();
     };
     consumer_.commit(offsets, mode, on_answer);
     if (mode == core::CommitMode::async) then(core::ErrorCode::none);

@@ -7,6 +7,7 @@
 #include "sim/scenario/scenario.h"
 #include "sim/world/app/progress.h"
 
+#include <deque>
 #include <functional>
 #include <map>
 #include <utility>
@@ -34,7 +35,8 @@ public:
     /// There is something that a commit would tell.
     bool has_news() const { return !news().empty(); }
     /// Commits what is new; `then` follows with the answer, or at once if nothing is new or, async,
-    /// nobody waits for it.
+    /// nobody waits for it. commitSync() blocks the polling thread, so a synchronous commit starts
+    /// only after the previous one has returned.
     void commit(core::CommitMode mode, const core::OnCommitted& then);
     /// `handler` is called when a commit fails, before its `then`.
     void on_failure(std::function<void(core::ErrorCode)> handler) {
@@ -45,12 +47,16 @@ public:
 
 private:
     core::Offsets news() const;
+    void send(core::CommitMode mode, const core::OnCommitted& then);
+    void send_waiting();
 
     core::Consumer& consumer_;
     const scenario::Commit& rule_;
     std::map<core::TopicPartition, Progress> progress_;
     std::map<core::TopicPartition, core::Offset> told_;  ///< asked to be stored, and not refused
     std::function<void(core::ErrorCode)> on_failure_;
+    std::deque<core::OnCommitted> waiting_;  ///< synchronous commits that have not started
+    bool is_blocked_ = false;
     std::int64_t finished_ = 0;
     std::int32_t open_ = 0;
 };
