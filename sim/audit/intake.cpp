@@ -1,11 +1,13 @@
 #include "sim/audit/intake.h"
 
 #include "core/base/printable.h"
+#include "sim/scenario/diagnostics.h"
 #include "sim/scenario/forms.h"
 #include "sim/scenario/setting_catalog.h"
 #include "sim/scenario/settings.h"
 
 #include <algorithm>
+#include <array>
 
 namespace brokerscope::sim::audit {
 namespace {
@@ -23,6 +25,13 @@ bool is_replaced(std::string_view name) {
                     {"bootstrap.servers", "group.id", "log.dir", "log.dirs", "metadata.log.dir",
                      "num.io.threads", "broker.rack", "offsets.topic.num.partitions",
                      "group.initial.rebalance.delay.ms", "metadata.max.idle.interval.ms"});
+}
+
+bool is_setting_anywhere(std::string_view name) {
+    using enum ConfigRole;
+    return std::ranges::any_of(std::array{broker, topic, producer, consumer}, [&](ConfigRole role) {
+        return scenario::is_known_setting(role, name);
+    });
 }
 
 std::string place_of(const config_files::Origin& origin) {
@@ -181,7 +190,13 @@ IntakeBuilder::Use IntakeBuilder::add_setting(SetupPart& part, const ConfigFile&
                                               const Setting& setting) {
     const scenario::SettingClass found =
         scenario::classify_setting(part.role, part.profile, setting.name, setting.value);
-    if (found.kind == SettingKind::unknown) return Use::unknown;
+    if (found.kind == SettingKind::unknown) {
+        const std::string_view meant =
+            scenario::nearest(setting.name, scenario::known_setting_names(part.role, part.profile));
+        if (!meant.empty() && !is_setting_anywhere(setting.name))
+            meant_.try_emplace(setting.origin.spelling, meant);
+        return Use::unknown;
+    }
     if (found.kind == SettingKind::no_bearing || is_replaced(setting.name) ||
         is_replaced(found.name) || setting.value.ends_with(".DefaultPartitioner"))
         return Use::ignored;
@@ -273,7 +288,13 @@ void IntakeBuilder::list_files() {
         for (const auto& [where, use] : uses_) {
             if (where.first != file.path || use == Use::used) continue;
             ignored.insert(where.second);
-            if (use == Use::unknown) unknown.push_back(where.second);
+            if (use != Use::unknown) continue;
+            if (const auto meant = meant_.find(where.second); meant != meant_.end())
+                assume(say("{}: {} is not a setting, so Kafka ignores it. Did you mean {}?",
+                           "{}：{} 不是配置项，Kafka 会忽略它。是不是想写 {}？", file.path,
+                           where.second, meant->second));
+            else
+                unknown.push_back(where.second);
         }
         if (!unknown.empty())
             assume(say("{}: no effect, because they are not settings for this kind of file: {}",

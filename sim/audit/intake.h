@@ -40,6 +40,8 @@ private:
 
     /// By file and spelling.
     std::map<std::pair<std::string, std::string>, Use> uses_;
+    /// For an unknown key as written, what it was probably meant to be.
+    std::map<std::string, std::string> meant_;
 };
 
 /// Fills in the brokers and the topic.

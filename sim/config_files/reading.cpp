@@ -1,6 +1,7 @@
 #include "sim/config_files/reading.h"
 
 #include "core/base/printable.h"
+#include "sim/config_files/secret_names.h"
 #include "sim/config_files/text.h"
 
 #include <fmt/format.h>
@@ -25,11 +26,21 @@ bool is_modeled_anywhere(std::string_view name) {
         });
 }
 
+std::string dotted_name(std::string_view name) {
+    std::string text = lowercase(name);
+    std::ranges::replace(text, '_', '.');
+    std::ranges::replace(text, '-', '.');
+    return text;
+}
+
 /// A stray line of a multi-line secret parses as a key, so only plausible keys are ever named.
 bool is_plausible_key(const Entry& entry) {
     const std::string_view key = entry.key;
     if (key.empty() || key.size() > 150 || !is_alphanumeric(key, "._-[]")) return false;
-    if (key.starts_with("KAFKA_") || key.starts_with("--") || is_modeled_anywhere(key)) return true;
+    if (key.starts_with("KAFKA_") || key.starts_with("--")) return true;
+    // Also a setting that is misspelled, such as `ack` or `enable_idempotence`.
+    const std::string dotted = dotted_name(key);
+    if (is_modeled_anywhere(dotted) || is_modeled_anywhere(dotted + "s")) return true;
     if (is_one_of(key, {"listeners", "port", "debug", "log_level", "preallocate"})) return true;
     const std::string_view first = key.substr(0, key.find('.'));
     return first.size() < key.size() && first == lowercase(first) && !entry.value.empty();
@@ -38,12 +49,27 @@ bool is_plausible_key(const Entry& entry) {
 }  // namespace
 
 bool is_secret_name(std::string_view name) {
-    std::string text = lowercase(name);
-    std::ranges::replace(text, '_', '.');
-    std::ranges::replace(text, '-', '.');
-    return contains_any(text, {"passw", "passphrase", "pwd", "secret", "jaas", "credential",
-                               "token", "user.info", "username", "api.key", "apikey", "access.key",
-                               "private.key", "license", "sasl.", "ssl.", ".pem", "auth."});
+    const std::string text = dotted_name(name);
+    return text.ends_with(".key") || contains_any(text, {"passw",
+                                                         "passphrase",
+                                                         "pwd",
+                                                         "secret",
+                                                         "jaas",
+                                                         "credential",
+                                                         "token",
+                                                         "user.info",
+                                                         "username",
+                                                         "api.key",
+                                                         "apikey",
+                                                         "access.key",
+                                                         "private.key",
+                                                         "license",
+                                                         "sasl.",
+                                                         "ssl.",
+                                                         ".pem",
+                                                         "auth.",
+                                                         "oauthbearer.config",
+                                                         "certificate.chain"});
 }
 
 bool is_topic_name(std::string_view name) {

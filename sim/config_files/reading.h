@@ -46,8 +46,6 @@ void put(Settings& settings, Setting setting);
 /// Removes the setting and returns it.
 std::optional<Setting> extract(Settings& settings, std::string_view name);
 
-/// Whether a setting or variable of this name may hold a secret.
-bool is_secret_name(std::string_view name);
 /// Whether Kafka allows this name for a topic.
 bool is_topic_name(std::string_view name);
 

@@ -1,6 +1,7 @@
 // Spring Boot's application.yml and application.properties (KafkaProperties.java).
 
 #include "sim/config_files/reading.h"
+#include "sim/config_files/secret_names.h"
 #include "sim/config_files/text.h"
 
 #include <fmt/format.h>

@@ -1,5 +1,6 @@
 #include "sim/scenario/secrets.h"
 
+#include "sim/config_files/secret_names.h"
 #include "sim/scenario/document_walk.h"
 #include "sim/scenario/set_path.h"
 #include "sim/scenario/setting_catalog.h"
@@ -20,7 +21,8 @@ bool is_always_ignored(core::ConfigRole role, std::string_view name) {
 bool is_hidden_at(DocumentPath path) {
     if (path.empty()) return false;
     const auto role = settings_at(path.first(path.size() - 1));
-    return role && (is_secret_setting(path.back()) || is_always_ignored(*role, path.back()));
+    return role &&
+           (config_files::is_secret_name(path.back()) || is_always_ignored(*role, path.back()));
 }
 
 /// Inside `{}`, YAML splits a value at each comma, and makes keys without values of the rest.
@@ -28,9 +30,9 @@ void drop_split_secrets(Node& settings) {
     bool follows_secret = false;
     for (Entry& entry : std::exchange(settings.entries, {})) {
         if (follows_secret && entry.value.kind == Node::Kind::null &&
-            !is_secret_setting(entry.key) && !entry.key.contains('.'))
+            !config_files::is_secret_name(entry.key) && !entry.key.contains('.'))
             continue;
-        follows_secret = is_secret_setting(entry.key);
+        follows_secret = config_files::is_secret_name(entry.key);
         settings.entries.push_back(std::move(entry));
     }
 }
@@ -60,7 +62,7 @@ std::string without_secrets(std::string_view text) {
         const std::string_view name = text.substr(start, i - start);
         // Without a dot, `NAME:` is more likely the name of a client or topic.
         const bool assigns = text[i] == '=' || (text[i] == ':' && name.contains('.'));
-        if (assigns && is_secret_setting(name))
+        if (assigns && config_files::is_secret_name(name))
             return std::string(text.substr(0, i + 1)).append(hidden_value);
         start = i + 1;
     }

@@ -280,19 +280,6 @@ SettingClass classify_setting(ConfigRole role, std::string_view profile, std::st
     return found;
 }
 
-bool is_secret_setting(std::string_view name) {
-    std::string plain(name);
-    for (char& c : plain) {
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-        if (c == '_' || c == '-') c = '.';
-    }
-    constexpr std::string_view words[] = {"password",   "passphrase", "secret",
-                                          "jaas",       "user.info",  "oauthbearer.config",
-                                          "auth.token", "license",    "certificate.chain"};
-    return plain.ends_with(".key") || plain.ends_with(".pem") ||
-           std::ranges::any_of(words, [&](std::string_view word) { return plain.contains(word); });
-}
-
 std::vector<std::string_view> setting_spellings(ConfigRole role, std::string_view profile,
                                                 std::string_view name) {
     const bool librdkafka = is_client_role(role) && is_librdkafka(profile);

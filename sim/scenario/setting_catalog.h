@@ -32,9 +32,6 @@ struct SettingClass {
 SettingClass classify_setting(core::ConfigRole role, std::string_view profile,
                               std::string_view name, std::string_view value);
 
-/// True if the value must never be printed or stored: passwords, keys, tokens, JAAS configuration.
-bool is_secret_setting(std::string_view name);
-
 /// Every name that the profile accepts for the modeled setting `name`, the library's preferred name
 /// first: `message.timeout.ms`, `delivery.timeout.ms`. Empty if `name` is not modeled.
 std::vector<std::string_view> setting_spellings(core::ConfigRole role, std::string_view profile,

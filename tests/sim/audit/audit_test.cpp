@@ -39,6 +39,14 @@ TEST(Audit, no_setting_is_offered_against_redelivery) {
     EXPECT_EQ(result.required.at(0).holds, true);
 }
 
+TEST(Audit, a_gate_searches_longer_where_the_settings_give_no_guarantee) {
+    const Audit result = audited("acks=1", FaultModel::clients, {.required = {"at-least-once"}});
+    const Finding& loss = answer_to(result, Question::loss);
+    EXPECT_EQ(loss.possible, false);
+    EXPECT_THAT(loss.reason, HasSubstr("acks=1"));
+    EXPECT_EQ(loss.runs, 48U);
+}
+
 TEST(Audit, what_could_not_be_judged_is_never_a_no) {
     const AuditOptions gate{.required = {"at-least-once"}};
     const AuditOptions stopped{.required = {"at-least-once"},

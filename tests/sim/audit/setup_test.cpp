@@ -117,6 +117,16 @@ TEST(AuditSetup, what_is_not_simulated_is_a_gap_unless_it_is_waived) {
     EXPECT_TRUE(taken(files, {.ignored = keys}).gaps.empty());
 }
 
+TEST(AuditSetup, a_misspelled_key_has_no_effect_and_is_pointed_out) {
+    const auto files = files_of(
+        {{"producer.properties", "bootstrap.servers=a:1\nack=1\nenable_idempotence=false\n"}});
+    const Intake intake = taken(files);
+    EXPECT_EQ(intake.setup.producer.get("acks"), "all");
+    EXPECT_THAT(intake.assumed, Contains(HasSubstr(": ack is not a setting, so Kafka ignores it. "
+                                                   "Did you mean acks?")));
+    EXPECT_THAT(intake.assumed, Contains(HasSubstr("Did you mean enable.idempotence?")));
+}
+
 TEST(AuditSetup, an_invalid_value_is_reported_with_its_place) {
     const auto result = audit(files_of({{"p.properties", "\nacks=all # hunter2"}}), {});
     ASSERT_FALSE(result.has_value());
