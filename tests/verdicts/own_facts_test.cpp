@@ -219,6 +219,15 @@ TEST_F(OwnFacts, a_duplicate_that_an_inbox_filters_out_is_no_second_processing) 
     EXPECT_EQ(result.check("lost-effect")["found"], 0);
 }
 
+TEST_F(OwnFacts, a_delivery_check_says_so_if_there_is_no_consumer) {
+    const JudgedRun result = run(R"(
+cluster: {brokers: 1, topics: {orders: {}}}
+clients: {shop: {send: {topic: orders, count: 3}}}
+expect: {guarantee: at-least-once}
+)");
+    EXPECT_EQ(result.check("lost-effect").value("reason", ""), "the run has no consumer");
+}
+
 TEST_F(OwnFacts, an_outbox_guarantees_that_each_row_has_its_record) {
     EXPECT_EQ(JudgedRun("loss-dual-write", "").check("ghost-effect")["promised"], false);
     EXPECT_EQ(JudgedRun("loss-dual-write", "--variant outbox").check("ghost-effect")["promised"],

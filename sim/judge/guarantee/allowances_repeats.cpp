@@ -1,7 +1,7 @@
 // When a record may be duplicated or come out of order. See allowances.h.
 
 #include "sim/judge/guarantee/allowances.h"
-#include "sim/judge/guarantee/because_of_limits.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/scenario/clock_forward.h"
 
 #include <algorithm>

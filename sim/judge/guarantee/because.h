@@ -57,6 +57,8 @@ inline constexpr std::string_view closes_with_unprocessed =
 inline constexpr std::string_view continues_past_parked =
     "a consumer continues while failed records wait for a retry";
 inline constexpr std::string_view skips_failed_records = "a consumer skips records that fail";
+inline constexpr std::string_view emits_again =
+    "a processor without transactions can emit a record twice, or out of order";
 inline constexpr std::string_view dead_letters = "failed records go to a dead-letter topic";
 inline constexpr std::string_view consumer_seeks =
     "a consumer seeks, ignoring its group's committed offsets";
@@ -100,13 +102,14 @@ inline constexpr std::string_view several_workers = "a consumer has several work
 inline constexpr std::string_view ends_unsettled =
     "the run ends before the cluster and clients have settled";
 inline constexpr std::string_view endless_fault = "a fault never ends";
-
+inline constexpr std::string_view disk_filled_up = "a disk filled up";
 inline constexpr std::string_view waits_too_long =
     "a client is configured to wait longer than the run lasts";
 inline constexpr std::string_view producer_down = "the producer was not running at the end";
 inline constexpr std::string_view record_rejected =
     "the record was rejected, and the application raised an alarm";
 inline constexpr std::string_view no_consumer = "no consumer was running at the end";
+inline constexpr std::string_view never_a_consumer = "the run has no consumer";
 
 // Why something was not judged.
 inline constexpr std::string_view partition_unreadable = "a partition could not be read at the end";

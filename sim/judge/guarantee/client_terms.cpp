@@ -1,6 +1,6 @@
 // The terms of one producer and of one consumer group. See terms.h.
 
-#include "sim/judge/guarantee/because_of_limits.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/terms.h"
 #include "sim/scenario/client_config.h"

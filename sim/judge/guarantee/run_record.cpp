@@ -1,8 +1,9 @@
 #include "sim/judge/guarantee/run_record.h"
 
 #include "core/protocol/coordinator_partition.h"
-#include "sim/judge/guarantee/because_of_limits.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
+#include "sim/judge/guarantee/still_impaired.h"
 
 #include <fmt/format.h>
 

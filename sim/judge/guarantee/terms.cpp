@@ -1,6 +1,6 @@
 #include "sim/judge/guarantee/terms.h"
 
-#include "sim/judge/guarantee/because_of_limits.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
 
 #include <algorithm>

@@ -35,6 +35,10 @@ bool is_decided(const scenario::Comparison& must, std::int64_t found, std::int64
     return bound.holds(found, sent) == is_lower_bound;
 }
 
+bool needs_consumer(Check check) {
+    return check == Check::lost_delivery || check == Check::lost_effect || check == Check::unseen;
+}
+
 class RowMaker {
 public:
     RowMaker(const scenario::Scenario& scenario, const RunFacts& facts)
@@ -177,15 +181,20 @@ private:
         if (facts_.incomplete) return Promise{.because = std::string(because::stopped_early)};
         for (const CheckResult::Gap& gap : result_of(check).gaps)
             if (matters(check, gap) && scope.selects(gap)) return reason_for(gap);
-        const bool needs_consumer =
-            check == Check::lost_delivery || check == Check::lost_effect || check == Check::unseen;
-        if (!needs_consumer || !facts_.history.scopes().empty() ||
+        if (!needs_consumer(check) || !facts_.history.scopes().empty() ||
             facts_.history.counts().acked == 0)
             return std::nullopt;
         for (const scenario::Client& client : scenario_.clients)
             if (client.consumer && client.dormant)
                 return Promise{.because = std::string(because::no_consumer), .subject = client.id};
         return std::nullopt;
+    }
+
+    bool has_consumer() const {
+        return !facts_.history.scopes().empty() ||
+               std::ranges::any_of(scenario_.clients, [](const scenario::Client& client) {
+                   return client.consumer.has_value();
+               });
     }
 
     CheckRow make_row(Check check, const ScopeFilter& scope,
@@ -199,6 +208,8 @@ private:
         row.is_asked =
             must || check != Check::order_global || !row.holds || numbers_records(scenario_);
         row.status = row.found > 0 ? Status::violated : Status::held;
+        if (must && needs_consumer(check) && !has_consumer())
+            row.reason = {.because = std::string(because::never_a_consumer)};
         const std::optional<Promise> gap = gap_in(check, scope);
         if (!gap || (row.found > 0 && (!must || is_decided(*must, row.found, sent)))) return row;
         // A run that was stopped on request shows its results so far, and has no verdict.

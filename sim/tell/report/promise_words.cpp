@@ -2,7 +2,7 @@
 
 #include "sim/tell/report/report_text.h"
 
-#include "sim/judge/guarantee/because_of_limits.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/because_of_operators.h"
 
 #include <fmt/format.h>
@@ -96,6 +96,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::reset_with_manual_assignment, "手动分配分区的消费者可能覆盖被重置的偏移量"},
     {because::record_rejected, "消息被拒绝，应用已报警"},
     {because::no_consumer, "运行结束时没有消费者在运行"},
+    {because::never_a_consumer, "本次运行没有消费者"},
     {because::partition_unreadable, "运行结束时有分区无法读取"},
     {because::stopped_early, "运行在结束之前被停止"},
     {because::too_many_replicas_failed,

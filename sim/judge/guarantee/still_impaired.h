@@ -1,5 +1,5 @@
 #pragma once
-// Reasons like those in because.h, for processors that emit records and for disks with a size.
+// Chooses the reason for a node that has not recovered when the run ends.
 
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
@@ -8,10 +8,6 @@
 #include <string_view>
 
 namespace brokerscope::sim::because {
-
-inline constexpr std::string_view emits_again =
-    "a processor without transactions can emit a record twice, or out of order";
-inline constexpr std::string_view disk_filled_up = "a disk filled up";
 
 /// Why `node` was still impaired when the run ended.
 inline std::string_view still_impaired(const scenario::Scenario& scenario, std::string_view node) {
