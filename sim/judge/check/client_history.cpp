@@ -412,7 +412,9 @@ void ClientHistory::on(const trace::Event& event, const trace::PositionReset& fa
 
 ClientHistory::Desk& ClientHistory::desk(trace::Name node, trace::Partition name) {
     if (desk_ && desk_->node == node && desk_->name == name) return *desk_;
-    const PartitionIndex at = read_by(node, name);
+    // Without a poll since the topic was re-created, the record is from the original topic.
+    const bool is_original = former_.contains(name) && !read_by_.contains({node, name});
+    const PartitionIndex at = is_original ? former_.at(name).front() : read_by(node, name);
     ScopeState& counts_for = scope(node);
     return desk_.emplace(
         Desk{node, name, at, &counts_for, &counts_for.partitions[at], &counts_of_[node]});
