@@ -20,6 +20,14 @@ std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
         in_[joined->group].insert(joined->client);
     } else if (const auto* left = std::get_if<trace::MemberLeft>(&payload)) {
         in_[left->group].erase(left->client);
+        // An empty group can be deleted, and then starts at generation 1 again.
+        if (in_[left->group].empty()) {
+            const auto is_of_group = [&](const auto& one) {
+                return one.first.first == left->group;
+            };
+            std::erase_if(given_, is_of_group);
+            std::erase_if(held_, is_of_group);
+        }
         // Who takes a static member's place has what it had, in the same generation (KIP-345).
         if (left->departure == trace::Departure::replaced)
             std::erase_if(given_, [&](const auto& given) {
