@@ -102,7 +102,8 @@ void Injector::Impl::act(const scenario::Fault& edit) {
     // What a record was before the edit is not known to us: it counts from here on.
     if (asks_for_record(edit)) records_.begin();
     Armed& armed = arm(edit);
-    if (const auto* at = std::get_if<scenario::AtInstant>(&edit.trigger); at && !at->drawn)
+    const auto* at = std::get_if<scenario::AtInstant>(&edit.trigger);
+    if (at != nullptr && !at->drawn && (at->step || at->at <= world_.now()))
         fire(armed, trace::no_event, nullptr);
     else
         start_trigger(armed);

@@ -5,6 +5,7 @@
 #include "core/protocol/metadata.h"
 #include "sim/actions/acts.h"
 #include "sim/judge/view/view_timeline.h"
+#include "sim/run/acts_from_outside.h"
 #include "sim/session/recording.h"
 #include "sim/session/replay.h"
 #include "tests/sim/serve/played.h"
@@ -86,6 +87,20 @@ TEST(ServedRun, tells_what_a_real_program_polled_and_claims_nothing_of_its_work)
     const std::string text = to_text(cluster.so_far()->report(), "en", false, false);
     EXPECT_THAT(text, testing::HasSubstr("sent 1, acknowledged 1, polled 1"));
     EXPECT_THAT(text, testing::Not(testing::HasSubstr("processed")));
+}
+
+TEST(ControlFault, with_a_time_waits_for_that_time) {
+    Played played;
+    const std::string entry = "{at: 5s, do: {crash: broker-2}}";
+    const auto fault = read_act(played.run->judged_scenario(), entry);
+    ASSERT_TRUE(fault) << fault.error();
+    played.run->receive({.kind = GuestInput::Kind::act,
+                         .text = entry,
+                         .fault = std::make_shared<const scenario::Fault>(*fault)});
+    played.wait(core::seconds(4));
+    EXPECT_EQ(played.run->faults().at(0).fired, 0);
+    played.wait(core::seconds(2));
+    EXPECT_EQ(played.run->faults().at(0).fired, 1);
 }
 
 }  // namespace
