@@ -29,6 +29,10 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
                           .subject = std::string(node)});
 }
 
+bool awaits_truncation(const scenario::Scenario& scenario, const Invariants& invariants) {
+    return scenario.cluster.fixes == core::Fixes{} && !invariants.divergences().empty();
+}
+
 bool excuse_cleared_elr(const core::MetadataImage& image, Invariants& invariants) {
     for (const auto& [id, topic] : image.topics())
         for (const core::PartitionRegistration& partition : topic.partitions) {

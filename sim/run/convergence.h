@@ -17,4 +17,8 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
 /// a leader again: its ISR is empty, and a change of min.insync.replicas has cleared its ELR.
 bool excuse_cleared_elr(const core::MetadataImage& image, Invariants& invariants);
 
+/// A follower can have as many records as its new leader, but other ones, until its next fetch.
+/// Without one of Kafka's fixes it may keep them forever, so there is nothing to wait for.
+bool awaits_truncation(const scenario::Scenario& scenario, const Invariants& invariants);
+
 }  // namespace brokerscope::sim

@@ -309,7 +309,8 @@ void Run::look() {
             break;
         }
         case trace::Phase::settle:
-            if (rest_->is_complete()) return begin_audit();
+            if (rest_->is_complete() && !awaits_truncation(scenario_, observers_.invariants()))
+                return begin_audit();
             // Who never comes to an end goes on to write: replicas are compared between two writes.
             if (spent >= settle_limit + calm_limit ||
                 (spent >= settle_limit && rest_->replicas_agree())) {
