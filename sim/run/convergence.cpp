@@ -1,7 +1,6 @@
 #include "sim/run/convergence.h"
 
 #include "sim/judge/guarantee/because.h"
-#include "sim/judge/guarantee/because_of_operators.h"
 #include "sim/judge/guarantee/still_impaired.h"
 
 namespace brokerscope::sim {

@@ -16,6 +16,8 @@ inline constexpr std::string_view without_replication_fix =
     "the cluster runs without one of Kafka's replication fixes";
 inline constexpr std::string_view unclean_election = "a fault forces an unclean leader election";
 inline constexpr std::string_view topic_deleted = "a topic is deleted";
+inline constexpr std::string_view elr_cleared =
+    "setting min.insync.replicas cleared the ELR of a partition that had no leader";
 
 // Producers.
 inline constexpr std::string_view acks_zero = "acks=0";

@@ -3,7 +3,6 @@
 #include "sim/tell/report/report_text.h"
 
 #include "sim/judge/guarantee/because.h"
-#include "sim/judge/guarantee/because_of_operators.h"
 
 #include <fmt/format.h>
 
