@@ -154,11 +154,17 @@ struct ScopeState {
         OffsetSet open;
         /// What is committed beyond which open record, until the coordinator's word: by offset.
         std::map<core::Offset, core::Offset> ahead;
-        /// Was its position before this offset, and set behind it?
+        /// Was its position ever at or before this offset, and later set past it? In between, the
+        /// scope may have had no position, as when its committed offset has expired.
         bool passed_over(core::Offset offset) const {
-            for (const PositionReset& reset : resets)
-                if (reset.from >= core::Offset{0} && reset.from <= offset && offset < reset.to)
-                    return true;
+            const auto is_before = [&](core::Offset position) {
+                return position >= core::Offset{0} && position <= offset;
+            };
+            bool was_before = false;
+            for (const PositionReset& reset : resets) {
+                was_before = was_before || is_before(reset.from) || is_before(reset.to);
+                if (was_before && offset < reset.to) return true;
+            }
             return false;
         }
     };
