@@ -20,8 +20,8 @@ namespace brokerscope::sim {
 
 class Auditor final : public core::Handler {
 public:
-    /// `partitions` are read one after the other, and then what `groups` have
-    /// committed.
+    /// Reads `partitions`, and then what `groups` have committed. It reads one partition at a time
+    /// for every thousand, because followers keep fetching all of them while the audit lasts.
     Auditor(core::Env& env, std::vector<core::Endpoint> bootstrap,
             std::vector<core::TopicPartition> partitions, std::vector<std::string> groups);
 
@@ -37,33 +37,41 @@ public:
     }
     void on_shutdown() override { env_.exit(); }
 
-    bool is_done() const { return at_ == partitions_.size() && committed_.is_done(); }
+    bool is_done() const { return ended_ == partitions_.size() && committed_.is_done(); }
     const CommittedOffsets& committed() const { return committed_.found(); }
 
 private:
     static constexpr int tries_max = 50;
 
+    /// The reading of one partition.
+    struct Cursor {
+        std::size_t at = 0;  ///< in `partitions_`; past its end if none is left
+        core::Offset position{0};
+        core::Offset log_start{0};
+        core::Offset high_watermark{0};
+        int tries = 0;
+        bool asking = false;
+    };
+
     void read_on();
-    void try_again();
-    void find_log_start();
-    void on_log_start(const core::Answer<core::ListOffsetsResponse>& response);
-    void on_answer(const core::Answer<core::FetchResponse>& answer);
-    void take(const core::FetchResponse::PartitionData& data);
-    void report(core::BytesView batches);
-    void report(const core::BatchView& batch);
-    void end_partition(core::BrokerId leader);
+    void read_on(Cursor& cursor);
+    void try_again(Cursor& cursor);
+    void find_log_start(Cursor& cursor);
+    void on_log_start(Cursor& cursor, const core::Answer<core::ListOffsetsResponse>& response);
+    void on_answer(Cursor& cursor, const core::Answer<core::FetchResponse>& answer);
+    void take(Cursor& cursor, const core::FetchResponse::PartitionData& data);
+    void report(Cursor& cursor, core::BytesView batches);
+    void report(const Cursor& cursor, const core::BatchView& batch);
+    void end_partition(Cursor& cursor, core::BrokerId leader);
     core::NetworkClient& network_of(core::ConnectionId connection);
 
     core::Env& env_;
     core::NetworkClient network_;
     core::ClusterMetadata metadata_;
     std::vector<core::TopicPartition> partitions_;
-    std::size_t at_ = 0;
-    core::Offset position_{0};
-    core::Offset log_start_{0};
-    core::Offset high_watermark_{0};
-    int tries_ = 0;
-    bool asking_ = false;
+    std::vector<Cursor> cursors_;  ///< never resized, because callbacks refer to them
+    std::size_t started_ = 0;
+    std::size_t ended_ = 0;
     CommittedReader committed_;
     core::Timer again_;
 };
