@@ -228,6 +228,18 @@ expect: {guarantee: at-least-once}
     EXPECT_EQ(result.check("lost-effect").value("reason", ""), "the run has no consumer");
 }
 
+TEST_F(OwnFacts, thousands_of_partitions_are_all_read_in_about_a_second) {
+    const JudgedRun result = run(R"(
+cluster:
+  brokers: 1
+  topics: {a: {partitions: 1000}, b: {partitions: 1000}, c: {partitions: 1000}}
+clients: {shop: {send: {topic: c, count: 200, key: "k{n}"}}}
+expect: {lost-acked: 0, acked: 200}
+)");
+    EXPECT_EQ(result.json["verdict"], "as-expected");
+    EXPECT_LT(result.json["virtual_time_ns"], 2'000'000'000);
+}
+
 TEST_F(OwnFacts, an_outbox_guarantees_that_each_row_has_its_record) {
     EXPECT_EQ(JudgedRun("loss-dual-write", "").check("ghost-effect")["promised"], false);
     EXPECT_EQ(JudgedRun("loss-dual-write", "--variant outbox").check("ghost-effect")["promised"],

@@ -18,7 +18,8 @@ public:
           spec_(spec),
           index_(index),
           maker_(spec, seed, application.env_.name() + "/send/" + std::to_string(index)),
-          timer_(application.env_.clock(), [this] { pump(); }) {}
+          timer_(application.env_.clock(), [this] { pump(); }),
+          resend_timer_(application.env_.clock(), [this] { application_.pump_resends(); }) {}
 
     void open() {
         if (calls()) return;
@@ -69,6 +70,8 @@ public:
             application_.outbox_.answered(refused, 1);
             application_.on_refused(refused, result.error);
             on_outcome(refused, 1);
+            // No callback of the producer follows a failed send(), so nothing else would resend.
+            if (!application_.resend_.empty()) resend_timer_.arm(pause_before_resend);
         }
         return done;
     }
@@ -96,6 +99,7 @@ private:
     /// instant too.
     static constexpr std::int64_t burst_records = 128;
     static constexpr int bursts_max = 4;
+    static constexpr core::Duration pause_before_resend = core::milliseconds(100);
 
     /// Makes the next records that are due, as many as one call takes. False if none is; then a
     /// timer waits for the next. `pause`: even if one is due.
@@ -201,6 +205,7 @@ private:
     core::Producer::Topic topic_;
     OrderTable* table_ = nullptr;  ///< null: it keeps no rows of them
     core::Timer timer_;
+    core::Timer resend_timer_;
     std::int64_t waiting_first_ = 0;  ///< made, not with the producer yet
     std::int64_t waiting_count_ = 0;
     std::int64_t awaited_ = 0;  ///< `wait`: nothing more is sent before its outcome
@@ -282,7 +287,8 @@ void ProducingApplication::pump_all() {
 }
 
 void ProducingApplication::pump_resends() {
-    while (!resend_.empty() && !stopped_) {
+    // With max.block.ms=0, a record can fail and be queued again without any time passing.
+    for (std::size_t left = resend_.size(); left > 0 && !resend_.empty() && !stopped_; --left) {
         const std::int64_t number = resend_.front();
         Entry& entry = *entries_[outbox_.origin(number).entry];
         if (entry.is_blocked()) return;
