@@ -33,7 +33,13 @@ public:
     std::string text() {
         const std::string cluster = write_cluster();
         const std::string clients = write_clients();
-        const std::string faults = ordinary_faults(cast_, dice_);
+        std::string faults = ordinary_faults(cast_, dice_);
+        // Rare, because the run then lasts more than half an hour of virtual time.
+        if (dice_.between(1, 400) == 1)
+            faults = fmt::format(
+                "{}  - {{at: 2min, do: {{clock.forward: {{by: 8d, over: 31min}}}}}}\n"
+                "duration: 40min\n",
+                faults.empty() ? "faults:\n" : faults);
         return fmt::format(
             "scenario: random-{0}\ntitle: Ordinary scenario {0}\nseed: {0}\n"
             "{1}{2}{3}expect: {{}}\n",
