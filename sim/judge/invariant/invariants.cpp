@@ -346,7 +346,8 @@ void Invariants::add_untold(const PartitionModel& model, Replica& replica, core:
 /// The log of a replica is read again and ends at `log_end`.
 void Invariants::reopen(const trace::Event& event, trace::Partition partition, Replica& replica,
                         core::Offset log_start, core::Offset log_end) {
-    const bool cut_is_undone = replica.storage_lost && replica.uncut;
+    const bool cut_is_undone =
+        replica.storage_lost && replica.uncut && log_end <= replica.uncut->log.end();
     if (log_end > replica.log.end() && !cut_is_undone)
         add_untold(model(partition), replica, log_end);
     // A follower that failed while it truncated its log may not have reported the truncation.
@@ -363,7 +364,7 @@ void Invariants::reopen(const trace::Event& event, trace::Partition partition, R
     replica.synced = std::min(replica.synced, log_end);
     if (log_end < before && replica.storage_lost) {
         replica.ended_badly = replica.lost_a_part = true;
-    } else if (log_end > before && cut_is_undone && log_end <= replica.uncut->log.end()) {
+    } else if (log_end > before && cut_is_undone) {
         replica.log = replica.uncut->log;
         replica.producers = replica.uncut->producers;
     } else if (log_end != before) {
@@ -496,7 +497,9 @@ void Invariants::on(const trace::Event& event, const trace::LogTruncated& fact) 
                           "offset {} are committed",
                           node_name(event), name(fact.partition), fact.to.value,
                           model.true_hw.value));
-    if (fact.to < replica.synced && !replica.uncut)
+    // The kernel may have written the records to the disk, so this does not depend on a flush.
+    const core::Offset end = replica.log.end();
+    if (fact.to < end && (!replica.uncut || replica.uncut->log.end() < end))
         replica.uncut = {.log = replica.log, .producers = replica.producers};
     replica.truncate(fact.to);
     const bool begins_anew = fact.to > fact.from;  // behind what its leader has let go
