@@ -51,6 +51,12 @@ std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
             in_.clear();
             given_.clear();
         }
+    } else if (const auto* elected = std::get_if<trace::LeaderElected>(&payload)) {
+        // An unclean election can lose members and generations too.
+        if (elected->unclean && names_.text(elected->partition.topic) == "__consumer_offsets") {
+            in_.clear();
+            given_.clear();
+        }
     } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&payload)) {
         // What is made anew under its name is another topic: nobody has anything of it yet.
         std::erase_if(held_,
