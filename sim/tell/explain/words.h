@@ -10,6 +10,8 @@
 
 namespace brokerscope::sim::narrative {
 
+namespace trace = core::trace;
+
 /// One statement, without a final period.
 struct Statement {
     std::string text;    ///< to start a sentence with
