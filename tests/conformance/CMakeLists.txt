@@ -14,7 +14,7 @@ endif()
 # The message schemas come from the kafka-clients jar that tests/clients installs.
 set(jars ${PROJECT_SOURCE_DIR}/build/tools/clients/java)
 add_test(NAME conformance.requests
-    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py --stored
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py requests --stored
             --brokerscope $<TARGET_FILE:brokerscope> --jars ${jars})
 add_test(NAME conformance.scenario.clear-elr
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/clear_elr.py

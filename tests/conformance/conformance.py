@@ -3,112 +3,29 @@
 from __future__ import annotations
 
 import argparse
-import json
+import fnmatch
 import signal
 import sys
-import traceback
-from collections import Counter
-from collections.abc import Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
-from fnmatch import fnmatchcase
 from pathlib import Path
+from typing import Protocol
 
-from rig import differences
-from rig.clusters import Brokerscope, Cluster, ClusterError, Kafka, wait_until
-from rig.session import Case, Script, Session
-from rig.wire import Api, load_apis
-from scripts import SETTINGS, all_scripts
-
-HERE = Path(__file__).resolve().parent
-RECORDED = HERE / "recorded"
-PAGE = HERE.parents[1] / "docs/kafka-differences.md"
-# With seed 17, a producer resends a batch after five newer ones of its client.id.
-RECORDED_SEEDS = (*range(1, 9), 17)
+import raw_requests
+from rig.clusters import ClusterError
 
 
-def play(
-    cluster: Cluster, apis: Mapping[str, Api], scripts: Sequence[Script], problems: list[str]
-) -> dict[str, Case]:
-    def run(script: Script) -> dict[str, Case]:
-        session = Session(cluster, apis, script)
-        try:
-            script.run(session)
-        except (ClusterError, LookupError, OSError, ValueError):
-            problems.append(
-                f"{script.name} stopped on {type(cluster).__name__}:\n{traceback.format_exc(-3)}"
-            )
-        finally:
-            session.disconnect()
-        return session.cases
+class Part(Protocol):
+    """A module that compares one aspect. `options` is the result of `parse_arguments`."""
 
-    def await_brokers(s: Session) -> None:
-        wait_until(
-            "all brokers are unfenced",
-            lambda: all(
-                len(s.ask("Metadata", broker).get("Brokers", [])) == 3 for broker in s.brokers
-            ),
-            120,
-        )
+    def names(self, options: argparse.Namespace) -> list[str]:
+        """What `--only` can choose."""
 
-    run(Script("start", await_brokers, max))
-    pool = ThreadPoolExecutor(6)
-    try:
-        results = list(pool.map(run, [script for script in scripts if not script.alone]))
-    finally:
-        pool.shutdown(wait=False, cancel_futures=True)
-    results += [run(script) for script in scripts if script.alone]
-    return {name: case for cases in results for name, case in cases.items()}
+    def check(self, options: argparse.Namespace) -> list[str]:
+        """Prints a summary, and returns the problems."""
 
 
-def uncovered(apis: Mapping[str, Api], cases: Mapping[str, Case]) -> list[str]:
-    """Every API that Brokerscope advertises needs cases at its lowest and highest version."""
-    covered = {(case.api, case.version) for case in cases.values()}
-    by_key = {api.key: api for api in apis.values()}
-    missing = []
-    for row in cases["cluster-metadata-highest/api-versions"].response["ApiKeys"]:
-        api = by_key[row.get("ApiKey", 0)]
-        # Brokers advertise Produce 0 without supporting it (KAFKA-18659).
-        for version in (max(row.get("MinVersion", 0), api.versions[0]), row.get("MaxVersion", 0)):
-            if (api.name, version) not in covered:
-                missing.append(f"no case sends {api.name} {version}")
-    return missing
-
-
-def judge(
-    kafka: Mapping[str, Case],
-    here: Mapping[str, Case],
-    listed: Sequence[differences.Listed],
-    complete: bool,
-) -> list[str]:
-    """Prints a summary, and returns what the documentation gets wrong."""
-    found = list(differences.compare(kafka, here))
-    problems: list[str] = []
-    headings: dict[str, str] = {}
-    for each in found:
-        if row := next((row for row in listed if row.covers(each)), None):
-            headings.setdefault(each.case, row.heading)
-            continue
-        headings[each.case] = "Not listed"
-        problem = (
-            f"{each.case}: {each.field}\n  Kafka:       {json.dumps(each.kafka):.600}\n"
-            f"  Brokerscope: {json.dumps(each.here):.600}"
-        )
-        if each.case in here:
-            problem += f"\n  version {here[each.case].version}: {here[each.case].request!s:.400}"
-        problems.append(problem)
-    for row in listed if complete else []:
-        parts = [replace(row, cases=(case,)) for case in row.cases]
-        parts += [replace(row, fields=(field,)) for field in row.fields]
-        problems += [
-            f"{PAGE.name} lists a difference that no longer exists: {part.cases} {part.fields}"
-            for part in dict.fromkeys(parts)
-            if not any(map(part.covers, found))
-        ]
-    print(f"{len(kafka)} cases, {len(kafka.keys() - headings.keys())} agree with Kafka")
-    for heading, count in sorted(Counter(headings.values()).items()):
-        print(f"  {heading}: {count}")
-    return problems
+PARTS: dict[str, Part] = {
+    "requests": raw_requests,
+}
 
 
 def seed_range(text: str) -> range:
@@ -116,74 +33,60 @@ def seed_range(text: str) -> range:
     return range(int(first), int(last or first) + 1)
 
 
+def part_name(text: str) -> str:
+    if text not in PARTS:
+        raise argparse.ArgumentTypeError(f"'{text}' is not one of {', '.join(PARTS)}")
+    return text
+
+
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="./dev conformance", description=__doc__)
+    parser.add_argument(
+        "parts",
+        nargs="*",
+        type=part_name,
+        metavar="PART",
+        help=f"what to compare: {', '.join(PARTS)} (default: all)",
+    )
     parser.add_argument("--brokerscope", type=Path, required=True, help=argparse.SUPPRESS)
     parser.add_argument("--jars", type=Path, required=True, help=argparse.SUPPRESS)
     source = parser.add_mutually_exclusive_group()
     source.add_argument(
         "--stored",
         action="store_true",
-        help="use Kafka's stored responses instead of starting Kafka",
+        help="use Kafka's stored results instead of starting Kafka",
     )
-    source.add_argument("--record", action="store_true", help="store Kafka's responses")
+    source.add_argument("--record", action="store_true", help="store Kafka's results")
     source.add_argument(
         "--seeds",
         type=seed_range,
-        default=RECORDED_SEEDS,
         metavar="FIRST..LAST",
-        help="play other random sequences than the stored ones",
+        help="play other random cases than the stored ones",
     )
     parser.add_argument(
         "--only",
         default="*",
         metavar="PATTERN",
-        help="play only the scripts that match, such as 'fetching-*'",
+        help="play only the cases that match, such as 'fetching-*'",
     )
-    return parser.parse_args()
+    return parser.parse_intermixed_args()
 
 
 def main() -> int:
     options = parse_arguments()
-    apis = load_apis(options.jars)
-
-    def is_chosen(name: str) -> bool:
-        return fnmatchcase(name.partition("/")[0], options.only)
-
-    def scripts() -> list[Script]:
-        return [script for script in all_scripts(options.seeds) if is_chosen(script.name)]
-
-    if not scripts():
-        print(
-            f"conformance: no script matches '{options.only}'. The scripts are:",
-            *(script.name for script in all_scripts(options.seeds)),
-            file=sys.stderr,
-        )
+    names = {part: PARTS[part].names(options) for part in options.parts or PARTS}
+    chosen = [part for part in names if fnmatch.filter(names[part], options.only)]
+    if not chosen:
+        print(f"conformance: nothing matches '{options.only}'. The names are:", file=sys.stderr)
+        for part, each in names.items():
+            print(f"{part}:", *each, file=sys.stderr)
         return 2
-    problems: list[str] = []
-    stored = differences.load(RECORDED)
-    if options.stored:
-        kafka = {name: case for name, case in stored.items() if is_chosen(name)}
-    else:
-        print("starting Kafka", file=sys.stderr)
-        with Kafka(options.jars, SETTINGS) as real:
-            print(f"playing {len(scripts())} scripts on Kafka", file=sys.stderr)
-            kafka = play(real, apis, scripts(), problems)
-        if options.record and not problems:
-            others = {name: case for name, case in stored.items() if not is_chosen(name)}
-            differences.save(RECORDED, others | kafka)
-    with Brokerscope(options.brokerscope, SETTINGS) as simulated:
-        here = play(simulated, apis, scripts(), problems)
-        report = simulated.ask({"end": True})[0]["report"]
-    if report["verdict"] != "as-expected":
-        problems.append(f"the verdict of serve is {report['verdict']}:\n{json.dumps(report)}")
-    complete = options.only == "*"
-    if complete and not problems:
-        problems += uncovered(apis, here)
-    problems += judge(kafka, here, differences.read_listed(PAGE), complete)
-    for problem in problems:
-        print(problem)
-    return 1 if problems else 0
+    failed = False
+    for part in chosen:
+        for problem in PARTS[part].check(options):
+            print(problem)
+            failed = True
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ import io
 import unittest
 from typing import Any
 
-from conformance import judge
+from raw_requests import judge
 from rig.differences import Listed
 from rig.session import Case
 
