@@ -65,6 +65,8 @@ private:
         std::optional<scenario::RecordName> record;
         /// Where its bytes are, if they may be needed again.
         std::optional<core::FetchedRange> bytes;
+        /// Instead of `bytes`, if it comes from the application's database.
+        std::shared_ptr<const WorkItem> stored;
     };
     /// Small: millions of them may wait.
     struct Job {
@@ -91,6 +93,7 @@ private:
     bool is_free() const {
         return (in_work_ == 0 || spec_.process.hands_over) && !blocked_ && !stopped_;
     }
+    bool reads_contents() const { return looks_at_keys_ || output_producer() != nullptr; }
     bool can_read(const std::vector<core::PolledRecords>& polled);
     void take(const core::PolledRecords& polled);
     void on_finished();

@@ -40,6 +40,8 @@ void ConsumingApplication::close_output(std::function<void()> done) {
 OutputRecord ConsumingApplication::output_of(const Job& job) {
     OutputRecord output{.partition = job.partition, .offset = job.offset};
     ASSERT(job.details != nullptr);
+    if (const auto& stored = job.details->stored)
+        return {job.partition, job.offset, stored->key, stored->value, stored->timestamp};
     const auto& input = job.details->bytes;
     ASSERT(input.has_value(), "an application with output keeps its input");
     const auto read = input->for_each(scratch_, [&](const core::RecordView& record) {

@@ -81,7 +81,8 @@ bool DatabaseSink::store(std::span<const WorkItem> items) {
     ApplicationDatabase* const database = this->database();
     if (!database) return false;
     auto transaction = database->begin();
-    for (const WorkItem& item : items) transaction.store_work({id_of(item), place_of(item)});
+    for (const WorkItem& item : items)
+        transaction.store_work({id_of(item), place_of(item), item.key, item.value, item.timestamp});
     return transaction.commit().has_value();
 }
 
@@ -91,8 +92,12 @@ std::vector<WorkItem> DatabaseSink::left() {
     if (!database) return items;
     if (const auto work = database->work_left())
         for (const StoredWork& each : *work)
-            items.push_back(
-                {{each.id.client, each.id.number}, each.from.partition, each.from.offset});
+            items.push_back({{each.id.client, each.id.number},
+                             each.from.partition,
+                             each.from.offset,
+                             each.key,
+                             each.value,
+                             each.timestamp});
     return items;
 }
 

@@ -2,6 +2,8 @@
 
 #include "sim/world/app/consuming.h"
 
+#include "core/base/hash.h"
+
 #include <algorithm>
 
 namespace brokerscope::sim {
@@ -53,7 +55,9 @@ void ConsumingApplication::take_up_left_work() {
             Job{.partition = {env_.tracer().intern(item.partition.topic), item.partition.partition},
                 .place = &*places_.insert(item.partition).first,
                 .offset = item.offset,
-                .details = std::make_shared<const Details>(Details{.record = item.record})});
+                .key = item.key && looks_at_keys_ ? core::hash64(*item.key) : 0,
+                .details = std::make_shared<const Details>(Details{
+                    .record = item.record, .stored = std::make_shared<const WorkItem>(item)})});
     }
     wake_workers();
 }
@@ -71,6 +75,15 @@ bool ConsumingApplication::store(const std::vector<core::PolledRecords>& polled)
             items.push_back(
                 {record.value_or(scenario::RecordName{}), part.partition, range.offset + i});
         }
+        if (!reads_contents()) continue;
+        auto item = items.end() - range.count;
+        const auto read = range.for_each(scratch_, [&](const core::RecordView& record) {
+            if (record.key) item->key = core::Bytes(record.key->begin(), record.key->end());
+            if (record.value && output_producer() != nullptr)
+                item->value = core::Bytes(record.value->begin(), record.value->end());
+            (item++)->timestamp = record.timestamp;
+        });
+        ASSERT(read.has_value(), "`take` has read this batch");
     }
     return sink_->store(items);
 }

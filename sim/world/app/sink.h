@@ -4,6 +4,8 @@
 // `begin` and `finish` stand around the processing of a record, `store` before a commit that
 // promises to do the work later.
 
+#include "core/base/bytes.h"
+#include "core/base/time.h"
 #include "core/base/types.h"
 #include "sim/world/app/record_directory.h"
 
@@ -18,6 +20,10 @@ struct WorkItem {
     scenario::RecordName record;
     core::TopicPartition partition;
     core::Offset offset;
+    // Only of stored work, and only if the application needs them after a restart.
+    std::optional<core::Bytes> key = std::nullopt;
+    std::optional<core::Bytes> value = std::nullopt;
+    std::optional<core::WallTime> timestamp = std::nullopt;
 };
 
 enum class SinkAnswer : std::uint8_t {

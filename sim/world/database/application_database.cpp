@@ -21,7 +21,12 @@ constexpr std::string_view tables[] = {
        value BLOB, sent INTEGER NOT NULL DEFAULT 0))",
     R"(CREATE TABLE IF NOT EXISTS "$_work" (id INTEGER PRIMARY KEY, client TEXT NOT NULL,
        record INTEGER NOT NULL, topic TEXT NOT NULL, partition INTEGER NOT NULL,
-       "offset" INTEGER NOT NULL, UNIQUE (topic, partition, "offset")))"};
+       "offset" INTEGER NOT NULL, key BLOB, value BLOB, timestamp INTEGER,
+       UNIQUE (topic, partition, "offset")))"};
+
+SqlValue blob(const std::optional<core::Bytes>& bytes) {
+    return bytes ? SqlValue(core::BytesView(*bytes)) : SqlValue();
+}
 
 MessagePlace place_in(const SqlRow& row, int column) {
     return {{row.text(column), static_cast<std::int32_t>(row.integer(column + 1))},
@@ -123,9 +128,13 @@ DatabaseResult<std::vector<OutboxMessage>> ApplicationDatabase::unsent(std::int6
 DatabaseResult<std::vector<StoredWork>> ApplicationDatabase::work_left() {
     std::vector<StoredWork> work;
     const auto done = connection_->query(
-        name(R"(SELECT client, record, topic, partition, "offset" FROM "$_work" ORDER BY id)"), {},
-        [&](const SqlRow& row) {
+        name(R"(SELECT client, record, topic, partition, "offset", key, value, timestamp
+                FROM "$_work" ORDER BY id)"),
+        {}, [&](const SqlRow& row) {
             work.push_back({{row.text(0), row.integer(1)}, place_in(row, 2)});
+            if (!row.is_null(5)) work.back().key = row.bytes(5);
+            if (!row.is_null(6)) work.back().value = row.bytes(6);
+            if (!row.is_null(7)) work.back().timestamp = core::WallTime{row.integer(7)};
         });
     if (!done) return std::unexpected(done.error());
     return work;
@@ -201,14 +210,11 @@ void ApplicationDatabase::Transaction::store_offset(const core::TopicPartition& 
 
 void ApplicationDatabase::Transaction::add_message(const OutboxMessage& message) {
     SqlValue partition;
-    SqlValue key;
-    SqlValue value;
     if (message.partition) partition = std::int64_t{*message.partition};
-    if (message.key) key = core::BytesView(*message.key);
-    if (message.value) value = core::BytesView(*message.value);
     run(R"(INSERT INTO "$_outbox" (client, record, topic, partition, key, value)
            VALUES (?, ?, ?, ?, ?, ?))",
-        {message.id.client, message.id.number, message.topic, partition, key, value});
+        {message.id.client, message.id.number, message.topic, partition, blob(message.key),
+         blob(message.value)});
 }
 
 void ApplicationDatabase::Transaction::mark_sent(std::int64_t place) {
@@ -217,10 +223,12 @@ void ApplicationDatabase::Transaction::mark_sent(std::int64_t place) {
 
 void ApplicationDatabase::Transaction::store_work(const StoredWork& work) {
     const core::TopicPartition& partition = work.from.partition;
-    run(R"(INSERT OR IGNORE INTO "$_work" (client, record, topic, partition, "offset")
-           VALUES (?, ?, ?, ?, ?))",
+    run(R"(INSERT OR IGNORE INTO "$_work"
+           (client, record, topic, partition, "offset", key, value, timestamp)
+           VALUES (?, ?, ?, ?, ?, ?, ?, ?))",
         {work.id.client, work.id.number, partition.topic, std::int64_t{partition.partition},
-         work.from.offset.value});
+         work.from.offset.value, blob(work.key), blob(work.value),
+         work.timestamp ? SqlValue(work.timestamp->value) : SqlValue()});
 }
 
 void ApplicationDatabase::Transaction::finish_work(const MessagePlace& from) {

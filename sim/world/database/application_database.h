@@ -51,6 +51,9 @@ struct DatabaseRow {
 struct StoredWork {
     BusinessId id;
     MessagePlace from;
+    std::optional<core::Bytes> key = std::nullopt;
+    std::optional<core::Bytes> value = std::nullopt;
+    std::optional<core::WallTime> timestamp = std::nullopt;
     friend bool operator==(const StoredWork&, const StoredWork&) = default;
 };
 
