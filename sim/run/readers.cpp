@@ -23,7 +23,10 @@ Readers::Readers(const scenario::Scenario& scenario, trace::NameTable& names,
             consumer.scope =
                 scope_of_group_.try_emplace(names.intern(group), scopes_.size()).first->second;
         if (consumer.scope == scopes_.size()) scopes_.emplace_back().is_group = !group.empty();
-        scope_of_node_[node] = consumer.scope;
+        const bool reads_apart = !group.empty() && client.consumer->subscribe.empty();
+        consumer.reading_scope = reads_apart ? scopes_.size() : consumer.scope;
+        if (reads_apart) scopes_.emplace_back();
+        consumer_of_node_[node] = i;
         for (const std::string& topic : client.consumer->subscribe)
             consumer.subscribed.insert(names.intern(topic));
         for (const core::TopicPartition& partition : client.consumer->assign)
@@ -31,7 +34,7 @@ Readers::Readers(const scenario::Scenario& scenario, trace::NameTable& names,
         for (const trace::Name topic : consumer.subscribed)
             readers_of_[topic].insert(consumer.scope);
         for (const trace::Partition partition : consumer.assigned)
-            readers_of_[partition.topic].insert(consumer.scope);
+            readers_of_[partition.topic].insert({consumer.scope, consumer.reading_scope});
     }
 }
 
@@ -40,12 +43,12 @@ void Readers::on_event(const trace::Event& event) {
                   [&](const auto& fact) -> decltype(this->on(event, fact)) { on(event, fact); });
 }
 
-Readers::Scope& Readers::judge(ClientIndex consumer) {
+Readers::Scope& Readers::judge(std::size_t index) {
     for (const trace::Partition partition : moved_)
         for (const std::size_t reader : readers_of_[partition.topic])
             change(scopes_[reader], partition);
     moved_.clear();
-    Scope& scope = scopes_[consumers_.at(consumer).scope];
+    Scope& scope = scopes_[index];
     for (const trace::Partition partition : scope.changed) {
         Progress& progress = scope.partitions.at(partition);
         progress.has_changed = false;
@@ -75,15 +78,20 @@ void Readers::judge(Scope& scope, trace::Partition partition, const Progress& pr
 
 bool Readers::has_read_all(ClientIndex client) {
     const Consumer& consumer = consumers_.at(client);
-    return std::ranges::none_of(judge(client).unread, [&](trace::Partition partition) {
-        return consumer.subscribed.contains(partition.topic) ||
-               consumer.assigned.contains(partition);
-    });
+    return std::ranges::none_of(judge(consumer.reading_scope).unread,
+                                [&](trace::Partition partition) {
+                                    return consumer.subscribed.contains(partition.topic) ||
+                                           consumer.assigned.contains(partition);
+                                });
 }
 
-bool Readers::has_committed_all(ClientIndex client) { return judge(client).uncommitted.empty(); }
+bool Readers::has_committed_all(ClientIndex client) {
+    return judge(consumers_.at(client).scope).uncommitted.empty();
+}
 
-bool Readers::has_owners(ClientIndex client) { return judge(client).ownerless.empty(); }
+bool Readers::has_owners(ClientIndex client) {
+    return judge(consumers_.at(client).scope).ownerless.empty();
+}
 
 Readers::Progress& Readers::change(Scope& scope, trace::Partition partition) {
     Progress& progress = scope.partitions[partition];
@@ -91,43 +99,48 @@ Readers::Progress& Readers::change(Scope& scope, trace::Partition partition) {
     return progress;
 }
 
-Readers::Told Readers::told_by(trace::Name node, trace::Partition partition) {
-    const auto known = scope_of_node_.find(node);
-    if (known == scope_of_node_.end()) return {};
-    Scope& scope = scopes_[known->second];
-    scope.was_met = true;
-    Progress& progress = change(scope, partition);
-    progress.was_read = true;
-    return {&progress, scope.is_group ? node : trace::Name{}};
+void Readers::update(trace::Name node, trace::Partition partition, const auto& apply) {
+    const auto known = consumer_of_node_.find(node);
+    if (known == consumer_of_node_.end()) return;
+    const auto update_scope = [&](Scope& scope) {
+        scope.was_met = true;
+        Progress& progress = change(scope, partition);
+        progress.was_read = true;
+        apply(progress, scope.is_group ? node : trace::Name{});
+    };
+    const Consumer& consumer = consumers_.at(known->second);
+    update_scope(scopes_[consumer.scope]);
+    if (consumer.reading_scope != consumer.scope) update_scope(scopes_[consumer.reading_scope]);
 }
 
 void Readers::on(const trace::Event& event, const trace::RecordPolled& fact) {
-    const auto [progress, member] = told_by(event.node, fact.partition);
-    if (progress == nullptr) return;
-    progress->reader.poll(member, fact.offset + fact.count);
-    progress->has_polled = true;
+    update(event.node, fact.partition, [&](Progress& progress, trace::Name member) {
+        progress.reader.poll(member, fact.offset + fact.count);
+        progress.has_polled = true;
+    });
 }
 
 void Readers::on(const trace::Event& event, const trace::PositionReset& fact) {
-    const auto [progress, member] = told_by(event.node, fact.partition);
-    if (progress != nullptr) progress->reader.reset(member, fact.to);
+    update(event.node, fact.partition,
+           [&](Progress& progress, trace::Name member) { progress.reader.reset(member, fact.to); });
 }
 
 void Readers::on(const trace::Event& event, const trace::PartitionAcquired& fact) {
-    const auto [progress, member] = told_by(event.node, fact.partition);
-    if (progress != nullptr) progress->reader.acquire(member);
+    update(event.node, fact.partition,
+           [](Progress& progress, trace::Name member) { progress.reader.acquire(member); });
 }
 
 void Readers::on(const trace::Event& event, const trace::PartitionRevoked& fact) {
-    const auto [progress, member] = told_by(event.node, fact.partition);
-    if (progress != nullptr) progress->reader.give_up(member);
+    update(event.node, fact.partition,
+           [](Progress& progress, trace::Name member) { progress.reader.give_up(member); });
 }
 
 /// The process of a consumer is gone: what it had is nobody's.
 void Readers::leave(trace::Name node) {
-    const auto known = scope_of_node_.find(node);
-    if (known == scope_of_node_.end() || !scopes_[known->second].is_group) return;
-    Scope& scope = scopes_[known->second];
+    const auto known = consumer_of_node_.find(node);
+    if (known == consumer_of_node_.end()) return;
+    Scope& scope = scopes_[consumers_.at(known->second).scope];
+    if (!scope.is_group) return;
     scope.was_met = true;
     for (auto& [partition, progress] : scope.partitions)
         if (progress.reader.owner == node) change(scope, partition).reader.give_up(node);

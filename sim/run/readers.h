@@ -56,21 +56,19 @@ private:
     };
     struct Consumer {
         std::size_t scope = 0;
+        /// With `assign`, it reads on its own and shares only the committed offsets with its group.
+        std::size_t reading_scope = 0;
         std::set<core::trace::Name> subscribed;
         std::set<core::trace::Partition> assigned;
     };
 
-    /// What an event of a consumer's node changes; null: it is no consumer's.
-    struct Told {
-        Progress* progress = nullptr;
-        core::trace::Name member;  ///< empty without a group
-    };
-
-    Told told_by(core::trace::Name node, core::trace::Partition partition);
+    /// Calls `apply(progress, member)` for each scope of the consumer on `node`. `member` is empty
+    /// in a scope that is not a group.
+    void update(core::trace::Name node, core::trace::Partition partition, const auto& apply);
     static Progress& change(Scope& scope, core::trace::Partition partition);
     void leave(core::trace::Name node);
-    /// The consumer's scope, with all changes judged.
-    Scope& judge(ClientIndex consumer);
+    /// The scope, with all changes judged.
+    Scope& judge(std::size_t index);
     void judge(Scope& scope, core::trace::Partition partition, const Progress& progress) const;
 
     void on(const core::trace::Event& event, const core::trace::RecordPolled& fact);
@@ -88,7 +86,7 @@ private:
     const Replication& replication_;
     std::vector<Scope> scopes_;
     std::map<ClientIndex, Consumer> consumers_;
-    std::map<core::trace::Name, std::size_t> scope_of_node_;
+    std::map<core::trace::Name, ClientIndex> consumer_of_node_;
     std::map<core::trace::Name, std::size_t> scope_of_group_;
     std::map<core::trace::Name, std::set<std::size_t>> readers_of_;  ///< scopes, by topic
     std::set<core::trace::Partition> moved_;    ///< their ends, since the last question
