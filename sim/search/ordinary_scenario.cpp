@@ -34,8 +34,9 @@ public:
         const std::string cluster = write_cluster();
         const std::string clients = write_clients();
         std::string faults = ordinary_faults(cast_, dice_);
-        // Rare, because the run then lasts more than half an hour of virtual time.
-        if (dice_.between(1, 400) == 1)
+        // Rare, because the run then lasts more than half an hour of virtual time. A reset to a
+        // time cannot be combined with it.
+        if (dice_.between(1, 400) == 1 && !faults.contains("reset-offsets"))
             faults = fmt::format(
                 "{}  - {{at: 2min, do: {{clock.forward: {{by: 8d, over: 31min}}}}}}\n"
                 "duration: 40min\n",
