@@ -48,9 +48,8 @@ void RenumberingFinder::on_out_of_order(const trace::Event& event,
 
 void RenumberingFinder::on_failed(trace::Name client, const trace::BatchFailed& failed) {
     const auto last = sent_.extract({client, failed.batch});
-    const bool is_final = !core::is_retriable(failed.error) &&
-                          failed.error != core::ErrorCode::out_of_order_sequence_number;
-    if (last && is_final)
+    // A retriable error is final too, if it comes after delivery.timeout.ms (Sender.canRetry).
+    if (last && failed.error != core::ErrorCode::out_of_order_sequence_number)
         gap_in_[{failed.partition, last.mapped().producer_id}] = last.mapped().producer_epoch;
 }
 
