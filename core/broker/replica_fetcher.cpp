@@ -205,6 +205,11 @@ bool ReplicaFetcher::take(const Sent& sent, const FetchResponse::PartitionData& 
     const BytesView records = data.records ? data.records->view() : BytesView{};
     const Offset hw_before = partition.high_watermark();
     const Offset start_before = partition.log_start_offset();
+    if (records.empty() && following->was_fetched && Offset{data.high_watermark} == hw_before &&
+        Offset{data.log_start_offset} <= start_before) {
+        context_.replicas.settle(partition);
+        return false;
+    }
     const auto taken = partition.take_fetched({.records = records,
                                                .leader_hw = Offset{data.high_watermark},
                                                .leader_log_start = Offset{data.log_start_offset}});
