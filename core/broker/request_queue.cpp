@@ -55,6 +55,21 @@ void RequestQueue::on_closed(ConnectionId id) {
     released_.erase(id);
 }
 
+void RequestQueue::on_peer_closed(ConnectionId id) {
+    const auto found = connections_.find(id);
+    if (found == connections_.end()) return;
+    Connection& connection = found->second;
+    // The state of a Fetch ends with its connection, and nobody would get its records.
+    const auto is_fetch = [](const Arrived& arrived) {
+        const auto header = peek_request_header(arrived.frame.bytes.view());
+        return header && header->api_key == ApiKey::fetch;
+    };
+    connection.waiting.erase(std::ranges::find_if(connection.waiting, is_fetch),
+                             connection.waiting.end());
+    if (connection.waiting.empty() || connection.api == ApiKey::fetch) return on_closed(id);
+    connection.is_peer_closed = true;
+}
+
 void RequestQueue::close_all() {
     while (!connections_.empty()) drop(connections_.begin()->first);
 }
@@ -83,6 +98,7 @@ void RequestQueue::begin(ConnectionId id, Connection& connection, Arrived arrive
         return;
     }
     connection.busy = true;
+    connection.api = header->header.api_key;
     connection.request_size = frame.bytes.size();
     connection.spent = arrived.spent;
     Request request{.id = {.connection = id,
@@ -155,6 +171,8 @@ std::int64_t RequestQueue::fetch_bytes_max(const RequestId& request) const {
 void RequestQueue::answer_bytes(const RequestId& to, Bytes frame, bool quiet) {
     const auto found = connections_.find(to.connection);
     if (found == connections_.end()) return;
+    if (found->second.is_peer_closed && std::exchange(found->second.is_reset, true))
+        return on_closed(to.connection);
     if (to.api == ApiKey::produce && mutated_once(Mutant::answer_lost)) {
         release(to.connection);
         return;
@@ -214,6 +232,7 @@ void RequestQueue::release(ConnectionId id) {
         return;
     }
     connection.busy = false;
+    if (connection.waiting.empty() && connection.is_peer_closed) return on_closed(id);
     if (connection.waiting.empty()) return;
     // The next request is an input of its own: it costs its own time.
     released_.insert(id);

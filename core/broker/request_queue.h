@@ -35,6 +35,10 @@ public:
     void on_accepted(ConnectionId connection, std::string_view listener);
     void on_frame(ConnectionId connection, Frame frame);
     void on_closed(ConnectionId connection);
+    /// The peer closed in good order. A muted connection is not read, so Kafka notices this only
+    /// when a write fails. The first response is still written and brings back a reset, so the
+    /// request after it is handled too (Selector.pollSelectionKeys).
+    void on_peer_closed(ConnectionId connection);
     /// Closes all connections.
     void close_all();
 
@@ -53,6 +57,9 @@ private:
     struct Connection {
         std::deque<Arrived> waiting;
         bool busy = false;
+        ApiKey api = ApiKey::none;  ///< of the last request that was begun
+        bool is_peer_closed = false;
+        bool is_reset = false;  ///< a response was written after the peer had closed
         std::string client_id;  ///< of the last request: its name need not be looked up again
         trace::Name client;
         std::string_view listener;
