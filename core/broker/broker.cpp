@@ -38,14 +38,17 @@ namespace {
 constexpr Duration controlled_shutdown_max = seconds(300);
 
 /// One alone is the node's root. Its id, which Kafka keeps in `meta.properties`, is reckoned: the
-/// same in every life, and that of no other directory.
+/// same in every life until it is formatted again, and that of no other directory.
 std::vector<LogDirectory> log_directories(const BrokerOptions& options) {
     std::vector<std::string> paths = options.config.log_dirs;
     if (paths.size() < 2) paths = {std::string{}};
     std::vector<LogDirectory> directories;
     for (std::string& path : paths) {
-        const std::string own = fmt::format("{}/{}/log-dir{}{}", options.cluster_id,
-                                            options.id.value, path.empty() ? "" : "/", path);
+        std::string own = fmt::format("{}/{}/log-dir{}{}", options.cluster_id, options.id.value,
+                                      path.empty() ? "" : "/", path);
+        if (const std::size_t index = directories.size();
+            index < options.reformatted.size() && options.reformatted[index] > 0)
+            own += fmt::format("#{}", options.reformatted[index]);
         RandomStream stream{hash64(own)};
         directories.push_back({.path = std::move(path), .id = draw_uuid(stream)});
     }
@@ -161,7 +164,13 @@ Broker::Impl::Impl(Env& env, BrokerOptions options)
              quotas_, [this](const Request& request) { handle(request); }),
       producer_ids_(env, client_, options_, own_epoch_),
       proposer_(env, client_, options_, replicas_, own_epoch_),
-      assigner_(env, client_, options_, observer_.image(), own_epoch_),
+      assigner_(env, client_, options_, observer_.image(),
+                [this] {
+                    // From the metadata, as in Kafka, so that it works before this process is
+                    // registered.
+                    const BrokerRegistration* known = observer_.image().find_broker(options_.id);
+                    return known == nullptr ? BrokerEpoch{-1} : known->epoch;
+                }),
       fetchers_({.env = env,
                  .client = client_,
                  .options = options_,
@@ -254,7 +263,13 @@ void Broker::Impl::on_caught_up() {
 
 void Broker::Impl::on_metadata(const MetadataDelta& delta) {
     // Before the broker is caught up, metadata may be of a past in which it had other partitions.
-    if (!is_serving_ || is_stopped_) return;
+    if (is_stopped_) return;
+    if (!is_serving_) {
+        std::vector<Uuid> configured;
+        for (const LogDirectory& directory : log_directories(options_))
+            configured.push_back(directory.id);
+        return assigner_.assign_to_replacement(configured, logs_.online());
+    }
     replicas_.apply(delta);
     if (delta.client_quotas) quotas_.apply(observer_.image().client_quotas());
     for (const auto& [id, name] : delta.removed_topics) groups_.on_topic_deleted(name);
@@ -407,7 +422,10 @@ void Broker::on_closed(ConnectionId connection, CloseReason reason) {
         client->on_closed(connection, reason);
         return;
     }
-    impl_->queue_.on_closed(connection);
+    if (reason == CloseReason::orderly)
+        impl_->queue_.on_peer_closed(connection);
+    else
+        impl_->queue_.on_closed(connection);
     impl_->fetch_.on_closed(connection);
 }
 void Broker::on_shutdown() { impl_->shut_down(); }

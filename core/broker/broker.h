@@ -37,6 +37,9 @@ struct BrokerOptions {
     BrokerConfig config;
     Duration request_timeout = seconds(30);  ///< of requests to the controller
     std::int32_t connections_max = 10'000;   ///< max.connections: more are closed at once
+    /// How often each log directory was formatted again, in the order of log.dirs; none: never.
+    /// Each time gives it a new directory.id, as kafka-storage does.
+    std::vector<std::int32_t> reformatted = {};
 };
 
 class MetadataImage;

@@ -32,6 +32,22 @@ void DirectoryAssigner::assign(const TopicIdPartition& replica, const Uuid& dire
     if (in_flight_.empty() && !timer_.armed()) timer_.arm(wait_after(failures_));
 }
 
+void DirectoryAssigner::assign_to_replacement(const std::vector<Uuid>& configured,
+                                              const std::vector<Uuid>& online) {
+    const BrokerRegistration* const registration = image_.find_broker(options_.id);
+    if (registration == nullptr) return;
+    const auto replacement = std::ranges::find_if(
+        online, [&](const Uuid& directory) { return !registration->has_online(directory); });
+    if (replacement == online.end()) return;
+    for (const auto& [id, topic] : image_.topics())
+        for (std::int32_t index = 0; const PartitionRegistration& partition : topic.partitions) {
+            const Uuid assigned = partition.directory(options_.id);
+            if (!assigned.is_zero() && std::ranges::find(configured, assigned) == configured.end())
+                assign({id, index}, *replacement);
+            ++index;
+        }
+}
+
 void DirectoryAssigner::stop() {
     is_stopped_ = true;
     timer_.disarm();

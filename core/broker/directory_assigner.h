@@ -9,6 +9,7 @@
 
 #include <functional>
 #include <map>
+#include <vector>
 
 namespace brokerscope::core {
 
@@ -18,6 +19,12 @@ public:
                       const MetadataImage& image, std::function<BrokerEpoch()> own_epoch);
 
     void assign(const TopicIdPartition& replica, const Uuid& directory);
+    /// Moves the replicas of directories that are not among `configured` to one of `online` that
+    /// the broker's registration does not have yet, which is a replaced disk. Kafka does this as
+    /// soon as it has the metadata, even while its registration is still rejected as a duplicate
+    /// (BrokerServer.startup, ReplicaManager.maybeUpdateTopicAssignment).
+    void assign_to_replacement(const std::vector<Uuid>& configured,
+                               const std::vector<Uuid>& online);
     void stop();
 
 private:

@@ -27,11 +27,34 @@ ClusterMetadata::ClusterMetadata(Env& env, NetworkClient& network, ClusterMetada
       backoff_(config_.backoff, config_.backoff_max),
       random_(env.random(config_.purpose)),
       allowed_at_(env.clock().now()),
-      timer_(env.clock(), [this] { poll(); }),
+      timer_(env.clock(),
+             [this] {
+                 network_.wake();
+                 poll();
+             }),
       give_up_(env.clock(), [this] { begin_anew(); }) {
     ASSERT(!config_.bootstrap.empty());
-    // Whoever left us may be no leader any more (NetworkClient.handleServerDisconnect).
-    network_.on_broken([this] { request_update(); });
+    network_.on_broken([this] { on_disconnect(); });
+}
+
+Instant ClusterMetadata::due() const {
+    return wanted_ ? allowed_at_ : std::max(allowed_at_, expires_at_);
+}
+
+/// The broker may have lost its leaderships. If an update was due, the disconnect also counts as a
+/// failed attempt, so the client backs off instead of trying every broker at once
+/// (NetworkClient.DefaultMetadataUpdater.handleServerDisconnect).
+void ClusterMetadata::on_disconnect() {
+    if (!asking_ && due() <= env_.clock().now()) fail_attempt();
+    request_update();
+}
+
+/// Metadata.failedUpdate
+void ClusterMetadata::fail_attempt() {
+    ++failures_;
+    unchanged_ = 0;
+    wanted_ = true;
+    wait_after_attempt();
 }
 
 void ClusterMetadata::add_topic(const std::string& topic) {
@@ -112,9 +135,9 @@ std::optional<Endpoint> ClusterMetadata::least_loaded() {
                 ready = &candidate;
         } else if (network_.is_connecting(candidate)) {
             connecting = &candidate;
-        } else if (idle == nullptr && !network_.is_backing_off(candidate) &&
-                   network_.in_flight(candidate) == 0) {
-            idle = &candidate;
+        } else if (!network_.is_backing_off(candidate) && network_.in_flight(candidate) == 0) {
+            if (idle == nullptr || network_.last_failure(candidate) < network_.last_failure(*idle))
+                idle = &candidate;
         }
     }
     for (const Endpoint* found : {ready, connecting, idle})
@@ -124,10 +147,8 @@ std::optional<Endpoint> ClusterMetadata::least_loaded() {
 
 void ClusterMetadata::poll() {
     if (asking_) return;
-    const Instant now = env_.clock().now();
-    const Instant due = wanted_ ? allowed_at_ : std::max(allowed_at_, expires_at_);
-    if (due > now) {
-        timer_.arm_at(due);
+    if (due() > env_.clock().now()) {
+        timer_.arm_at(due());
         return;
     }
     if (!give_up_.armed()) begin_attempts();
@@ -206,9 +227,7 @@ void ClusterMetadata::on_answer(const Endpoint& broker, const Answer<MetadataRes
         return begin_anew();
     // A broker that knows no brokers knows nothing; what we have is better.
     if (!answer || answer->brokers.empty() || answer->error_code != ErrorCode::none) {
-        ++failures_;
-        wanted_ = true;
-        wait_after_attempt();
+        fail_attempt();
         on_change_();
         poll();
         return;

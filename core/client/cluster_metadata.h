@@ -90,7 +90,7 @@ public:
     /// Nothing for a broker that is not known (any more).
     std::optional<Endpoint> endpoint(BrokerId broker) const;
     /// A broker to ask what any broker can answer: one that is ready and has nothing in flight,
-    /// else one that is ready or connecting, else one that may be connected to; before the first
+    /// else one that is ready or connecting, else the one that failed longest ago; before the first
     /// update, and after a return to it, of the bootstrap list (NetworkClient.leastLoadedNode).
     /// Nothing if all are backing off.
     std::optional<Endpoint> least_loaded();
@@ -108,6 +108,9 @@ private:
                          std::vector<LeaderAndEpoch> told);
     bool take_leader(std::string_view topic, std::int32_t partition, LeaderAndEpoch& believed,
                      LeaderAndEpoch told);
+    Instant due() const;
+    void on_disconnect();
+    void fail_attempt();
     void wait_after_attempt();
     std::vector<Endpoint> candidates() const;
     void begin_attempts();

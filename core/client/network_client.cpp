@@ -1,5 +1,6 @@
 #include "core/client/network_client.h"
 
+#include "core/client/later.h"
 #include "core/client/throttling.h"
 #include "core/protocol/api_versions.h"
 
@@ -91,6 +92,11 @@ std::int32_t NetworkClient::in_flight(const Endpoint& to) const {
     return target == nullptr ? 0 : static_cast<std::int32_t>(target->in_flight.size());
 }
 
+Instant NetworkClient::last_failure(const Endpoint& to) const {
+    const Peer* target = find(to);
+    return target == nullptr ? Instant{INT64_MIN} : target->failed_at;
+}
+
 std::optional<std::int16_t> NetworkClient::version(const Peer& to, ApiKey api,
                                                    std::int16_t version_max) const {
     if (to.state != Peer::State::ready) return std::nullopt;
@@ -137,6 +143,10 @@ void NetworkClient::put(Peer& to, const InFlight& request, Frame frame) {
 void NetworkClient::put_in_flight(Peer& to, InFlight request, Frame frame) {
     put(to, request, std::move(frame));
     notice(request.deadline);
+    if (config_.notices_timeouts_late) {
+        woke_at_ = env_.clock().now();
+        if (has_overdue_) notice(woke_at_);
+    }
     to.in_flight.push_back(std::move(request));
 }
 
@@ -303,6 +313,7 @@ void NetworkClient::become_idle(Peer& to) {
     to.state = Peer::State::idle;
     to.versions.clear();
     to.throttled_until = Instant{INT64_MIN};
+    to.failed_at = env_.clock().now();
     to.retry_at = env_.clock().now() + reconnect_.after(to.failures, jitter_);
     ++to.failures;
     to.setup_failures = was_connecting ? to.setup_failures + 1 : 0;
@@ -323,9 +334,22 @@ void NetworkClient::notice(Instant deadline) {
     if (deadline < deadline_.due()) deadline_.arm_at(deadline);
 }
 
+void NetworkClient::wake() {
+    woke_at_ = env_.clock().now();
+    if (has_overdue_) on_deadline();
+}
+
+/// When a request in flight times out, unless the thread wakes up before.
+Instant NetworkClient::noticed_at(Instant deadline) const {
+    const bool is_asleep =
+        config_.notices_timeouts_late && woke_at_ < deadline && deadline <= env_.clock().now();
+    return is_asleep ? std::max(deadline, later(woke_at_, config_.request_timeout)) : deadline;
+}
+
 Instant NetworkClient::next_deadline(const Peer& of) const {
     Instant next = Instant::never();
-    for (const InFlight& request : of.in_flight) next = std::min(next, request.deadline);
+    for (const InFlight& request : of.in_flight)
+        next = std::min(next, noticed_at(request.deadline));
     for (const Waiting& request : of.waiting) next = std::min(next, request.deadline);
     if (of.state == Peer::State::connecting) next = std::min(next, of.setup_deadline);
     if (of.throttled_until > env_.clock().now()) next = std::min(next, of.throttled_until);
@@ -338,8 +362,10 @@ void NetworkClient::act_on_deadlines(Peer& of, Instant now) {
     if (of.state == Peer::State::connecting && of.setup_deadline <= now)
         return break_connection(of, Failure::Kind::disconnected);
     const auto late = [now](const auto& request) { return request.deadline <= now; };
-    if (std::ranges::any_of(of.in_flight, late))
+    const auto is_noticed = [&](const InFlight& one) { return noticed_at(one.deadline) <= now; };
+    if (std::ranges::any_of(of.in_flight, is_noticed))
         return break_connection(of, Failure::Kind::timed_out);
+    has_overdue_ |= std::ranges::any_of(of.in_flight, late);
     std::deque<OnRaw> expired;
     for (auto request = of.waiting.begin(); request != of.waiting.end();) {
         if (!late(*request)) {
@@ -366,6 +392,7 @@ void NetworkClient::act_on_deadlines(Peer& of, Instant now) {
 
 void NetworkClient::on_deadline() {
     const Instant now = env_.clock().now();
+    has_overdue_ = false;
     for (const auto& [endpoint, of] : peers_) act_on_deadlines(*of, now);
     Instant next = Instant::never();
     for (const auto& [endpoint, of] : peers_) next = std::min(next, next_deadline(*of));

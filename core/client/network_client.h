@@ -45,6 +45,10 @@ struct NetworkClientConfig {
     VersionCaps caps;
     /// Names the random stream of this client apart from others of the same node.
     std::string purpose = "client";
+    /// The thread sleeps for up to `request_timeout` at a time, so it notices a timeout only when
+    /// that has passed since it last woke, or when `wake` is called (NetworkClient.poll). A
+    /// response that arrives before then is accepted.
+    bool notices_timeouts_late = false;
 };
 
 template <class Response>
@@ -127,6 +131,12 @@ public:
     bool is_backing_off(const Endpoint& to) const;
     bool is_connecting(const Endpoint& to) const;
     std::int32_t in_flight(const Endpoint& to) const;
+    /// When the connection to `to` last broke or was refused; the earliest instant if never.
+    Instant last_failure(const Endpoint& to) const;
+
+    /// The owner's thread wakes up: requests that are overdue fail now, through their callbacks.
+    /// Only `notices_timeouts_late` needs this.
+    void wake();
 
     /// Version in which `api` would be sent to `to`, at most `version_max`; nothing while the
     /// peer's versions are not known, or none is common.
@@ -187,6 +197,7 @@ private:
         std::int32_t failures = 0;        ///< in a row, until ready again
         std::int32_t setup_failures = 0;  ///< of these, attempts to connect
         Instant setup_deadline;
+        Instant failed_at{INT64_MIN};
         Instant retry_at;  ///< no attempt before
         Instant throttled_until{INT64_MIN};
         bool wanted = false;  ///< somebody waits for `retry_at`
@@ -216,6 +227,7 @@ private:
     void send_waiting(Peer& to);
 
     void notice(Instant deadline);
+    Instant noticed_at(Instant deadline) const;
     Instant next_deadline(const Peer& of) const;
     void act_on_deadlines(Peer& of, Instant now);
     void on_deadline();
@@ -241,6 +253,8 @@ private:
     std::function<void()> look_again_;
     std::function<void()> doubt_;
     bool closed_ = false;
+    Instant woke_at_;
+    bool has_overdue_ = false;  ///< a request whose timeout was not noticed yet
     Timer deadline_;
 };
 

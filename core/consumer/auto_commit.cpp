@@ -1,5 +1,7 @@
 #include "core/consumer/auto_commit.h"
 
+#include <utility>
+
 namespace brokerscope::core {
 
 AutoCommit::AutoCommit(Env& env, OffsetCommits& commits, const ConsumerConfig& config,
@@ -32,9 +34,13 @@ void AutoCommit::restart() {
 /// ConsumerCoordinator.maybeAutoCommitOffsetsAsync: also what has not changed since is committed.
 void AutoCommit::advance() {
     if (!config_.enable_auto_commit || profile_ != ClientProfile::java) return;
-    if (due_ > env_.clock().now()) return;
+    if (due_ > env_.clock().now() || in_flight_) return;
     arm(config_.auto_commit_interval);
+    // CommitRequestManager.AutoCommitState.shouldAutoCommit
+    in_flight_ = config_.group_protocol == GroupProtocol::consumer;
     commits_.commit(consumed_(), CommitMode::async, true, [this](ErrorCode error) {
+        const bool was_awaited = std::exchange(in_flight_, false) && due_ <= env_.clock().now();
+        if (was_awaited) arm(Duration{});
         if (is_retriable(error)) arm(config_.client.retry_backoff);
     });
 }

@@ -6,15 +6,13 @@
 // the record out, and commits what is stored by a timer of its own, whether or not the application
 // is done: a crash then loses what it was working on.
 
+#include "core/client/client_profile.h"
 #include "core/config/consumer_config.h"
 #include "core/consumer/offset_commits.h"
 
 #include <functional>
 
 namespace brokerscope::core {
-
-/// Whose habits a consumer has.
-enum class ClientProfile : std::uint8_t { java, librdkafka };
 
 class AutoCommit {
 public:
@@ -48,8 +46,9 @@ private:
     ClientProfile profile_;
     std::function<Offsets()> consumed_;
     std::function<void()> on_change_;
-    Offsets stored_;     ///< librdkafka
-    Offsets committed_;  ///< librdkafka: what was sent of it
+    Offsets stored_;          ///< librdkafka
+    Offsets committed_;       ///< librdkafka: what was sent of it
+    bool in_flight_ = false;  ///< the last periodic commit of a KIP-848 consumer
     Instant due_;
     Timer timer_;
 };

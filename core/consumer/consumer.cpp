@@ -19,7 +19,9 @@ Consumer::Consumer(Env& env, ConsumerOptions options, ConsumerCallbacks callback
                 [this] { run(); }),
       backoff_(options_.config.client.retry_backoff, options_.config.client.retry_backoff_max),
       jitter_(env.random("consumer/backoff")),
-      wake_(env.clock(), [this] { run(); }) {
+      wake_(env.clock(), [this] {
+          if (!is_outside_poll_) run();
+      }) {
     ASSERT(options_.config.max_poll_records > 0);
     if (!options_.config.group_id.empty()) group_ = make_group();
     network_.on_change([this] {
@@ -178,6 +180,10 @@ void Consumer::run() {
 void Consumer::run_once() {
     const Instant now = env_.clock().now();
     wake_at_ = Instant::never();
+    if (!std::exchange(may_prefetch_, false) && is_outside_poll_) {
+        for (Partition* partition : order_) follow_leader(*partition);
+        return;
+    }
     std::vector<Partition*> to_look_up;
     ByBroker to_reset;
     ByBroker to_validate;
@@ -225,11 +231,13 @@ void Consumer::run_once() {
 
 /// Calls the application, which may do here whatever it likes.
 void Consumer::tell() {
-    for (const auto& [id, error] : std::exchange(errors_, {}))
-        if (callbacks_.on_error) callbacks_.on_error(id, error);
+    if (!is_outside_poll_)
+        for (const auto& [id, error] : std::exchange(errors_, {}))
+            if (callbacks_.on_error) callbacks_.on_error(id, error);
     for (const ErrorCode error : std::exchange(group_errors_, {}))
         if (callbacks_.on_group_error) callbacks_.on_group_error(error);
     if (group_) group_->tell();
+    if (group_ && group_->is_application_in_callback()) return;
     if (!std::exchange(tell_available_, false) || !has_available()) return;
     if (group_) group_->on_polled();  // it is the application's turn
     if (callbacks_.on_available) callbacks_.on_available();

@@ -55,6 +55,10 @@ struct ConsumerOptions {
     ClientProfile profile = ClientProfile::java;
     /// librdkafka's enable.auto.offset.store: false if the application calls `store` itself.
     bool auto_offset_store = true;
+    /// The application polls whenever it is free, until a poll returns nothing. The Java profile
+    /// then works only inside `poll`, as in Kafka: a poll that returns records sends one more round
+    /// of requests, and nothing else is fetched, reset or reported until the next poll.
+    bool polls_whenever_free = false;
 };
 
 struct ConsumerCallbacks {
@@ -263,6 +267,8 @@ private:
     std::int64_t generation_ = 0;
     Rounds rounds_;
     bool tell_available_ = false;
+    bool is_outside_poll_ = false;  ///< see `polls_whenever_free`
+    bool may_prefetch_ = false;     ///< one round of requests, although outside `poll`
     std::vector<std::pair<TopicPartition, ErrorCode>> errors_;  ///< to tell
     std::vector<ErrorCode> group_errors_;                       ///< likewise
     Instant wake_at_;

@@ -189,10 +189,13 @@ bool Consumer::poll_partition(Partition& partition, std::int32_t& left,
 
 std::vector<PolledRecords> Consumer::poll() {
     std::vector<PolledRecords> polled;
-    if (group_) {
-        // Inside a callback about its partitions an application cannot be inside `poll` as well.
-        if (group_->is_application_in_callback()) return polled;
-        rounds_.hold([&] { group_->on_poll(); });
+    if (group_) rounds_.hold([&] { group_->on_poll(); });
+    if (group_ && group_->is_application_in_callback()) {
+        // Kafka's `poll` returns no records before the callback has ended.
+        tell_available_ = true;
+        is_outside_poll_ = false;
+        run();
+        return polled;
     }
     std::int32_t left = options_.config.max_poll_records;
     const std::vector<Partition*> ready(available_.begin(), available_.end());
@@ -204,6 +207,9 @@ std::vector<PolledRecords> Consumer::poll() {
         store_polled(polled);
         group_->on_polled();
     }
+    may_prefetch_ = true;
+    is_outside_poll_ =
+        !polled.empty() && options_.polls_whenever_free && options_.profile == ClientProfile::java;
     // What is left waits for the next poll; what is empty is fetched again.
     run();
     return polled;

@@ -12,6 +12,8 @@ namespace {
 constexpr std::int32_t joining_epoch = 0;
 constexpr std::int32_t dynamic_leaving_epoch = -1;
 constexpr std::int32_t static_leaving_epoch = -2;  ///< it will be back
+/// ConsumerNetworkThread.MAX_POLL_TIMEOUT_MS
+constexpr Duration longest_sleep = seconds(5);
 
 std::int32_t milliseconds_of(Duration duration) {
     return static_cast<std::int32_t>(duration.ns / 1'000'000);
@@ -30,8 +32,16 @@ void ConsumerMembership::beat() {
     if (!coordinator_.ready()) return;  // whoever finds it calls `advance`
     if (poll_until_ <= now) return expire_application();
     if (!in_flight_ && (at_once_ || heartbeat_at_ <= now)) send_heartbeat();
-    const Instant next = std::min(heartbeat_at_, poll_until_);
-    if (next > now) alarm_.arm_at(next);
+    if (next_wakeup() != Instant::never()) alarm_.arm_at(next_wakeup());
+}
+
+/// Java's network thread does not wake up for max.poll.interval.ms. It notices an overrun with the
+/// next heartbeat, response or commit (AbstractHeartbeatRequestManager.poll).
+Instant ConsumerMembership::next_wakeup() const {
+    const Instant now = env_.clock().now();
+    const Instant heartbeat = heartbeat_at_ > now ? heartbeat_at_ : Instant::never();
+    if (poll_until_ == Instant::never()) return heartbeat;
+    return std::min(heartbeat, profile_ == ClientProfile::java ? now + longest_sleep : poll_until_);
 }
 
 /// The application has not polled for max.poll.interval.ms: others may have its partitions.

@@ -46,7 +46,7 @@ void Consumer::subscribe(std::set<std::string> topics) {
 
 void Consumer::commit(Offsets offsets, CommitMode mode, OnCommitted on_answer) {
     ASSERT(group_, "commit without a group.id");
-    group_->commits().commit(std::move(offsets), mode, false, std::move(on_answer));
+    group_->commit(std::move(offsets), mode, std::move(on_answer));
 }
 
 void Consumer::store(const Offsets& offsets) {
@@ -125,6 +125,7 @@ bool Consumer::retry_later(Partition& partition, ErrorCode error) {
 
 void Consumer::on_committed(const std::vector<Asked>& asked,
                             const std::expected<OffsetCommits::Committed, ErrorCode>& answer) {
+    may_prefetch_ = answer.has_value();  // Kafka's poll waits for this response
     rounds_.hold([&] {
         for (const Asked& one : asked) {
             Partition* partition = still(one);

@@ -23,13 +23,15 @@ std::string draw_member_id(RandomStream& random) {
 
 ConsumerMembership::ConsumerMembership(Env& env, CoordinatorClient& coordinator,
                                        ClusterMetadata& metadata, OwnedPartitions& owned,
-                                       const ConsumerConfig& config, MemberHooks hooks)
+                                       const ConsumerConfig& config, MemberHooks hooks,
+                                       ClientProfile profile)
     : env_(env),
       coordinator_(coordinator),
       metadata_(metadata),
       owned_(owned),
       config_(config),
       hooks_(std::move(hooks)),
+      profile_(profile),
       member_id_(draw_member_id(env.random("consumer/member-id"))),
       commit_(env, config, hooks_),
       heartbeat_at_(env.clock().now()),
@@ -71,7 +73,7 @@ void ConsumerMembership::on_application_waits() {
 void ConsumerMembership::on_application_busy() {
     waits_ = false;
     poll_until_ = env_.clock().now() + config_.max_poll_interval;
-    alarm_.arm_at(std::min(alarm_.due(), poll_until_));
+    if (next_wakeup() < alarm_.due()) alarm_.arm_at(next_wakeup());
 }
 
 bool ConsumerMembership::is_settled() const {
@@ -89,8 +91,9 @@ void ConsumerMembership::advance() {
 /// Callbacks, and which offsets are to be committed, are the application's thread's; the rest is
 /// done behind its back.
 bool ConsumerMembership::may_go_on() const {
-    return waits_ ||
-           (!owned_.has_listener() && (step_ != Step::settled || !config_.enable_auto_commit));
+    const bool commits_first =
+        step_ == Step::settled && state_ != State::fenced && config_.enable_auto_commit;
+    return waits_ || (!owned_.has_listener() && !commits_first);
 }
 
 /// False: it waits for something that calls `advance` again.

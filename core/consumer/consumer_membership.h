@@ -13,6 +13,7 @@
 // Heartbeats have a thread of their own. Callbacks, and the commits of enable.auto.commit, are done
 // by the application's thread, so that these steps wait for its next poll.
 
+#include "core/client/client_profile.h"
 #include "core/client/coordinator_client.h"
 #include "core/config/consumer_config.h"
 #include "core/consumer/membership.h"
@@ -32,13 +33,16 @@ class ConsumerMembership final : public GroupMembership {
 public:
     /// `coordinator`, `metadata`, `owned` and `config` outlive this.
     ConsumerMembership(Env& env, CoordinatorClient& coordinator, ClusterMetadata& metadata,
-                       OwnedPartitions& owned, const ConsumerConfig& config, MemberHooks hooks);
+                       OwnedPartitions& owned, const ConsumerConfig& config, MemberHooks hooks,
+                       ClientProfile profile = ClientProfile::java);
 
     void subscribe(std::set<std::string> topics) override;
     /// Static members say that they will be back.
     void leave(std::function<void()> done) override;
     void on_application_waits() override;
     void on_application_busy() override;
+    /// This wakes the network thread, which sends the commit before it looks at the poll timer.
+    void on_application_commits() override { beat(); }
     void advance() override;
     std::expected<MemberIdentity, ErrorCode> identity() const override;
     ErrorCode on_commit_refused(ErrorCode error, const MemberIdentity& sent) override;
@@ -74,6 +78,7 @@ private:
 
     // consumer_heartbeats.cpp: the background thread
     void beat();
+    Instant next_wakeup() const;
     void expire_application();
     ConsumerGroupHeartbeatRequest heartbeat(std::int32_t epoch) const;
     std::int32_t leaving_epoch() const;
@@ -88,6 +93,7 @@ private:
     OwnedPartitions& owned_;
     const ConsumerConfig& config_;
     MemberHooks hooks_;
+    ClientProfile profile_;
     std::string member_id_;  ///< our own invention, for as long as the process lives (KIP-1082)
 
     State state_ = State::out;

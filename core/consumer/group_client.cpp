@@ -49,7 +49,10 @@ GroupClient::GroupClient(Env& env, NetworkClient& brokers, ClusterMetadata& meta
                         return subscribed_ ? member_->on_commit_refused(error, sent) : error;
                     }},
                hooks_.on_change),
-      auto_commit_(env, commits_, config, options.profile, hooks_.consumed, hooks_.on_change),
+      auto_commit_(env, commits_, config, options.profile, hooks_.consumed,
+                   [this] {
+                       if (waits_) hooks_.on_change();
+                   }),
       owned_(
           env, config.group_id, std::move(options.callbacks),
           [this](const std::set<TopicPartition>& owned) {
@@ -58,6 +61,8 @@ GroupClient::GroupClient(Env& env, NetworkClient& brokers, ClusterMetadata& meta
               hooks_.own(owned);
           },
           hooks_.on_change),
+      has_network_thread_(options.profile == ClientProfile::java &&
+                          config.group_protocol == GroupProtocol::consumer),
       leave_timer_(env.clock(), [this] { end_leaving(); }) {
     ASSERT(!config.group_id.empty());
     MemberHooks member{.commit_before_rebalance =
@@ -70,7 +75,7 @@ GroupClient::GroupClient(Env& env, NetworkClient& brokers, ClusterMetadata& meta
                        .on_change = hooks_.on_change};
     if (config.group_protocol == GroupProtocol::consumer)
         member_ = std::make_unique<ConsumerMembership>(env, coordinator_, metadata, owned_, config,
-                                                       std::move(member));
+                                                       std::move(member), options.profile);
     else
         member_ = std::make_unique<ClassicMembership>(env, coordinator_, metadata, owned_, config,
                                                       std::move(member));
@@ -96,12 +101,20 @@ void GroupClient::on_polled() {
     member_->on_application_busy();
 }
 
+void GroupClient::commit(Offsets offsets, CommitMode mode, OnCommitted on_answer) {
+    commits_.commit(std::move(offsets), mode, false, std::move(on_answer));
+    if (subscribed_) member_->on_application_commits();
+}
+
 void GroupClient::advance() {
     if (closed_ || std::exchange(advancing_, true)) return;
     if (const auto refusal = coordinator_.take_refusal()) hooks_.on_error(*refusal);
     commits_.advance();
+    // In any state, and before the callback about lost partitions has run
+    // (ApplicationEventProcessor.process(PollEvent)).
+    if (waits_ && !left_ && has_network_thread_) auto_commit_.advance();
     if (subscribed_) member_->advance();
-    // While a rebalance is due or under way, Kafka commits only on its account.
+    // While a rebalance is due or under way, the classic consumer commits only on its account.
     if (waits_ && !left_ && is_settled()) auto_commit_.advance();
     advancing_ = false;
 }

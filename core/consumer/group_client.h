@@ -53,6 +53,8 @@ public:
     void on_poll();
     /// It got records, or is told that there are some: it is its turn.
     void on_polled();
+    /// A commit by the application.
+    void commit(Offsets offsets, CommitMode mode, OnCommitted on_answer);
     /// Whatever can go on goes on.
     void advance();
     /// Tells what became of commits.
@@ -78,6 +80,8 @@ private:
     AutoCommit auto_commit_;
     OwnedPartitions owned_;
     std::unique_ptr<GroupMembership> member_;
+    /// Java's KIP-848 consumer, which has a network thread (AsyncKafkaConsumer.java).
+    bool has_network_thread_;
     bool subscribed_ = false;
     bool waits_ = true;  ///< the application, in `poll`
     bool advancing_ = false;

@@ -39,6 +39,8 @@ public:
     virtual void on_application_waits() = 0;
     /// It came back with records: until the next poll it works on them.
     virtual void on_application_busy() = 0;
+    /// It has just handed over a commit.
+    virtual void on_application_commits() {}
     /// Goes on as far as it can.
     virtual void advance() = 0;
 

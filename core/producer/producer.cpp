@@ -12,6 +12,7 @@ NetworkClientConfig Producer::network_of(const ProducerOptions& options) {
     NetworkClientConfig network =
         network_config(options.config.client, options.client_id, options.caps, "producer");
     network.in_flight_max = options.config.max_in_flight_requests_per_connection;
+    network.notices_timeouts_late = options.profile == ClientProfile::java;
     return network;
 }
 
@@ -32,7 +33,7 @@ Producer::Producer(Env& env, ProducerOptions options, ProducerCallbacks callback
       accumulator_(env, options_.config, options_.fixes, metadata_),
       backoff_(options_.config.client.retry_backoff, options_.config.client.retry_backoff_max),
       jitter_(env.random("producer/backoff")),
-      wake_(env.clock(), [this] { run(); }),
+      wake_(env.clock(), [this] { on_wake_timer(); }),
       identify_again_(env.clock(), [this] { run(); }),
       block_timer_(env.clock(), [this] { on_block_expired(); }),
       close_timer_(env.clock(), [this] { fail_all(ErrorCode::unknown_server_error); }) {

@@ -13,6 +13,7 @@
 // The owner is a node's handler; it passes on the inputs of the connections that `handles` names.
 
 #include "core/base/rounds.h"
+#include "core/client/client_profile.h"
 #include "core/client/cluster_metadata.h"
 #include "core/config/producer_config.h"
 #include "core/producer/accumulator.h"
@@ -38,6 +39,7 @@ struct ProducerOptions {
     /// As librdkafka did before 1.9 (its pull request 3672): when the cluster says that a topic
     /// does not exist, its partitions are forgotten, sequences and all.
     bool forgets_missing_topics = false;
+    ClientProfile profile = ClientProfile::java;
 };
 
 class Producer {
@@ -109,6 +111,7 @@ private:
     // Sending (producer_sending.cpp).
     void run();
     void run_once();
+    void on_wake_timer();
     void run_idempotence();
     void identify();
     void on_identified(const Answer<InitProducerIdResponse>& answer);

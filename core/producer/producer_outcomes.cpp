@@ -7,6 +7,18 @@
 
 namespace brokerscope::core {
 
+namespace {
+
+/// TransactionManager.maybeTransitionToErrorState
+bool ends_idempotent_producer(ErrorCode error) {
+    return error == ErrorCode::cluster_authorization_failed ||
+           error == ErrorCode::transactional_id_authorization_failed ||
+           error == ErrorCode::producer_fenced || error == ErrorCode::unsupported_version ||
+           error == ErrorCode::invalid_producer_id_mapping;
+}
+
+}  // namespace
+
 void Producer::complete(const Carried& carried, const Verdict& verdict) {
     PartitionQueue& queue = *carried.queue;
     // With a window of 1 this was the only request, whatever became of its batch.
@@ -34,6 +46,8 @@ void Producer::complete(const Carried& carried, const Verdict& verdict) {
     // If the retries are used up nobody knows whether the sequence was taken; only a final refusal
     // leaves a gap for certain.
     give_up(queue, *batch, verdict.error, has_retries_left(*batch));
+    if (options_.config.enable_idempotence && ends_idempotent_producer(verdict.error))
+        fail_all(verdict.error);
 }
 
 bool Producer::has_retries_left(const ProducerBatch& batch) const {

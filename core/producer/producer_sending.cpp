@@ -34,8 +34,16 @@ void Producer::run() {
     }
 }
 
+/// The timer only ever moves to an earlier time, so its reason may be gone. Running then would wake
+/// the sender, which changes when it notices a timeout.
+void Producer::on_wake_timer() {
+    if (wake_at_ <= env_.clock().now()) return run();
+    if (wake_at_ != Instant::never()) wake_.arm_at(wake_at_);
+}
+
 void Producer::run_once() {
     accumulator_.report_sent();
+    network_.wake();
     const Instant now = env_.clock().now();
     wake_at_ = Instant::never();
     if (options_.config.enable_idempotence) run_idempotence();

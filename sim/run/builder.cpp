@@ -124,6 +124,14 @@ void limit_disks(World& world, const scenario::Cluster& cluster, const std::stri
     for (const DiskId disk : world.disks(world.node(node))) world.disk(disk).set_capacity(*size);
 }
 
+/// A wiped disk is formatted before the broker starts on it.
+std::unique_ptr<core::Broker> make_broker(World& world, core::Env& env,
+                                          core::BrokerOptions options) {
+    for (const DiskId disk : world.disks(world.node(options.host)))
+        options.reformatted.push_back(world.disk(disk).wipes());
+    return std::make_unique<core::Broker>(env, std::move(options));
+}
+
 void add_servers(World& world, const scenario::Scenario& scenario, const Outside* outside) {
     const CpuModel cpu = cpu_of(scenario.cluster.cpu);
     for (const scenario::Controller& controller : scenario.cluster.controllers)
@@ -142,8 +150,7 @@ void add_servers(World& world, const scenario::Scenario& scenario, const Outside
         world.add_node(
             {.name = broker.id,
              .lanes = options.config.num_io_threads,
-             .make =
-                 [options](core::Env& env) { return std::make_unique<core::Broker>(env, options); },
+             .make = [&world, options](core::Env& env) { return make_broker(world, env, options); },
              .cpu = cpu,
              .disk = disk_of(broker.disk),
              .mounts = broker.log_dirs()});
@@ -163,6 +170,11 @@ std::vector<core::Endpoint> bootstrap_endpoints(const scenario::Scenario& scenar
     return endpoints;
 }
 
+core::ClientProfile profile_of(const scenario::Client& client) {
+    return client.profile.starts_with("librdkafka") ? core::ClientProfile::librdkafka
+                                                    : core::ClientProfile::java;
+}
+
 core::ProducerOptions producer_options(const scenario::Scenario& scenario,
                                        const scenario::Client& client,
                                        const scenario::Settings& settings) {
@@ -174,6 +186,7 @@ core::ProducerOptions producer_options(const scenario::Scenario& scenario,
     options.caps = scenario.versions;
     options.fixes = scenario.cluster.fixes;
     options.forgets_missing_topics = client.profile == "librdkafka-1.8";
+    options.profile = profile_of(client);
     return options;
 }
 
@@ -197,7 +210,8 @@ core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
         options.config.group_instance_id += client.id.substr(client.family.size());
     options.caps = scenario.versions;
     options.fixes = scenario.cluster.fixes;
-    if (client.profile.starts_with("librdkafka")) options.profile = core::ClientProfile::librdkafka;
+    options.profile = profile_of(client);
+    options.polls_whenever_free = true;
     return options;
 }
 

@@ -1,7 +1,10 @@
 # Brokerscope against what Apache Kafka did (docs/conformance.md). No test here starts Kafka.
 
 # In these scenarios, `expect` holds Kafka's value.
-foreach(scenario compact-delete-retention max-compaction-lag own-partition-back)
+foreach(scenario compact-delete-retention max-compaction-lag own-partition-back
+        backlog-comes-in-one-poll busy-reader-does-not-fetch fatal-produce-error
+        kip848-auto-commit-after-overrun kip848-short-overrun only-copy-wiped outage-send-expires
+        request-timeout-noticed-late)
     add_test(NAME conformance.scenario.${scenario}
         COMMAND brokerscope run ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/${scenario}.yaml)
     set_tests_properties(conformance.scenario.${scenario} PROPERTIES LABELS compat TIMEOUT 60)

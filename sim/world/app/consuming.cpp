@@ -194,7 +194,6 @@ bool ConsumingApplication::advance() {
         commit_after_work();
         return true;
     }
-    if (!in_group_ && !consumer_.has_available()) return false;
     const std::vector<core::PolledRecords> polled = consumer_.poll();
     if (polled.empty()) return false;
     if (!spec_.process.given) return true;
@@ -212,7 +211,7 @@ bool ConsumingApplication::advance() {
 }
 
 bool ConsumingApplication::can_read(const std::vector<core::PolledRecords>& polled) {
-    if (!verifies_batches_ || (!looks_at_keys_ && output_producer() == nullptr)) return true;
+    if (!verifies_batches_ || !reads_contents()) return true;
     return std::ranges::all_of(polled, [&](const core::PolledRecords& part) {
         return part.range.for_each(scratch_, [](const core::RecordView&) {}).has_value();
     });

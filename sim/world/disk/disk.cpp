@@ -268,6 +268,7 @@ std::vector<DurableContent> Disk::write_back(core::Instant now) {
 
 std::int64_t Disk::wipe() {
     const std::int64_t held = used_bytes_;
+    ++wipes_;
     names_.clear();
     commit_names();
     put_off_.clear();

@@ -77,6 +77,7 @@ public:
     std::vector<DurableContent> write_back(core::Instant now);
     /// An empty disk, durably. Returns the number of bytes that it held.
     std::int64_t wipe();
+    std::int32_t wipes() const { return wipes_; }
 
     /// Writes that would need more than `bytes` in all fail with `full`.
     void set_capacity(std::int64_t bytes) { capacity_ = bytes; }
@@ -167,6 +168,7 @@ private:
     std::uint64_t operation_ = 0;
     std::uint64_t next_number_ = 1;
     std::int64_t used_bytes_ = 0;
+    std::int32_t wipes_ = 0;
     std::int64_t capacity_ = INT64_MAX;
     DiskFaults faults_;
     bool is_stalled_ = false;
