@@ -159,15 +159,28 @@ void CircumstanceFinder::note_waiting(const trace::Event& event) {
     count = exits ? 0 : std::max(0, count + (starts ? 1 : -1));
 }
 
-void CircumstanceFinder::note_commit(const trace::MessageDelivered& message,
-                                     Circumstances& circumstances) {
-    if (message.api != core::ApiKey::offset_commit || message.kind != trace::Kind::request) return;
-    trace::MessageId& last = last_commit_[message.from];
-    if (message.message < last) {
-        circumstances.commit_overtaken = true;
-        circumstances.incidents.commits_overtaken.insert(message.from);
+/// A commit is handled when it is parked for replication, or gets its response at once.
+void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& circumstances) {
+    constexpr core::ApiKey commit = core::ApiKey::offset_commit;
+    const auto on_handled = [&](trace::Name client, std::int32_t correlation_id) {
+        const auto queued = queued_commits_.extract({client, correlation_id});
+        if (!queued) return;
+        trace::MessageId& last = last_commit_[client];
+        if (queued.mapped() < last) {
+            circumstances.commit_overtaken = true;
+            circumstances.incidents.commits_overtaken.insert(client);
+        }
+        last = std::max(last, queued.mapped());
+    };
+    if (const auto* request = std::get_if<trace::MessageDelivered>(&event.payload)) {
+        if (request->api == commit && request->kind == trace::Kind::request)
+            queued_commits_[{request->from, request->correlation_id}] = request->message;
+    } else if (const auto* response = std::get_if<trace::MessageSent>(&event.payload)) {
+        if (response->api == commit && response->kind == trace::Kind::response)
+            on_handled(response->to, response->correlation_id);
+    } else if (const auto* parked = std::get_if<trace::RequestParked>(&event.payload)) {
+        if (parked->api == commit) on_handled(parked->client, parked->correlation_id);
     }
-    last = std::max(last, message.message);
 }
 
 void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circumstances) {
@@ -177,8 +190,7 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
     note_waiting(event);
     if (const auto* next = std::get_if<trace::RunPhase>(&event.payload))
         note_phase(event, next->phase, circumstances);
-    if (const auto* message = std::get_if<trace::MessageDelivered>(&event.payload))
-        note_commit(*message, circumstances);
+    note_commit(event, circumstances);
     Incidents& all = circumstances.incidents;
     visit_handled(event.payload,
                   [&](const auto& fact) -> decltype(note_incident(event, fact, all)) {

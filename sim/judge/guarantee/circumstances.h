@@ -71,11 +71,14 @@ private:
 
     void note_work(const trace::Event& event, Circumstances& circumstances);
     void note_waiting(const trace::Event& event);
-    void note_commit(const trace::MessageDelivered& message, Circumstances& circumstances);
+    void note_commit(const trace::Event& event, Circumstances& circumstances);
 
     /// Disks that hold something else than they have confirmed: it shows when the power fails.
     std::map<trace::Name, std::map<trace::Name, trace::Damage>> damaged_;
-    std::map<trace::Name, trace::MessageId> last_commit_;  ///< that arrived, by sender
+    /// The newest commit that a coordinator began to handle, by sender.
+    std::map<trace::Name, trace::MessageId> last_commit_;
+    /// Commits that arrived and wait behind other requests, by sender and correlation ID.
+    std::map<std::pair<trace::Name, std::int32_t>, trace::MessageId> queued_commits_;
     std::vector<std::int32_t> in_progress_;  ///< by the node's name: records that workers hold
     std::map<trace::Name, core::Instant> throttled_until_;
     std::set<trace::Name> overdue_;                        ///< who has not gone on since
