@@ -1,6 +1,7 @@
 #include "core/broker/broker.h"
 
 #include "core/base/assert.h"
+#include "core/base/corrections.h"
 #include "core/base/hash.h"
 #include "core/broker/admin_handler.h"
 #include "core/broker/broker_lifecycle.h"
@@ -422,7 +423,7 @@ void Broker::on_closed(ConnectionId connection, CloseReason reason) {
         client->on_closed(connection, reason);
         return;
     }
-    if (reason == CloseReason::orderly)
+    if (reason == CloseReason::orderly && is_corrected(impl_->options_.fixes))
         impl_->queue_.on_peer_closed(connection);
     else
         impl_->queue_.on_closed(connection);

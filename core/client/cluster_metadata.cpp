@@ -1,5 +1,6 @@
 #include "core/client/cluster_metadata.h"
 
+#include "core/base/corrections.h"
 #include "core/client/later.h"
 #include "core/protocol/metadata.h"
 
@@ -45,14 +46,14 @@ Instant ClusterMetadata::due() const {
 /// failed attempt, so the client backs off instead of trying every broker at once
 /// (NetworkClient.DefaultMetadataUpdater.handleServerDisconnect).
 void ClusterMetadata::on_disconnect() {
-    if (!asking_ && due() <= env_.clock().now()) fail_attempt();
+    if (is_corrected(config_.fixes) && !asking_ && due() <= env_.clock().now()) fail_attempt();
     request_update();
 }
 
 /// Metadata.failedUpdate
 void ClusterMetadata::fail_attempt() {
     ++failures_;
-    unchanged_ = 0;
+    if (is_corrected(config_.fixes)) unchanged_ = 0;
     wanted_ = true;
     wait_after_attempt();
 }
@@ -136,7 +137,9 @@ std::optional<Endpoint> ClusterMetadata::least_loaded() {
         } else if (network_.is_connecting(candidate)) {
             connecting = &candidate;
         } else if (!network_.is_backing_off(candidate) && network_.in_flight(candidate) == 0) {
-            if (idle == nullptr || network_.last_failure(candidate) < network_.last_failure(*idle))
+            if (idle == nullptr ||
+                (is_corrected(config_.fixes) &&
+                 network_.last_failure(candidate) < network_.last_failure(*idle)))
                 idle = &candidate;
         }
     }

@@ -34,15 +34,19 @@ void AutoCommit::restart() {
 /// ConsumerCoordinator.maybeAutoCommitOffsetsAsync: also what has not changed since is committed.
 void AutoCommit::advance() {
     if (!config_.enable_auto_commit || profile_ != ClientProfile::java) return;
-    if (due_ > env_.clock().now() || in_flight_) return;
+    if (due_ > env_.clock().now()) return;
     arm(config_.auto_commit_interval);
-    // CommitRequestManager.AutoCommitState.shouldAutoCommit
-    in_flight_ = config_.group_protocol == GroupProtocol::consumer;
+    in_flight_ = true;
     commits_.commit(consumed_(), CommitMode::async, true, [this](ErrorCode error) {
-        const bool was_awaited = std::exchange(in_flight_, false) && due_ <= env_.clock().now();
-        if (was_awaited) arm(Duration{});
+        in_flight_ = false;
+        if (std::exchange(is_awaited_, false)) arm(Duration{});
         if (is_retriable(error)) arm(config_.client.retry_backoff);
     });
+}
+
+void AutoCommit::advance_unless_in_flight() {
+    is_awaited_ = in_flight_ && due_ <= env_.clock().now();
+    if (!in_flight_) advance();
 }
 
 /// rd_kafka_cgrp_offset_commit_tmr_cb: only what has moved since the last time.

@@ -24,6 +24,8 @@ public:
 
     /// The application is inside `poll`, and has not taken anything of it yet.
     void advance();
+    /// The same, with one commit at a time (CommitRequestManager.AutoCommitState).
+    void advance_unless_in_flight();
     /// An assignment has come into force.
     void restart();
     /// Commits what is due at the end of an assignment or of the consumer, and calls back; at once
@@ -46,9 +48,10 @@ private:
     ClientProfile profile_;
     std::function<Offsets()> consumed_;
     std::function<void()> on_change_;
-    Offsets stored_;          ///< librdkafka
-    Offsets committed_;       ///< librdkafka: what was sent of it
-    bool in_flight_ = false;  ///< the last periodic commit of a KIP-848 consumer
+    Offsets stored_;           ///< librdkafka
+    Offsets committed_;        ///< librdkafka: what was sent of it
+    bool in_flight_ = false;   ///< a periodic commit
+    bool is_awaited_ = false;  ///< the next one is due when that is answered
     Instant due_;
     Timer timer_;
 };

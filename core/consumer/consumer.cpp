@@ -237,10 +237,15 @@ void Consumer::tell() {
     for (const ErrorCode error : std::exchange(group_errors_, {}))
         if (callbacks_.on_group_error) callbacks_.on_group_error(error);
     if (group_) group_->tell();
-    if (group_ && group_->is_application_in_callback()) return;
+    if (awaits_callback()) return;
     if (!std::exchange(tell_available_, false) || !has_available()) return;
     if (group_) group_->on_polled();  // it is the application's turn
     if (callbacks_.on_available) callbacks_.on_available();
+}
+
+/// Kafka's `poll` returns no records before a rebalance callback has ended.
+bool Consumer::awaits_callback() const {
+    return options_.polls_whenever_free && group_ && group_->is_application_in_callback();
 }
 
 bool Consumer::has_available() const {

@@ -211,6 +211,7 @@ private:
     void back_off(Partition& partition);
     Asked asked(const Partition& partition) const;
     void tell();
+    bool awaits_callback() const;
     Partition& add(const TopicPartition& id);
 
     // grouped.cpp

@@ -189,9 +189,10 @@ bool Consumer::poll_partition(Partition& partition, std::int32_t& left,
 
 std::vector<PolledRecords> Consumer::poll() {
     std::vector<PolledRecords> polled;
+    if (group_ && group_->is_application_in_callback() && !options_.polls_whenever_free)
+        return polled;
     if (group_) rounds_.hold([&] { group_->on_poll(); });
-    if (group_ && group_->is_application_in_callback()) {
-        // Kafka's `poll` returns no records before the callback has ended.
+    if (awaits_callback()) {
         tell_available_ = true;
         is_outside_poll_ = false;
         run();

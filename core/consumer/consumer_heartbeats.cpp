@@ -41,7 +41,7 @@ Instant ConsumerMembership::next_wakeup() const {
     const Instant now = env_.clock().now();
     const Instant heartbeat = heartbeat_at_ > now ? heartbeat_at_ : Instant::never();
     if (poll_until_ == Instant::never()) return heartbeat;
-    return std::min(heartbeat, profile_ == ClientProfile::java ? now + longest_sleep : poll_until_);
+    return std::min(heartbeat, notices_overrun_late_ ? now + longest_sleep : poll_until_);
 }
 
 /// The application has not polled for max.poll.interval.ms: others may have its partitions.

@@ -1,6 +1,7 @@
 // What a consumer does with its group: it reads what the group gives it, from where the group has
 // committed (ConsumerUtils.refreshCommittedOffsets, SubscriptionState.java of Kafka).
 
+#include "core/base/corrections.h"
 #include "core/consumer/consumer.h"
 #include "core/consumer/group_client.h"
 
@@ -27,10 +28,14 @@ NetworkClient& Consumer::network_of(ConnectionId connection) {
 std::unique_ptr<GroupClient> Consumer::make_group() {
     return std::make_unique<GroupClient>(
         env_, network_, metadata_, options_.config,
-        GroupClient::Options{.client_id = options_.client_id,
-                             .caps = options_.caps,
-                             .profile = options_.profile,
-                             .callbacks = callbacks_.ownership},
+        GroupClient::Options{
+            .client_id = options_.client_id,
+            .caps = options_.caps,
+            .profile = options_.profile,
+            .callbacks = callbacks_.ownership,
+            .has_network_thread = options_.profile == ClientProfile::java &&
+                                  options_.config.group_protocol == GroupProtocol::consumer &&
+                                  is_corrected(options_.fixes)},
         GroupHooks{.consumed = [this] { return consumed(); },
                    .own = [this](const std::set<TopicPartition>& owned) { own(owned); },
                    .hold = [this](const PartitionList& going) { hold(going); },

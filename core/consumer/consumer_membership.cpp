@@ -24,14 +24,14 @@ std::string draw_member_id(RandomStream& random) {
 ConsumerMembership::ConsumerMembership(Env& env, CoordinatorClient& coordinator,
                                        ClusterMetadata& metadata, OwnedPartitions& owned,
                                        const ConsumerConfig& config, MemberHooks hooks,
-                                       ClientProfile profile)
+                                       bool notices_overrun_late)
     : env_(env),
       coordinator_(coordinator),
       metadata_(metadata),
       owned_(owned),
       config_(config),
       hooks_(std::move(hooks)),
-      profile_(profile),
+      notices_overrun_late_(notices_overrun_late),
       member_id_(draw_member_id(env.random("consumer/member-id"))),
       commit_(env, config, hooks_),
       heartbeat_at_(env.clock().now()),

@@ -13,7 +13,6 @@
 // Heartbeats have a thread of their own. Callbacks, and the commits of enable.auto.commit, are done
 // by the application's thread, so that these steps wait for its next poll.
 
-#include "core/client/client_profile.h"
 #include "core/client/coordinator_client.h"
 #include "core/config/consumer_config.h"
 #include "core/consumer/membership.h"
@@ -34,7 +33,7 @@ public:
     /// `coordinator`, `metadata`, `owned` and `config` outlive this.
     ConsumerMembership(Env& env, CoordinatorClient& coordinator, ClusterMetadata& metadata,
                        OwnedPartitions& owned, const ConsumerConfig& config, MemberHooks hooks,
-                       ClientProfile profile = ClientProfile::java);
+                       bool notices_overrun_late = false);
 
     void subscribe(std::set<std::string> topics) override;
     /// Static members say that they will be back.
@@ -93,8 +92,8 @@ private:
     OwnedPartitions& owned_;
     const ConsumerConfig& config_;
     MemberHooks hooks_;
-    ClientProfile profile_;
-    std::string member_id_;  ///< our own invention, for as long as the process lives (KIP-1082)
+    bool notices_overrun_late_;  ///< see `next_wakeup`
+    std::string member_id_;      ///< our own invention, for as long as the process lives (KIP-1082)
 
     State state_ = State::out;
     State next_ = State::out;  ///< after `fenced`

@@ -61,8 +61,7 @@ GroupClient::GroupClient(Env& env, NetworkClient& brokers, ClusterMetadata& meta
               hooks_.own(owned);
           },
           hooks_.on_change),
-      has_network_thread_(options.profile == ClientProfile::java &&
-                          config.group_protocol == GroupProtocol::consumer),
+      has_network_thread_(options.has_network_thread),
       leave_timer_(env.clock(), [this] { end_leaving(); }) {
     ASSERT(!config.group_id.empty());
     MemberHooks member{.commit_before_rebalance =
@@ -75,7 +74,7 @@ GroupClient::GroupClient(Env& env, NetworkClient& brokers, ClusterMetadata& meta
                        .on_change = hooks_.on_change};
     if (config.group_protocol == GroupProtocol::consumer)
         member_ = std::make_unique<ConsumerMembership>(env, coordinator_, metadata, owned_, config,
-                                                       std::move(member), options.profile);
+                                                       std::move(member), has_network_thread_);
     else
         member_ = std::make_unique<ClassicMembership>(env, coordinator_, metadata, owned_, config,
                                                       std::move(member));
@@ -103,7 +102,7 @@ void GroupClient::on_polled() {
 
 void GroupClient::commit(Offsets offsets, CommitMode mode, OnCommitted on_answer) {
     commits_.commit(std::move(offsets), mode, false, std::move(on_answer));
-    if (subscribed_) member_->on_application_commits();
+    if (subscribed_ && has_network_thread_) member_->on_application_commits();
 }
 
 void GroupClient::advance() {
@@ -112,10 +111,10 @@ void GroupClient::advance() {
     commits_.advance();
     // In any state, and before the callback about lost partitions has run
     // (ApplicationEventProcessor.process(PollEvent)).
-    if (waits_ && !left_ && has_network_thread_) auto_commit_.advance();
+    if (waits_ && !left_ && has_network_thread_) auto_commit_.advance_unless_in_flight();
     if (subscribed_) member_->advance();
     // While a rebalance is due or under way, the classic consumer commits only on its account.
-    if (waits_ && !left_ && is_settled()) auto_commit_.advance();
+    if (waits_ && !left_ && !has_network_thread_ && is_settled()) auto_commit_.advance();
     advancing_ = false;
 }
 

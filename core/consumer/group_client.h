@@ -39,6 +39,8 @@ public:
         VersionCaps caps;
         ClientProfile profile = ClientProfile::java;
         OwnershipCallbacks callbacks;
+        /// As Java's KIP-848 consumer has (AsyncKafkaConsumer.java).
+        bool has_network_thread = false;
     };
     /// `brokers`, `metadata` and `config` outlive this. Pre: the config has a group.
     GroupClient(Env& env, NetworkClient& brokers, ClusterMetadata& metadata,
@@ -80,7 +82,6 @@ private:
     AutoCommit auto_commit_;
     OwnedPartitions owned_;
     std::unique_ptr<GroupMembership> member_;
-    /// Java's KIP-848 consumer, which has a network thread (AsyncKafkaConsumer.java).
     bool has_network_thread_;
     bool subscribed_ = false;
     bool waits_ = true;  ///< the application, in `poll`

@@ -1,5 +1,6 @@
 #include "core/producer/producer.h"
 
+#include "core/base/corrections.h"
 #include "core/client/client_setup.h"
 #include "core/client/later.h"
 
@@ -12,7 +13,8 @@ NetworkClientConfig Producer::network_of(const ProducerOptions& options) {
     NetworkClientConfig network =
         network_config(options.config.client, options.client_id, options.caps, "producer");
     network.in_flight_max = options.config.max_in_flight_requests_per_connection;
-    network.notices_timeouts_late = options.profile == ClientProfile::java;
+    network.notices_timeouts_late =
+        options.profile == ClientProfile::java && is_corrected(options.fixes);
     return network;
 }
 

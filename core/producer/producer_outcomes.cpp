@@ -1,5 +1,6 @@
 // How a batch ends, or does not yet (Sender.completeBatch, failBatch, canRetry of Kafka).
 
+#include "core/base/corrections.h"
 #include "core/base/mutant.h"
 #include "core/producer/producer.h"
 
@@ -46,7 +47,8 @@ void Producer::complete(const Carried& carried, const Verdict& verdict) {
     // If the retries are used up nobody knows whether the sequence was taken; only a final refusal
     // leaves a gap for certain.
     give_up(queue, *batch, verdict.error, has_retries_left(*batch));
-    if (options_.config.enable_idempotence && ends_idempotent_producer(verdict.error))
+    if (options_.config.enable_idempotence && ends_idempotent_producer(verdict.error) &&
+        is_corrected(options_.fixes))
         fail_all(verdict.error);
 }
 

@@ -1,5 +1,6 @@
 #include "sim/run/builder.h"
 
+#include "core/base/corrections.h"
 #include "core/broker/broker.h"
 #include "core/controller/controller.h"
 #include "core/metadata/client_quotas.h"
@@ -124,11 +125,13 @@ void limit_disks(World& world, const scenario::Cluster& cluster, const std::stri
     for (const DiskId disk : world.disks(world.node(node))) world.disk(disk).set_capacity(*size);
 }
 
-/// A wiped disk is formatted before the broker starts on it.
+/// A wiped disk is formatted before the broker starts on it. Releases without KIP-903 (3.5) have no
+/// directory IDs (3.7), so nothing tells the new disk from the old one.
 std::unique_ptr<core::Broker> make_broker(World& world, core::Env& env,
                                           core::BrokerOptions options) {
-    for (const DiskId disk : world.disks(world.node(options.host)))
-        options.reformatted.push_back(world.disk(disk).wipes());
+    if (options.fixes.has(core::Fix::kip_903) && core::is_corrected(options.fixes))
+        for (const DiskId disk : world.disks(world.node(options.host)))
+            options.reformatted.push_back(world.disk(disk).wipes());
     return std::make_unique<core::Broker>(env, std::move(options));
 }
 
@@ -211,7 +214,7 @@ core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
     options.caps = scenario.versions;
     options.fixes = scenario.cluster.fixes;
     options.profile = profile_of(client);
-    options.polls_whenever_free = true;
+    options.polls_whenever_free = core::is_corrected(options.fixes);
     return options;
 }
 

@@ -1,5 +1,6 @@
 #include "sim/scenario/load.h"
 
+#include "core/base/corrections.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/encoding.h"
 #include "sim/scenario/fault_models.h"
@@ -114,7 +115,10 @@ Scenario resolve(const Node& document, const LoadOptions& options, Diagnostics& 
     scenario.cluster = read_cluster(view["cluster"], diagnostics, defaults);
     read_later_topics(view["faults"], scenario.cluster, diagnostics, defaults);
     scenario.clients = read_clients(view["clients"], view["faults"], scenario.cluster, diagnostics);
-    if (options.has_defaults_of_0_1_0) restore_defaults_of_0_1_0(view["clients"], scenario.clients);
+    if (options.has_defaults_of_0_1_0) {
+        restore_defaults_of_0_1_0(view["clients"], scenario.clients);
+        scenario.cluster.fixes = scenario.cluster.fixes.without(core::corrections_since_0_1_0);
+    }
     scenario.services = read_services(view["services"], scenario, diagnostics);
     const DeclaredNames names(scenario, diagnostics);
     check_client_names(view["clients"], names);

@@ -28,6 +28,11 @@ void expect_all_values_kept(const json& released, const json& today) {
     }
 }
 
+bool depends_on_traffic(const std::string& path) {
+    return path.ends_with("/event") || path == "/events" || path == "/trace_hash" ||
+           path == "/metrics/cpu.time_ns" || path == "/metrics/requests.fetch";
+}
+
 class ReleasedRun : public testing::TestWithParam<std::string> {
 protected:
     static json released_report() {
@@ -46,7 +51,19 @@ TEST_P(ReleasedRun, the_scenario_gives_the_same_report) {
              {"lost-acked", "inconsistent-offset", "nonmonotonic-poll", "poll-skip"})
             if (GetParam() == "compaction-tombstone" && check["name"] == name)
                 check["promised"] = true;
-    expect_all_values_kept(released, json::parse(run.text));
+    const json today = json::parse(run.text);
+    // The consumer no longer fetches while it processes, so this run has other events. What it
+    // counts and finds is the same.
+    if (GetParam() == "group-zombie-gc") {
+        const json values = released.flatten();
+        for (const auto& [path, value] : values.items())
+            if (depends_on_traffic(path)) {
+                const json::json_pointer pointer(path);
+                ASSERT_TRUE(today.contains(pointer)) << path;
+                released[pointer] = today[pointer];
+            }
+    }
+    expect_all_values_kept(released, today);
 }
 
 TEST_P(ReleasedRun, the_trace_replays_with_the_same_hash) {

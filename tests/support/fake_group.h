@@ -145,8 +145,10 @@ private:
         response.member_epoch = request.member_epoch;
         response.heartbeat_interval_ms = 5000;
         if (error != core::ErrorCode::none || request.member_epoch < 0) return response;
-        if (request.member_epoch == 0 || told_target != target) {
-            ++member_epoch;
+        const bool is_new = request.member_epoch == 0 || told_target != target;
+        // After an error, a member sends everything and gets its assignment again.
+        if (is_new || (request.subscribed_topic_names && request.topic_partitions)) {
+            if (is_new) ++member_epoch;
             told_target = target;
             response.assignment.emplace();
             for (const auto& [topic, partitions] : target)

@@ -1,5 +1,6 @@
 #include "sim/judge/cause/change_table.h"
 
+#include "core/base/corrections.h"
 #include "sim/judge/cause/set_syntax.h"
 #include "sim/judge/cause/settings_in_force.h"
 
@@ -89,7 +90,8 @@ void replica_lag(Draft& d) {
         d.set_brokers("replica.lag.time.max.ms", "3000");
 }
 void kafka_fixes(Draft& d) {
-    if (d.scenario.cluster.fixes != core::Fixes{})
+    const auto own = core::corrections_since_0_1_0;
+    if (d.scenario.cluster.fixes.without(own) != core::Fixes{}.without(own))
         d.set_key(Owner::broker, "", "cluster.", "without", "[]", "");
 }
 

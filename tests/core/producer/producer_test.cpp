@@ -284,6 +284,9 @@ TEST(Producer, what_was_given_up_takes_memory_until_its_request_is_answered) {
     world.run_for(milliseconds(2050));
     EXPECT_EQ(world.count(DeliveryStatus::unknown), 1);
     EXPECT_EQ(world.cluster.produced, 2) << "there is no memory for m2 yet";
+    // The expiry woke the sender, which then sleeps for a whole request.timeout.ms.
+    world.run_for(milliseconds(1900));
+    EXPECT_EQ(world.cluster.produced, 2);
     world.run_for(seconds(1));
     EXPECT_EQ(world.count(DeliveryStatus::acknowledged), 1);
 }
