@@ -187,7 +187,7 @@ void GroupHandler::leave(const Request& request) {
 static std::optional<std::string> advice(ErrorCode refusal) {
     switch (refusal) {  // NOLINT: the names of the others say enough
         case ErrorCode::group_id_not_found:
-            return "There is no such group, or members of another group.protocol are in it";
+            return "There is no such group, or it is a classic group that cannot be upgraded";
         case ErrorCode::group_max_size_reached:
             return "The group has group.consumer.max.size members";
         case ErrorCode::invalid_regular_expression:

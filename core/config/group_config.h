@@ -11,6 +11,9 @@
 
 namespace brokerscope::core {
 
+/// Which conversions between the classic protocol and KIP-848 a group with members may make.
+enum class MigrationPolicy : std::uint8_t { disabled, upgrade, downgrade, bidirectional };
+
 struct GroupConfig {
     Duration initial_rebalance_delay = milliseconds(3'000);
     std::int32_t max_size = INT32_MAX;
@@ -33,6 +36,7 @@ struct GroupConfig {
     Duration consumer_min_session_timeout = milliseconds(45'000);
     Duration consumer_max_session_timeout = milliseconds(60'000);
     std::int32_t consumer_max_size = INT32_MAX;
+    MigrationPolicy consumer_migration_policy = MigrationPolicy::bidirectional;
 
     ConfigResult check() const;
     bool operator==(const GroupConfig&) const = default;

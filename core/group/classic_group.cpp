@@ -52,6 +52,17 @@ ClassicGroup::ClassicGroup(std::string id, const GroupConfig& config, Tracer& tr
     learn_topics();
 }
 
+ClassicGroup::ClassicGroup(std::string id, const GroupConfig& config, Tracer& tracer, WallTime now,
+                           std::int32_t generation, const Members& members)
+    : ClassicGroup(std::move(id), config, tracer, now) {
+    generation_ = generation;
+    protocol_type_ = "consumer";
+    for (const auto& [member_id, member] : members) insert(member_id, member);
+    protocol_ = select_protocol();
+    state_ = ClassicState::stable;
+    learn_topics();
+}
+
 GroupMetadataValue ClassicGroup::record() const {
     GroupMetadataValue record{.protocol_type = protocol_type_.value_or(""),
                               .generation = generation_,

@@ -50,11 +50,17 @@ struct JoinQuestion {
 
 class ClassicGroup {
 public:
+    using Members = std::map<std::string, ClassicMember, std::less<>>;
+
     /// An empty group. `config` and `tracer` outlive it. `now` is the wall's: when it became empty.
     ClassicGroup(std::string id, const GroupConfig& config, Tracer& tracer, WallTime now);
     /// The group as its last record has it; `resume` must follow before other inputs.
     ClassicGroup(std::string id, const GroupConfig& config, Tracer& tracer,
                  const GroupMetadataValue& stored);
+    /// A stable group that continues a KIP-848 group; `resume` must follow before other inputs.
+    /// Pre: there are members, and they share a protocol.
+    ClassicGroup(std::string id, const GroupConfig& config, Tracer& tracer, WallTime now,
+                 std::int32_t generation, const Members& members);
 
     const std::string& id() const { return id_; }
     ClassicState state() const { return state_; }
@@ -63,7 +69,6 @@ public:
     /// Nothing: it never had a member (a simple group: only offsets are kept under its name).
     const std::optional<std::string>& protocol_type() const { return protocol_type_; }
     const std::optional<std::string>& protocol() const { return protocol_; }
-    using Members = std::map<std::string, ClassicMember, std::less<>>;
     const Members& members() const { return members_; }
     const std::string& leader() const { return leader_; }
     /// When it came into its state.
@@ -93,6 +98,12 @@ public:
     void on_written(const GroupWrite& write, ErrorCode error, GroupTurn& turn);
     /// Pre: `due` has come.
     void on_time(GroupTurn& turn);
+    /// Starts a rebalance that `client` has caused. Pre: the group is stable.
+    void rebalance(trace::Rebalance why, const std::string& client, GroupTurn& turn) {
+        prepare_rebalance({why, client}, turn);
+    }
+    /// Responds with `error` to every JoinGroup and SyncGroup that waits.
+    void interrupt(ErrorCode error, GroupTurn& turn);
     /// Its coordinator ends: whoever waits is sent away with `error`.
     void dissolve(ErrorCode error, GroupTurn& turn);
 

@@ -160,11 +160,15 @@ void ClassicGroup::withdraw_assignment(ErrorCode error, GroupTurn& turn) {
     }
 }
 
-void ClassicGroup::dissolve(ErrorCode error, GroupTurn& turn) {
+void ClassicGroup::interrupt(ErrorCode error, GroupTurn& turn) {
     for (auto& [id, member] : members_) {
         answer_join(member, {.error_code = error, .member_id = id}, turn);
         answer_sync(member, {.error_code = error}, turn);
     }
+}
+
+void ClassicGroup::dissolve(ErrorCode error, GroupTurn& turn) {
+    interrupt(error, turn);
     join_due_ = sync_due_ = session_due_ = Instant::never();
 }
 

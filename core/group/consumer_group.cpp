@@ -2,6 +2,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/hash.h"
+#include "core/group/consumer_group_draft.h"
 #include "core/group/topic_pattern.h"
 
 #include <algorithm>
@@ -16,15 +17,6 @@ namespace {
 constexpr std::int32_t leaves = -1;
 constexpr std::int32_t leaves_for_a_while = -2;
 constexpr Duration retry_after = milliseconds(500);
-
-GroupRecordValue to_value(const MemberAssignment& assignment) {
-    return ConsumerGroupCurrentMemberAssignmentValue{
-        .member_epoch = assignment.epoch,
-        .previous_member_epoch = assignment.previous_epoch,
-        .state = static_cast<std::int8_t>(assignment.state),
-        .assigned_partitions = to_record(assignment.assigned),
-        .partitions_pending_revocation = to_record(assignment.pending_revocation)};
-}
 
 std::optional<AssignedPartitions> owned_by(const ConsumerGroupHeartbeatRequest& request) {
     if (!request.topic_partitions) return std::nullopt;
@@ -44,6 +36,11 @@ ErrorCode check_epoch(const ConsumerGroupHeartbeatRequest& request, const Member
     return missed_one ? ErrorCode::none : ErrorCode::fenced_member_epoch;
 }
 
+ErrorCode check_offsets_epoch(const ConsumerGroupMember& member, std::int32_t epoch) {
+    if (epoch == member.assignment.epoch) return ErrorCode::none;
+    return member.is_classic() ? ErrorCode::illegal_generation : ErrorCode::stale_member_epoch;
+}
+
 /// Does it say all that a joining member says? Then it wants to hear all, too.
 bool is_full(const ConsumerGroupHeartbeatRequest& request) {
     return request.member_epoch == 0 ||
@@ -56,6 +53,7 @@ void update(ConsumerGroupMemberMetadataValue& metadata, const GroupHeartbeat& he
     const ConsumerGroupHeartbeatRequest& request = heartbeat.body;
     metadata.client_id = heartbeat.client_id;
     metadata.client_host = heartbeat.client_host;
+    metadata.classic_member_metadata.reset();
     if (request.instance_id) metadata.instance_id = request.instance_id;
     if (request.rack_id) metadata.rack_id = request.rack_id;
     if (request.rebalance_timeout_ms != -1)
@@ -72,50 +70,6 @@ void update(ConsumerGroupMemberMetadataValue& metadata, const GroupHeartbeat& he
 }
 
 }  // namespace
-
-/// The group as it will be when what an input writes is stored.
-class ConsumerGroup::Draft {
-public:
-    Draft(const std::string& group, const ConsumerGroupState& before)
-        : group_(group), before_(before) {}
-
-    const ConsumerGroupState& state() const { return after_ ? *after_ : before_; }
-    const ConsumerGroupState& before() const { return before_; }
-
-    void write(GroupRecordKey key, std::optional<GroupRecordValue> value) {
-        if (!after_) after_ = before_;
-        turn.records.push_back({std::move(key), std::move(value)});
-        after_->apply(turn.records.back());
-    }
-    void write_member(const std::string& member, ConsumerGroupMemberMetadataValue metadata) {
-        write(ConsumerGroupMemberMetadataKey{group_, member}, std::move(metadata));
-    }
-    void write_target(const std::string& member, const AssignedPartitions& target) {
-        write(ConsumerGroupTargetAssignmentMemberKey{group_, member},
-              ConsumerGroupTargetAssignmentMemberValue{to_record(target)});
-    }
-    void write_assignment(const std::string& member, const MemberAssignment& assignment) {
-        write(ConsumerGroupCurrentMemberAssignmentKey{group_, member}, to_value(assignment));
-    }
-    /// The last that an input writes: nobody asks what the group is then, and a large one need not
-    /// be copied for it.
-    void end_with_assignment(const std::string& member, const MemberAssignment& assignment) {
-        turn.records.push_back({ConsumerGroupCurrentMemberAssignmentKey{group_, member},
-                                std::optional<GroupRecordValue>(to_value(assignment))});
-    }
-    void forget_member(const std::string& member) {
-        write(ConsumerGroupCurrentMemberAssignmentKey{group_, member}, std::nullopt);
-        write(ConsumerGroupTargetAssignmentMemberKey{group_, member}, std::nullopt);
-        write(ConsumerGroupMemberMetadataKey{group_, member}, std::nullopt);
-    }
-
-    Turn turn;
-
-private:
-    const std::string& group_;
-    const ConsumerGroupState& before_;
-    std::optional<ConsumerGroupState> after_;
-};
 
 /// GroupCoordinatorService.throwIfConsumerGroupHeartbeatRequestIsInvalid
 std::optional<std::string> ConsumerGroup::why_invalid(const ConsumerGroupHeartbeatRequest& request,
@@ -156,10 +110,15 @@ ConsumerGroup::Turn ConsumerGroup::heartbeat(const GroupHeartbeat& heartbeat) {
     Draft draft{id_, state_};
     const auto member = admit(heartbeat, draft);
     if (!member) return {.response = {.error_code = member.error()}};
-    subscribe(heartbeat, *member, draft);
-    if (draft.state().epoch > draft.state().target_epoch) assign(draft);
-    advance(heartbeat, *member, draft);
-    deadlines_[*member].session = heartbeat.now + config_.consumer_session_timeout;
+    ConsumerGroupMemberMetadataValue metadata = draft.metadata_of(*member);
+    update(metadata, heartbeat);
+    const std::optional<trace::Rebalance> change = subscribe(*member, metadata, draft);
+    update_target(heartbeat.client_id, change, draft);
+    respond(heartbeat, *member, advance(*member, owned_by(heartbeat.body), heartbeat.now, draft),
+            draft);
+    Deadlines& deadlines = deadlines_[*member];
+    deadlines.session = heartbeat.now + config_.consumer_session_timeout;
+    deadlines.join = deadlines.sync = Instant::never();
     return std::move(draft.turn);
 }
 
@@ -170,25 +129,14 @@ std::expected<std::string, ErrorCode> ConsumerGroup::admit(const GroupHeartbeat&
     const ConsumerGroupHeartbeatRequest& request = heartbeat.body;
     const std::string id = request.member_id.empty() ? heartbeat.new_member_id : request.member_id;
     const bool joins = request.member_epoch == 0;
-    if (!state_.members.contains(id) &&
-        std::cmp_greater_equal(state_.members.size(), config_.consumer_max_size))
-        return std::unexpected(ErrorCode::group_max_size_reached);
+    if (is_full_for(id)) return std::unexpected(ErrorCode::group_max_size_reached);
     const std::string* const before =
         request.instance_id ? state_.static_member(*request.instance_id) : nullptr;
     if (before != nullptr && joins) {
         const ConsumerGroupMember& earlier = state_.members.at(*before);
-        if (earlier.assignment.epoch != leaves_for_a_while)
+        if (earlier.assignment.epoch != leaves_for_a_while && !earlier.is_classic())
             return std::unexpected(ErrorCode::unreleased_instance_id);
-        const AssignedPartitions target = state_.target_of(*before);
-        MemberAssignment assignment = earlier.assignment;
-        assignment.epoch = assignment.previous_epoch = 0;
-        draft.turn.events.push_back(trace::MemberLeft{name(id_), name(*before),
-                                                      name(earlier.metadata.client_id),
-                                                      trace::Departure::replaced});
-        draft.forget_member(*before);
-        draft.write_member(id, earlier.metadata);
-        draft.write_target(id, target);
-        draft.write_assignment(id, assignment);
+        replace(*before, id, draft);
         return id;
     }
     if (before != nullptr && *before != id) return std::unexpected(ErrorCode::fenced_instance_id);
@@ -201,27 +149,50 @@ std::expected<std::string, ErrorCode> ConsumerGroup::admit(const GroupHeartbeat&
     return id;
 }
 
-/// Stores what the member says of itself. The group has to find a new assignment if the member is
-/// new or reads other topics, or if those topics have changed.
-void ConsumerGroup::subscribe(const GroupHeartbeat& heartbeat, const std::string& member,
-                              Draft& draft) const {
-    const auto known = draft.state().members.find(member);
-    const bool is_new = known == draft.state().members.end();
-    const ConsumerGroupMemberMetadataValue before =
-        is_new ? ConsumerGroupMemberMetadataValue{} : known->second.metadata;
-    ConsumerGroupMemberMetadataValue metadata = before;
-    update(metadata, heartbeat);
+bool ConsumerGroup::is_full_for(const std::string& member) const {
+    return !state_.members.contains(member) &&
+           std::cmp_greater_equal(state_.members.size(), config_.consumer_max_size);
+}
+
+void ConsumerGroup::replace(const std::string& old_id, const std::string& new_id,
+                            Draft& draft) const {
+    const ConsumerGroupMember& earlier = state_.members.at(old_id);
+    MemberAssignment assignment = earlier.assignment;
+    assignment.epoch = assignment.previous_epoch = 0;
+    draft.turn.events.push_back(trace::MemberLeft{
+        name(id_), name(old_id), name(earlier.metadata.client_id), trace::Departure::replaced});
+    draft.forget_member(old_id);
+    draft.write_member(new_id, earlier.metadata);
+    draft.write_target(new_id, state_.target_of(old_id));
+    draft.write_assignment(new_id, assignment);
+}
+
+/// Stores a member's metadata. Returns why that needs a new assignment, if it does.
+std::optional<trace::Rebalance> ConsumerGroup::subscribe(
+    const std::string& member, const ConsumerGroupMemberMetadataValue& metadata,
+    Draft& draft) const {
+    const bool is_new = !draft.state().members.contains(member);
+    const ConsumerGroupMemberMetadataValue before = draft.metadata_of(member);
     if (is_new || metadata != before) draft.write_member(member, metadata);
     if (!state_.members.contains(member))
         draft.turn.events.push_back(trace::MemberJoined{name(id_), name(member),
                                                         name(metadata.client_id),
                                                         name(metadata.instance_id.value_or(""))});
-    if (is_new || metadata.subscribed_topic_names != before.subscribed_topic_names ||
+    if (is_new) return trace::Rebalance::joined;
+    if (metadata.subscribed_topic_names != before.subscribed_topic_names ||
         metadata.subscribed_topic_regex != before.subscribed_topic_regex)
-        begin_epoch(metadata.client_id,
-                    is_new ? trace::Rebalance::joined : trace::Rebalance::subscription, draft);
+        return trace::Rebalance::subscription;
+    return std::nullopt;
+}
+
+/// Starts a new epoch if a member or the topics have changed, and computes the missing target.
+void ConsumerGroup::update_target(const std::string& client, std::optional<trace::Rebalance> change,
+                                  Draft& draft) const {
+    if (change)
+        begin_epoch(client, *change, draft);
     else if (hash_topics(draft.state()) != state_.metadata_hash)
-        begin_epoch(metadata.client_id, trace::Rebalance::topics, draft);
+        begin_epoch(client, trace::Rebalance::topics, draft);
+    if (draft.state().epoch > draft.state().target_epoch) assign(draft);
 }
 
 void ConsumerGroup::begin_epoch(const std::string& client, trace::Rebalance why,
@@ -286,9 +257,10 @@ void ConsumerGroup::tell_assigned(const TargetAssignment& assignment, std::strin
     }
 }
 
-/// Takes the member a step towards its target, and answers.
-void ConsumerGroup::advance(const GroupHeartbeat& heartbeat, const std::string& member,
-                            Draft& draft) {
+/// Takes the member a step toward its target, and returns its new assignment.
+MemberAssignment ConsumerGroup::advance(const std::string& member,
+                                        const std::optional<AssignedPartitions>& owned, Instant now,
+                                        Draft& draft) {
     const ConsumerGroupMember& reader = draft.state().members.at(member);
     MemberAssignment before = reader.assignment;
     MemberAssignment next = before;
@@ -297,16 +269,21 @@ void ConsumerGroup::advance(const GroupHeartbeat& heartbeat, const std::string& 
         if (before.state == MemberState::unknown) before.state = MemberState::unreleased_partitions;
         next = reconcile(before, {.target_epoch = draft.state().target_epoch,
                                   .target = draft.state().target_of(member),
-                                  .owned = owned_by(heartbeat.body),
+                                  .owned = owned,
                                   .held = draft.state().held()});
     }
-    const Duration time_to_revoke = milliseconds(reader.metadata.rebalance_timeout_ms);
-    if (next != reader.assignment) {
-        draft.end_with_assignment(member, next);
-        deadlines_[member].revocation = next.state == MemberState::unrevoked_partitions
-                                            ? heartbeat.now + time_to_revoke
-                                            : Instant::never();
-    }
+    if (next == reader.assignment) return next;
+    draft.end_with_assignment(member, next);
+    // A classic member has deadlines for JoinGroup and SyncGroup instead.
+    const bool must_revoke =
+        next.state == MemberState::unrevoked_partitions && !reader.is_classic();
+    deadlines_[member].revocation =
+        must_revoke ? now + milliseconds(reader.metadata.rebalance_timeout_ms) : Instant::never();
+    return next;
+}
+
+void ConsumerGroup::respond(const GroupHeartbeat& heartbeat, const std::string& member,
+                            const MemberAssignment& next, Draft& draft) const {
     const auto known = state_.members.find(member);
     const MemberAssignment had =
         known == state_.members.end() ? MemberAssignment{} : known->second.assignment;
@@ -374,6 +351,7 @@ void ConsumerGroup::remove(const std::set<std::string>& members, trace::Departur
             trace::MemberLeft{name(id_), name(member), name(client), departure});
         draft.forget_member(member);
     }
+    if (can_downgrade(draft.state())) return downgrade(client, trace::Rebalance::left, draft);
     begin_epoch(client, trace::Rebalance::left, draft);
     // There is nobody whose heartbeat could ask for a new assignment.
     if (draft.state().members.empty()) tell_assigned({}, "", draft);
@@ -386,9 +364,9 @@ ErrorCode ConsumerGroup::check_commit(const std::string& member, std::int32_t ep
     const auto known = state_.members.find(member);
     if (known == state_.members.end()) return ErrorCode::unknown_member_id;
     constexpr std::int16_t first_with_epochs = 9;
-    if (version < first_with_epochs) return ErrorCode::unsupported_version;
-    return epoch == known->second.assignment.epoch ? ErrorCode::none
-                                                   : ErrorCode::stale_member_epoch;
+    if (version < first_with_epochs && !known->second.is_classic())
+        return ErrorCode::unsupported_version;
+    return check_offsets_epoch(known->second, epoch);
 }
 
 ErrorCode ConsumerGroup::check_fetch(const std::optional<std::string>& member,
@@ -396,8 +374,7 @@ ErrorCode ConsumerGroup::check_fetch(const std::optional<std::string>& member,
     if (!member && epoch < 0) return ErrorCode::none;
     const auto known = state_.members.find(member.value_or(""));
     if (known == state_.members.end()) return ErrorCode::unknown_member_id;
-    return epoch == known->second.assignment.epoch ? ErrorCode::none
-                                                   : ErrorCode::stale_member_epoch;
+    return check_offsets_epoch(known->second, epoch);
 }
 
 void ConsumerGroup::resume(Instant now) {
@@ -413,7 +390,8 @@ void ConsumerGroup::resume(Instant now) {
 Instant ConsumerGroup::due() const {
     Instant next = Instant::never();
     for (const auto& [member, deadlines] : deadlines_)
-        next = std::min({next, deadlines.session, deadlines.revocation});
+        next = std::min(
+            {next, deadlines.session, deadlines.revocation, deadlines.join, deadlines.sync});
     return next;
 }
 
@@ -422,10 +400,17 @@ ConsumerGroup::Turn ConsumerGroup::on_time(Instant now) {
                   [this](const auto& member) { return !state_.members.contains(member.first); });
     Draft draft{id_, state_};
     for (auto& [member, deadlines] : deadlines_) {
-        if (std::min(deadlines.session, deadlines.revocation) > now) continue;
         const bool was_silent = deadlines.session <= now;
+        bool is_overdue = false;
+        for (Instant* due :
+             {&deadlines.session, &deadlines.revocation, &deadlines.join, &deadlines.sync}) {
+            if (*due > now) continue;
+            is_overdue = true;
+            *due = now + retry_after;
+        }
+        // After a downgrade, the classic group's own timeouts apply to the other members.
+        if (!is_overdue || draft.turn.downgrade) continue;
         remove({member}, was_silent ? trace::Departure::expired : trace::Departure::late, draft);
-        (was_silent ? deadlines.session : deadlines.revocation) = now + retry_after;
     }
     return std::move(draft.turn);
 }
@@ -465,7 +450,7 @@ ConsumerGroupDescribeResponse::DescribedGroup ConsumerGroup::describe() const {
              .subscribed_topic_regex = member.metadata.subscribed_topic_regex.value_or(""),
              .assignment = named(member.assignment.assigned),
              .target_assignment = named(state_.target_of(id)),
-             .member_type = 1});
+             .member_type = static_cast<std::int8_t>(member.is_classic() ? 0 : 1)});
     return group;
 }
 

@@ -9,13 +9,19 @@
 // A pure state machine: an input says which records to write and what to answer and to tell when
 // they are committed; the records alone change the group, by `apply`, once they are in the log.
 // Time comes with each input, `due` tells when the group needs the next one.
+//
+// Members of the classic protocol can take part (consumer_group_classic.cpp), and a group with
+// members can be converted from and to a classic group (consumer_group_migration.cpp).
 
 #include "core/base/time.h"
 #include "core/config/group_config.h"
+#include "core/group/classic_group.h"
 #include "core/group/consumer_group_state.h"
 #include "core/group/group_topics.h"
 #include "core/protocol/consumer_group_describe.h"
 #include "core/protocol/consumer_group_heartbeat.h"
+#include "core/protocol/consumer_protocol.h"
+#include "core/protocol/heartbeat.h"
 #include "core/protocol/leave_group.h"
 #include "core/trace/tracer.h"
 
@@ -40,11 +46,19 @@ struct GroupHeartbeat {
 
 class ConsumerGroup {
 public:
+    /// Only classic members are left, and the group continues as a classic one.
+    struct Downgrade {
+        std::int32_t generation = 0;
+        ClassicGroup::Members members;
+        std::optional<trace::Rebalance> rebalance;  ///< why it must rebalance, if it must
+        std::string client;                         ///< that caused it
+    };
     /// What an input leaves to be done, in this order.
     struct Turn {
         std::vector<GroupRecord> records;         ///< to be appended, then applied; maybe none
         std::vector<trace::Payload> events;       ///< true when they are committed
         ConsumerGroupHeartbeatResponse response;  ///< to be sent then; of heartbeats only
+        std::optional<Downgrade> downgrade = std::nullopt;  ///< `records` delete this group
     };
 
     /// `config`, `topics` and `tracer` outlive it.
@@ -69,6 +83,20 @@ public:
     /// Removes the members that a LeaveGroup request names, and adds a result for each to
     /// `response`.
     Turn remove_members(const LeaveGroupRequest& request, LeaveGroupResponse& response) const;
+
+    /// A JoinGroup, which never waits for other members. An error in `response` changes nothing.
+    Turn classic_join(const JoinQuestion& question, Instant now, JoinGroupResponse& response);
+    SyncGroupResponse classic_sync(const SyncGroupRequest& request, Instant now);
+    /// REBALANCE_IN_PROGRESS: the member can take its next step, and must rejoin for that.
+    ErrorCode classic_heartbeat(const HeartbeatRequest& request, Instant now);
+
+    /// Why the migration policy or the group itself forbids an upgrade; none if nothing does.
+    static ErrorCode check_upgrade(const ClassicGroup& classic, const GroupConfig& config);
+    /// Takes over the members and the generation of `classic`. Returns the records that replace its
+    /// record, which are already applied. Pre: this group is new.
+    std::expected<std::vector<GroupRecord>, ErrorCode> upgrade(const ClassicGroup& classic,
+                                                               Instant now);
+
     /// May these offsets be committed? STALE_MEMBER_EPOCH: the member has to hear of its epoch
     /// first.
     ErrorCode check_commit(const std::string& member, std::int32_t epoch,
@@ -94,19 +122,53 @@ private:
     struct Deadlines {
         Instant session = Instant::never();
         Instant revocation = Instant::never();
+        // Of a classic member.
+        Instant join = Instant::never();
+        Instant sync = Instant::never();
     };
     class Draft;
 
     // A heartbeat's way, in this order.
     std::expected<std::string, ErrorCode> admit(const GroupHeartbeat& heartbeat,
                                                 Draft& draft) const;
-    void subscribe(const GroupHeartbeat& heartbeat, const std::string& member, Draft& draft) const;
+    bool is_full_for(const std::string& member) const;
+    /// A new process of a static member takes over its partitions.
+    void replace(const std::string& old_id, const std::string& new_id, Draft& draft) const;
+    std::optional<trace::Rebalance> subscribe(const std::string& member,
+                                              const ConsumerGroupMemberMetadataValue& metadata,
+                                              Draft& draft) const;
+    void update_target(const std::string& client, std::optional<trace::Rebalance> change,
+                       Draft& draft) const;
     void assign(Draft& draft) const;
     /// Most of its members' wish, else the coordinator's choice.
     std::string assignor_of(const ConsumerGroupState& group) const;
     void tell_assigned(const TargetAssignment& assignment, std::string_view assignor,
                        Draft& draft) const;
-    void advance(const GroupHeartbeat& heartbeat, const std::string& member, Draft& draft);
+    MemberAssignment advance(const std::string& member,
+                             const std::optional<AssignedPartitions>& owned, Instant now,
+                             Draft& draft);
+    void respond(const GroupHeartbeat& heartbeat, const std::string& member,
+                 const MemberAssignment& next, Draft& draft) const;
+
+    // Classic members.
+    ErrorCode check_classic_join(const JoinQuestion& question, const std::string& member) const;
+    bool supports(const JoinGroupRequest& request) const;
+    std::expected<const ConsumerGroupMember*, ErrorCode> classic_member(
+        const std::string& member, const std::optional<std::string>& instance,
+        std::int32_t generation) const;
+    void await_join(const std::string& member, Instant now);
+    /// Updates `metadata` with what a classic member has said in its JoinGroup.
+    static void take_classic(const ClassicMember& member,
+                             const ConsumerProtocolSubscription& subscription,
+                             ConsumerGroupMemberMetadataValue& metadata);
+    /// Topics that do not exist are omitted.
+    AssignedPartitions by_topic_id(const std::vector<TopicPartitions>& topics) const;
+    /// In the version of the member's subscription.
+    SharedBytes classic_assignment(const ConsumerGroupMember& member,
+                                   const AssignedPartitions& partitions) const;
+    bool can_downgrade(const ConsumerGroupState& group) const;
+    void downgrade(const std::string& client, std::optional<trace::Rebalance> rebalance,
+                   Draft& draft) const;
 
     Turn leave(const GroupHeartbeat& heartbeat);
     std::expected<std::string, ErrorCode> identify(

@@ -24,6 +24,9 @@ std::string_view to_string(ConsumerGroupPhase phase);
 struct ConsumerGroupMember {
     ConsumerGroupMemberMetadataValue metadata;
     MemberAssignment assignment;
+
+    /// It sends JoinGroup, SyncGroup and Heartbeat.
+    bool is_classic() const { return metadata.classic_member_metadata.has_value(); }
 };
 
 struct ConsumerGroupState {

@@ -43,7 +43,8 @@ const ConsumerGroup* ConsumerGroups::find(std::string_view id) const {
 
 void ConsumerGroups::heartbeat(const ConsumerGroupHeartbeatRequest& request, const Caller& caller,
                                std::string new_member_id,
-                               Reply<ConsumerGroupHeartbeatResponse> reply) {
+                               Reply<ConsumerGroupHeartbeatResponse> reply,
+                               const ClassicGroup* classic) {
     const auto refuse = [&reply](ErrorCode error) { reply({.error_code = error}); };
     const std::string& id = request.group_id;
     const bool is_new = !groups_.contains(id);
@@ -51,10 +52,20 @@ void ConsumerGroups::heartbeat(const ConsumerGroupHeartbeatRequest& request, con
     ConsumerGroup& group =
         groups_.try_emplace(id, id, context_.config, context_.topics, context_.env.tracer())
             .first->second;
+    std::vector<GroupRecord> conversion;
+    if (classic != nullptr) {
+        auto records = group.upgrade(*classic, context_.env.clock().now());
+        if (!records) {
+            groups_.erase(id);
+            return refuse(records.error());
+        }
+        conversion = *std::move(records);
+    }
     ConsumerGroup::Turn turn = group.heartbeat({.body = request,
                                                 .client_id = caller.client_id,
                                                 .new_member_id = std::move(new_member_id),
                                                 .now = context_.env.clock().now()});
+    turn.records.insert(turn.records.begin(), conversion.begin(), conversion.end());
     ErrorCode error = turn.response.error_code;
     if (error == ErrorCode::none)
         error = store(group, turn, [reply, response = turn.response](ErrorCode stored) {
@@ -64,6 +75,25 @@ void ConsumerGroups::heartbeat(const ConsumerGroupHeartbeatRequest& request, con
     if (error == ErrorCode::none) return;
     if (is_new) groups_.erase(id);
     refuse(error);
+}
+
+void ConsumerGroups::join(const JoinQuestion& question, const Reply<JoinGroupResponse>& reply) {
+    ConsumerGroup& group = groups_.at(question.body.group_id);
+    JoinGroupResponse response;
+    ConsumerGroup::Turn turn = group.classic_join(question, context_.env.clock().now(), response);
+    if (response.error_code != ErrorCode::none) return reply(response);
+    const ErrorCode error = store(group, turn, [reply, response](ErrorCode stored) {
+        reply(stored == ErrorCode::none ? response : JoinGroupResponse{.error_code = stored});
+    });
+    if (error != ErrorCode::none) reply({.error_code = error});
+}
+
+SyncGroupResponse ConsumerGroups::sync(const SyncGroupRequest& request) {
+    return groups_.at(request.group_id).classic_sync(request, context_.env.clock().now());
+}
+
+ErrorCode ConsumerGroups::heartbeat(const HeartbeatRequest& request) {
+    return groups_.at(request.group_id).classic_heartbeat(request, context_.env.clock().now());
 }
 
 void ConsumerGroups::leave(const LeaveGroupRequest& request,
@@ -84,10 +114,23 @@ ErrorCode ConsumerGroups::store(ConsumerGroup& group, ConsumerGroup::Turn& turn,
         log_.when_stored(std::move(on_stored));
         return ErrorCode::none;
     }
+    std::optional<ClassicGroup> classic;
+    if (turn.downgrade) {
+        classic.emplace(group.id(), context_.config, context_.env.tracer(),
+                        context_.env.clock().wall(), turn.downgrade->generation,
+                        turn.downgrade->members);
+        turn.records.push_back({GroupMetadataKey{group.id()}, classic->record()});
+    }
     const auto at = log_.append(turn.records, std::move(on_stored));
     if (!at) return at.error();
-    for (const GroupRecord& record : turn.records) group.apply(record);
     untold_.push_back({*at + std::ssize(turn.records), std::move(turn.events)});
+    if (classic && turn.downgrade) {
+        groups_.erase(classic->id());
+        on_downgrade_(*std::move(classic), *turn.downgrade);
+        return ErrorCode::none;
+    }
+    for (const GroupRecord& record : turn.records)
+        if (!std::holds_alternative<GroupMetadataKey>(record.key)) group.apply(record);
     return ErrorCode::none;
 }
 
@@ -99,7 +142,8 @@ Instant ConsumerGroups::due() const {
 
 void ConsumerGroups::on_time() {
     const Instant now = context_.env.clock().now();
-    for (auto& [id, group] : groups_) {
+    for (auto next = groups_.begin(); next != groups_.end();) {
+        ConsumerGroup& group = (next++)->second;  // a downgrade erases it
         if (group.due() > now) continue;
         ConsumerGroup::Turn turn = group.on_time(now);
         // What could not be written now is tried again soon.

@@ -12,14 +12,19 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::core {
 
 class ConsumerGroups {
 public:
-    /// All outlive it.
-    ConsumerGroups(GroupContext& context, GroupLog& log) : context_(context), log_(log) {}
+    /// Takes over a group that is stored as a classic one from now on.
+    using OnDowngrade = std::function<void(ClassicGroup, const ConsumerGroup::Downgrade&)>;
+
+    /// All outlive it. `on_downgrade` is needed once a group has classic members.
+    ConsumerGroups(GroupContext& context, GroupLog& log, OnDowngrade on_downgrade = {})
+        : context_(context), log_(log), on_downgrade_(std::move(on_downgrade)) {}
 
     /// The group of a key. Pre: it is one of a consumer group.
     static const std::string& group_of(const GroupRecordKey& key);
@@ -35,11 +40,16 @@ public:
     using Groups = std::map<std::string, ConsumerGroup, std::less<>>;
     const Groups& all() const { return groups_; }
 
-    /// Pre: there is no other kind of group of this name.
+    /// `classic` is the classic group of this name, if there is one. It has been upgraded if `find`
+    /// returns a group afterward.
     void heartbeat(const ConsumerGroupHeartbeatRequest& request, const Caller& caller,
-                   std::string new_member_id, Reply<ConsumerGroupHeartbeatResponse> reply);
+                   std::string new_member_id, Reply<ConsumerGroupHeartbeatResponse> reply,
+                   const ClassicGroup* classic = nullptr);
 
-    /// Pre: the group exists.
+    // Requests of the classic protocol. Pre: the group exists.
+    void join(const JoinQuestion& question, const Reply<JoinGroupResponse>& reply);
+    SyncGroupResponse sync(const SyncGroupRequest& request);
+    ErrorCode heartbeat(const HeartbeatRequest& request);
     void leave(const LeaveGroupRequest& request, const Reply<LeaveGroupResponse>& reply);
 
     /// When a group needs an input next.
@@ -55,11 +65,12 @@ private:
         std::vector<trace::Payload> events;
     };
 
-    /// The error is the client's, and nothing has changed.
+    /// The error is the client's, and nothing has changed. After a downgrade, `group` is gone.
     ErrorCode store(ConsumerGroup& group, ConsumerGroup::Turn& turn, GroupLog::OnStored on_stored);
 
     GroupContext& context_;
     GroupLog& log_;
+    OnDowngrade on_downgrade_;
     Groups groups_;
     std::deque<Told> untold_;
 };

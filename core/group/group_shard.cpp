@@ -33,7 +33,10 @@ GroupShard::GroupShard(GroupContext& context, Partition& partition)
                log_.expire();
                finish();
            }),
-      consumer_groups_(context, log_),
+      consumer_groups_(context, log_,
+                       [this](ClassicGroup group, const ConsumerGroup::Downgrade& how) {
+                           on_downgrade(std::move(group), how);
+                       }),
       // A stream an epoch: a coordinator that begins again must not give the same ids once more.
       member_ids_(context.env.random(fmt::format("member-ids/{}/{}", partition.name().partition,
                                                  partition.leader_epoch().value))),

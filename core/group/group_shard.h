@@ -95,6 +95,9 @@ private:
     std::string new_member_id(const JoinGroupRequest& request, const std::string& client_id);
     bool replace_consumers(const std::string& group);
     ErrorCode replace_classic(const std::string& group);
+    void on_downgrade(ClassicGroup group, const ConsumerGroup::Downgrade& how);
+    /// For a member of a KIP-848 group that does not choose its own.
+    std::string random_member_id();
     Known& create(const std::string& group);
     void store_creation(Known& known);
     void settle(Known& known, GroupTurn& turn);

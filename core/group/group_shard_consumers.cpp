@@ -1,5 +1,5 @@
-// Groups of the protocol of KIP-848 beside those of the classic one. A group speaks one of them as
-// long as it has members; an empty one changes with the first member that comes.
+// KIP-848 groups, and how a group changes its protocol. An empty group takes the protocol of its
+// next member. A group with members is converted as group.consumer.migration.policy allows.
 #include "core/group/group_shard.h"
 
 #include <algorithm>
@@ -7,20 +7,45 @@
 
 namespace brokerscope::core {
 
-/// Makes room for a classic group; false if `id` has members of the other protocol.
+/// Makes room for a classic group; false if the KIP-848 group `id` could not be deleted.
 bool GroupShard::replace_consumers(const std::string& id) {
     const ConsumerGroup* const group = consumer_groups_.find(id);
     if (group == nullptr) return true;
     return group->state().members.empty() && forget(group->forget()) == ErrorCode::none;
 }
 
-/// Makes room for a group of KIP-848. Its committed offsets stay.
+/// Prepares for a KIP-848 group: deletes an empty classic group, or readies one with members for
+/// its upgrade. The committed offsets stay.
 ErrorCode GroupShard::replace_classic(const std::string& id) {
     const auto found = groups_.find(id);
     if (found == groups_.end()) return ErrorCode::none;
-    if (!found->second.group.is_empty()) return ErrorCode::group_id_not_found;
-    const GroupRecord forgotten{GroupMetadataKey{id}, {}};
-    return forget(std::span(&forgotten, 1));
+    Known& known = found->second;
+    if (known.group.is_empty()) {
+        const GroupRecord forgotten{GroupMetadataKey{id}, {}};
+        return forget(std::span(&forgotten, 1));
+    }
+    const ErrorCode error = ConsumerGroup::check_upgrade(known.group, context_.config);
+    if (error != ErrorCode::none) return error;
+    // Kafka does this even if the upgrade then fails.
+    GroupTurn turn = this->turn();
+    known.group.interrupt(ErrorCode::rebalance_in_progress, turn);
+    settle(known, turn);
+    return ErrorCode::none;
+}
+
+void GroupShard::on_downgrade(ClassicGroup group, const ConsumerGroup::Downgrade& how) {
+    const std::string id = group.id();
+    Known& known = groups_.emplace(id, Known{std::move(group), next_life_++}).first->second;
+    GroupTurn turn = this->turn();
+    known.group.resume(turn);
+    if (how.rebalance) known.group.rebalance(*how.rebalance, how.client, turn);
+    settle(known, turn);
+}
+
+std::string GroupShard::random_member_id() {
+    Uuid id;
+    for (std::uint8_t& byte : id.bytes) byte = static_cast<std::uint8_t>(member_ids_.next());
+    return to_string(id);
 }
 
 void GroupShard::heartbeat(const ConsumerGroupHeartbeatRequest& request, const Caller& caller,
@@ -31,13 +56,11 @@ void GroupShard::heartbeat(const ConsumerGroupHeartbeatRequest& request, const C
     else if (groups_.contains(request.group_id))
         error = ErrorCode::group_id_not_found;
     if (error != ErrorCode::none) return reply({.error_code = error});
-    std::string member_id;
-    if (request.member_id.empty()) {
-        Uuid id;
-        for (std::uint8_t& byte : id.bytes) byte = static_cast<std::uint8_t>(member_ids_.next());
-        member_id = to_string(id);
-    }
-    consumer_groups_.heartbeat(request, caller, std::move(member_id), std::move(reply));
+    const auto classic = groups_.find(request.group_id);
+    const bool upgrades = classic != groups_.end();
+    consumer_groups_.heartbeat(request, caller, request.member_id.empty() ? random_member_id() : "",
+                               std::move(reply), upgrades ? &classic->second.group : nullptr);
+    if (upgrades && consumer_groups_.find(request.group_id) != nullptr) groups_.erase(classic);
     arm(consumer_groups_.due());
     finish();
 }

@@ -30,6 +30,18 @@ bool passes(const std::vector<std::string>& filter, std::string_view word) {
 
 void GroupShard::join(const JoinGroupRequest& request, const Caller& caller,
                       Reply<JoinGroupResponse> reply) {
+    const ConsumerGroup* const consumers = consumer_groups_.find(request.group_id);
+    if (consumers != nullptr && !consumers->state().members.empty()) {
+        consumer_groups_.join(
+            {.body = request,
+             .version = caller.version,
+             .client_id = caller.client_id,
+             .new_member_id = request.member_id.empty() ? random_member_id() : ""},
+            reply);
+        arm(consumer_groups_.due());
+        finish();
+        return;
+    }
     const auto found = groups_.find(request.group_id);
     const bool is_new = found == groups_.end();
     if (is_new && !request.member_id.empty()) {
@@ -72,6 +84,16 @@ void GroupShard::store_creation(Known& known) {
 }
 
 void GroupShard::sync(const SyncGroupRequest& request, Reply<SyncGroupResponse> reply) {
+    if (consumer_groups_.find(request.group_id) != nullptr) {
+        SyncGroupResponse response = consumer_groups_.sync(request);
+        arm(consumer_groups_.due());
+        if (response.error_code != ErrorCode::none) return reply(response);
+        log_.when_stored([response = std::move(response),
+                          reply = std::move(reply)](ErrorCode stored) {
+            reply(stored == ErrorCode::none ? response : SyncGroupResponse{.error_code = stored});
+        });
+        return;
+    }
     const auto found = groups_.find(request.group_id);
     if (found == groups_.end()) {
         reply({.error_code = ErrorCode::unknown_member_id});
@@ -88,9 +110,13 @@ void GroupShard::sync(const SyncGroupRequest& request, Reply<SyncGroupResponse> 
 void GroupShard::heartbeat(const HeartbeatRequest& request, Reply<HeartbeatResponse> reply) {
     const auto found = groups_.find(request.group_id);
     ErrorCode error = ErrorCode::unknown_member_id;
-    if (found != groups_.end())
+    if (found != groups_.end()) {
         error = found->second.group.heartbeat(request.member_id, request.group_instance_id,
                                               request.generation_id, context_.env.clock().now());
+    } else if (consumer_groups_.find(request.group_id) != nullptr) {
+        error = consumer_groups_.heartbeat(request);
+        arm(consumer_groups_.due());
+    }
     if (error != ErrorCode::none && error != ErrorCode::rebalance_in_progress) {
         reply({.error_code = error});
         return;

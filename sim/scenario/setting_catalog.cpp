@@ -55,8 +55,6 @@ constexpr auto gaps = std::to_array<SettingGap>({
     {GapOwner::broker, "client.quota.callback.class", "", "set a client's \"quota\" instead"},
     {GapOwner::broker, "delete.topic.enable", "true", "a \"delete-topic\" fault always succeeds"},
     {GapOwner::broker, "follower.replication.throttled.rate", max_long, no_throttle},
-    {GapOwner::broker, "group.consumer.migration.policy", "bidirectional",
-     "a group uses one protocol at a time"},
     {GapOwner::broker, "group.coordinator.rebalance.protocols",
      "classic,consumer|classic,consumer,share|classic,consumer,streams",
      "each consumer's group.protocol selects the protocol"},

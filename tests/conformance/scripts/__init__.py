@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from functools import partial
 
-from . import admin, groups, outage, records, sequences
+from . import admin, groups, migration, outage, records, sequences
 from rig.session import Script
 
 # Of both clusters. All other settings have Kafka's defaults.
@@ -19,7 +19,8 @@ SETTINGS = {
 
 
 def all_scripts(seeds: Iterable[int]) -> Iterator[Script]:
-    for run in (*records.SCRIPTS, *groups.SCRIPTS, *admin.SCRIPTS, *admin.ALONE):
+    of_groups = (*groups.SCRIPTS, *migration.SCRIPTS)
+    for run in (*records.SCRIPTS, *of_groups, *admin.SCRIPTS, *admin.ALONE):
         name = run.__name__.replace("_", "-")
         yield Script(f"{name}-lowest", run, min, run in admin.ALONE)
         yield Script(f"{name}-highest", run, max, run in admin.ALONE)
@@ -27,4 +28,5 @@ def all_scripts(seeds: Iterable[int]) -> Iterator[Script]:
         for kind in sequences.KINDS:
             dice = sequences.Dice(name := f"random-{kind.__name__}-{seed}")
             yield Script(name, partial(kind, dice=dice), dice.pick)
+    yield Script("migration-failover", migration.migration_failover, max, alone=True)
     yield Script("outage", outage.outage, max, alone=True)
