@@ -16,6 +16,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
@@ -37,26 +38,48 @@ struct ServeFlags {
     std::string control;
 };
 
-/// Three healthy brokers that make topics by themselves: what most people test against.
-constexpr std::string_view plain_cluster = R"(scenario: cluster
-title: Three healthy brokers
+/// Healthy brokers that create topics automatically: what most people test against. The replication
+/// settings suit `brokers`, which `--set` may have changed.
+std::string plain_cluster(std::size_t brokers) {
+    return fmt::format(R"(scenario: cluster
+title: {}
 cluster:
   brokers: 3
-  config: {default.replication.factor: 3, min.insync.replicas: 2}
-  network: {latency: 50us}
-clients: {}
-expect: {}
-)";
+  config: {{default.replication.factor: {}, min.insync.replicas: {}}}
+  network: {{latency: 50us}}
+clients: {{}}
+expect: {{}}
+)",
+                       brokers == 3 ? "Three healthy brokers" : "A healthy cluster",
+                       std::min<std::size_t>(brokers, 3), brokers < 3 ? 1 : 2);
+}
 
 std::optional<LoadedScenario> scenario_of(const ScenarioChoice& choice) {
     if (!choice.name.empty()) return load_with_text(choice);
     const scenario::LoadOptions options{choice.variant, choice.sets, choice.seed};
-    auto loaded = scenario::load(plain_cluster, "the default cluster", options);
+    std::string text = plain_cluster(3);
+    auto loaded = scenario::load(text, "the default cluster", options);
+    if (loaded && loaded->cluster.brokers.size() != 3) {
+        text = plain_cluster(loaded->cluster.brokers.size());
+        loaded = scenario::load(text, "the default cluster", options);
+    }
     if (!loaded) {
         for (const std::string& line : loaded.error().lines()) complain(line);
         return std::nullopt;
     }
-    return LoadedScenario{*std::move(loaded), std::string(plain_cluster), "cluster"};
+    return LoadedScenario{*std::move(loaded), std::move(text), "cluster"};
+}
+
+/// Clients of such a cluster only time out, as they do with Kafka.
+void warn_of_too_few_brokers(const scenario::Cluster& cluster) {
+    const auto setting = cluster.config.find("default.replication.factor");
+    if (setting == cluster.config.end() ||
+        scenario::parse_integer(setting->second).value_or(1) <= std::ssize(cluster.brokers))
+        return;
+    complain(
+        fmt::format("brokerscope: default.replication.factor={} exceeds the number of brokers "
+                    "({}), so no topic can be created automatically",
+                    core::printable(setting->second), cluster.brokers.size()));
 }
 
 void complain_of(std::string_view error) { complain("brokerscope: " + core::printable(error)); }
@@ -220,6 +243,7 @@ int serve(const Common& common, const ServeFlags& options) {
     }
     const auto loaded = scenario_of(options.choice);
     if (!loaded) return exit_bad_input;
+    if (!common.quiet) warn_of_too_few_brokers(loaded->scenario.cluster);
     allow_many_connections();
     const auto wanted = server_options(options, loaded->scenario.cluster.brokers.size());
     auto started =

@@ -2,6 +2,7 @@
 
 #include "core/broker/broker.h"
 #include "core/metadata/metadata_image.h"
+#include "sim/judge/guarantee/promises_to_programs.h"
 #include "sim/run/process_of.h"
 #include "sim/scenario/forms.h"
 #include "sim/world/guest/guest.h"
@@ -98,6 +99,16 @@ void Guests::add_node(Program& fresh) {
                         "consumer. Give each consumer its own client.id.",
                         fresh.name, program_name(fresh.memory.group), program_name(group)));
     };
+    fresh.memory.on_transaction = [this, &fresh] {
+        advice_.push_back(
+            fmt::format("{} uses a transactional.id, but transactions are not supported. It gets "
+                        "TRANSACTIONAL_ID_AUTHORIZATION_FAILED; remove the setting.",
+                        fresh.name));
+    };
+    const Outside* outside = scenario_.came.outside.get();
+    const scenario::Scenario& declared = outside && outside->before ? *outside->before : scenario_;
+    for (const scenario::Topic& topic : declared.cluster.topics)
+        fresh.memory.declared_topics.push_back(topic.name);
     fresh.node = world_.add_node({.name = fresh.name, .make = [this, &fresh](core::Env& env) {
                                       return std::make_unique<Guest>(env, fresh.memory, carrier_);
                                   }});
@@ -152,6 +163,11 @@ void Guests::send_away() {
 
 void Guests::on_event(const trace::Event& event) {
     topics_.on_event(event);
+    if (const auto* appended = std::get_if<trace::BatchAppended>(&event.payload)) {
+        if (appended->role == trace::Role::leader) written_.push_back(appended->content);
+    } else if (const auto* recompressed = std::get_if<trace::BatchRecompressed>(&event.payload)) {
+        written_.push_back(recompressed->content);
+    }
     const bool is_struck = std::holds_alternative<trace::NodeCrashed>(event.payload);
     const bool is_back = std::holds_alternative<trace::NodeStarted>(event.payload);
     if (!is_struck && !is_back) return;
@@ -166,6 +182,22 @@ void Guests::on_event(const trace::Event& event) {
     }
 }
 
+/// The value of `possible_retries_setting`. A retry of what was never written is no duplicate.
+std::string Guests::possible_retries(const Program& who) const {
+    std::vector<trace::ContentHash> written;
+    std::string pairs;
+    for (const auto& [number, record] : who.memory.batches.unconfirmed().all()) {
+        if (record.possible_retry == 0) continue;
+        if (written.empty()) std::ranges::sort(written = written_);
+        if (std::ranges::any_of(record.batches, [&](trace::ContentHash batch) {
+                return std::ranges::binary_search(written, batch);
+            }))
+            pairs +=
+                fmt::format("{}{} {}", pairs.empty() ? "" : " ", number, record.possible_retry);
+    }
+    return pairs;
+}
+
 void Guests::add_to(scenario::Scenario& scenario) const {
     topics_.add_to(scenario);
     for (const auto& [client_id, who] : programs_) {
@@ -176,6 +208,12 @@ void Guests::add_to(scenario::Scenario& scenario) const {
             client.producer->config["acks"] = *acks < 0 ? "all" : std::to_string(*acks);
             client.producer->config["enable.idempotence"] =
                 who->memory.is_idempotent ? "true" : "false";
+            if (std::string pairs = possible_retries(*who); !pairs.empty())
+                client.producer->config[std::string(possible_retries_setting)] = std::move(pairs);
+        }
+        if (const auto& id = who->memory.transactional_id) {
+            if (!client.producer) client.producer.emplace();
+            client.producer->config["transactional.id"] = program_name(*id);
         }
         if (!who->memory.read_topics.empty()) {
             client.consumer.emplace();

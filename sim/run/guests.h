@@ -79,7 +79,7 @@ public:
     const GuestTopics& topics() const { return topics_; }
     /// Adds the programs, and the topics that they made, to what the scenario knows.
     void add_to(scenario::Scenario& scenario) const;
-    /// Lines for whoever runs the programs: which of them the checks cannot tell apart.
+    /// Lines for whoever runs the programs: what the checks or the cluster cannot do for them.
     const std::vector<std::string>& advice() const { return advice_; }
     /// Does the broker at this position in the scenario accept connections?
     bool is_listening(std::size_t broker) const;
@@ -100,6 +100,7 @@ private:
     Program& program(const std::string& client_id);
     void add_node(Program& program);
     std::string look_up_topic(const core::Uuid& id) const;
+    std::string possible_retries(const Program& program) const;
     void open(const GuestInput& input);
     void close(GuestLink link);
     void send_away();
@@ -113,6 +114,7 @@ private:
     std::map<GuestLink, Program*> links_;
     GuestTopics topics_;
     std::vector<std::string> advice_;
+    std::vector<core::trace::ContentHash> written_;  ///< every batch that a leader has appended
     bool has_ended_ = false;
 };
 

@@ -39,6 +39,20 @@ TEST_F(Serve, control_waits_for_a_server_that_is_starting) {
     EXPECT_THAT(output.text, has("\nexit 0\n"));
 }
 
+TEST_F(Serve, a_default_cluster_of_one_broker_creates_topics) {
+    const Output output = with_server(
+        R"(echo one | kcat -P -t orders -X message.timeout.ms=10000 -b $(cut -d'"' -f4 ready); )"
+        R"($B control c '{"read": "orders"}')",
+        "--set cluster.brokers=1");
+    EXPECT_THAT(output.text, has(R"("one")"));
+}
+
+TEST_F(Serve, warns_if_the_default_replication_factor_exceeds_the_brokers) {
+    const Output output =
+        script(R"($B serve --for 1ms --set 'cluster.config."default.replication.factor"=4' 2>&1)");
+    EXPECT_THAT(output.text, has("no topic can be created automatically"));
+}
+
 TEST_F(Serve, control_rejects_an_empty_command_before_it_sends_anything) {
     const Output output =
         with_server(R"(timeout 20 $B control c '{"checks": true}' ' '; echo exit $?)");

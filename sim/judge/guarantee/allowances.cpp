@@ -1,6 +1,7 @@
 #include "sim/judge/guarantee/allowances.h"
 
 #include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/promises_to_programs.h"
 
 #include <algorithm>
 #include <set>
@@ -82,8 +83,12 @@ Allowance Allowances::of(Check check, const std::string& scope, const Witness& w
 
 Allowance Allowances::decide(Check check, const std::string& scope, const Case& one) const {
     switch (check) {
-        case Check::lost_silent:
-        case Check::dup_delivery: return {because::no_setting};
+        case Check::lost_silent: return {because::no_setting};
+        case Check::dup_delivery:
+            if (one.group != nullptr &&
+                may_follow_seek(run_, *one.group, one.partition, one.witness.event))
+                return {because::real_client_seeks, one.group->name};
+            return {because::no_setting};
         case Check::lost_unheard: return lost_unheard(one);
         case Check::dup_effect: return dup_effect(one);
         case Check::ghost_effect: return ghost_effect(scope, one);

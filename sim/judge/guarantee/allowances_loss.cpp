@@ -2,6 +2,7 @@
 
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/promises_to_programs.h"
 
 #include <algorithm>
 #include <array>
@@ -37,6 +38,27 @@ bool may_miss_added_partition(const RunRecord& run, const scenario::Client& memb
            member.consumer->config.contains("group.instance.id") &&
            setting_or(member.consumer->config, "group.protocol", "classic") == "classic" &&
            run.end_after(run.name_of(member.id), trace::EventId{0}) != nullptr;
+}
+
+/// Kafka stores a downgraded group as stable, and starts its rebalance only in memory
+/// (GroupMetadataManager.convertToClassicGroup). The next coordinator assigns the partitions of the
+/// last KIP-848 member to nobody.
+bool may_miss_downgrade(const RunRecord& run, const GroupTerms& group) {
+    std::optional<trace::EventId> left;
+    for (const scenario::Client* member : group.members) {
+        if (!member->consumer ||
+            setting_or(member->consumer->config, "group.protocol", "classic") != "consumer")
+            continue;
+        const trace::Name node = run.name_of(member->id);
+        if (run.history.is_running(node) && !run.history.stopped_by(node)) return false;
+        for (const ProcessEnd* end = run.end_after(node, trace::EventId{0}); end != nullptr;
+             end = run.end_after(node, end->event))
+            left = std::max(left.value_or(end->event), end->event);
+    }
+    const auto coordinators = run.incidents.leaderships.find(run.offsets_partition(group));
+    return left && coordinators != run.incidents.leaderships.end() &&
+           std::ranges::any_of(coordinators->second,
+                               [&](const Leadership& leader) { return leader.from > left; });
 }
 
 }  // namespace
@@ -92,8 +114,8 @@ Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
     if (one.witness.removed == Witness::Removed::by_compaction)
         return {because::tombstones_expire, std::string(run_.topic_of(one.partition))};
     const std::optional<core::Offset> offset = one.offset();
-    // A real client's reset policy and seeks cannot be observed.
-    if (!group.polls_in_order.empty()) return {group.polls_in_order, group.name};
+    if (group.polls_in_order == because::real_client_seeks)
+        return {why_skipped(run_, group, one.partition, offset), group.name};
     if (!group.starts_at_earliest.empty() &&
         (!offset || started_after(run_, group, one.partition, *offset)))
         return {group.starts_at_earliest, group.name};
@@ -147,6 +169,8 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
     }
     if (!group.fetches_promptly.empty()) return {group.fetches_promptly, group.name};
     if (!has_reader && !one.is_hypothetical) return {because::no_consumer, group.name};
+    if (has_reader && group.is_group && may_miss_downgrade(run_, group))
+        return {because::downgrade_without_rebalance, group.name};
     std::vector<trace::Partition> needed{partition};
     if (group.is_group) needed.push_back(run_.offsets_partition(group));
     if (group.has_dead_letters) needed.clear();  // it may need any broker

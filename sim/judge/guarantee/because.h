@@ -126,6 +126,12 @@ inline constexpr std::string_view real_client_partitions =
     "a real client chooses its own partitions";
 inline constexpr std::string_view real_client_error_handling =
     "a real client's error handling cannot be observed";
+inline constexpr std::string_view real_client_processing =
+    "a real client's processing cannot be observed";
+inline constexpr std::string_view real_client_may_retry =
+    "an unacknowledged record was written, and an equal record that followed may be a retry";
+inline constexpr std::string_view real_client_transactions =
+    "a real client tried to use transactions, which are not supported";
 inline constexpr std::string_view shared_client_id = "several producers share a client.id";
 
 // Events during the run that void a guarantee.
@@ -155,6 +161,8 @@ inline constexpr std::string_view request_from_before_crash =
     "a request sent before a crash was written late";
 inline constexpr std::string_view static_member_restarted =
     "a static member that restarts does not notice partitions added in the meantime";
+inline constexpr std::string_view downgrade_without_rebalance =
+    "the coordinator changed before the group rebalanced after its last KIP-848 member had left";
 inline constexpr std::string_view offset_beyond_former_leader =
     "a committed offset without a leader epoch was out of range on a former leader";
 inline constexpr std::string_view poll_interval_exceeded =

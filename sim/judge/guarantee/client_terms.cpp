@@ -162,6 +162,7 @@ void weigh_reading(const scenario::Client& client, const scenario::ConsumerSpec&
     terms.topics.insert(consumer.subscribe.begin(), consumer.subscribe.end());
     for (const core::TopicPartition& partition : consumer.assign)
         terms.topics.insert(partition.topic);
+    unless(terms.starts_at_earliest, !client.is_real(), because::real_client_seeks);
     unless(terms.starts_at_earliest, resets_to_earliest(client),
            consumer.seek ? because::consumer_seeks : because::reset_not_earliest);
     unless(terms.fetches_promptly,

@@ -2,6 +2,7 @@
 
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
+#include "sim/judge/verdict/real_clients.h"
 #include "sim/judge/verdict/scope_filter.h"
 
 #include <fmt/format.h>
@@ -181,6 +182,7 @@ private:
         if (facts_.incomplete) return Promise{.because = std::string(because::stopped_early)};
         for (const CheckResult::Gap& gap : result_of(check).gaps)
             if (matters(check, gap) && scope.selects(gap)) return reason_for(gap);
+        if (auto hidden = unobservable(check, scope, scenario_, facts_)) return hidden;
         if (!needs_consumer(check) || !facts_.history.scopes().empty() ||
             facts_.history.counts().acked == 0)
             return std::nullopt;
@@ -203,20 +205,26 @@ private:
         if (!scope.name().empty()) row.scope = scope.name();
         add_findings(check, scope, row);
         add_guarantee(check, scope, row);
-        const std::int64_t sent = facts_.history.counts().sent;
+        const std::int64_t sent = reported_counts(scenario_, facts_).sent;
         row.holds = must ? must->holds(row.found, sent) : !row.promise.given || row.found == 0;
         row.is_asked =
             must || check != Check::order_global || !row.holds || numbers_records(scenario_);
         row.status = row.found > 0 ? Status::violated : Status::held;
         if (must && needs_consumer(check) && !has_consumer())
             row.reason = {.because = std::string(because::never_a_consumer)};
-        const std::optional<Promise> gap = gap_in(check, scope);
-        if (!gap || (row.found > 0 && (!must || is_decided(*must, row.found, sent)))) return row;
+        std::optional<Promise> gap = gap_in(check, scope);
+        const Uncertain uncertain = uncertain_in(check, row, facts_);
+        const std::int64_t certain = row.found - uncertain.count;
+        if (!gap && uncertain.count > 0) {
+            const bool holds_anyway = must && row.holds && must->holds(certain, sent);
+            if (!holds_anyway) gap = uncertain.reason;
+        }
+        if (!gap || (certain > 0 && (!must || is_decided(*must, certain, sent)))) return row;
         // A run that was stopped on request shows its results so far, and has no verdict.
-        if (facts_.incomplete && row.found > 0) return row;
+        if (facts_.incomplete && certain > 0) return row;
         row.status = Status::not_judged;
-        row.reason = *gap;
-        if (must && !facts_.incomplete && !is_decided(*must, row.found, sent)) row.holds = false;
+        row.reason = uncertain.count > 0 ? uncertain.reason : *gap;
+        if (must && !facts_.incomplete && !is_decided(*must, certain, sent)) row.holds = false;
         return row;
     }
 

@@ -3,6 +3,7 @@
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/metrics/compared_figures.h"
 #include "sim/judge/verdict/check_rows.h"
+#include "sim/judge/verdict/real_clients.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/variant_title.h"
 
@@ -16,14 +17,10 @@ namespace brokerscope::sim {
 namespace {
 
 void add_figures(const scenario::Scenario& scenario, const RunFacts& facts, Report& report) {
-    const std::int64_t sent = facts.history.counts().sent;
+    const std::int64_t sent = report.counts.sent;
     for (const scenario::Expectation& wanted : scenario.expect.counts) {
         FigureRow row{.name = wanted.name, .scope = wanted.scope, .expected = wanted.must};
-        const trace::Name* node = wanted.scope.empty() ? nullptr : facts.names.find(wanted.scope);
-        if (wanted.scope.empty())
-            row.found = count_named(facts.history.counts(), wanted.name);
-        else if (node != nullptr)
-            row.found = count_named(facts.history.counts_of(*node), wanted.name);
+        row.found = count_named(reported_counts(scenario, facts, wanted.scope), wanted.name);
         row.holds = wanted.must.holds(row.found, sent);
         report.figures.push_back(std::move(row));
     }
@@ -103,7 +100,7 @@ void add_clients(const scenario::Scenario& scenario, const RunFacts& facts, Repo
                       .produces = client.producer.has_value(),
                       .is_real = client.is_real()};
         if (const trace::Name* name = facts.names.find(client.id)) {
-            row.counts = facts.history.counts_of(*name);
+            row.counts = reported_counts(scenario, facts, client.id);
             if (const auto error = facts.history.stopped_by(*name))
                 row.stopped_by =
                     *error == core::ErrorCode::none ? "APPLICATION_ERROR" : core::to_string(*error);
@@ -185,7 +182,7 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
                   .virtual_time_ns = facts.end.ns,
                   .events = facts.events,
                   .reached_duration = facts.reached_duration,
-                  .counts = facts.history.counts(),
+                  .counts = reported_counts(scenario, facts),
                   .faults = facts.faults,
                   .metrics = facts.metrics};
     if (const auto& outside = facts.invariants.circumstances().outside)

@@ -23,22 +23,26 @@ std::uint64_t hash_of(const std::optional<core::BytesView>& bytes, std::uint64_t
     return bytes ? core::hash64(*bytes, seed) : core::hash_step(seed, 1);
 }
 
-std::uint64_t hash_of(const core::RecordView& record) {
+/// Of everything but its timestamp.
+std::uint64_t content_of(const core::RecordView& record) {
     std::uint64_t hash = hash_of(record.value, hash_of(record.key, 0));
-    hash = core::hash_step(hash, static_cast<std::uint64_t>(record.timestamp.value));
     record.headers.for_each([&](const core::RecordHeader& header) {
         hash = hash_of(header.value, core::hash64(header.key, hash));
     });
     return hash;
 }
 
-/// Calls `visit(hash, number)` for each record of a batch that was read before.
-void for_each_hash(const GuestBatch& batch, auto&& visit) {
+std::uint64_t hash_of(const core::RecordView& record) {
+    return core::hash_step(content_of(record), static_cast<std::uint64_t>(record.timestamp.value));
+}
+
+/// Calls `visit(record, number)` for each record of a batch that was read before.
+void for_each_numbered(const GuestBatch& batch, auto&& visit) {
     const auto view = core::BatchView::parse(batch.records.view());
     core::Bytes scratch;
     std::int32_t index = 0;
     (void)core::for_each_record(*view, scratch, [&](const core::RecordView& record) {
-        visit(hash_of(record), batch.contents.record_at(index++));
+        visit(record, batch.contents.record_at(index++));
     });
 }
 
@@ -75,7 +79,8 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
         bool deletes;
     };
     std::vector<Keyed> made;
-    const bool has_open = open_records_.contains(partition);
+    const bool has_open =
+        open_records_.contains(partition) || unconfirmed_.awaits_retry(partition.topic);
     core::Bytes scratch;
     auto reader = core::RecordReader::open(*view, scratch);
     if (!reader) return std::nullopt;
@@ -92,6 +97,7 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
         std::int64_t number = has_open ? recall_record(partition, hash_of(record)) : 0;
         if (number == 0) {
             number = next_record_++;
+            if (has_open) unconfirmed_.on_new_record(number, partition.topic, content_of(record));
             if (record.key) made.push_back({number, core::hash64(*record.key), !record.value});
         }
         batch.contents.add({number, 1, batch.contents.count()});
@@ -133,8 +139,8 @@ std::int32_t GuestBatches::close_records(const GuestBatch& batch) {
     const auto records = open_records_.find(batch.partition);
     if (records == open_records_.end()) return 0;
     std::int32_t closed = 0;
-    for_each_hash(batch, [&](std::uint64_t hash, std::int64_t number) {
-        const auto [first, last] = records->second.equal_range(hash);
+    for_each_numbered(batch, [&](const core::RecordView& record, std::int64_t number) {
+        const auto [first, last] = records->second.equal_range(hash_of(record));
         const auto one =
             std::find_if(first, last, [&](const auto& entry) { return entry.second == number; });
         if (one == last) return;
@@ -158,6 +164,7 @@ std::int64_t GuestBatches::recall_record(trace::Partition partition, std::uint64
 }
 
 void GuestBatches::succeed(const GuestBatch& batch) {
+    unconfirmed_.confirm(batch.contents);
     const std::optional<Place> place = place_of(*core::BatchView::parse(batch.records.view()));
     if (!place) return;
     std::deque<Place>& done = done_[batch.partition];
@@ -171,8 +178,10 @@ void GuestBatches::succeed(const GuestBatch& batch) {
 void GuestBatches::put_back(GuestBatch batch, core::ErrorCode error) {
     batch.error = error;
     auto& records = open_records_[batch.partition];
-    for_each_hash(batch,
-                  [&](std::uint64_t hash, std::int64_t number) { records.emplace(hash, number); });
+    for_each_numbered(batch, [&](const core::RecordView& record, std::int64_t number) {
+        records.emplace(hash_of(record), number);
+        unconfirmed_.add(number, batch.partition.topic, content_of(record), batch.content, error);
+    });
     open_bytes_ += batch.records.size();
     open_.push_back(std::move(batch));
     while (open_bytes_ > open_bytes_max) forget_oldest();
@@ -192,10 +201,15 @@ void GuestBatches::begin_life() {
 void GuestBatches::give_up(core::Tracer& tracer) {
     auto remembered = open_records_;
     // A record that went on in another batch is given up with that one, or has had success there.
-    for (const GuestBatch& batch : open_ | std::views::reverse)
-        if (!batch.is_of_earlier_life && close_records(batch) > 0)
-            tracer.emit(trace::BatchFailed{batch.partition, batch.number, batch.contents.count(),
-                                           batch.error, trace::Outcome::unknown});
+    for (const GuestBatch& batch : open_ | std::views::reverse) {
+        const std::int32_t count = batch.is_of_earlier_life ? 0 : close_records(batch);
+        if (count == 0) continue;
+        const bool has_failed =
+            count == batch.contents.count() && unconfirmed_.are_rejected(batch.contents);
+        tracer.emit(
+            trace::BatchFailed{batch.partition, batch.number, count, batch.error,
+                               has_failed ? trace::Outcome::failed : trace::Outcome::unknown});
+    }
     open_records_ = std::move(remembered);
 }
 

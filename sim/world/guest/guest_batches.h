@@ -11,6 +11,7 @@
 #include "core/env/env.h"
 #include "core/record/batch.h"
 #include "sim/events/batch_contents.h"
+#include "sim/world/guest/unconfirmed_records.h"
 
 #include <cstdint>
 #include <deque>
@@ -45,6 +46,7 @@ public:
     /// The program seems gone, and what had no success ends without an outcome. It is remembered: a
     /// library that waits long between two connections comes back with it.
     void give_up(core::Tracer& tracer);
+    const UnconfirmedRecords& unconfirmed() const { return unconfirmed_; }
 
 private:
     /// Where in a producer's sequence a batch stands.
@@ -73,6 +75,7 @@ private:
     /// Of the records in `open_`, made when one is looked for: hash to number, a partition at a
     /// time.
     std::map<core::trace::Partition, std::multimap<std::uint64_t, std::int64_t>> open_records_;
+    UnconfirmedRecords unconfirmed_;
 };
 
 }  // namespace brokerscope::sim

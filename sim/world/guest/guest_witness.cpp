@@ -3,6 +3,8 @@
 #include "core/protocol/consumer_group_heartbeat.h"
 #include "core/protocol/coordinator_partition.h"
 #include "core/protocol/fetch.h"
+#include "core/protocol/find_coordinator.h"
+#include "core/protocol/init_producer_id.h"
 #include "core/protocol/join_group.h"
 #include "core/protocol/metadata.h"
 #include "core/protocol/offset_commit.h"
@@ -11,6 +13,7 @@
 #include "core/record/record.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -31,7 +34,13 @@ trace::Partition GuestWitness::partition(const std::string& name, const core::Uu
     if (known == memory_.topics.end() && !id.is_zero() && memory_.look_up_topic)
         if (std::string found = memory_.look_up_topic(id); !found.empty())
             known = memory_.topics.emplace(id, std::move(found)).first;
-    return {env_.tracer().intern(known == memory_.topics.end() ? name : known->second), index};
+    const std::string& text = known == memory_.topics.end() ? name : known->second;
+    const trace::Name topic = env_.tracer().intern(text);
+    if (!memory_.topic_order.contains(topic)) {
+        const std::vector<std::string>& declared = memory_.declared_topics;
+        memory_.topic_order[topic] = {std::ranges::find(declared, text) - declared.begin(), text};
+    }
+    return {topic, index};
 }
 
 bool GuestWitness::on_request(GuestLink link, trace::Name broker, const core::SharedBytes& frame) {
@@ -46,6 +55,8 @@ bool GuestWitness::on_request(GuestLink link, trace::Name broker, const core::Sh
             return false;
         case ApiKey::fetch: return on_fetch(link, frame, *header);
         case ApiKey::heartbeat: return true;
+        case ApiKey::find_coordinator:
+        case ApiKey::init_producer_id: note_transaction(frame, *header); return false;
         case ApiKey::join_group: note_group<core::JoinGroupRequest>(frame, *header); return false;
         case ApiKey::offset_commit:
             note_group<core::OffsetCommitRequest>(frame, *header);
@@ -71,6 +82,25 @@ void GuestWitness::note_group(const core::SharedBytes& frame,
         memory_.group = body->group_id;
         memory_.on_group(memory_.group);
     }
+}
+
+void GuestWitness::note_transaction(const core::SharedBytes& frame,
+                                    const core::DecodedHeader<core::RequestHeader>& header) {
+    if (memory_.transactional_id) return;
+    const std::int16_t version = header.header.api_version;
+    if (header.header.api_key == ApiKey::init_producer_id) {
+        const auto body =
+            core::decode_request_body<core::InitProducerIdRequest>(frame, header.body_at, version);
+        if (body && body->transactional_id != "") memory_.transactional_id = body->transactional_id;
+    } else {
+        constexpr std::int8_t transaction_key = 1;
+        const auto body =
+            core::decode_request_body<core::FindCoordinatorRequest>(frame, header.body_at, version);
+        if (body && body->key_type == transaction_key)
+            memory_.transactional_id =
+                body->coordinator_keys.empty() ? body->key : body->coordinator_keys.front();
+    }
+    if (memory_.transactional_id && memory_.on_transaction) memory_.on_transaction();
 }
 
 void GuestWitness::on_produce(Asked asked, trace::Name broker, const core::SharedBytes& frame,
@@ -126,10 +156,16 @@ bool GuestWitness::on_fetch(GuestLink link, const core::SharedBytes& frame,
             // No producer has sent what lies there.
             if (name.topic != of_groups) reading.positions[name] = core::Offset{asked.fetch_offset};
         }
+    std::vector<trace::Partition> moved;
     for (const auto& [name, from] : reading.positions) {
         memory_.read_topics.insert(name.topic);
-        move_to(name, from);
+        const auto next = next_.find(name);
+        if (next == next_.end() || next->second != from) moved.push_back(name);
     }
+    std::ranges::sort(moved, {}, [this](const trace::Partition& name) {
+        return std::tie(memory_.topic_order.at(name.topic), name.index);
+    });
+    for (const trace::Partition name : moved) move_to(name, reading.positions.at(name));
     return reading.brought_nothing && reading.positions == before;
 }
 

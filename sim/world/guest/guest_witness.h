@@ -7,6 +7,7 @@
 //   Fetch, answered   record.polled: what reached the program. Whether it looked at all of it,
 //                     nobody outside it can say
 //   JoinGroup, ConsumerGroupHeartbeat, OffsetCommit   the group for which it reads
+//   FindCoordinator, InitProducerId   whether it tries to use transactions
 //   Metadata, answered   which id a topic has
 
 #include "core/env/env.h"
@@ -14,6 +15,7 @@
 #include "sim/world/guest/guest_batches.h"
 #include "sim/world/guest/guest_link.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -47,6 +49,13 @@ struct GuestMemory {
     bool is_idempotent = true;         ///< as far as it has written
     std::optional<core::ProducerId> producer_id;  ///< its first
     bool has_several_producers = false;
+    std::optional<std::string> transactional_id;  ///< the first that it used
+    std::function<void()> on_transaction;         ///< called once
+    /// The topics of the scenario file, in its order.
+    std::vector<std::string> declared_topics;
+    /// Orders the topics that it has named: the declared ones, then the others by name. The numbers
+    /// of their names differ between a served run and its replay.
+    std::map<core::trace::Name, std::pair<std::ptrdiff_t, std::string>> topic_order;
 };
 
 class GuestWitness {
@@ -78,6 +87,8 @@ private:
     template <class Request>
     void note_group(const core::SharedBytes& frame,
                     const core::DecodedHeader<core::RequestHeader>& header);
+    void note_transaction(const core::SharedBytes& frame,
+                          const core::DecodedHeader<core::RequestHeader>& header);
     void on_produced(Asked asked, std::int16_t version, const core::SharedBytes& frame);
     void on_fetched(GuestLink link, std::int16_t version, const core::SharedBytes& frame);
     /// It reads at `from`. Why there, its program alone knows.

@@ -2,6 +2,7 @@
 // judged alike and runs again alike.
 
 #include "core/protocol/messages.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/session/served_run.h"
 #include "sim/session/stored_run.h"
@@ -22,7 +23,10 @@ using testing::HasSubstr;
 
 class Programs : public testing::Test, protected Played {
 protected:
-    Programs() { open(1); }
+    explicit Programs(std::vector<std::string> sets = {})
+        : Played(cluster(sets)), sets_(std::move(sets)) {
+        open(1);
+    }
 
     /// As the control socket takes it. Why not; empty: it is done.
     std::string act(const std::string& rest) {
@@ -60,15 +64,46 @@ protected:
         return request;
     }
 
-    /// Ends the run, which must be as expected.
-    CheckRow judged(std::string_view check) {
+    void fetch_from(std::int64_t offset, std::int64_t link = 1) {
+        core::FetchRequest request = fetch_of("orders");
+        request.topics[0].partitions[0].fetch_offset = offset;
+        ask(link, 4, request);
+    }
+    /// One batch without idempotence.
+    static core::ProduceRequest batch_of(const std::vector<std::string>& values,
+                                         std::int64_t time = 1) {
+        core::BatchBuilder batch(core::BatchOptions{});
+        for (const std::string& value : values)
+            batch.append(
+                {.timestamp = core::WallTime{time}, .key = {}, .value = core::as_bytes(value)});
+        core::ProduceRequest request = test::order("");
+        request.topic_data[0].partition_data[0].records = core::SharedBytes(batch.finish());
+        return request;
+    }
+    /// As kafka-go does it. `lost` is `request` or `response`.
+    void retry_with_new_timestamp(const std::string& lost) {
+        EXPECT_EQ(act("do: {lose: {api: Produce, kind: " + lost + "}}, for: 4s"), "");
+        send(1, test::frame(7, 1, batch_of({"order 3"}, 1)));
+        wait(core::seconds(2));
+        open(2);
+        ask(2, 7, batch_of({"order 3"}, 2));
+    }
+    CheckRow row(std::string_view check) const {
+        const Report report = run->report();
+        return *std::ranges::find(report.checks, check, &CheckRow::name);
+    }
+
+    /// Ends the run, which must get this verdict.
+    CheckRow judged(std::string_view check, RunVerdict verdict = RunVerdict::as_expected) {
         end();
         const Report report = run->report();
-        EXPECT_EQ(report.verdict, RunVerdict::as_expected) << to_json(report, {});
+        EXPECT_EQ(report.verdict, verdict) << to_json(report, {});
         const StoredRun stored = store_and_open();
         const Report again = judge(stored);
         EXPECT_EQ(again.verdict, report.verdict);
+        EXPECT_EQ(again.counts.sent, report.counts.sent);
         for (std::size_t i = 0; i < report.checks.size(); ++i) {
+            EXPECT_EQ(again.checks[i].status, report.checks[i].status);
             EXPECT_EQ(again.checks[i].found, report.checks[i].found);
             EXPECT_EQ(again.checks[i].promise.because, report.checks[i].promise.because);
         }
@@ -82,6 +117,7 @@ private:
     StoredRun store_and_open() {
         TraceHeader header = this_product();
         header.scenario = cluster_text;
+        for (const std::string& set : sets_) header.more.emplace_back("set", set);
         header.seed = run->scenario().seed;
         const std::string path = testing::TempDir() + "programs-" + std::to_string(getpid());
         EXPECT_TRUE(save_recording(path, header, *run));
@@ -91,6 +127,7 @@ private:
         return std::move(stored).value();
     }
 
+    std::vector<std::string> sets_;
     std::int64_t last_link_ = 100;
 };
 
@@ -105,7 +142,114 @@ TEST_F(Programs, may_set_their_group_back) {
 
 TEST_F(Programs, may_be_refused_a_record) {
     ask(1, 7, test::order(std::string(2 << 20, 'x')));
-    EXPECT_FALSE(judged("lost-unheard").promise.given);
+    EXPECT_EQ(judged("lost-unheard").status, Status::not_judged);
+    EXPECT_EQ(run->report().counts.failed, 1);
+    EXPECT_EQ(run->report().counts.unknown, 0);
+}
+
+TEST_F(Programs, may_split_a_batch_that_is_too_large) {
+    const std::string first(600'000, 'a'), second(600'000, 'b');
+    ask(1, 7, batch_of({first, second}));
+    ask(1, 7, batch_of({first}));
+    ask(1, 7, batch_of({second}));
+    EXPECT_EQ(judged("dup-log").status, Status::held);
+    const Counts counts = run->report().clients.at(0).counts;
+    EXPECT_EQ(counts.sent, 2);
+    EXPECT_EQ(counts.acked, 2);
+    EXPECT_EQ(counts.failed, 0);
+}
+
+TEST_F(Programs, may_fetch_topics_that_were_not_created_in_alphabetical_order) {
+    core::FetchRequest both = fetch_of("orders");
+    for (const char* topic : {"pears", "apples"}) {
+        ask(1, 4,
+            core::CreateTopicsRequest{
+                .topics = {{.name = topic, .num_partitions = 1, .replication_factor = 3}}});
+        both.topics.push_back(fetch_of(topic).topics[0]);
+    }
+    tell_all(4, both);
+    EXPECT_EQ(judged("phantom").found, 0);
+}
+
+TEST_F(Programs, are_told_that_there_are_no_transactions) {
+    for (int attempt = 0; attempt < 2; ++attempt)
+        ask(1, 1, core::FindCoordinatorRequest{.key = "tx-1", .key_type = 1});
+    EXPECT_THAT(run->guests()->advice(),
+                testing::ElementsAre(HasSubstr("transactions are not supported")));
+    EXPECT_EQ(judged("dup-log").reason.because, because::real_client_transactions);
+}
+
+class ProgramsWithoutDuplicates : public Programs {
+protected:
+    ProgramsWithoutDuplicates() : Programs({"expect.dup-log=0", "expect.dup-delivery=0"}) {}
+};
+
+TEST_F(ProgramsWithoutDuplicates, do_not_pass_if_a_retry_may_have_a_new_timestamp) {
+    retry_with_new_timestamp("response");
+    const CheckRow duplicates = judged("dup-log", RunVerdict::inconclusive);
+    EXPECT_EQ(duplicates.reason.because, because::real_client_may_retry);
+    EXPECT_EQ(duplicates.reason.subject, "my-app/1, my-app/2");
+}
+
+TEST_F(ProgramsWithoutDuplicates, pass_if_the_first_attempt_was_never_written) {
+    retry_with_new_timestamp("request");
+    EXPECT_EQ(judged("dup-log").status, Status::held);
+}
+
+TEST_F(ProgramsWithoutDuplicates, may_send_equal_records_on_purpose) {
+    for (const std::int64_t time : {1, 2}) ask(1, 7, batch_of({"ping"}, time));
+    EXPECT_EQ(judged("dup-log").status, Status::held);
+}
+
+/// As Spring's error handler does.
+TEST_F(ProgramsWithoutDuplicates, are_not_judged_if_they_seek_back) {
+    commit(0);
+    ask(1, 7, batch_of({"one", "two"}));
+    fetch_from(0);
+    fetch_from(1);
+    const CheckRow again = judged("dup-delivery", RunVerdict::inconclusive);
+    EXPECT_EQ(again.found, 1);
+    EXPECT_EQ(again.reason.because, because::real_client_seeks);
+    EXPECT_EQ(row("nonmonotonic-poll").status, Status::not_judged);
+    EXPECT_EQ(row("dup-effect").reason.because, because::real_client_processing);
+    EXPECT_EQ(row("dup-effect").status, Status::not_judged);
+}
+
+TEST_F(ProgramsWithoutDuplicates, fail_if_the_next_process_resumes_at_an_old_commit) {
+    commit(0);
+    ask(1, 7, batch_of({"one", "two"}));
+    fetch_from(0);
+    commit(1);
+    EXPECT_EQ(act("do: {crash: my-app}, for: 1s"), "");
+    open(2);
+    fetch_from(1, 2);
+    EXPECT_EQ(judged("dup-delivery", RunVerdict::not_as_expected).status, Status::violated);
+}
+
+TEST_F(Programs, may_start_at_an_offset_of_their_choice) {
+    ask(1, 7, batch_of({"one", "two"}));
+    fetch_from(1);
+    const CheckRow skipped = judged("lost-delivery");
+    EXPECT_EQ(skipped.configured.because, because::real_client_seeks);
+    for (const char* check : {"lost-delivery", "lost-silent"}) {
+        EXPECT_EQ(row(check).status, Status::not_judged) << check;
+        EXPECT_EQ(row(check).reason.because, because::real_client_seeks) << check;
+    }
+}
+
+TEST_F(Programs, lose_records_if_they_commit_too_far) {
+    commit(0);
+    ask(1, 7, batch_of({"one"}));
+    fetch_from(0);
+    ask(1, 7, batch_of({"two", "three"}));
+    commit(2);
+    EXPECT_EQ(act("do: {crash: my-app}, for: 1s"), "");
+    open(2);
+    fetch_from(2, 2);
+    const CheckRow lost = judged("lost-delivery");
+    EXPECT_EQ(lost.found, 1);
+    EXPECT_EQ(lost.status, Status::violated);
+    EXPECT_EQ(lost.reason.because, because::real_client_commits);
 }
 
 TEST_F(Programs, may_read_the_offsets_topic) {
