@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace brokerscope::sim {
 
 std::string GroupOwners::name(const Share& share) const {
@@ -12,6 +14,7 @@ std::string GroupOwners::name(const Share& share) const {
 std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
     const trace::Payload& payload = event.payload;
     note_static_member(payload);
+    note_upgrade(payload);
     if (const auto* assigned = std::get_if<trace::PartitionAssigned>(&payload))
         return on_assigned(*assigned);
     if (const auto* acquired = std::get_if<trace::PartitionAcquired>(&payload))
@@ -79,6 +82,27 @@ void GroupOwners::note_static_member(const trace::Payload& payload) {
         for (auto& [client, member] : static_members_)
             if (member.group == rebalance->group && client != rebalance->client)
                 member.has_rejoined = false;
+    }
+}
+
+/// A classic rebalance that starts over clears all assignments, although cooperative members keep
+/// their partitions. An upgrade to KIP-848 at that moment takes them to be free
+/// (GroupMetadataManager.resetAndPropagateAssignmentWithError, ConsumerGroup.fromClassicGroup).
+void GroupOwners::note_upgrade(const trace::Payload& payload) {
+    if (const auto* started = std::get_if<trace::GroupRebalancing>(&payload)) {
+        ++rebalances_[started->group];
+    } else if (const auto* completed = std::get_if<trace::GroupRebalanced>(&payload)) {
+        rebalances_.erase(completed->group);
+    } else if (const auto* joined = std::get_if<trace::MemberJoined>(&payload)) {
+        const auto is_classic = [&](trace::Name client) {
+            return classic_clients_.contains(client);
+        };
+        if (rebalances_[joined->group] < 2 || is_classic(joined->client) ||
+            !std::ranges::all_of(in_[joined->group], is_classic))
+            return;
+        std::erase_if(held_, [&](const auto& held) {
+            return held.first.first == joined->group && is_classic(held.second.by);
+        });
     }
 }
 

@@ -34,6 +34,7 @@ private:
     std::optional<std::string> on_assigned(const trace::PartitionAssigned& fact);
     std::optional<std::string> on_acquired(trace::Name node, const trace::PartitionAcquired& fact);
     void note_static_member(const trace::Payload& payload);
+    void note_upgrade(const trace::Payload& payload);
     void forget(trace::Name node);
     std::string name(const Share& share) const;
 
@@ -53,6 +54,7 @@ private:
     std::set<trace::Name> classic_clients_;               ///< have sent a JoinGroup request
     /// Nodes that lost data, with the partitions that each has coordinated since.
     std::map<trace::Name, std::set<trace::Partition>> lost_storage_;
+    std::map<trace::Name, int> rebalances_;  ///< by group: started since the last one completed
 };
 
 }  // namespace brokerscope::sim
