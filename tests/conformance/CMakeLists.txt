@@ -27,3 +27,6 @@ set_tests_properties(conformance.requests conformance.scenario.clear-elr PROPERT
 add_test(NAME conformance.differences
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/differences_test.py)
 set_tests_properties(conformance.differences PROPERTIES LABELS compat TIMEOUT 60)
+add_test(NAME conformance.programs
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py)
+set_tests_properties(conformance.programs PROPERTIES LABELS compat TIMEOUT 60)

@@ -9,7 +9,9 @@ import sys
 from pathlib import Path
 from typing import Protocol
 
+import programs
 import raw_requests
+
 from rig.clusters import ClusterError
 
 
@@ -25,6 +27,7 @@ class Part(Protocol):
 
 PARTS: dict[str, Part] = {
     "requests": raw_requests,
+    "programs": programs,
 }
 
 

@@ -47,7 +47,9 @@ def free_ports(count: int) -> list[int]:
 class Cluster(ABC):
     def __init__(self, settings: Mapping[str, str]) -> None:
         self.settings = settings  # of every node
-        self.ports: dict[int, int] = {}  # by broker ID
+        # By broker ID. If set before the start, these are the brokers, on consecutive ports.
+        self.ports: dict[int, int] = {}
+        self.host = "127.0.0.1"  # as advertised
         self.cleanup = ExitStack()
         self.folder = Path()
 
@@ -122,13 +124,13 @@ class Kafka(Cluster):
     def start(self) -> None:
         self.java.append(f"-Djava.io.tmpdir={self.folder}")
         controller_port, *ports = free_ports(1 + len(BROKERS))
-        self.ports = dict(zip(BROKERS, ports, strict=True))
+        self.ports = self.ports or dict(zip(BROKERS, ports, strict=True))
         for node, port in {CONTROLLER: controller_port, **self.ports}.items():
             listener = "CONTROLLER" if node == CONTROLLER else "PLAINTEXT"
             settings = {
                 "node.id": node,
                 "process.roles": "controller" if node == CONTROLLER else "broker",
-                "listeners": f"{listener}://127.0.0.1:{port}",
+                "listeners": f"{listener}://{self.host}:{port}",
                 "controller.listener.names": "CONTROLLER",
                 "controller.quorum.voters": f"{CONTROLLER}@127.0.0.1:{controller_port}",
                 "log.dirs": self.folder / f"data-{node}",
@@ -145,9 +147,9 @@ class Kafka(Cluster):
                 "format", [*self.java, *command, "--config", self.properties(node)]
             ).wait():
                 raise self.failure("format")
-        for node in (CONTROLLER, *BROKERS):
+        for node in (CONTROLLER, *self.ports):
             self.launch(node)
-        for broker in BROKERS:
+        for broker in self.ports:
             self.await_broker(broker)
 
     def launch(self, node: int) -> None:
@@ -179,7 +181,8 @@ class Brokerscope(Cluster):
 
     def start(self) -> None:
         scenario, ready, control = (self.folder / name for name in ("s.yaml", "ready", "control"))
-        cluster = {"brokers": len(BROKERS), "config": self.settings, "network": {"latency": "50us"}}
+        brokers = len(self.ports or BROKERS)
+        cluster = {"brokers": brokers, "config": self.settings, "network": {"latency": "50us"}}
         scenario.write_text(
             json.dumps(
                 {
@@ -197,6 +200,7 @@ class Brokerscope(Cluster):
                 self.program,
                 "serve",
                 *(self.arguments or [scenario]),
+                *(["--port", str(self.ports[1]), "--advertise", self.host] if self.ports else []),
                 "--ready-file",
                 ready,
                 "--control",

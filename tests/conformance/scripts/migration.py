@@ -20,7 +20,9 @@ def encode_name(topic: Topic) -> bytes:
 
 
 def encode_partitions(topic: Topic, partitions: Sequence[int]) -> bytes:
-    return encode_name(topic) + struct.pack(f">{len(partitions) + 1}i", len(partitions), *partitions)
+    return encode_name(topic) + struct.pack(
+        f">{len(partitions) + 1}i", len(partitions), *partitions
+    )
 
 
 def without_generated_ids(value: Any) -> Any:

@@ -1,1 +1,1 @@
-brokerscope_test(core/config SOURCES config_test.cpp DEPENDS core/config)
+brokerscope_test(core/config SOURCES config_test.cpp kafka_definitions_test.cpp DEPENDS core/config)

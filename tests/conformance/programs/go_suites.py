@@ -1,0 +1,172 @@
+"""The test suites of three Go client libraries, as their Go modules contain them."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import shutil
+import threading
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import cache
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+from .suite import FAIL, TOOLS, Layout, Result, Suite, output_of, run_for
+
+GO_VERSION = (1, 26, 8)
+FOLDER = TOOLS / "go-suites"
+
+
+def download(go: str | Path, module: str, to: Path) -> None:
+    """Go's module cache is read-only, so the module is copied."""
+    FOLDER.mkdir(parents=True, exist_ok=True)
+    source = json.loads(output_of([go, "mod", "download", "-json", module], FOLDER))["Dir"]
+    shutil.rmtree(to, ignore_errors=True)
+    shutil.copytree(source, to, copy_function=shutil.copyfile)
+    output_of(["chmod", "-R", "u+w", to])
+
+
+@cache
+def go_command() -> str | Path:
+    """Debian's Go is too old for the suites, but it can download a newer one as a module."""
+    version, system, machine = output_of(["go", "env", "GOVERSION", "GOOS", "GOARCH"]).split()[-3:]
+    if tuple(map(int, re.findall(r"\d+", version)[:2])) >= GO_VERSION[:2]:
+        return "go"
+    name = "go{}.{}.{}".format(*GO_VERSION)
+    if not os.access(FOLDER / name / "bin/go", os.X_OK):
+        download("go", f"golang.org/toolchain@v0.0.1-{name}.{system}-{machine}", FOLDER / name)
+        output_of(["chmod", "-R", "u+x", FOLDER / name / "pkg/tool", FOLDER / name / "bin"])
+    return FOLDER / name / "bin/go"
+
+
+@dataclass
+class GoSuite(Suite):
+    name: str
+    module: str
+    layout: Layout
+    package: str = "."
+    files: str = "*_test.go"
+    tags: str = ""
+    workers: int = 4
+    has_offline_tests: bool = True
+    env: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def source(self) -> Path:
+        return FOLDER / f"{self.name}-{self.module.partition('@')[2]}"
+
+    @property
+    def program(self) -> Path:
+        return self.source / "suite.test"
+
+    def install(self) -> None:
+        if self.program.exists():
+            return
+        go = go_command()
+        download(go, self.module, self.source)
+        env = {key: value for key, value in os.environ.items() if key != "GOROOT"}
+        build = ["test", "-c", "-mod=mod", "-vet=off", f"-tags={self.tags}", "-o"]
+        output_of([go, *build, self.program, self.package], self.source, env | {"CGO_ENABLED": "0"})
+
+    def tests(self) -> list[str]:
+        text = "".join(file.read_text() for file in (self.source / self.package).glob(self.files))
+        return sorted(re.findall(r"^func (Test\w+)\(\w+ \*testing\.T\)", text, re.MULTILINE))
+
+    def run(self, test: str, seconds: int) -> Result:
+        """One process for each test, so that a panic fails only that test. Without a PATH, no test
+        can start Docker."""
+        flags = ["-test.v", f"-test.run=^{test}$", f"-test.timeout={seconds}s", "-test.parallel=4"]
+        _, log = run_for(
+            seconds + 30,
+            [self.program, *flags],
+            folder=self.source / self.package,
+            env={"PATH": "", **self.env},
+        )
+        outcomes = dict.fromkeys([test, *re.findall(r"=== RUN +(\S+)", log)], FAIL)
+        for outcome, name in re.findall(r"--- (PASS|FAIL|SKIP): (\S+) \(", log):
+            outcomes[name] = outcome.lower()
+        return Result(outcomes, log)
+
+
+class NoProxies(BaseHTTPRequestHandler):
+    """Without a Toxiproxy server, Sarama's suite starts its own cluster in Docker. This one says
+    that the proxies exist and rejects every fault. The brokers listen on the proxies' ports."""
+
+    def respond(self, status: HTTPStatus, body: bytes = b"") -> None:
+        self.send_response(status)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def do_GET(self) -> None:
+        self.respond(HTTPStatus.OK, json.dumps({"name": self.path.rpartition("/")[2]}).encode())
+
+    def do_POST(self) -> None:
+        self.respond(HTTPStatus.NO_CONTENT if self.path == "/reset" else HTTPStatus.NOT_IMPLEMENTED)
+
+    def log_message(self, *_: object) -> None:
+        pass
+
+
+class Sarama(GoSuite):
+    # These stop brokers with Docker, or inject faults or latency with Toxiproxy.
+    NEED_FAULTS = (
+        "TestAsyncProducerRemoteBrokerClosed",
+        "TestConsumerFetchFollowerFailover",
+        "TestFuncAdminListConsumerGroupOffsets",
+        "TestFuncAdminNetworkErrorClosesControllerConnection",
+        "TestFuncConnectionFailure",
+        "TestFuncIdempotentBufferedSequence",
+        "TestFuncProducing",
+        "TestFuncProducingFlushing",
+        "TestFuncProducingGzip",
+        "TestFuncProducingIdempotentWithBrokerFailure",
+        "TestFuncProducingNoResponse",
+        "TestFuncProducingSnappy",
+        "TestFuncProducingZstd",
+        "TestFuncTxnProduceWithBrokerFailure",
+    )
+
+    def tests(self) -> list[str]:
+        return [test for test in super().tests() if test not in self.NEED_FAULTS]
+
+    def run(self, test: str, seconds: int) -> Result:
+        with ThreadingHTTPServer(("127.0.0.1", 0), NoProxies) as server:
+            threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
+            self.env = {**self.env, "TOXIPROXY_ADDR": f"http://127.0.0.1:{server.server_port}"}
+            try:
+                return super().run(test, seconds)
+            finally:
+                server.shutdown()
+
+
+# The layouts follow each library's docker-compose.yml.
+SUITES = [
+    GoSuite(
+        "franz-go",
+        "github.com/twmb/franz-go@v1.21.7",
+        Layout(),
+        package="./pkg/kgo",
+        workers=2,
+        env={"KGO_TEST_RECORDS": "20000", "KGO_SEEDS": "localhost:9092"},
+    ),
+    Sarama(
+        "sarama",
+        "github.com/IBM/sarama@v1.62.0",
+        Layout(5, 29091, {"default.replication.factor": "2", "auto.create.topics.enable": "false"}),
+        files="functional_*_test.go",
+        tags="functional",
+        workers=1,
+        has_offline_tests=False,
+        env={"KAFKA_VERSION": "4.1.2"},
+    ),
+    GoSuite(
+        "kafka-go",
+        "github.com/segmentio/kafka-go@v0.4.51",
+        Layout(1, settings={"message.max.bytes": "200000000"}),
+        env={"KAFKA_VERSION": "4.1.2"},
+    ),
+]
