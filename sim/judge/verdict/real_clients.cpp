@@ -28,7 +28,7 @@ bool is_uncertain(Check check, std::string_view why) {
 std::optional<Promise> possible_retry(const scenario::Client& client, const ScopeFilter& scope,
                                       const RunFacts& facts) {
     const trace::Name* name = facts.names.find(client.id);
-    if (name == nullptr) return std::nullopt;
+    if (name == nullptr || !client.producer) return std::nullopt;
     std::istringstream numbers(setting_or(client.producer->config, possible_retries_setting, ""));
     for (std::int64_t first = 0, second = 0; numbers >> first >> second;) {
         const RecordSlot record = facts.history.record_of(*name, second);
@@ -49,6 +49,7 @@ std::optional<Promise> hidden_by_producer(Check check, const scenario::Client& c
                                           const ScopeFilter& scope,
                                           const scenario::Scenario& scenario,
                                           const RunFacts& facts) {
+    if (!client.producer) return std::nullopt;
     // Nobody knows which topics a rejected transaction would have written to.
     const bool is_in_scope = scope.name() == client.id || scenario.client(scope.name()) == nullptr;
     if (client.producer->config.contains("transactional.id") && is_in_scope &&
@@ -127,9 +128,7 @@ std::optional<Promise> unobservable(Check check, const ScopeFilter& scope,
     std::set<trace::Name> real;
     for (const scenario::Client& client : scenario.clients) {
         if (!client.is_real()) continue;
-        if (client.producer)
-            if (auto reason = hidden_by_producer(check, client, scope, scenario, facts))
-                return reason;
+        if (auto reason = hidden_by_producer(check, client, scope, scenario, facts)) return reason;
         if (const trace::Name* name = facts.names.find(client.id)) real.insert(*name);
     }
     return real.empty() ? std::nullopt : hidden_by_consumers(check, real, scope, facts);

@@ -17,8 +17,8 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.KTable;
 
 /**
- * CountAndJoin SERVERS NAME GUARANTEE FOLDER: counts orders by customer through a repartition topic,
- * and joins the counts with a table. A second run must restore the counts from the changelog.
+ * Counts orders by customer through a repartition topic, and joins the counts with a table. A
+ * second run must restore the counts from the changelog. Arguments: SERVERS NAME GUARANTEE FOLDER.
  */
 final class CountAndJoin {
     private static final int ORDERS = 30;

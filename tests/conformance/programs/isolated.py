@@ -24,6 +24,7 @@ SUITES: dict[str, Suite] = {suite.name: suite for suite in (*go_suites.SUITES, *
 LOGS = ROOT / "build/conformance-logs"
 KAFKA, BROKERSCOPE, NO_CLUSTER = "kafka", "brokerscope", "no-cluster"
 SECONDS = {KAFKA: 180, BROKERSCOPE: 180, NO_CLUSTER: 8}  # for each test
+SECONDS_IF_LISTED = 20  # without its feature, a test often waits forever
 ATTEMPTS = 3
 
 
@@ -76,13 +77,14 @@ def work(job: Job) -> Done:
 
     def run(test: str) -> None:
         required = [name for name in job.must_pass if name.partition("/")[0] == test]
+        is_listed = job.side == BROKERSCOPE and not required
         log = log_of(job.side, job.suite, test)
         log.parent.mkdir(parents=True, exist_ok=True)
         log.unlink(missing_ok=True)
         for attempt in range(ATTEMPTS):
             if attempt == 1:
                 repeated.append(test)
-            result = suite.run(test, SECONDS[job.side])
+            result = suite.run(test, SECONDS_IF_LISTED if is_listed else SECONDS[job.side])
             with log.open("a") as file:
                 file.write(result.log[-1_000_000:])
             outcomes.update({k: v for k, v in result.outcomes.items() if outcomes.get(k) != PASS})

@@ -10,7 +10,7 @@
 #include <fnmatch.h>
 
 #include <algorithm>
-#include <cstdio>
+#include <cstdint>
 #include <fstream>
 #include <map>
 #include <sstream>
@@ -43,7 +43,11 @@ std::string range_of(const std::string& type, const std::string& valid) {
     const long long limit = type == "LONG" ? INT64_MAX : type == "INT" ? INT32_MAX : INT16_MAX;
     long long min = -limit - 1;
     long long max = limit;
-    std::sscanf(valid.c_str(), "[%lld,...,%lld]", &min, &max);
+    if (valid != "-") {
+        const std::vector<std::string> parts = split_at(valid.substr(1), ',');
+        min = std::stoll(parts.at(0));
+        if (parts.size() == 3) max = std::stoll(parts[2]);
+    }
     return fmt::format("{}..{}", valid.ends_with("or -1") ? -1 : min, max);
 }
 
