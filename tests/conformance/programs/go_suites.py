@@ -78,7 +78,8 @@ class GoSuite(Suite):
     def run(self, test: str, seconds: int) -> Result:
         """One process for each test, so that a panic fails only that test. Without a PATH, no test
         can start Docker."""
-        flags = ["-test.v", f"-test.run=^{test}$", f"-test.timeout={seconds}s", "-test.parallel=4"]
+        only = "/".join(f"^{re.escape(part)}$" for part in test.split("/"))
+        flags = ["-test.v", f"-test.run={only}", f"-test.timeout={seconds}s", "-test.parallel=4"]
         _, log = run_for(
             seconds + 30,
             [self.program, *flags],

@@ -73,7 +73,13 @@ def cluster_for(job: Job) -> Cluster:
 
 
 def work(job: Job) -> Done:
-    suite, outcomes, repeated = SUITES[job.suite], dict[str, str](), list[str]()
+    suite, outcomes, repeated = SUITES[job.suite], dict[str, str](), set[str]()
+
+    def attempt(test: str, log: Path, seconds: int) -> None:
+        result = suite.run(test, seconds)
+        with log.open("a") as file:
+            file.write(result.log[-1_000_000:])
+        outcomes.update({k: v for k, v in result.outcomes.items() if outcomes.get(k) != PASS})
 
     def run(test: str) -> None:
         required = [name for name in job.must_pass if name.partition("/")[0] == test]
@@ -81,15 +87,13 @@ def work(job: Job) -> Done:
         log = log_of(job.side, job.suite, test)
         log.parent.mkdir(parents=True, exist_ok=True)
         log.unlink(missing_ok=True)
-        for attempt in range(ATTEMPTS):
-            if attempt == 1:
-                repeated.append(test)
-            result = suite.run(test, SECONDS_IF_LISTED if is_listed else SECONDS[job.side])
-            with log.open("a") as file:
-                file.write(result.log[-1_000_000:])
-            outcomes.update({k: v for k, v in result.outcomes.items() if outcomes.get(k) != PASS})
-            if all(outcomes.get(name) == PASS for name in required):
-                break
+        attempt(test, log, SECONDS_IF_LISTED if is_listed else SECONDS[job.side])
+        # A subtest is repeated alone, because a panic in another one ends the process.
+        for name in sorted(required, reverse=True):
+            for _ in range(ATTEMPTS - 1):
+                if outcomes.get(name) != PASS:
+                    repeated.add(name)
+                    attempt(name, log, SECONDS[job.side])
         if job.side != NO_CLUSTER:
             print(f"  {outcomes[test]} {job.suite}/{test}", file=sys.stderr)
 
@@ -99,10 +103,10 @@ def work(job: Job) -> Done:
         stack.callback(pool.shutdown, wait=False, cancel_futures=True)
         list(pool.map(run, job.tests))
         if not isinstance(cluster, Brokerscope):
-            return Done(outcomes, repeated)
+            return Done(outcomes, sorted(repeated))
         report = cluster.ask({"end": True})[0]["report"]
     log_of(job.side, job.suite, "report").write_text(json.dumps(report, indent=1))
-    return Done(outcomes, repeated, report["verdict"])
+    return Done(outcomes, sorted(repeated), report["verdict"])
 
 
 def run_isolated(job: Job) -> Done:
