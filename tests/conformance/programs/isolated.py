@@ -79,7 +79,10 @@ def work(job: Job) -> Done:
         result = suite.run(test, seconds)
         with log.open("a") as file:
             file.write(result.log[-1_000_000:])
-        outcomes.update({k: v for k, v in result.outcomes.items() if outcomes.get(k) != PASS})
+        for name, outcome in result.outcomes.items():
+            # One subtest that passes says nothing about the whole test.
+            if f"{name}/".startswith(f"{test}/") and outcomes.get(name) != PASS:
+                outcomes[name] = outcome
 
     def run(test: str) -> None:
         required = [name for name in job.must_pass if name.partition("/")[0] == test]
