@@ -3,7 +3,28 @@
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/still_impaired.h"
 
+#include <algorithm>
+
 namespace brokerscope::sim {
+
+namespace {
+
+/// A replica on a replaced disk cannot be elected when its broker is unfenced. Without the periodic
+/// election, nothing tries again (ReplicationControlManager.LeaderAcceptor).
+std::optional<trace::Name> topic_left_without_leader(const scenario::Scenario& scenario,
+                                                     const Invariants& invariants) {
+    const auto setting = scenario.cluster.config.find("auto.leader.rebalance.enable");
+    if (setting == scenario.cluster.config.end() || setting->second != "false") return std::nullopt;
+    const Incidents& incidents = invariants.circumstances().incidents;
+    for (const auto& [partition, leaderships] : incidents.leaderships) {
+        const bool was_wiped = std::ranges::any_of(
+            leaderships, [&](const Leadership& one) { return incidents.wiped.contains(one.node); });
+        if (was_wiped && !invariants.leader_of(partition)) return partition.topic;
+    }
+    return std::nullopt;
+}
+
+}  // namespace
 
 void judge_convergence(const scenario::Scenario& scenario, const Impairments& impairments,
                        const trace::NameTable& names, trace::EventId audit, core::Instant time,
@@ -19,6 +40,10 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
         for (const trace::Name node : *nodes)
             if (is_server(node)) impaired = node;
     const bool had_time = scenario.settle == scenario::Settle::all;
+    if (const auto topic = topic_left_without_leader(scenario, invariants); topic && !impaired)
+        return invariants.leave_unjudged(Invariant::conv,
+                                         {.because = std::string(because::no_election_after_wipe),
+                                          .subject = std::string(names.text(*topic))});
     if (had_time && !impaired) return invariants.judge_convergence(audit, time);
     if (!impaired && invariants.replicas_are_equal()) return;
     const std::string_view node = impaired ? names.text(*impaired) : "";

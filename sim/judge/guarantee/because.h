@@ -18,6 +18,8 @@ inline constexpr std::string_view unclean_election = "a fault forces an unclean 
 inline constexpr std::string_view topic_deleted = "a topic is deleted";
 inline constexpr std::string_view elr_cleared =
     "setting min.insync.replicas cleared the ELR of a partition that had no leader";
+inline constexpr std::string_view no_election_after_wipe =
+    "a wiped disk left a partition without a leader, and auto.leader.rebalance.enable=false";
 
 // Producers.
 inline constexpr std::string_view acks_zero = "acks=0";

@@ -65,6 +65,8 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::dead_letters, "死信还等着有人处理"},
     {because::emits_again, "没有事务的处理程序可能重复或乱序地输出消息"},
     {because::elr_cleared, "设置 min.insync.replicas 清空了一个没有 Leader 的分区的 ELR"},
+    {because::no_election_after_wipe,
+     "磁盘被清空后分区没有 Leader，而且 auto.leader.rebalance.enable=false"},
     {because::disk_filled_up, "有磁盘写满了"},
     {because::partitions_added, "有主题增加分区"},
     {because::without_kafka_19012, "生产者没有 KAFKA-19012"},
