@@ -3,6 +3,7 @@
 #include "core/base/fixes.h"
 #include "core/base/printable.h"
 #include "sim/cli/command.h"
+#include "sim/cli/confirmed.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/forms.h"
 #include "sim/scenario/schema.h"
@@ -13,6 +14,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -111,6 +113,51 @@ int show(const Common& common, const ScenarioChoice& choice) {
     return exit_ok;
 }
 
+struct ListedRun {
+    std::string variant;  ///< empty: the base scenario
+    std::string fingerprint;
+    std::string kafka;  ///< the version that had the same outcome, or empty
+};
+
+/// Loading a variant takes milliseconds, so without `all` only those that may be confirmed get a
+/// fingerprint.
+std::vector<ListedRun> runs_of(const LibraryEntry& entry, const scenario::Scenario& base,
+                               const Confirmations& confirmations, bool all) {
+    std::vector<ListedRun> runs{{"", fingerprint(base), ""}};
+    for (const scenario::VariantInfo& variant : base.variants) {
+        runs.push_back({variant.name, "", ""});
+        if (!all && !confirmations.lists(base.id + ":" + variant.name)) continue;
+        if (const auto loaded = scenario::load_file(entry.path, {.variant = variant.name}))
+            runs.back().fingerprint = fingerprint(*loaded);
+    }
+    for (ListedRun& run : runs) run.kafka = confirmations.version_for(run.fingerprint);
+    return runs;
+}
+
+Json json_of(const std::vector<ListedRun>& runs) {
+    const auto or_null = [](const std::string& text) { return text.empty() ? Json() : Json(text); };
+    Json json = Json::array();
+    for (const ListedRun& run : runs)
+        json.push_back({{"variant", or_null(run.variant)},
+                        {"fingerprint", run.fingerprint},
+                        {"confirmed_on", or_null(run.kafka)}});
+    return json;
+}
+
+void print_confirmed(const Common& common, const std::vector<ListedRun>& runs) {
+    const std::string base = common.language == "zh" ? "基础场景" : "base";
+    std::map<std::string, std::vector<std::string>> by_version;
+    for (const ListedRun& run : runs)
+        if (!run.kafka.empty())
+            by_version[run.kafka].push_back(run.variant.empty() ? base : run.variant);
+    for (const auto& [version, names] : by_version) {
+        const std::string which =
+            names.size() == runs.size() ? "" : fmt::format(": {}", fmt::join(names, ", "));
+        print(fmt::format("  {:<26} {}{}\n", "", confirmed_on(version, common.language),
+                          core::printable(which)));
+    }
+}
+
 int list(const Common& common, const ListOptions& options) {
     if (options.fixes) return list_fixes(common);
     if (const std::string why = why_no_library(); !why.empty()) {
@@ -120,6 +167,7 @@ int list(const Common& common, const ListOptions& options) {
     Json json = Json::array();
     std::string group;
     std::set<std::string> groups;
+    const Confirmations confirmations;
     for (const LibraryEntry& entry : list_library(library_folder())) {
         const auto loaded = scenario::load_file(entry.path);
         if (!loaded) {
@@ -134,11 +182,13 @@ int list(const Common& common, const ListOptions& options) {
             variants.push_back(variant.name);
             names += (names.empty() ? "" : ", ") + variant.name;
         }
+        const std::vector<ListedRun> runs = runs_of(entry, *loaded, confirmations, common.json);
         if (common.json) {
             json.push_back({{"id", loaded->id},
                             {"group", loaded->group},
                             {"title", loaded->title.in(common.language)},
-                            {"variants", std::move(variants)}});
+                            {"variants", std::move(variants)},
+                            {"runs", json_of(runs)}});
             continue;
         }
         if (loaded->group != group)
@@ -148,6 +198,7 @@ int list(const Common& common, const ListOptions& options) {
                           core::printable(loaded->title.in(common.language))));
         if (!names.empty())
             print(fmt::format("  {:<26} variants: {}\n", "", core::printable(names)));
+        print_confirmed(common, runs);
     }
     if (!options.group.empty() && !groups.contains(options.group)) {
         const std::vector<std::string_view> known(groups.begin(), groups.end());

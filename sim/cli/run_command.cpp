@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "sim/cli/command.h"
 #include "sim/cli/compared_runs.h"
+#include "sim/cli/confirmed.h"
 #include "sim/cli/output_files.h"
 #include "sim/cli/verdict.h"
 #include "sim/run/run.h"
@@ -51,7 +52,14 @@ std::string command_line(const ScenarioChoice& choice, std::uint64_t seed) {
 struct Finished {
     Report report;
     int exit = exit_ok;
+    std::string kafka;  ///< the version that had the same outcome, or empty
 };
+
+void tell_run(const Common& common, const Finished& finished, std::string_view before) {
+    tell(common, finished.report, before);
+    if (!finished.kafka.empty() && !common.json && !common.quiet)
+        print(confirmed_on(finished.kafka, common.language) + "\n");
+}
 
 void show_progress(Progress& progress, const RunProgress& estimate, Run& run) {
     const std::int64_t sent = run.history().counts().sent;
@@ -88,6 +96,7 @@ std::optional<Finished> run_one(const Common& common, const std::string& trace_f
     if (finished.report.verdict == RunVerdict::invariant_broken)
         complain("replay: " + replay_line());
     const bool is_partial = finished.report.verdict == RunVerdict::incomplete || !run.has_ended();
+    if (!is_partial) finished.kafka = Confirmations().version_for(fingerprint(loaded.scenario));
     if (!trace_file.empty() && !(is_partial && keeps_existing_file(trace_file))) {
         run.recorder().finish();
         TraceHeader header = trace_header(loaded, choice);
@@ -198,7 +207,7 @@ int run(const Common& common, const RunFlags& options) {
     if (!story) return exit_bad_input;
     int exit = story->exit;
     std::vector<Report> variants;
-    tell(common, story->report, "");
+    tell_run(common, *story, "");
     if (options.all_variants) {
         const auto scenario = load(options.choice);
         if (!scenario) return exit_bad_input;
@@ -209,7 +218,7 @@ int run(const Common& common, const RunFlags& options) {
             const auto finished = load_and_run(common, "", choice, until);
             if (!finished) return exit_bad_input;
             exit = std::max(exit, finished->exit);
-            tell(common, finished->report, "\n");
+            tell_run(common, *finished, "\n");
             variants.push_back(finished->report);
         }
     }

@@ -4,7 +4,7 @@
 foreach(scenario compact-delete-retention max-compaction-lag own-partition-back
         backlog-comes-in-one-poll busy-reader-does-not-fetch fatal-produce-error
         kip848-auto-commit-after-overrun kip848-short-overrun only-copy-wiped outage-send-expires
-        request-timeout-noticed-late)
+        request-timeout-noticed-late requests-after-close)
     add_test(NAME conformance.scenario.${scenario}
         COMMAND brokerscope run ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/${scenario}.yaml)
     set_tests_properties(conformance.scenario.${scenario} PROPERTIES LABELS compat TIMEOUT 60)
@@ -30,3 +30,11 @@ set_tests_properties(conformance.differences PROPERTIES LABELS compat TIMEOUT 60
 add_test(NAME conformance.programs
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py)
 set_tests_properties(conformance.programs PROPERTIES LABELS compat TIMEOUT 60)
+add_test(NAME conformance.outcomes
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py outcomes --stored
+            --brokerscope $<TARGET_FILE:brokerscope> --jars ${jars})
+add_test(NAME conformance.outcomes.rules
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/outcomes_test.py
+            $<TARGET_FILE:brokerscope>)
+set_tests_properties(conformance.outcomes conformance.outcomes.rules PROPERTIES
+                     LABELS compat TIMEOUT 300)

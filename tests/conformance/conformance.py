@@ -11,7 +11,7 @@ from typing import Protocol
 
 import programs
 import raw_requests
-
+from outcomes import part as outcomes
 from rig.clusters import ClusterError
 
 
@@ -27,6 +27,7 @@ class Part(Protocol):
 
 PARTS: dict[str, Part] = {
     "requests": raw_requests,
+    "outcomes": outcomes,
     "programs": programs,
 }
 
@@ -71,6 +72,11 @@ def parse_arguments() -> argparse.Namespace:
         default="*",
         metavar="PATTERN",
         help="play only the cases that match, such as 'fetching-*'",
+    )
+    parser.add_argument(
+        "--update-docs",
+        action="store_true",
+        help="rewrite the table of confirmed scenarios from the stored results",
     )
     return parser.parse_intermixed_args()
 

@@ -9,7 +9,6 @@ import traceback
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
@@ -21,7 +20,6 @@ from scripts import SETTINGS, all_scripts
 
 HERE = Path(__file__).resolve().parent
 RECORDED = HERE / "recorded"
-PAGE = HERE.parents[1] / "docs/kafka-differences.md"
 # With seed 17, a producer resends a batch after five newer ones of its client.id.
 RECORDED_SEEDS = (*range(1, 9), 17)
 
@@ -96,14 +94,7 @@ def judge(
         if each.case in here:
             problem += f"\n  version {here[each.case].version}: {here[each.case].request!s:.400}"
         problems.append(problem)
-    for row in listed if complete else []:
-        parts = [replace(row, cases=(case,)) for case in row.cases]
-        parts += [replace(row, fields=(field,)) for field in row.fields]
-        problems += [
-            f"{PAGE.name} lists a difference that no longer exists: {part.cases} {part.fields}"
-            for part in dict.fromkeys(parts)
-            if not any(map(part.covers, found))
-        ]
+    problems += differences.outdated(listed, found) if complete else []
     print(f"{len(kafka)} cases, {len(kafka.keys() - headings.keys())} agree with Kafka")
     for heading, count in sorted(Counter(headings.values()).items()):
         print(f"  {heading}: {count}")
@@ -144,4 +135,4 @@ def check(options: argparse.Namespace) -> list[str]:
     complete = options.only == "*"
     if complete and not problems:
         problems += uncovered(apis, here)
-    return problems + judge(kafka, here, differences.read_listed(PAGE), complete)
+    return problems + judge(kafka, here, differences.read_listed(differences.PAGE), complete)

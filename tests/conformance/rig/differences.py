@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
@@ -13,6 +13,7 @@ from typing import Any
 from .session import Case
 
 DEFAULT = "<default>"
+PAGE = Path(__file__).resolve().parents[3] / "docs/kafka-differences.md"
 SECTION = "## Responses that differ from Kafka's"
 
 
@@ -38,16 +39,30 @@ class Listed:
         )
 
 
-def read_listed(page: Path) -> list[Listed]:
-    """Reads the rows `| cases | fields | reason |` in the tables of SECTION."""
+def read_listed(page: Path, section: str = SECTION) -> list[Listed]:
+    """Reads the rows `| cases | fields | reason |` in the tables of a section."""
     listed, heading = [], ""
-    for line in page.read_text().partition(SECTION)[2].partition("\n## ")[0].splitlines():
+    for line in page.read_text().partition(section)[2].partition("\n## ")[0].splitlines():
         if line.startswith("### "):
             heading = line.removeprefix("### ")
         elif row := re.fullmatch(r"\| (`.+`) \| (`.+`) \| \w.+ \|", line):
             cases, fields = (tuple(re.findall("`(.+?)`", cell)) for cell in row.groups())
             listed.append(Listed(heading, cases, fields))
     return listed
+
+
+def outdated(listed: Sequence[Listed], found: Sequence[Difference]) -> list[str]:
+    """Every pattern of every row must still cover a difference."""
+    problems = []
+    for row in listed:
+        parts = [replace(row, cases=(case,)) for case in row.cases]
+        parts += [replace(row, fields=(field,)) for field in row.fields]
+        problems += [
+            f"{PAGE.name} lists a difference that no longer exists: {part.cases} {part.fields}"
+            for part in dict.fromkeys(parts)
+            if not any(map(part.covers, found))
+        ]
+    return problems
 
 
 def by_name(value: Any) -> dict[str, Any]:
