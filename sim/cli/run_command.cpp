@@ -12,6 +12,7 @@
 #include "sim/scenario/forms.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/session/stored_run.h"
+#include "sim/tell/report/report_text.h"
 #include "sim/tell/report/side_by_side.h"
 
 #include <fmt/format.h>
@@ -56,9 +57,13 @@ struct Finished {
 };
 
 void tell_run(const Common& common, const Finished& finished, std::string_view before) {
-    tell(common, finished.report, before);
-    if (!finished.kafka.empty() && !common.json && !common.quiet)
-        print(confirmed_on(finished.kafka, common.language) + "\n");
+    if (finished.kafka.empty() || common.json || common.quiet)
+        return tell(common, finished.report, before);
+    std::string text = to_text(finished.report, common.language, common.colour, common.verbose);
+    // The verdict stays the last line, where scripts look for it.
+    const std::size_t verdict = text.rfind('\n', text.size() - 2) + 1;
+    text.insert(verdict, confirmed_on(finished.kafka, common.language) + "\n");
+    print(std::string(before) + text);
 }
 
 void show_progress(Progress& progress, const RunProgress& estimate, Run& run) {
