@@ -84,6 +84,13 @@ struct PairCounter {
     std::string scope;
     std::string consumer;
 
+    /// The audit reads whole batches, so it also finds some records below the log start offset.
+    bool is_removed(const Standing& place) const {
+        return evidence.copies(place.record).count == 0 ||
+               (evidence.readable(place.partition) &&
+                place.offset < evidence.history.audit()[place.partition].log_start);
+    }
+
     /// `count` pairs end at `late`; the one with `early` stands for them all.
     void add(const Standing& early, const Standing& late, std::int64_t count) const {
         evidence.add(
@@ -95,8 +102,7 @@ struct PairCounter {
              .consumer = consumer,
              .earlier_partition = early.partition,
              .earlier_event = early.event,
-             .removed = evidence.copies(late.record).count == 0 ? Witness::Removed::by_retention
-                                                                : Witness::Removed::no},
+             .removed = is_removed(late) ? Witness::Removed::by_retention : Witness::Removed::no},
             count);
     }
 };

@@ -191,6 +191,11 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
     if (const auto* next = std::get_if<trace::RunPhase>(&event.payload))
         note_phase(event, next->phase, circumstances);
     note_commit(event, circumstances);
+    // With acks=0, an application is done before its request has left, which a slow disk delays.
+    if (const auto* request = std::get_if<trace::MessageSent>(&event.payload);
+        request != nullptr && phase_ == trace::Phase::audit &&
+        request->api == core::ApiKey::produce && request->kind == trace::Kind::request)
+        circumstances.incidents.busy_at_end.insert(event.node);
     Incidents& all = circumstances.incidents;
     visit_handled(event.payload,
                   [&](const auto& fact) -> decltype(note_incident(event, fact, all)) {
