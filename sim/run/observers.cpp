@@ -33,8 +33,8 @@ void Observers::on_event(const trace::Event& event) {
 }
 
 void Observers::lag() {
+    if (lagging_) return;  // only the listeners' thread may touch `known_` now
     learn_names();
-    if (lagging_) return;
     try {
         lagging_.emplace(names_, known_, listeners_);
     } catch (const std::system_error&) {

@@ -49,6 +49,25 @@ TEST(Observers, hear_the_same_on_a_second_thread) {
     EXPECT_EQ(told.names().size(), wanted.names().size());
 }
 
+/// A long run calls `lag` again and again. That must not touch what the second thread reads.
+TEST(Observers, learn_new_names_while_they_lag) {
+    const auto hash_of_many_names = [](bool lags) {
+        trace::NameTable names;
+        Observers observers(names, {.store_trace = false, .run_checks = false});
+        for (std::uint64_t id = 1; id <= 100'000; ++id) {
+            const trace::Name node = names.intern("node-" + std::to_string(id));
+            if (lags) observers.lag();
+            observers.on_event({.id = trace::EventId{id},
+                                .time = {},
+                                .node = node,
+                                .cause = trace::no_event,
+                                .payload = trace::NodeStarted{}});
+        }
+        return observers.recorder().hash();
+    };
+    EXPECT_EQ(hash_of_many_names(true), hash_of_many_names(false));
+}
+
 /// Whoever asks in the middle of a run gets what has happened up to now.
 TEST(Observers, have_heard_everything_when_they_are_asked) {
     const auto scenario = scenario::load(std::string(long_run), "long.yaml");
