@@ -159,18 +159,20 @@ void CircumstanceFinder::note_waiting(const trace::Event& event) {
     count = exits ? 0 : std::max(0, count + (starts ? 1 : -1));
 }
 
-/// A commit is handled when it is parked for replication, or gets its response at once.
+/// A commit is handled when it is parked for replication, or gets its response at once. One that is
+/// stored at once for a closed connection shows neither, and stays among the queued ones.
 void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& circumstances) {
     constexpr core::ApiKey commit = core::ApiKey::offset_commit;
+    const auto compare = [&](trace::Name client, trace::MessageId message) {
+        if (message >= last_commit_[client]) return;
+        circumstances.commit_overtaken = true;
+        circumstances.incidents.commits_overtaken.insert(client);
+    };
     const auto on_handled = [&](trace::Name client, std::int32_t correlation_id) {
         const auto queued = queued_commits_.extract({client, correlation_id});
         if (!queued) return;
-        trace::MessageId& last = last_commit_[client];
-        if (queued.mapped() < last) {
-            circumstances.commit_overtaken = true;
-            circumstances.incidents.commits_overtaken.insert(client);
-        }
-        last = std::max(last, queued.mapped());
+        compare(client, queued.mapped());
+        last_commit_[client] = std::max(last_commit_[client], queued.mapped());
     };
     if (const auto* request = std::get_if<trace::MessageDelivered>(&event.payload)) {
         if (request->api == commit && request->kind == trace::Kind::request)
@@ -180,6 +182,12 @@ void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& c
             on_handled(response->to, response->correlation_id);
     } else if (const auto* parked = std::get_if<trace::RequestParked>(&event.payload)) {
         if (parked->api == commit) on_handled(parked->client, parked->correlation_id);
+    } else if (const auto* stored = std::get_if<trace::OffsetsCommitted>(&event.payload)) {
+        const auto oldest = queued_commits_.lower_bound({stored->client, INT32_MIN});
+        if (oldest != queued_commits_.end() && oldest->first.first == stored->client)
+            compare(stored->client, oldest->second);
+    } else if (std::holds_alternative<trace::CoordinatorStarted>(event.payload)) {
+        queued_commits_.clear();  // the former coordinator will not store them
     }
 }
 
