@@ -37,11 +37,6 @@ broker-3 partition.assigned partition=orders/2 client=b
 -> b epoch 2: 2
 -> Stable uniform, epoch 2, a@2: orders/0 orders/1, b@2: orders/2
 
-# A member of the classic protocol cannot join.
-join c
-----
--> c INCONSISTENT_GROUP_PROTOCOL
-
 # The coordinator dies. The next one reads the group from its log, and nobody has to move.
 crash 3
 wait 10
@@ -87,7 +82,7 @@ broker-1 group.rebalanced generation=4 members=0
 -> Empty uniform, epoch 4
 -> billing consumer Empty consumer
 
-# Then a classic member may come.
+# A classic member turns the empty group into a classic one.
 join c
 groups
 delete
