@@ -109,12 +109,11 @@ private:
         change_.isr = target_isr_;
     }
 
+    /// PartitionChangeBuilder.maybeUpdateLastKnownLeader
     void change_last_known_leader() {
         if (!situation_.elr_enabled) return;
-        const bool isr_ends_empty = change_.isr && change_.isr->empty();
-        const Replicas last{partition_.leader};
-        if (isr_ends_empty && partition_.has_leader() && partition_.last_known_elr != last) {
-            change_.last_known_elr = last;
+        if (change_.leader == no_broker && partition_.last_known_elr.empty()) {
+            change_.last_known_elr = Replicas{partition_.leader};
             return;
         }
         const bool has_leader = change_.leader ? *change_.leader != no_broker  //
