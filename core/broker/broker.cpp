@@ -108,6 +108,7 @@ private:
     void recover();
     void join_cluster();
     void on_metadata(const MetadataDelta& delta);
+    void follow_unregistered();
     void on_caught_up();
     void on_news(Partition& partition, PartitionNews news);
     void handle(const Request& request);
@@ -127,6 +128,8 @@ private:
     Timer shutdown_timer_;
     std::vector<Uuid> failed_directories_;  ///< and nothing was done about it yet
     Timer failure_timer_;
+    bool is_duplicate_ = false;  ///< the previous process is still registered, or was
+    bool has_replicas_ = false;
     bool is_serving_ = false;
     bool is_stopped_ = false;
 };
@@ -237,7 +240,12 @@ void Broker::Impl::join_cluster() {
             {.name = std::string(outside_listener), .endpoint = options_.outside->advertised});
     BrokerLifecycleListener listener{.on_caught_up = [this] { on_caught_up(); },
                                      .on_unfenced = [] {},
-                                     .on_may_shut_down = [this] { stop(); }};
+                                     .on_may_shut_down = [this] { stop(); },
+                                     .on_duplicate =
+                                         [this] {
+                                             is_duplicate_ = true;
+                                             follow_unregistered();
+                                         }};
     lifecycle_ = std::make_unique<BrokerLifecycle>(
         env_, heartbeat_client_, std::move(config), [this] { return observer_.highest_applied(); },
         std::move(listener));
@@ -247,9 +255,23 @@ void Broker::Impl::join_cluster() {
     start_offset_timer_.arm(options_.config.log_flush_start_offset_checkpoint_interval);
 }
 
+/// Kafka starts its replicas as soon as it has the current metadata, registered or not
+/// (BrokerServer.startup). That shows when a broker restarts within its old session: it is still in
+/// the ISR, and fetches while it waits to register. Releases before 3.5, which also brought
+/// KIP-903, waited for the registration.
+void Broker::Impl::follow_unregistered() {
+    if (has_replicas_ || is_stopped_ || !is_duplicate_ || !observer_.is_current() ||
+        !is_corrected(options_.fixes) || !options_.fixes.has(Fix::kip_903))
+        return;
+    has_replicas_ = true;
+    if (replicas_.follow_all()) return;
+    env_.tracer().emit(trace::LogDirFailed{.halts = true});
+    halt();
+}
+
 void Broker::Impl::on_caught_up() {
     if (is_serving_ || is_stopped_) return;
-    is_serving_ = true;
+    is_serving_ = has_replicas_ = true;
     if (!replicas_.apply_all()) {
         env_.tracer().emit(trace::LogDirFailed{.halts = true});
         return halt();
@@ -265,11 +287,12 @@ void Broker::Impl::on_caught_up() {
 void Broker::Impl::on_metadata(const MetadataDelta& delta) {
     // Before the broker is caught up, metadata may be of a past in which it had other partitions.
     if (is_stopped_) return;
-    if (!is_serving_) {
+    if (!has_replicas_) {
         std::vector<Uuid> configured;
         for (const LogDirectory& directory : log_directories(options_))
             configured.push_back(directory.id);
-        return assigner_.assign_to_replacement(configured, logs_.online());
+        assigner_.assign_to_replacement(configured, logs_.online());
+        return follow_unregistered();
     }
     replicas_.apply(delta);
     if (delta.client_quotas) quotas_.apply(observer_.image().client_quotas());
@@ -311,7 +334,7 @@ void Broker::Impl::stop() {
     assigner_.stop();
     observer_.stop();
     groups_.stop();
-    if (is_serving_) replicas_.stop();
+    if (has_replicas_) replicas_.stop();
     queue_.close_all();
     client_.close();
     metadata_client_.close();
@@ -320,7 +343,7 @@ void Broker::Impl::stop() {
     // Kafka loads its logs only once it has caught up with the metadata. Until then, the marker of
     // the previous shutdown stays (BrokerMetadataPublisher.initializeManagers).
     if (lifecycle_)
-        logs_.shutdown(is_serving_ ? lifecycle_->broker_epoch() : logs_.previous_broker_epoch());
+        logs_.shutdown(has_replicas_ ? lifecycle_->broker_epoch() : logs_.previous_broker_epoch());
     env_.exit();
 }
 

@@ -162,7 +162,12 @@ private:
     void on_registered(const Answer<BrokerRegistrationResponse>& answer) {
         if (state_ == BrokerState::shutting_down || (!answer && ask_again(answer.error()))) return;
         in_flight_ = false;
-        if (!answer || answer->error_code != ErrorCode::none) return schedule_after_failure();
+        if (!answer || answer->error_code != ErrorCode::none) {
+            schedule_after_failure();
+            if (answer && answer->error_code == ErrorCode::duplicate_broker_registration)
+                listener_.on_duplicate();
+            return;
+        }
         has_failed_ = false;
         epoch_ = BrokerEpoch{answer->broker_epoch};
         registered_ = true;

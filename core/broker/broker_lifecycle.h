@@ -61,6 +61,8 @@ struct BrokerLifecycleListener {
     /// The controller let us go, or there was nothing to wait for, or no controller listened in
     /// time: close and exit.
     std::function<void()> on_may_shut_down;
+    /// The registration was rejected because the previous process's session has not expired.
+    std::function<void()> on_duplicate = [] {};
 };
 
 class BrokerLifecycle {

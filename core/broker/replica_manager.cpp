@@ -57,6 +57,16 @@ void ReplicaManager::set_strays_aside() {
 }
 
 bool ReplicaManager::apply_all() {
+    may_lead_ = true;
+    return apply_image();
+}
+
+bool ReplicaManager::follow_all() {
+    may_lead_ = false;
+    return apply_image();
+}
+
+bool ReplicaManager::apply_image() {
     set_strays_aside();
     if (logs_.has_twins()) return false;
     for (const auto& [id, topic] : image_.topics())
@@ -91,9 +101,10 @@ void ReplicaManager::apply(const TopicImage& topic, std::int32_t index) {
     const Uuid& assigned = registration.directory(options_.id);
     if (partition == nullptr) partition = create(topic, index, assigned);
     if (partition == nullptr || !partition->is_served()) return;
+    const bool must_wait = !may_lead_ && registration.leader == options_.id;
     partition->apply({.replicas = registration.replicas,
                       .isr = registration.isr,
-                      .leader = registration.leader,
+                      .leader = must_wait ? no_broker : registration.leader,
                       .leader_epoch = registration.leader_epoch,
                       .partition_epoch = registration.partition_epoch});
     settle(*partition);

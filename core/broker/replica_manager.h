@@ -36,6 +36,9 @@ public:
     /// Brings all partitions to what the image says. Logs of topics that were deleted while this
     /// broker was away are set aside. False: two directories have one log.
     [[nodiscard]] bool apply_all();
+    /// The same before the broker is registered. Until `apply_all`, it follows other leaders and
+    /// leads nothing.
+    [[nodiscard]] bool follow_all();
     /// The same for those that changed.
     void apply(const MetadataDelta& delta);
     /// Log directories have failed: their replicas are served no more.
@@ -73,6 +76,7 @@ private:
     void apply(const TopicImage& topic, std::int32_t partition);
     Partition* create(const TopicImage& topic, std::int32_t partition, const Uuid& directory);
     void stop_topic(const Uuid& id);
+    bool apply_image();
     void set_strays_aside();
     TopicConfig config_of(const std::string& topic) const;
     void apply_config(const std::string& topic);
@@ -104,6 +108,7 @@ private:
     std::size_t flushed_ = 0;      ///< likewise for flush.ms
     bool looked_for_old_ = false;  ///< for flush.ms, at least once
     bool reports_all_ = false;
+    bool may_lead_ = true;
     std::vector<Offset> checkpointed_by_slot_;  ///< -1: no replica; to notice a change quickly
 };
 

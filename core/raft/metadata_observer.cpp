@@ -58,6 +58,7 @@ public:
 
     const MetadataImage& image() const { return image_; }
     Offset highest_applied() const { return applied_; }
+    bool is_current() const { return told_ > Offset{0} && applied_ + 1 >= told_; }
 
 private:
     using Partition = FetchResponse::PartitionData;
@@ -144,8 +145,8 @@ private:
     bool take(const Partition& partition) {
         if (partition.records && !partition.records->empty())
             if (!is_ok(log_->append_fetched(partition.records->view()))) return false;
-        const Offset told{partition.high_watermark};
-        high_watermark_ = std::max(high_watermark_, std::min(told, log_->log_end_offset()));
+        told_ = Offset{partition.high_watermark};
+        high_watermark_ = std::max(high_watermark_, std::min(told_, log_->log_end_offset()));
         return apply();
     }
 
@@ -172,6 +173,7 @@ private:
     MetadataImage image_;
     LeaderEpoch epoch_{0};
     Offset high_watermark_;
+    Offset told_;  ///< the controller's high watermark
     Offset applied_{-1};
     bool ready_ = false;
     bool stopped_ = false;
@@ -187,5 +189,6 @@ void MetadataObserver::start() { impl_->start(); }
 void MetadataObserver::stop() { impl_->stop(); }
 const MetadataImage& MetadataObserver::image() const { return impl_->image(); }
 Offset MetadataObserver::highest_applied() const { return impl_->highest_applied(); }
+bool MetadataObserver::is_current() const { return impl_->is_current(); }
 
 }  // namespace brokerscope::core

@@ -48,6 +48,8 @@ public:
     const MetadataImage& image() const;
     /// Offset of the last record applied; -1: none yet. This is what heartbeats report.
     Offset highest_applied() const;
+    /// The image has everything that was committed at the controller's last response.
+    bool is_current() const;
 
 private:
     class Impl;

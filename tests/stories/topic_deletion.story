@@ -58,8 +58,8 @@ broker-3 log.deleted partition=orders/1 log_end_offset=0
 broker-3 log.deleted partition=orders/2 log_end_offset=0
 -> orders NONE
 controller-1 topic.created topic=orders
-broker-3 offsets.expired partition=orders/0 offset=1
 broker-2 log.deleted partition=orders/0 log_end_offset=0
 broker-2 log.deleted partition=orders/1 log_end_offset=0
 broker-2 log.deleted partition=orders/2 log_end_offset=0
+broker-3 offsets.expired partition=orders/0 offset=1
 ->

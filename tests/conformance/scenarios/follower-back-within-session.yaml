@@ -11,5 +11,4 @@ clients:
     send: {topic: orders, count: 3, start: 1s, every: 2s}
 faults:
   - {at: 2s, do: {crash: broker-2}, for: 1500ms}
-# Brokerscope acknowledges only one record; docs/kafka-differences.md lists this.
 expect: {acked: 3}
