@@ -5,6 +5,7 @@
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 #include "sim/scenario/load.h"
+#include "sim/session/confirmed.h"
 #include "sim/session/library.h"
 
 #include <QCheckBox>
@@ -70,11 +71,12 @@ QFrame* hairline(QWidget* parent) {
 
 std::vector<LibraryCard> readLibraryCards() {
     std::vector<LibraryCard> cards;
+    const sim::Confirmations confirmations;
     for (const sim::LibraryEntry& entry : sim::list_library(sim::library_folder())) {
         const auto loaded = scenario::load_file(entry.path);
         if (!loaded) continue;
         cards.push_back({loaded->id, loaded->title, loaded->summary, loaded->group, loaded->teaches,
-                         loaded->variants});
+                         loaded->variants, confirmations.version_for(sim::fingerprint(*loaded))});
     }
     std::ranges::stable_sort(cards, {}, [](const LibraryCard& card) { return rankOf(card.group); });
     return cards;
@@ -182,6 +184,9 @@ QWidget* LibraryPage::makeCard(const LibraryCard& card) {
     words->addWidget(wrapped(title, QStringLiteral("title"), open));
     words->addWidget(wrapped(toQt(card.summary.in(language)), {}, open));
     words->addWidget(wrapped(toQt(card.id), QStringLiteral("quiet"), open));
+    if (!card.confirmed_on.empty())
+        words->addWidget(wrapped(toQt("✓ " + sim::confirmed_on(card.confirmed_on, language)),
+                                 QStringLiteral("quiet"), open));
     connect(open, &QPushButton::clicked, this,
             [this, id = toQt(card.id)] { Q_EMIT scenarioWanted(id, {}, paused_->isChecked()); });
     all->addWidget(open);

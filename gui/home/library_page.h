@@ -29,6 +29,7 @@ struct LibraryCard {
     std::string group;
     std::vector<std::string> teaches;
     std::vector<scenario::VariantInfo> variants;
+    std::string confirmed_on = {};  ///< the version of Kafka that had the same outcome, if any
 };
 
 /// Of every scenario of the library that can be read, by group and id.

@@ -1,7 +1,7 @@
 brokerscope_library(sim/cli
     SOURCES audit_command.cpp
             bench_command.cpp command.cpp command_line.cpp compared_runs.cpp control_command.cpp disk_command.cpp dump_command.cpp explain_command.cpp
-            confirmed.cpp early_exit.cpp output_files.cpp
+            early_exit.cpp output_files.cpp
             export_command.cpp export_picture.cpp gui_command.cpp lesson_commands.cpp library_commands.cpp manual_command.cpp
             run_command.cpp serve_command.cpp shrink_command.cpp sweep_command.cpp trace_commands.cpp trace_source.cpp verdict.cpp
             sweep_scenarios.cpp

@@ -3,11 +3,11 @@
 #include "core/base/fixes.h"
 #include "core/base/printable.h"
 #include "sim/cli/command.h"
-#include "sim/cli/confirmed.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/forms.h"
 #include "sim/scenario/schema.h"
 #include "sim/scenario/writer.h"
+#include "sim/session/confirmed.h"
 #include "sim/session/library.h"
 
 #include <fmt/format.h>

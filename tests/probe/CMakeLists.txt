@@ -10,7 +10,7 @@ foreach(unused
         "sim/(actions|audit|bench|cli|fault_search|inspect|lesson|search|serve|tell|judge/cause|judge/view)/"
         "sim/scenario/(differences|schema|write)"
         "sim/run/(acts_from_outside|guest_recording)"
-        "sim/session/(recording|replay|served_run|session|stored_|trial|version)"
+        "sim/session/(confirmed|recording|replay|served_run|session|stored_|trial|version)"
         "sim/judge/trace/(carriers|causal_graph|schema_|stored_schema|trace_difference|trace_file|trace_index)")
     list(FILTER sources EXCLUDE REGEX "^${unused}")
 endforeach()

@@ -179,6 +179,21 @@ TEST_F(DoorsTest, the_library_is_searched_by_questions) {
     }
 }
 
+TEST_F(DoorsTest, the_library_shows_which_scenarios_kafka_has_confirmed) {
+    line(QStringLiteral("language en"));
+    doors().showLibrary();
+    line(QStringLiteral("wait idle"));
+    const auto is_confirmed = [this](const char* card) {
+        const auto labels =
+            doors().findChild<QWidget*>(QLatin1String(card))->findChildren<QLabel*>();
+        return std::ranges::any_of(labels, [](const QLabel* label) {
+            return label->text().contains(QStringLiteral("confirmed on Apache Kafka 4.1.2"));
+        });
+    };
+    EXPECT_TRUE(is_confirmed("scenario-dup-lost-response"));
+    EXPECT_FALSE(is_confirmed("scenario-disk-full"));
+}
+
 TEST_F(DoorsTest, both_languages_are_whole_and_nothing_is_cut_off) {
     for (const char* language : {"language zh", "language en"})
         for (const char* size : {"resize 1280x800", "resize 1024x640"}) {

@@ -1,4 +1,4 @@
-#include "sim/cli/confirmed.h"
+#include "sim/session/confirmed.h"
 
 #include "core/base/hash.h"
 #include "core/base/printable.h"
@@ -10,7 +10,7 @@
 #include <fstream>
 #include <sstream>
 
-namespace brokerscope::sim::cli {
+namespace brokerscope::sim {
 
 std::string fingerprint(scenario::Scenario scenario) {
     scenario.id.clear();
@@ -47,4 +47,4 @@ std::string confirmed_on(std::string_view version, std::string_view language) {
                             : fmt::format("outcome confirmed on Apache Kafka {}", version);
 }
 
-}  // namespace brokerscope::sim::cli
+}  // namespace brokerscope::sim

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace brokerscope::sim::cli {
+namespace brokerscope::sim {
 
 /// A hash of everything that decides a run, including the seed. Texts and `expect` do not count.
 std::string fingerprint(scenario::Scenario scenario);
@@ -32,4 +32,4 @@ private:
 /// "outcome confirmed on Apache Kafka 4.1.2"
 std::string confirmed_on(std::string_view version, std::string_view language);
 
-}  // namespace brokerscope::sim::cli
+}  // namespace brokerscope::sim
