@@ -16,12 +16,12 @@ namespace brokerscope::core {
 
 namespace {
 
-ApiVersionsResponse::ApiVersion version_range(ApiKey key) {
+ApiVersionsResponse::ApiVersion version_range(ApiKey key, Release release) {
     const Api& api = api_of(key);
     // librdkafka drops compression when the least version of Produce is above 0 (KAFKA-18659); it
     // never sends those.
     const std::int16_t min = key == ApiKey::produce ? std::int16_t{0} : api.version_min;
-    return {.api_key = key, .min_version = min, .max_version = api.version_max};
+    return {.api_key = key, .min_version = min, .max_version = api.version_max_in(release)};
 }
 
 bool is_alphanumeric(char c) {
@@ -40,24 +40,30 @@ bool is_software_name(std::string_view text) {
 
 void AdminHandler::handle_api_versions(const Request& request) {
     RequestId to = request.id;
-    if (!api_of(ApiKey::api_versions).has(to.version)) {
+    const Release release = options_.fixes.release();
+    if (!api_of(ApiKey::api_versions).has(to.version, release)) {
         // The client's version is unknown, so its body is not read; version 0 is what any client
         // understands.
         to.version = 0;
-        responder_.answer(to,
-                          ApiVersionsResponse{.error_code = ErrorCode::unsupported_version,
-                                              .api_keys = {version_range(ApiKey::api_versions)}});
+        responder_.answer(
+            to, ApiVersionsResponse{.error_code = ErrorCode::unsupported_version,
+                                    .api_keys = {version_range(ApiKey::api_versions, release)}});
         return;
     }
     const auto body = responder_.read<ApiVersionsRequest>(request);
     if (!body) return;
     ApiVersionsResponse response;
-    if (to.version >= 3 && (!is_software_name(body->client_software_name) ||
-                            !is_software_name(body->client_software_version))) {
+    const bool has_names = to.version < 3 || (is_software_name(body->client_software_name) &&
+                                              is_software_name(body->client_software_version));
+    if (!has_names || body->cluster_id.has_value() != (body->node_id != -1)) {
         response.error_code = ErrorCode::invalid_request;
+    } else if (body->cluster_id &&
+               (body->cluster_id != options_.cluster_id || body->node_id != options_.id.value)) {
+        response.error_code = ErrorCode::rebootstrap_required;  // KIP-1242
     } else {
         for (const Api& api : api_table())
-            if (api.is_served_by_brokers()) response.api_keys.push_back(version_range(api.key));
+            if (api.is_served_by_brokers())
+                response.api_keys.push_back(version_range(api.key, release));
     }
     responder_.answer(to, response);
 }

@@ -2,6 +2,7 @@
 
 #include "core/base/assert.h"
 #include "core/broker/authorized_operations.h"
+#include "core/broker/offset_topic_ids.h"
 
 #include <algorithm>
 #include <utility>
@@ -220,16 +221,19 @@ void GroupHandler::heartbeat_of_consumers(const Request& request) {
 void GroupHandler::commit(const Request& request) {
     with_body<OffsetCommitRequest>(request, [&](OffsetCommitRequest& body) {
         const RequestId& id = request.id;
+        const OffsetTopicIds ids(image_, body, id.version);
         auto refused = refuse_unknown<OffsetCommitResponse>(image_, body);
         if (body.topics.empty()) {
+            ids.complete(refused);
             responder_.answer(id, refused);
             return;
         }
         coordinator_.commit(
             body, {id.version, std::string(request.client_id), id.client},
-            [this, id, refused = std::move(refused)](const OffsetCommitResponse& taken) {
+            [this, id, ids, refused = std::move(refused)](const OffsetCommitResponse& taken) {
                 OffsetCommitResponse response = taken;
                 merge_refused(response, refused);
+                ids.complete(response);
                 answered_.push_back(id.connection);
                 responder_.answer(id, response);
             });
@@ -276,11 +280,14 @@ void GroupHandler::fetch_offsets_of_many(const RequestId& id, const OffsetFetchR
     auto& parted = offsets_[key];
     parted = {.request = id, .missing = body.groups.size()};
     parted.response.groups.resize(body.groups.size());
-    for (std::size_t i = 0; i < body.groups.size(); ++i)
-        coordinator_.fetch(body.groups[i], body.require_stable, [this, key, i](const auto& found) {
-            offsets_.at(key).response.groups[i] = found;
+    for (std::size_t i = 0; i < body.groups.size(); ++i) {
+        auto group = body.groups[i];
+        const OffsetTopicIds ids(image_, group, id.version);
+        coordinator_.fetch(group, body.require_stable, [this, key, i, ids](const auto& found) {
+            ids.complete(offsets_.at(key).response.groups[i] = found);
             complete_part(offsets_, key);
         });
+    }
 }
 
 void GroupHandler::forget_offsets(const Request& request) {

@@ -17,6 +17,7 @@ bool is_supported(std::int64_t timestamp, std::int16_t version) {
         case OffsetsQuery::max_timestamp: return version >= 7;
         case OffsetsQuery::earliest_local: return version >= 8;
         case OffsetsQuery::latest_tiered: return version >= 9;
+        case OffsetsQuery::earliest_pending_upload: return version >= 11;
     }
     return timestamp >= 0;
 }

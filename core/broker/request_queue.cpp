@@ -87,7 +87,7 @@ void RequestQueue::begin(ConnectionId id, Connection& connection, Arrived arrive
     ASSERT(!connection.busy);
     Frame& frame = arrived.frame;
     const bool too_large = std::cmp_greater(frame.bytes.size(), limits_.request_bytes);
-    auto header = decode_request_header(frame.bytes);
+    auto header = decode_request_header(frame.bytes, limits_.release);
     // Unknown requests and versions have no answer that their sender could read: Kafka closes. So
     // it does before it has read what is too large (NetworkReceive.readFrom).
     if (too_large || !header) {

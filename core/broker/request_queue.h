@@ -25,8 +25,9 @@ public:
     using Handle = std::function<void(Request)>;
 
     struct Limits {
-        std::int32_t connections;    ///< max.connections
-        std::int32_t request_bytes;  ///< socket.request.max.bytes
+        std::int32_t connections;           ///< max.connections
+        std::int32_t request_bytes;         ///< socket.request.max.bytes
+        Release release = default_release;  ///< it has no later versions of requests
     };
 
     /// `handle` begins a request. Who goes beyond a limit is cut off. `quotas` outlives this.

@@ -132,9 +132,13 @@ constexpr auto rows = std::to_array<ConfigRow<BrokerConfig>>({
     {"fetch.max.bytes", bytes, "57671680", field<&BrokerConfig::fetch_max_bytes>, 1024, INT32_MAX},
     {"fetch.purgatory.purge.interval.requests", count, "1000"},
     {"follower.replication.throttled.rate", count, "9223372036854775807"},
+    {"group.consumer.assignment.interval.ms", milliseconds, "1000",
+     field<&BrokerConfig::group, &GroupConfig::consumer_assignment_interval>, 0, INT32_MAX},
     {"group.consumer.assignors", text, "uniform,range", read_assignors},
     {"group.consumer.heartbeat.interval.ms", milliseconds, "5000",
      field<&BrokerConfig::group, &GroupConfig::consumer_heartbeat_interval>, 1, INT32_MAX},
+    {"group.consumer.max.assignment.interval.ms", milliseconds, "15000",
+     field<&BrokerConfig::group, &GroupConfig::consumer_max_assignment_interval>, 0, INT32_MAX},
     {"group.consumer.max.heartbeat.interval.ms", milliseconds, "15000",
      field<&BrokerConfig::group, &GroupConfig::consumer_max_heartbeat_interval>, 1, INT32_MAX},
     {"group.consumer.max.session.timeout.ms", milliseconds, "60000",
@@ -144,6 +148,8 @@ constexpr auto rows = std::to_array<ConfigRow<BrokerConfig>>({
     {"group.consumer.migration.policy", choice, "bidirectional",
      field<&BrokerConfig::group, &GroupConfig::consumer_migration_policy>, INT64_MIN, INT64_MAX,
      "disabled|upgrade|downgrade|bidirectional"},
+    {"group.consumer.min.assignment.interval.ms", milliseconds, "0",
+     field<&BrokerConfig::group, &GroupConfig::consumer_min_assignment_interval>, 0, INT32_MAX},
     {"group.consumer.min.heartbeat.interval.ms", milliseconds, "5000",
      field<&BrokerConfig::group, &GroupConfig::consumer_min_heartbeat_interval>, 1, INT32_MAX},
     {"group.consumer.min.session.timeout.ms", milliseconds, "45000",
@@ -377,7 +383,12 @@ ConfigResult GroupConfig::check() const {
     constexpr std::string_view max_heartbeat = "max.heartbeat.interval.ms";
     constexpr std::string_view min_session = "min.session.timeout.ms";
     constexpr std::string_view max_session = "max.session.timeout.ms";
+    constexpr std::string_view assignment = "assignment.interval.ms";
     const Order orders[] = {
+        {consumer_min_assignment_interval, "min.assignment.interval.ms",
+         consumer_assignment_interval, assignment},
+        {consumer_assignment_interval, assignment, consumer_max_assignment_interval,
+         "max.assignment.interval.ms"},
         {consumer_min_heartbeat_interval, min_heartbeat, consumer_heartbeat_interval, heartbeat},
         {consumer_heartbeat_interval, heartbeat, consumer_max_heartbeat_interval, max_heartbeat},
         {consumer_min_session_timeout, min_session, consumer_session_timeout, session},

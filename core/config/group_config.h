@@ -35,6 +35,10 @@ struct GroupConfig {
     Duration consumer_session_timeout = milliseconds(45'000);
     Duration consumer_min_session_timeout = milliseconds(45'000);
     Duration consumer_max_session_timeout = milliseconds(60'000);
+    // Since Kafka 4.3 (KIP-1263).
+    Duration consumer_assignment_interval = milliseconds(1'000);
+    Duration consumer_min_assignment_interval = {};
+    Duration consumer_max_assignment_interval = milliseconds(15'000);
     std::int32_t consumer_max_size = INT32_MAX;
     MigrationPolicy consumer_migration_policy = MigrationPolicy::bidirectional;
 

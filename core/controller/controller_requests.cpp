@@ -71,7 +71,7 @@ void Controller::Impl::api_versions(const Request& request) {
         const Api& api = api_of(key);
         response.api_keys.push_back({key, api.version_min, api.version_max});
     };
-    if (!api_of(ApiKey::api_versions).has(request.header.api_version)) {
+    if (!api_of(ApiKey::api_versions).has(request.header.api_version, default_release)) {
         // KIP-511: what it asked in cannot be read, version 0 can by everybody.
         response.error_code = ErrorCode::unsupported_version;
         list(ApiKey::api_versions);

@@ -1,13 +1,11 @@
 #include "core/group/consumer_group.h"
 
 #include "core/base/assert.h"
-#include "core/base/hash.h"
 #include "core/group/consumer_group_draft.h"
 #include "core/group/topic_pattern.h"
 
 #include <algorithm>
 #include <set>
-#include <span>
 #include <utility>
 
 namespace brokerscope::core {
@@ -25,11 +23,13 @@ std::optional<AssignedPartitions> owned_by(const ConsumerGroupHeartbeatRequest& 
 
 /// An answer with a new epoch may have been lost: then the member goes on from the one before, if
 /// it has nothing that it must not have.
-ErrorCode check_epoch(const ConsumerGroupHeartbeatRequest& request, const MemberAssignment& known) {
+ErrorCode check_epoch(const ConsumerGroupHeartbeatRequest& request, const MemberAssignment& known,
+                      Fixes fixes) {
     const std::optional<AssignedPartitions> owned = owned_by(request);
     if (known.state == MemberState::unknown && (!owned || !owned->empty()))
         return ErrorCode::fenced_member_epoch;
     if (request.member_epoch == known.epoch) return ErrorCode::none;
+    if (request.member_epoch == 0 && fixes.has(Fix::kafka_19233)) return ErrorCode::none;
     const bool missed_one = request.member_epoch < known.epoch &&
                             request.member_epoch == known.previous_epoch && owned &&
                             without(*owned, known.assigned).empty();
@@ -113,7 +113,7 @@ ConsumerGroup::Turn ConsumerGroup::heartbeat(const GroupHeartbeat& heartbeat) {
     ConsumerGroupMemberMetadataValue metadata = draft.metadata_of(*member);
     update(metadata, heartbeat);
     const std::optional<trace::Rebalance> change = subscribe(*member, metadata, draft);
-    update_target(heartbeat.client_id, change, draft);
+    update_target(heartbeat.client_id, change, heartbeat.wall, draft);
     respond(heartbeat, *member, advance(*member, owned_by(heartbeat.body), heartbeat.now, draft),
             draft);
     Deadlines& deadlines = deadlines_[*member];
@@ -144,7 +144,7 @@ std::expected<std::string, ErrorCode> ConsumerGroup::admit(const GroupHeartbeat&
     const bool is_known = request.instance_id ? before != nullptr : known != state_.members.end();
     if (!is_known && joins) return id;
     if (!is_known) return std::unexpected(ErrorCode::unknown_member_id);
-    const ErrorCode error = check_epoch(request, known->second.assignment);
+    const ErrorCode error = check_epoch(request, known->second.assignment, fixes_);
     if (error != ErrorCode::none) return std::unexpected(error);
     return id;
 }
@@ -182,104 +182,10 @@ std::optional<trace::Rebalance> ConsumerGroup::subscribe(
     if (metadata.subscribed_topic_names != before.subscribed_topic_names ||
         metadata.subscribed_topic_regex != before.subscribed_topic_regex)
         return trace::Rebalance::subscription;
+    if (fixes_.has(Fix::kafka_20434) && metadata.server_assignor != before.server_assignor &&
+        assignor_of(draft.state()) != assignor_of(state_))
+        return trace::Rebalance::subscription;
     return std::nullopt;
-}
-
-/// Starts a new epoch if a member or the topics have changed, and computes the missing target.
-void ConsumerGroup::update_target(const std::string& client, std::optional<trace::Rebalance> change,
-                                  Draft& draft) const {
-    if (change)
-        begin_epoch(client, *change, draft);
-    else if (hash_topics(draft.state()) != state_.metadata_hash)
-        begin_epoch(client, trace::Rebalance::topics, draft);
-    if (draft.state().epoch > draft.state().target_epoch) assign(draft);
-}
-
-void ConsumerGroup::begin_epoch(const std::string& client, trace::Rebalance why,
-                                Draft& draft) const {
-    const std::int32_t epoch = draft.state().epoch;
-    draft.write(ConsumerGroupMetadataKey{id_},
-                ConsumerGroupMetadataValue{epoch + 1, hash_topics(draft.state())});
-    draft.turn.events.push_back(trace::GroupRebalancing{name(id_), epoch, name(client), why});
-}
-
-/// Computes what everybody is to have in the group's epoch.
-void ConsumerGroup::assign(Draft& draft) const {
-    const ConsumerGroupState& group = draft.state();
-    ServerAssignorInput input;
-    for (const auto& [id, member] : group.members) {
-        ServerAssignorInput::Member& reader = input.members[id];
-        reader.instance_id = member.metadata.instance_id;
-        reader.assigned = group.target_of(id);
-        std::vector<std::string> topics = member.metadata.subscribed_topic_names;
-        if (const auto& pattern = member.metadata.subscribed_topic_regex)
-            std::ranges::move(topics_matching(*pattern, topics_.names()),
-                              std::back_inserter(topics));
-        for (const std::string& topic : topics)
-            if (const auto known = topics_.find(topic)) {
-                reader.subscribed_topics.insert(known->id);
-                input.partitions[known->id] = known->partitions;
-            }
-    }
-    const std::string assignor = assignor_of(group);
-    const std::int32_t epoch = group.epoch;
-    const TargetAssignment assignment = find_server_assignor(assignor)->assign(input);
-    for (const auto& [id, target] : assignment) {
-        const auto before = draft.state().target.find(id);
-        if (before == draft.state().target.end() || before->second != target)
-            draft.write_target(id, target);
-    }
-    draft.write(ConsumerGroupTargetAssignmentMetadataKey{id_},
-                ConsumerGroupTargetAssignmentMetadataValue{epoch});
-    tell_assigned(assignment, assignor, draft);
-}
-
-std::string ConsumerGroup::assignor_of(const ConsumerGroupState& group) const {
-    return group.preferred_assignor().value_or(config_.consumer_assignors.front());
-}
-
-/// From the first on a partition is its next owner's, though the one before may still have to give
-/// it back.
-void ConsumerGroup::tell_assigned(const TargetAssignment& assignment, std::string_view assignor,
-                                  Draft& draft) const {
-    const std::int32_t epoch = draft.state().epoch;
-    draft.turn.events.push_back(trace::GroupRebalanced{
-        name(id_), epoch, static_cast<std::int32_t>(assignment.size()), name(assignor)});
-    for (const auto& [id, target] : assignment) {
-        const trace::Name group = name(id_), member = name(id);
-        const trace::Name client = name(draft.state().members.at(id).metadata.client_id);
-        for (const auto& [topic, partitions] : target) {
-            const trace::Name topic_name = name(topics_.name_of(topic));
-            for (const std::int32_t partition : partitions)
-                draft.turn.events.push_back(trace::PartitionAssigned{
-                    group, epoch, trace::Partition{topic_name, partition}, member, client});
-        }
-    }
-}
-
-/// Takes the member a step toward its target, and returns its new assignment.
-MemberAssignment ConsumerGroup::advance(const std::string& member,
-                                        const std::optional<AssignedPartitions>& owned, Instant now,
-                                        Draft& draft) {
-    const ConsumerGroupMember& reader = draft.state().members.at(member);
-    MemberAssignment before = reader.assignment;
-    MemberAssignment next = before;
-    if (!before.is_reconciled_to(draft.state().target_epoch)) {
-        // It has nothing any more (check_epoch), and begins from there.
-        if (before.state == MemberState::unknown) before.state = MemberState::unreleased_partitions;
-        next = reconcile(before, {.target_epoch = draft.state().target_epoch,
-                                  .target = draft.state().target_of(member),
-                                  .owned = owned,
-                                  .held = draft.state().held()});
-    }
-    if (next == reader.assignment) return next;
-    draft.end_with_assignment(member, next);
-    // A classic member has deadlines for JoinGroup and SyncGroup instead.
-    const bool must_revoke =
-        next.state == MemberState::unrevoked_partitions && !reader.is_classic();
-    deadlines_[member].revocation =
-        must_revoke ? now + milliseconds(reader.metadata.rebalance_timeout_ms) : Instant::never();
-    return next;
 }
 
 void ConsumerGroup::respond(const GroupHeartbeat& heartbeat, const std::string& member,
@@ -307,6 +213,8 @@ ConsumerGroup::Turn ConsumerGroup::leave(const GroupHeartbeat& heartbeat) {
         MemberAssignment assignment = state_.members.at(request.member_id).assignment;
         assignment.epoch = leaves_for_a_while;
         assignment.pending_revocation.clear();
+        // For its successor, which starts at epoch 0.
+        for (auto& [partition, epoch] : assignment.assigned_in) epoch = 0;
         deadlines_[request.member_id].revocation = Instant::never();
         draft.write_assignment(request.member_id, assignment);
     } else {
@@ -354,7 +262,11 @@ void ConsumerGroup::remove(const std::set<std::string>& members, trace::Departur
     if (can_downgrade(draft.state())) return downgrade(client, trace::Rebalance::left, draft);
     begin_epoch(client, trace::Rebalance::left, draft);
     // There is nobody whose heartbeat could ask for a new assignment.
-    if (draft.state().members.empty()) tell_assigned({}, "", draft);
+    if (!draft.state().members.empty()) return;
+    tell_assigned({}, "", draft);
+    if (fixes_.has(Fix::kafka_20442))
+        draft.write(ConsumerGroupTargetAssignmentMetadataKey{id_},
+                    ConsumerGroupTargetAssignmentMetadataValue{draft.state().epoch});
 }
 
 ErrorCode ConsumerGroup::check_commit(const std::string& member, std::int32_t epoch,
@@ -367,6 +279,26 @@ ErrorCode ConsumerGroup::check_commit(const std::string& member, std::int32_t ep
     if (version < first_with_epochs && !known->second.is_classic())
         return ErrorCode::unsupported_version;
     return check_offsets_epoch(known->second, epoch);
+}
+
+ErrorCode ConsumerGroup::check_commit(const OffsetCommitRequest& request,
+                                      std::int16_t version) const {
+    const std::int32_t epoch = request.generation_id_or_member_epoch;
+    const ErrorCode error = check_commit(request.member_id, epoch, version);
+    const bool has_other_epoch =
+        error == ErrorCode::stale_member_epoch || error == ErrorCode::illegal_generation;
+    if (!has_other_epoch || !fixes_.has(Fix::kip_1251)) return error;
+    const MemberAssignment& member = state_.members.at(request.member_id).assignment;
+    if (epoch > member.epoch) return error;
+    for (const auto& topic : request.topics) {
+        const auto known = topics_.find(topic.name);
+        if (!known) return error;
+        for (const auto& partition : topic.partitions) {
+            const auto since = member.assigned_in.find({known->id, partition.partition_index});
+            if (since == member.assigned_in.end() || epoch < since->second) return error;
+        }
+    }
+    return ErrorCode::none;
 }
 
 ErrorCode ConsumerGroup::check_fetch(const std::optional<std::string>& member,
@@ -432,6 +364,8 @@ ConsumerGroupDescribeResponse::DescribedGroup ConsumerGroup::describe() const {
                     {topic, std::move(topic_name), {partitions.begin(), partitions.end()}});
         return assignment;
     };
+    // ConsumerGroupMember.asConsumerGroupDescribeMember
+    const bool shows_revoked = fixes_.release() >= Release{4, 3};
     Response::DescribedGroup group;
     group.group_id = id_;
     group.group_state = to_string(state_.phase());
@@ -448,7 +382,9 @@ ConsumerGroupDescribeResponse::DescribedGroup ConsumerGroup::describe() const {
              .client_host = member.metadata.client_host,
              .subscribed_topic_names = member.metadata.subscribed_topic_names,
              .subscribed_topic_regex = member.metadata.subscribed_topic_regex.value_or(""),
-             .assignment = named(member.assignment.assigned),
+             .assignment = named(shows_revoked ? together(member.assignment.assigned,
+                                                          member.assignment.pending_revocation)
+                                               : member.assignment.assigned),
              .target_assignment = named(state_.target_of(id)),
              .member_type = static_cast<std::int8_t>(member.is_classic() ? 0 : 1)});
     return group;
@@ -461,31 +397,6 @@ bool ConsumerGroup::is_subscribed_to(std::string_view topic) const {
         return std::ranges::find(topics, topic) != topics.end() ||
                (pattern && !topics_matching(*pattern, {std::string(topic)}).empty());
     });
-}
-
-std::set<std::string> ConsumerGroup::subscribed_topics(const ConsumerGroupState& state) const {
-    std::set<std::string> names;
-    std::set<std::string> patterns;
-    for (const auto& [id, member] : state.members) {
-        names.insert(member.metadata.subscribed_topic_names.begin(),
-                     member.metadata.subscribed_topic_names.end());
-        if (const auto& pattern = member.metadata.subscribed_topic_regex) patterns.insert(*pattern);
-    }
-    for (const std::string& pattern : patterns)
-        for (std::string& topic : topics_matching(pattern, topics_.names()))
-            names.insert(std::move(topic));
-    return names;
-}
-
-/// Another one if a topic that somebody reads comes, goes or grows.
-std::int64_t ConsumerGroup::hash_topics(const ConsumerGroupState& state) const {
-    std::uint64_t hash = 0;
-    for (const std::string& topic : subscribed_topics(state))
-        if (const auto known = topics_.find(topic)) {
-            hash = hash64(std::as_bytes(std::span{known->id.bytes}), hash64(topic, hash));
-            hash = hash_step(hash, static_cast<std::uint64_t>(known->partitions));
-        }
-    return static_cast<std::int64_t>(hash);
 }
 
 }  // namespace brokerscope::core

@@ -13,6 +13,7 @@
 // Members of the classic protocol can take part (consumer_group_classic.cpp), and a group with
 // members can be converted from and to a classic group (consumer_group_migration.cpp).
 
+#include "core/base/fixes.h"
 #include "core/base/time.h"
 #include "core/config/group_config.h"
 #include "core/group/classic_group.h"
@@ -23,6 +24,7 @@
 #include "core/protocol/consumer_protocol.h"
 #include "core/protocol/heartbeat.h"
 #include "core/protocol/leave_group.h"
+#include "core/protocol/offset_commit.h"
 #include "core/trace/tracer.h"
 
 #include <expected>
@@ -42,6 +44,7 @@ struct GroupHeartbeat {
     std::string client_host;
     std::string new_member_id;  ///< in case it has none, as in version 0
     Instant now;
+    WallTime wall = {};
 };
 
 class ConsumerGroup {
@@ -63,8 +66,8 @@ public:
 
     /// `config`, `topics` and `tracer` outlive it.
     ConsumerGroup(std::string id, const GroupConfig& config, const GroupTopics& topics,
-                  Tracer& tracer)
-        : id_(std::move(id)), config_(config), topics_(topics), tracer_(tracer) {}
+                  Tracer& tracer, Fixes fixes = {})
+        : id_(std::move(id)), config_(config), topics_(topics), tracer_(tracer), fixes_(fixes) {}
 
     const std::string& id() const { return id_; }
     const ConsumerGroupState& state() const { return state_; }
@@ -85,7 +88,8 @@ public:
     Turn remove_members(const LeaveGroupRequest& request, LeaveGroupResponse& response) const;
 
     /// A JoinGroup, which never waits for other members. An error in `response` changes nothing.
-    Turn classic_join(const JoinQuestion& question, Instant now, JoinGroupResponse& response);
+    Turn classic_join(const JoinQuestion& question, Instant now, JoinGroupResponse& response,
+                      WallTime wall = {});
     SyncGroupResponse classic_sync(const SyncGroupRequest& request, Instant now);
     /// REBALANCE_IN_PROGRESS: the member can take its next step, and must rejoin for that.
     ErrorCode classic_heartbeat(const HeartbeatRequest& request, Instant now);
@@ -101,6 +105,9 @@ public:
     /// first.
     ErrorCode check_commit(const std::string& member, std::int32_t epoch,
                            std::int16_t version) const;
+    /// The same, but an older epoch passes if the member has had all these partitions since then
+    /// (KIP-1251).
+    ErrorCode check_commit(const OffsetCommitRequest& request, std::int16_t version) const;
     /// May this member see the group's offsets?
     ErrorCode check_fetch(const std::optional<std::string>& member, std::int32_t epoch) const;
 
@@ -138,8 +145,8 @@ private:
                                               const ConsumerGroupMemberMetadataValue& metadata,
                                               Draft& draft) const;
     void update_target(const std::string& client, std::optional<trace::Rebalance> change,
-                       Draft& draft) const;
-    void assign(Draft& draft) const;
+                       WallTime wall, Draft& draft) const;
+    void assign(WallTime wall, Draft& draft) const;
     /// Most of its members' wish, else the coordinator's choice.
     std::string assignor_of(const ConsumerGroupState& group) const;
     void tell_assigned(const TargetAssignment& assignment, std::string_view assignor,
@@ -147,6 +154,9 @@ private:
     MemberAssignment advance(const std::string& member,
                              const std::optional<AssignedPartitions>& owned, Instant now,
                              Draft& draft);
+    MemberAssignment next_assignment(const std::string& member,
+                                     const std::optional<AssignedPartitions>& owned,
+                                     const Draft& draft) const;
     void respond(const GroupHeartbeat& heartbeat, const std::string& member,
                  const MemberAssignment& next, Draft& draft) const;
 
@@ -156,6 +166,8 @@ private:
     std::expected<const ConsumerGroupMember*, ErrorCode> classic_member(
         const std::string& member, const std::optional<std::string>& instance,
         std::int32_t generation) const;
+    /// A classic member with an older epoch must rejoin.
+    std::int32_t rejoin_epoch() const;
     void await_join(const std::string& member, Instant now);
     /// Updates `metadata` with what a classic member has said in its JoinGroup.
     static void take_classic(const ClassicMember& member,
@@ -179,6 +191,8 @@ private:
     void begin_epoch(const std::string& client, trace::Rebalance why, Draft& draft) const;
     /// Of all members, by name and by pattern.
     std::set<std::string> subscribed_topics(const ConsumerGroupState& state) const;
+    /// Those that exist.
+    std::vector<GroupTopics::Topic> topics_of(const ConsumerGroupMember& member) const;
     std::int64_t hash_topics(const ConsumerGroupState& state) const;
     trace::Name name(std::string_view text) const { return tracer_.intern(text); }
 
@@ -186,6 +200,7 @@ private:
     const GroupConfig& config_;
     const GroupTopics& topics_;
     Tracer& tracer_;
+    Fixes fixes_;
     ConsumerGroupState state_;
     std::map<std::string, Deadlines> deadlines_;  ///< of members
 };

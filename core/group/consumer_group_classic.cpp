@@ -101,7 +101,7 @@ ErrorCode ConsumerGroup::check_classic_join(const JoinQuestion& question,
 }
 
 ConsumerGroup::Turn ConsumerGroup::classic_join(const JoinQuestion& question, Instant now,
-                                                JoinGroupResponse& response) {
+                                                JoinGroupResponse& response, WallTime wall) {
     const JoinGroupRequest& request = question.body;
     const std::string id = request.member_id.empty() ? question.new_member_id : request.member_id;
     response.error_code = check_classic_join(question, id);
@@ -109,7 +109,10 @@ ConsumerGroup::Turn ConsumerGroup::classic_join(const JoinQuestion& question, In
     if (response.error_code != ErrorCode::none) return {};
     const auto subscription = decode_subscription(request.protocols.front().metadata);
     if (!subscription) {
-        response.error_code = ErrorCode::unknown_server_error;
+        // GroupMetadataManager.deserializeSubscription
+        response.error_code = fixes_.release() >= Release{4, 4}
+                                  ? ErrorCode::inconsistent_group_protocol
+                                  : ErrorCode::unknown_server_error;
         return {};
     }
 
@@ -127,12 +130,15 @@ ConsumerGroup::Turn ConsumerGroup::classic_join(const JoinQuestion& question, In
                   .rebalance_timeout = rebalance,
                   .protocols = request.protocols},
                  *subscription, metadata);
-    const std::optional<trace::Rebalance> change = subscribe(id, metadata, draft);
+    std::optional<trace::Rebalance> change = subscribe(id, metadata, draft);
 
     const bool replaces_last_consumer = holder != nullptr &&
                                         !state_.members.at(*holder).is_classic() &&
                                         can_downgrade(draft.state());
-    if (!replaces_last_consumer) update_target(question.client_id, change, draft);
+    if (!replaces_last_consumer)
+        update_target(question.client_id, change, wall, draft);
+    else if (!change && fixes_.has(Fix::kip_1263) && state_.epoch > state_.target_epoch)
+        change = trace::Rebalance::joined;  // the target is outdated
     const MemberAssignment next =
         replaces_last_consumer && change
             ? draft.state().members.at(id).assignment
@@ -162,6 +168,10 @@ std::expected<const ConsumerGroupMember*, ErrorCode> ConsumerGroup::classic_memb
     return &known;
 }
 
+std::int32_t ConsumerGroup::rejoin_epoch() const {
+    return fixes_.has(Fix::kip_1263) ? state_.target_epoch : state_.epoch;
+}
+
 void ConsumerGroup::await_join(const std::string& member, Instant now) {
     Instant& due = deadlines_[member].join;
     if (due == Instant::never())
@@ -177,7 +187,7 @@ SyncGroupResponse ConsumerGroup::classic_sync(const SyncGroupRequest& request, I
         (request.protocol_name && *request.protocol_name != first_protocol(member).name))
         return {.error_code = ErrorCode::inconsistent_group_protocol};
     // A member that must revoke partitions stays in its epoch, and learns of them here.
-    if (state_.epoch > member.assignment.epoch &&
+    if (rejoin_epoch() > member.assignment.epoch &&
         member.assignment.state != MemberState::unrevoked_partitions) {
         await_join(request.member_id, now);
         return {.error_code = ErrorCode::rebalance_in_progress};
@@ -201,8 +211,8 @@ ErrorCode ConsumerGroup::classic_heartbeat(const HeartbeatRequest& request, Inst
         assignment.state == MemberState::unreleased_partitions &&
         in_both(without(state_.target_of(request.member_id), assignment.assigned), state_.held())
             .empty();
-    if (assignment.epoch >= state_.epoch && assignment.state != MemberState::unrevoked_partitions &&
-        !were_released)
+    if (assignment.epoch >= rejoin_epoch() &&
+        assignment.state != MemberState::unrevoked_partitions && !were_released)
         return ErrorCode::none;
     await_join(request.member_id, now);
     return ErrorCode::rebalance_in_progress;

@@ -39,13 +39,13 @@ public:
               ConsumerGroupTargetAssignmentMemberValue{to_record(target)});
     }
     void write_assignment(const std::string& member, const MemberAssignment& assignment) {
-        write(ConsumerGroupCurrentMemberAssignmentKey{group_, member}, to_value(assignment));
+        write(ConsumerGroupCurrentMemberAssignmentKey{group_, member}, to_record(assignment));
     }
     /// The last that an input writes: nobody asks what the group is then, and a large one need not
     /// be copied for it.
     void end_with_assignment(const std::string& member, const MemberAssignment& assignment) {
         turn.records.push_back({ConsumerGroupCurrentMemberAssignmentKey{group_, member},
-                                std::optional<GroupRecordValue>(to_value(assignment))});
+                                std::optional<GroupRecordValue>(to_record(assignment))});
     }
     void forget_member(const std::string& member) {
         write(ConsumerGroupCurrentMemberAssignmentKey{group_, member}, std::nullopt);
@@ -56,15 +56,6 @@ public:
     Turn turn;
 
 private:
-    static GroupRecordValue to_value(const MemberAssignment& assignment) {
-        return ConsumerGroupCurrentMemberAssignmentValue{
-            .member_epoch = assignment.epoch,
-            .previous_member_epoch = assignment.previous_epoch,
-            .state = static_cast<std::int8_t>(assignment.state),
-            .assigned_partitions = to_record(assignment.assigned),
-            .partitions_pending_revocation = to_record(assignment.pending_revocation)};
-    }
-
     const std::string& group_;
     const ConsumerGroupState& before_;
     std::optional<ConsumerGroupState> after_;

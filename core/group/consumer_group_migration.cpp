@@ -51,7 +51,9 @@ std::expected<std::vector<GroupRecord>, ErrorCode> ConsumerGroup::upgrade(
         const AssignedPartitions assigned = by_topic_id(assignment->assigned_partitions);
         draft.write_member(id, std::move(metadata));
         draft.write_target(id, assigned);
-        draft.write_assignment(id, {.epoch = epoch, .previous_epoch = epoch, .assigned = assigned});
+        MemberAssignment current{.epoch = epoch, .previous_epoch = epoch, .assigned = assigned};
+        if (fixes_.has(Fix::kip_1251)) note_assignment_epochs(current, {});
+        draft.write_assignment(id, current);
         deadlines_[id].session = now + member.session_timeout;
     }
     draft.write(ConsumerGroupMetadataKey{id_},

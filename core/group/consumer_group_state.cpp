@@ -19,11 +19,19 @@ MemberState known_state(std::int8_t state) {
 }
 
 MemberAssignment from_value(const ConsumerGroupCurrentMemberAssignmentValue& value) {
-    return {.epoch = value.member_epoch,
-            .previous_epoch = value.previous_member_epoch,
-            .state = known_state(value.state),
-            .assigned = from_record(value.assigned_partitions),
-            .pending_revocation = from_record(value.partitions_pending_revocation)};
+    MemberAssignment assignment{
+        .epoch = value.member_epoch,
+        .previous_epoch = value.previous_member_epoch,
+        .state = known_state(value.state),
+        .assigned = from_record(value.assigned_partitions),
+        .pending_revocation = from_record(value.partitions_pending_revocation)};
+    for (const auto* topics : {&value.assigned_partitions, &value.partitions_pending_revocation})
+        for (const auto& topic : *topics)
+            if (topic.assignment_epochs.size() == topic.partitions.size())
+                for (std::size_t i = 0; i < topic.partitions.size(); ++i)
+                    assignment.assigned_in[{topic.topic_id, topic.partitions[i]}] =
+                        topic.assignment_epochs[i];
+    return assignment;
 }
 
 /// Applies one record; the others do not concern the group's values.
@@ -50,6 +58,7 @@ struct Apply {
     void operator()(const ConsumerGroupTargetAssignmentMetadataKey&) const {
         const auto* const stored = get<ConsumerGroupTargetAssignmentMetadataValue>();
         group.target_epoch = stored != nullptr ? stored->assignment_epoch : -1;
+        group.target_time_ms = stored != nullptr ? stored->assignment_timestamp : 0;
     }
     void operator()(const ConsumerGroupTargetAssignmentMemberKey& key) const {
         if (const auto* const stored = get<ConsumerGroupTargetAssignmentMemberValue>())
@@ -138,6 +147,23 @@ std::vector<ConsumerGroupHeartbeatRequest::TopicPartitions> to_record(
     for (const auto& [topic, numbers] : partitions)
         topics.push_back({topic, {numbers.begin(), numbers.end()}});
     return topics;
+}
+
+ConsumerGroupCurrentMemberAssignmentValue to_record(const MemberAssignment& assignment) {
+    const auto with_epochs = [&assignment](const AssignedPartitions& partitions) {
+        auto topics = to_record(partitions);
+        for (auto& topic : topics)
+            for (const std::int32_t index : topic.partitions)
+                if (const auto since = assignment.assigned_in.find({topic.topic_id, index});
+                    since != assignment.assigned_in.end())
+                    topic.assignment_epochs.push_back(since->second);
+        return topics;
+    };
+    return {.member_epoch = assignment.epoch,
+            .previous_member_epoch = assignment.previous_epoch,
+            .state = static_cast<std::int8_t>(assignment.state),
+            .assigned_partitions = with_epochs(assignment.assigned),
+            .partitions_pending_revocation = with_epochs(assignment.pending_revocation)};
 }
 
 }  // namespace brokerscope::core

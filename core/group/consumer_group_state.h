@@ -32,7 +32,8 @@ struct ConsumerGroupMember {
 struct ConsumerGroupState {
     std::int32_t epoch = 0;  ///< 0: made, but not stored yet
     std::int64_t metadata_hash = 0;
-    std::int32_t target_epoch = -1;  ///< -1: there was no assignment yet
+    std::int32_t target_epoch = -1;   ///< -1: there was no assignment yet
+    std::int64_t target_time_ms = 0;  ///< when it was computed; 0: unknown
     std::map<std::string, ConsumerGroupMember> members;
     TargetAssignment target;
 
@@ -55,5 +56,6 @@ AssignedPartitions from_record(
     const std::vector<ConsumerGroupHeartbeatRequest::TopicPartitions>& topics);
 std::vector<ConsumerGroupHeartbeatRequest::TopicPartitions> to_record(
     const AssignedPartitions& partitions);
+ConsumerGroupCurrentMemberAssignmentValue to_record(const MemberAssignment& assignment);
 
 }  // namespace brokerscope::core

@@ -22,11 +22,12 @@ void ConsumerGroups::load(const GroupRecord& record) {
     const std::string& id = group_of(record.key);
     const auto known = groups_.find(id);
     if (known == groups_.end() && !record.value) return;
-    ConsumerGroup& group =
-        known != groups_.end()
-            ? known->second
-            : groups_.try_emplace(id, id, context_.config, context_.topics, context_.env.tracer())
-                  .first->second;
+    ConsumerGroup& group = known != groups_.end()
+                               ? known->second
+                               : groups_
+                                     .try_emplace(id, id, context_.config, context_.topics,
+                                                  context_.env.tracer(), context_.fixes)
+                                     .first->second;
     group.apply(record);
     if (std::holds_alternative<ConsumerGroupMetadataKey>(record.key) && !record.value)
         groups_.erase(id);
@@ -49,9 +50,10 @@ void ConsumerGroups::heartbeat(const ConsumerGroupHeartbeatRequest& request, con
     const std::string& id = request.group_id;
     const bool is_new = !groups_.contains(id);
     if (is_new && request.member_epoch != 0) return refuse(ErrorCode::group_id_not_found);
-    ConsumerGroup& group =
-        groups_.try_emplace(id, id, context_.config, context_.topics, context_.env.tracer())
-            .first->second;
+    ConsumerGroup& group = groups_
+                               .try_emplace(id, id, context_.config, context_.topics,
+                                            context_.env.tracer(), context_.fixes)
+                               .first->second;
     std::vector<GroupRecord> conversion;
     if (classic != nullptr) {
         auto records = group.upgrade(*classic, context_.env.clock().now());
@@ -64,7 +66,8 @@ void ConsumerGroups::heartbeat(const ConsumerGroupHeartbeatRequest& request, con
     ConsumerGroup::Turn turn = group.heartbeat({.body = request,
                                                 .client_id = caller.client_id,
                                                 .new_member_id = std::move(new_member_id),
-                                                .now = context_.env.clock().now()});
+                                                .now = context_.env.clock().now(),
+                                                .wall = context_.env.clock().wall()});
     turn.records.insert(turn.records.begin(), conversion.begin(), conversion.end());
     ErrorCode error = turn.response.error_code;
     if (error == ErrorCode::none)
@@ -80,7 +83,8 @@ void ConsumerGroups::heartbeat(const ConsumerGroupHeartbeatRequest& request, con
 void ConsumerGroups::join(const JoinQuestion& question, const Reply<JoinGroupResponse>& reply) {
     ConsumerGroup& group = groups_.at(question.body.group_id);
     JoinGroupResponse response;
-    ConsumerGroup::Turn turn = group.classic_join(question, context_.env.clock().now(), response);
+    ConsumerGroup::Turn turn = group.classic_join(question, context_.env.clock().now(), response,
+                                                  context_.env.clock().wall());
     if (response.error_code != ErrorCode::none) return reply(response);
     const ErrorCode error = store(group, turn, [reply, response](ErrorCode stored) {
         reply(stored == ErrorCode::none ? response : JoinGroupResponse{.error_code = stored});

@@ -44,7 +44,7 @@ std::expected<GroupShard::Known*, ErrorCode> GroupShard::check_commit(
     const OffsetCommitRequest& request, std::int16_t version) {
     const std::int32_t generation = request.generation_id_or_member_epoch;
     if (const ConsumerGroup* const group = consumer_groups_.find(request.group_id)) {
-        const ErrorCode error = group->check_commit(request.member_id, generation, version);
+        const ErrorCode error = group->check_commit(request, version);
         if (error != ErrorCode::none) return std::unexpected(error);
         return nullptr;
     }

@@ -71,11 +71,48 @@ MemberAssignment reconcile(const MemberAssignment& member, const ReconciliationI
             return approach(member, member.epoch, input);
         case MemberState::unrevoked_partitions:
             if (still_has(input.owned, member.pending_revocation)) return member;
-            return approach(member, member.epoch + 1, input);
+            return approach(member, member.epoch + (input.counts_revocations ? 1 : 0), input);
         case MemberState::unreleased_partitions: return approach(member, member.epoch, input);
         case MemberState::unknown: break;
     }
     UNREACHABLE("a member in an unknown state has to join anew");
+}
+
+AssignedPartitions of_topics(AssignedPartitions partitions, const std::set<Uuid>& topics) {
+    std::erase_if(partitions, [&](const auto& topic) { return !topics.contains(topic.first); });
+    return partitions;
+}
+
+/// CurrentAssignmentBuilder.updateCurrentAssignment in Kafka 4.2
+MemberAssignment keep_only(MemberAssignment member, const std::set<Uuid>& topics,
+                           const std::optional<AssignedPartitions>& owned) {
+    AssignedPartitions kept = of_topics(member.assigned, topics);
+    if (kept == member.assigned) return member;
+    AssignedPartitions revoked =
+        together(without(member.assigned, kept), member.pending_revocation);
+    member.previous_epoch = member.epoch;
+    member.assigned = std::move(kept);
+    if (still_has(owned, revoked)) {
+        member.state = MemberState::unrevoked_partitions;
+        member.pending_revocation = std::move(revoked);
+    }
+    return member;
+}
+
+void note_assignment_epochs(MemberAssignment& next, const MemberAssignment& before) {
+    next.assigned_in.clear();
+    const auto note = [&](const AssignedPartitions& partitions, const AssignedPartitions& kept) {
+        for (const auto& [topic, indexes] : partitions)
+            for (const std::int32_t index : indexes) {
+                const auto had = kept.find(topic);
+                const auto since = before.assigned_in.find({topic, index});
+                const bool is_kept = had != kept.end() && had->second.contains(index) &&
+                                     since != before.assigned_in.end();
+                next.assigned_in[{topic, index}] = is_kept ? since->second : next.epoch;
+            }
+    };
+    note(next.assigned, before.assigned);
+    note(next.pending_revocation, next.pending_revocation);
 }
 
 }  // namespace brokerscope::core

@@ -13,7 +13,10 @@
 #include "core/assignor/server_assignor.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
+#include <utility>
 
 namespace brokerscope::core {
 
@@ -36,6 +39,8 @@ struct MemberAssignment {
     MemberState state = MemberState::stable;
     AssignedPartitions assigned;
     AssignedPartitions pending_revocation;
+    /// The epoch in which it got each of those partitions. Empty without KIP-1251.
+    std::map<std::pair<Uuid, std::int32_t>, std::int32_t> assigned_in = {};
 
     bool operator==(const MemberAssignment&) const = default;
     bool is_reconciled_to(std::int32_t target_epoch) const {
@@ -51,9 +56,21 @@ struct ReconciliationInput {
     const std::optional<AssignedPartitions>& owned;
     /// What members have or still have to give back, this one included.
     const AssignedPartitions& held;
+    /// Before Kafka 4.2, a member that has revoked and must revoke more advances by one epoch.
+    bool counts_revocations = true;
 };
 
 /// The member's next step; the same if it can take none. Pre: its state is known.
 MemberAssignment reconcile(const MemberAssignment& member, const ReconciliationInput& input);
+
+/// The partitions that belong to one of `topics`.
+AssignedPartitions of_topics(AssignedPartitions partitions, const std::set<Uuid>& topics);
+
+/// Makes the member revoke the partitions of all other topics, without waiting for a new target.
+MemberAssignment keep_only(MemberAssignment member, const std::set<Uuid>& topics,
+                           const std::optional<AssignedPartitions>& owned);
+
+/// Fills in `next.assigned_in`: a partition that `before` did not have gets the epoch of `next`.
+void note_assignment_epochs(MemberAssignment& next, const MemberAssignment& before);
 
 }  // namespace brokerscope::core

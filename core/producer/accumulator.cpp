@@ -170,8 +170,10 @@ bool Accumulator::on_late_answer(trace::BatchNumber batch) {
 
 std::deque<std::unique_ptr<ProducerBatch>> Accumulator::split(const PartitionQueue& queue,
                                                               const ProducerBatch& batch) {
-    const auto batch_size = static_cast<std::size_t>(config_.batch_size);
-    auto parts = batch.split(batch_size, trace::BatchNumber{last_batch_ + 1});
+    const bool halves = batch.is_split && fixes_.has(Fix::kafka_8350);
+    const std::size_t size_max =
+        halves ? batch.size() / 2 : static_cast<std::size_t>(config_.batch_size);
+    auto parts = batch.split(size_max, trace::BatchNumber{last_batch_ + 1});
     last_batch_ += static_cast<std::int64_t>(parts.size());
     queue.topic->compressed_permille = 1000;
     std::int32_t index = 0;
@@ -180,6 +182,7 @@ std::deque<std::unique_ptr<ProducerBatch>> Accumulator::split(const PartitionQue
                                              part->record_count(), part->number()});
         index += part->record_count();
         incomplete_.insert(part->number().value);
+        part->is_split = true;
         part->memory = part->size();
         memory_used_ += part->memory;
     }

@@ -76,6 +76,7 @@ public:
 
     // What the sender notes on it.
     std::int32_t attempts = 0;                   ///< requests that carried it
+    bool is_split = false;                       ///< part of a batch that was too large
     bool in_retry = false;                       ///< was queued again
     bool maybe_written = false;                  ///< an attempt left open whether it was written
     bool sequence_was_reset = false;             ///< since it was last sent

@@ -5,6 +5,7 @@
 
 #include "core/protocol/message.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,11 +17,16 @@ struct ApiVersionsRequest {
 
     std::string client_software_name;
     std::string client_software_version;
+    // The broker that the client means to reach (KIP-1242).
+    std::optional<std::string> cluster_id = std::nullopt;
+    std::int32_t node_id = -1;
 
     bool operator==(const ApiVersionsRequest&) const = default;
     static void describe(auto& codec, auto& self) {
         codec.field(self.client_software_name, since(3));
         codec.field(self.client_software_version, since(3));
+        codec.field(self.cluster_id, since(5));
+        codec.field(self.node_id, since(5));
     }
 };
 

@@ -19,11 +19,15 @@ struct ConsumerGroupHeartbeatRequest {
     struct TopicPartitions {
         Uuid topic_id;
         std::vector<std::int32_t> partitions;
+        /// Only in the record of a member's current assignment: since when it has had each of
+        /// `partitions` (KIP-1251).
+        std::vector<std::int32_t> assignment_epochs = {};
 
         bool operator==(const TopicPartitions&) const = default;
         static void describe(auto& codec, auto& self) {
             codec.field(self.topic_id);
             codec.field(self.partitions);
+            codec.tagged(0, self.assignment_epochs, every);
         }
     };
 

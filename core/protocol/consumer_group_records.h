@@ -158,9 +158,13 @@ struct ConsumerGroupTargetAssignmentMetadataValue {
     static constexpr std::int16_t first_flexible = 0;
 
     std::int32_t assignment_epoch = 0;
+    std::int64_t assignment_timestamp = 0;  ///< 0: unknown (KIP-1263)
 
     bool operator==(const ConsumerGroupTargetAssignmentMetadataValue&) const = default;
-    static void describe(auto& codec, auto& self) { codec.field(self.assignment_epoch); }
+    static void describe(auto& codec, auto& self) {
+        codec.field(self.assignment_epoch);
+        codec.tagged(0, self.assignment_timestamp, every);
+    }
 };
 
 struct ConsumerGroupTargetAssignmentMemberKey {

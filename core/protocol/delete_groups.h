@@ -3,6 +3,7 @@
 
 #include "core/protocol/message.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,11 +25,13 @@ struct DeleteGroupsResponse {
     struct DeletableGroupResult {
         std::string group_id;
         ErrorCode error_code = ErrorCode::none;
+        std::optional<std::string> error_message = std::nullopt;
 
         bool operator==(const DeletableGroupResult&) const = default;
         static void describe(auto& codec, auto& self) {
             codec.field(self.group_id);
             codec.field(self.error_code);
+            codec.field(self.error_message, since(3));
         }
     };
 

@@ -65,6 +65,7 @@ struct DescribeLogDirsResponse {
         std::vector<DescribeLogDirsTopic> topics;
         std::int64_t total_bytes = -1;
         std::int64_t usable_bytes = -1;
+        bool is_cordoned = false;
 
         bool operator==(const DescribeLogDirsResult&) const = default;
         static void describe(auto& codec, auto& self) {
@@ -73,6 +74,7 @@ struct DescribeLogDirsResponse {
             codec.field(self.topics);
             codec.field(self.total_bytes, since(4));
             codec.field(self.usable_bytes, since(4));
+            codec.field(self.is_cordoned, since(5));
         }
     };
 

@@ -35,11 +35,16 @@ std::expected<RequestHeader, DecodeError> peek_request_header(BytesView frame) {
 
 std::expected<DecodedHeader<RequestHeader>, DecodeError> decode_request_header(
     const SharedBytes& frame) {
+    return decode_request_header(frame, release_lines.back());
+}
+
+std::expected<DecodedHeader<RequestHeader>, DecodeError> decode_request_header(
+    const SharedBytes& frame, Release release) {
     auto header = peek_request_header(frame.view());
     if (!header) return std::unexpected(header.error());
     const Api* const api = find_api(header->api_key);
     if (api == nullptr) return std::unexpected(DecodeError{DecodeFault::unknown_api, 0});
-    if (!api->has(header->api_version) && api->key != ApiKey::api_versions)
+    if (!api->has(header->api_version, release) && api->key != ApiKey::api_versions)
         return std::unexpected(DecodeError{DecodeFault::unsupported_version, 2});
 
     Decoder text{frame, text_at, header->api_version, false};

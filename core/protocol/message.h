@@ -51,6 +51,9 @@ struct Decoded {
 /// that is too new is a header without an error, for the broker answers it in version 0.
 std::expected<DecodedHeader<RequestHeader>, DecodeError> decode_request_header(
     const SharedBytes& frame);
+/// The same for a broker of `release`, which does not have the versions of later ones.
+std::expected<DecodedHeader<RequestHeader>, DecodeError> decode_request_header(
+    const SharedBytes& frame, Release release);
 
 /// Reads a request's first eight bytes, whatever they ask for. Errors: truncated.
 std::expected<RequestHeader, DecodeError> peek_request_header(BytesView frame);

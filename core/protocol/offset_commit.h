@@ -31,10 +31,12 @@ struct OffsetCommitRequest {
 
         std::string name;
         std::vector<OffsetCommitRequestPartition> partitions;
+        Uuid topic_id = {};
 
         bool operator==(const OffsetCommitRequestTopic&) const = default;
         static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
+            codec.field(self.name, until(9));
+            codec.field(self.topic_id, since(10));
             codec.field(self.partitions);
         }
     };
@@ -74,10 +76,12 @@ struct OffsetCommitResponse {
 
         std::string name;
         std::vector<OffsetCommitResponsePartition> partitions;
+        Uuid topic_id = {};
 
         bool operator==(const OffsetCommitResponseTopic&) const = default;
         static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
+            codec.field(self.name, until(9));
+            codec.field(self.topic_id, since(10));
             codec.field(self.partitions);
         }
     };

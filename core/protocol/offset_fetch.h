@@ -20,10 +20,12 @@ struct OffsetFetchRequest {
     struct OffsetFetchRequestTopic {
         std::string name;
         std::vector<std::int32_t> partition_indexes;
+        Uuid topic_id = {};
 
         bool operator==(const OffsetFetchRequestTopic&) const = default;
         static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
+            codec.field(self.name, until(9));
+            codec.field(self.topic_id, since(10));
             codec.field(self.partition_indexes);
         }
     };
@@ -80,10 +82,12 @@ struct OffsetFetchResponse {
 
         std::string name;
         std::vector<OffsetFetchResponsePartition> partitions;
+        Uuid topic_id = {};
 
         bool operator==(const OffsetFetchResponseTopic&) const = default;
         static void describe(auto& codec, auto& self) {
-            codec.field(self.name);
+            codec.field(self.name, until(9));
+            codec.field(self.topic_id, since(10));
             codec.field(self.partitions);
         }
     };

@@ -140,6 +140,7 @@ enum class OffsetsQuery : std::int64_t {
     max_timestamp = -3,
     earliest_local = -4,
     latest_tiered = -5,
+    earliest_pending_upload = -6,
 };
 
 /// Is it worth answering a parked fetch? `complete`: at once, whatever it will say.

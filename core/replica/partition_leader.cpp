@@ -227,7 +227,9 @@ std::expected<TimedOffset, ErrorCode> Partition::list_offset(LeaderEpoch current
         return TimedOffset{.offset = log_start_offset()};
     const bool is_consumer = asker == OffsetsAsker::consumer;
     const Offset end = is_consumer ? hw_ : log_end_offset();
-    if (query != OffsetsQuery::latest && query != OffsetsQuery::latest_tiered) {
+    const bool is_of_tiers =
+        query == OffsetsQuery::latest_tiered || query == OffsetsQuery::earliest_pending_upload;
+    if (query != OffsetsQuery::latest && !is_of_tiers) {
         const auto found = query == OffsetsQuery::max_timestamp
                                ? log_.find_latest_time()
                                : log_.find_time(WallTime{std::to_underlying(query)});

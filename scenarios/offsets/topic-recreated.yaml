@@ -6,9 +6,9 @@ summary:
   en: >-
     A topic is deleted and made again: what do its consumers do? Ten orders are charged, then somebody deletes the
     topic and makes it again. Its new log begins at offset 0 and leader epoch 0. Today's billing sees another topic
-    behind the old name and begins anew. Clients before Kafka 3.2 took the low epoch for an old one, never believed
+    behind the old name and begins anew. Clients before Kafka 2.8.1 took the low epoch for an old one, never believed
     it, and charged nothing any more.
-  zh: 主题删掉又重建，消费者会怎样？十笔订单扣完款，有人删除了主题又重新创建。新日志从偏移量 0、Leader epoch 0 开始。如今的 billing 能看出同名的是另一个主题，于是从头读起。Kafka 3.2 之前的客户端以为小的 epoch 已经过时，始终不信，从此一笔也不再扣款。
+  zh: 主题删掉又重建，消费者会怎样？十笔订单扣完款，有人删除了主题又重新创建。新日志从偏移量 0、Leader epoch 0 开始。如今的 billing 能看出同名的是另一个主题，于是从头读起。Kafka 2.8.1 之前的客户端以为小的 epoch 已经过时，始终不信，从此一笔也不再扣款。
 group: offsets
 teaches: [topic, leader-epoch, position]
 source: [KAFKA-12257, KAFKA-13488, KIP-516]
@@ -37,7 +37,7 @@ faults:
 expect: {acked: 30, processed: 30, unseen: 0, lost-delivery: 0}
 variants:
   - name: before-3-2
-    title: {en: Clients before Kafka 3.2, zh: Kafka 3.2 之前的客户端}
+    title: {en: Clients before Kafka 2.8.1, zh: Kafka 2.8.1 之前的客户端}
     set: {cluster.without: [KAFKA-12257]}
     expect: {acked: 30, processed: 10, unseen: 20}
   - name: away

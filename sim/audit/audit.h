@@ -37,6 +37,7 @@ struct AuditOptions {
     /// Called often, with the share of the work that is done and the number of runs. After it has
     /// returned false, the audit returns what it has.
     std::function<bool(double done, std::uint64_t runs)> go_on;
+    std::optional<core::Release> release;  ///< of the brokers, instead of what the files state
 };
 
 struct AuditedFile {

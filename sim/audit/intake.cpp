@@ -332,10 +332,11 @@ std::expected<Intake, std::string> take_in(const std::vector<ConfigFile>& files,
     take_in_cluster(builder);
     take_in_clients(builder);
     slow_down_polling(builder);
-    builder.assume(
-        builder.say("Kafka 4.1 with KRaft, two consumers in the group, and a producer that does "
-                    "not resend after a failed send",
-                    "Kafka 4.1（KRaft），消费组有两个消费者，发送失败后应用不重发"));
+    take_in_version(builder);
+    builder.assume(builder.say(
+        "clients with the fixes of Kafka 4.1, two consumers in the group, and a producer that does "
+        "not resend after a failed send",
+        "客户端带有 Kafka 4.1 的修复，消费组有两个消费者，发送失败后应用不重发"));
     builder.list_files();
     if (!builder.error.empty()) return std::unexpected(std::move(builder.error));
     return std::move(builder.result);

@@ -46,5 +46,7 @@ private:
 
 /// Fills in the brokers and the topic.
 void take_in_cluster(IntakeBuilder& builder);
+/// Fills in the release.
+void take_in_version(IntakeBuilder& builder);
 
 }  // namespace brokerscope::sim::audit

@@ -44,8 +44,9 @@ std::string cluster_text(const Setup& setup) {
         replicas.push_back(fmt::format("[{}]", fmt::join(ids, ", ")));
     if (!replicas.empty()) topic.add("replicas", scenario::flow_list(replicas));
     topic.add("config", settings_map(setup.topic).text());
-    return fmt::format("cluster:\n  brokers: {}\n  config: {}\n  topics: {}\n",
-                       scenario::flow_list(brokers), settings_map(broker).text(),
+    return fmt::format("cluster:\n  version: \"{}\"\n  brokers: {}\n  config: {}\n  topics: {}\n",
+                       core::to_string(setup.release), scenario::flow_list(brokers),
+                       settings_map(broker).text(),
                        FlowMap().add(setup.topic_name, topic.text()).text());
 }
 

@@ -45,6 +45,7 @@ struct Setup {
     SetupPart topic{ConfigRole::topic};
     SetupPart producer{ConfigRole::producer, "java-4.1"};
     SetupPart consumer{ConfigRole::consumer, "java-4.1"};
+    core::Release release = core::default_release;  ///< of the brokers
     std::vector<SetupBroker> brokers;
     std::string topic_name = "events";
     std::int64_t partitions = 1;

@@ -169,6 +169,15 @@ void add_audit(CLI::App& app, const Common& common, int& exit) {
     add_list_option("--ignore", flags->options.ignored, "Treat these keys as not set");
     command->add_flag("--librdkafka", flags->librdkafka,
                       "Client properties are for librdkafka, not Java");
+    command->add_option_function<std::string>(
+        "--kafka",
+        [flags](const std::string& version) {
+            flags->options.release = core::release_from(version);
+            if (!flags->options.release)
+                throw CLI::ValidationError("--kafka",
+                                           "choose one of " + core::list_release_lines());
+        },
+        "The brokers' version of Kafka, instead of what the files state");
     command->add_option("--runs", flags->options.runs, "The number of runs in each search")
         ->check(CLI::Range(1, 1'000'000))
         ->capture_default_str();

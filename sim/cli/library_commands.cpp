@@ -35,42 +35,20 @@ std::string json_text(const Json& json) {
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-std::string_view fix_text(core::Fix fix) {
-    switch (fix) {
-        case core::Fix::kafka_3968: return "flushing a log also fsyncs its directory";
-        case core::Fix::kafka_5211:
-            return "consumers stop at a corrupt batch instead of skipping it";
-        case core::Fix::kafka_12257: return "clients accept the leader epochs of a recreated topic";
-        case core::Fix::kafka_14196:
-            return "a consumer stops fetching from revoked partitions while it commits their "
-                   "offsets";
-        case core::Fix::kafka_15583:
-            return "min.insync.replicas is capped at the replication factor; with a smaller ISR, "
-                   "the high watermark does not advance";
-        case core::Fix::kafka_19012:
-            return "producers reuse a request's buffer only after the response arrives";
-        case core::Fix::kip_211:
-            return "committed offsets do not expire while the group has members";
-        case core::Fix::kip_320: return "consumers detect log truncation";
-        case core::Fix::kip_794:
-            return "the sticky partitioner switches partitions by bytes and sends less to slow "
-                   "brokers";
-        case core::Fix::kip_841: return "a fenced replica cannot join the ISR";
-        case core::Fix::kip_903: return "a replica with a stale broker epoch cannot join the ISR";
-        case core::Fix::kip_966:
-            return "eligible leader replicas (ELR) can become leader when the ISR is empty";
-    }
-    UNREACHABLE("a fix without a text");
+/// `3.7`, `3.2.3`
+std::string first_release(core::Release release) {
+    return fmt::format("{}.{}{}", release.major, release.minor,
+                       release.patch == 0 ? "" : fmt::format(".{}", release.patch));
 }
 
 int list_fixes(const Common& common) {
     Json json = Json::array();
-    for (std::size_t i = 0; i < core::fix_count; ++i) {
-        const auto fix = static_cast<core::Fix>(i);
+    for (const core::FixRow& fix : core::fix_table) {
+        const std::string since = first_release(fix.since);
         if (common.json)
-            json.push_back({{"id", to_string(fix)}, {"what", fix_text(fix)}});
+            json.push_back({{"id", fix.name}, {"what", fix.what}, {"since", since}});
         else
-            print(fmt::format("{:<12} {}\n", to_string(fix), fix_text(fix)));
+            print(fmt::format("{:<12} {} (since {})\n", fix.name, fix.what, since));
     }
     if (common.json) print(json_text(json));
     return exit_ok;
@@ -218,7 +196,7 @@ void add_list(CLI::App& app, const Common& common, int& exit) {
     auto options = std::make_shared<ListOptions>();
     command->add_option("--group", options->group, "List only the scenarios in this group");
     command->add_flag("--fixes", options->fixes,
-                      "List the Kafka fixes that a scenario's `without` key can disable");
+                      "List the Kafka fixes that a scenario's `version` and `without` select");
     command->callback([&common, &exit, options] { exit = list(common, *options); });
 }
 

@@ -1,6 +1,7 @@
 // Docker Compose files for the images of Apache, Confluent, Bitnami and wurstmeister.
 
 #include "sim/config_files/reading.h"
+#include "sim/config_files/stated_version.h"
 #include "sim/config_files/text.h"
 
 #include <fmt/format.h>
@@ -14,6 +15,7 @@ constexpr std::string_view bitnami_prefix = "KAFKA_CFG_";
 struct Service {
     std::string name;
     std::string image;  ///< without its tag
+    Entry version;      ///< of Kafka, from the tag
     Entries environment;
     bool has_list = false;  ///< the environment is written as a list
     std::string command;    ///< with the entrypoint
@@ -64,6 +66,7 @@ void add_definition(Service& service, const YamlNode& services, const YamlNode& 
     if (node["image"].exists()) {
         const std::string image = lowercase(node["image"].text);
         service.image = image.substr(0, image.find_first_of(":@", image.rfind('/') + 1));
+        service.version = {.value = version_of_image(image), .line = node["image"].line};
     }
     add_variables(service, node["environment"]);
     for (const YamlNode* part : {&node["entrypoint"], &node["command"]}) {
@@ -219,6 +222,7 @@ void read_broker_service(Reading& reading, const Service& service) {
     const bool is_bitnami = uses_bitnami_form || service.image.contains("bitnami");
     reading.file.notation = {std::string(is_bitnami ? bitnami_prefix : plain_prefix),
                              service.has_list ? "=" : ": "};
+    reading.note_version(service.version.value, service.version.line);
     Settings settings = read_variables(reading, service);
     for (const Entry& option : options_of(service.command, service.command_line))
         if (option.key == "--override") add_assignment(reading, settings, option);

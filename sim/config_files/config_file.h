@@ -128,6 +128,8 @@ struct ConfigFile {
     std::vector<std::string> not_modeled;
     std::vector<Placeholder> placeholders;
     std::vector<Sentence> assumptions;
+    /// The versions of Kafka that the file states for its brokers, such as `3.9.1`, `3.9` or `3`.
+    Settings versions;
 };
 
 struct ReadOptions {

@@ -2,6 +2,7 @@
 
 #include "core/base/printable.h"
 #include "sim/config_files/secret_names.h"
+#include "sim/config_files/stated_version.h"
 #include "sim/config_files/text.h"
 
 #include <fmt/format.h>
@@ -147,6 +148,9 @@ void Reading::add_node(Settings settings, std::string name) {
     for (const std::string_view key : {"broker.id", "node.id"})
         if (const auto id = extract(settings, key)) broker.id = to_count(id->value);
     if (const auto rack = extract(settings, "broker.rack")) broker.rack = rack->value;
+    // Brokers that are newer than their protocol version still replicate as that version did.
+    if (const Setting* protocol = find_setting(settings, "inter.broker.protocol.version"))
+        note_version(leading_version(protocol->value), protocol->origin.line);
     const Setting* roles = find_setting(settings, "process.roles");
     if (roles != nullptr && roles->value == "controller") {
         for (Setting& setting : settings) put(file.controller, std::move(setting));
@@ -157,6 +161,10 @@ void Reading::add_node(Settings settings, std::string name) {
         file.voters = static_cast<std::int32_t>(tokens(voters->value, ", ").size());
     broker.settings = std::move(settings);
     file.brokers.push_back(std::move(broker));
+}
+
+void Reading::note_version(const std::string& version, std::int32_t line) {
+    if (!version.empty()) file.versions.push_back({"version", version, {file.path, line}});
 }
 
 void Reading::ignore(const Entry& entry) {

@@ -31,6 +31,8 @@ public:
     /// that.
     void add_node(Settings settings, std::string name);
 
+    /// Does nothing if `version` is empty.
+    void note_version(const std::string& version, std::int32_t line);
     void ignore(const Entry& entry);
     void not_modeled(const std::string& key);
     void assume(std::string en, std::string zh);

@@ -1,6 +1,7 @@
 // Strimzi's Kafka, KafkaNodePool and KafkaTopic resources.
 
 #include "sim/config_files/reading.h"
+#include "sim/config_files/stated_version.h"
 #include "sim/config_files/text.h"
 
 #include <fmt/format.h>
@@ -86,6 +87,7 @@ bool read_strimzi(Reading& reading, const std::vector<YamlNode>& documents) {
     if (kafka != nullptr && pools.empty()) add_pods(reading, *kafka, "kafka", model);
     file.whole_cluster = !file.brokers.empty();
     if (kafka == nullptr) return true;
+    reading.note_version(leading_version((*kafka)["version"].text), (*kafka)["version"].line);
     if (file.brokers.empty()) file.brokers.push_back(model);  // the node pools are in another file
     if (file.whole_cluster && (*kafka)["rack"].exists()) {
         for (std::size_t i = 0; i < file.brokers.size(); ++i)

@@ -187,7 +187,7 @@ core::ProducerOptions producer_options(const scenario::Scenario& scenario,
     options.config = *config;
     options.bootstrap = bootstrap_endpoints(scenario, options.config.client);
     options.caps = scenario.versions;
-    options.fixes = scenario.cluster.fixes;
+    options.fixes = client.fixes_in(scenario.cluster);
     options.forgets_missing_topics = client.profile == "librdkafka-1.8";
     options.profile = profile_of(client);
     return options;
@@ -212,7 +212,7 @@ core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
     if (!options.config.group_instance_id.empty())
         options.config.group_instance_id += client.id.substr(client.family.size());
     options.caps = scenario.versions;
-    options.fixes = scenario.cluster.fixes;
+    options.fixes = client.fixes_in(scenario.cluster);
     options.profile = profile_of(client);
     options.polls_whenever_free = core::is_corrected(options.fixes);
     return options;

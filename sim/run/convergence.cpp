@@ -54,7 +54,7 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
 }
 
 bool awaits_truncation(const scenario::Scenario& scenario, const Invariants& invariants) {
-    return scenario.cluster.fixes == core::Fixes{} && !invariants.divergences().empty();
+    return !scenario.cluster.fixes.is_behind() && !invariants.divergences().empty();
 }
 
 bool excuse_cleared_elr(const core::MetadataImage& image, Invariants& invariants) {

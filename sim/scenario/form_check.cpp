@@ -71,6 +71,7 @@ constexpr FormText text_of(Form form) {
                     "^([a-z0-9]+(-[a-z0-9]+)*|[a-z]+\\(.*\\))$"};
         case Form::event_kind: return {"an event type such as leader.elected", ""};
         case Form::error_code: return {"a Kafka error code such as NOT_ENOUGH_REPLICAS", ""};
+        case Form::release: return {"a known version of Kafka", "^[0-9]\\.[0-9](\\.[0-9])?$"};
         case Form::fix: return {"a Kafka fix such as KIP-966", ""};
         case Form::choice: return {"an integer or a duration", ""};
     }
@@ -103,6 +104,9 @@ bool is_of(std::string_view text, Form form, std::string& why) {
         case Form::node: return parse_node(text, why).has_value();
         case Form::event_kind: return event_kind(text) != nullptr;
         case Form::error_code: return core::error_code_from(text).has_value();
+        case Form::release:
+            why = "choose one of " + core::list_release_lines();
+            return core::release_from(text).has_value();
         case Form::fix: return core::fix_from(text).has_value();
         case Form::choice: return parse_integer(text) || parse_instant(text);
     }

@@ -40,6 +40,7 @@ enum class Form : std::uint8_t {
     fix,          ///< KIP-966
     choice,       ///< an integer or a duration
     fault_time,   ///< 3s, uniform(1s, 5s)
+    release,      ///< 4.1, 3.9.1
 };
 
 /// `a duration such as 250us, 5ms, 1.5s, 2min or 7d`; for messages.

@@ -317,7 +317,9 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
         Client client;
         client.family = *entry.name;
         client.start = body["start"].duration();
-        client.profile = body["profile"].string();
+        const bool follows_version =
+            !body["profile"].in_file() && cluster.fixes.release() != core::default_release;
+        client.profile = follows_version ? std::string(Client::java) : body["profile"].string();
         client.quota = read_quota(body["quota"]);
         const bool produces = body["send"].in_file();
         const bool consumes = body["assign"].in_file() || body["subscribe"].in_file();

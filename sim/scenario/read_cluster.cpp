@@ -56,6 +56,7 @@ std::optional<std::int32_t> trailing_number(std::string_view id) {
     return static_cast<std::int32_t>(*number);
 }
 
+constexpr std::string_view assignment_interval = "group.consumer.assignment.interval.ms";
 constexpr std::int32_t topic_partitions_max = 1'000;
 constexpr std::int32_t topic_replicas_max = 8;
 
@@ -68,9 +69,15 @@ public:
         cluster_.config = read_settings(view["config"], core::ConfigRole::broker);
         check(view["config"], cluster_.config);
         cluster_.disk = read_disk(view["disk"], diagnostics_);
+        version(view["version"]);
         for (const ShapedValue& fix : view["without"].items())
             if (const auto known = core::fix_from(fix.text()))
                 cluster_.fixes = cluster_.fixes.without(*known);
+        if (cluster_.config.contains(assignment_interval) &&
+            !cluster_.fixes.has(core::Fix::kip_1263))
+            diagnostics_.remark(
+                view["config"].place(),
+                fmt::format("{} has no effect before version 4.3", assignment_interval));
         brokers(view["brokers"]);
         cluster_.controllers.push_back({"controller-1", core::BrokerId{3'001}});
         cluster_.cpu = read_cpu(view["cpu"]);
@@ -81,6 +88,21 @@ public:
     }
 
 private:
+    void version(const ShapedValue& view) {
+        const core::Release release =
+            core::release_from(view.text()).value_or(core::default_release);
+        cluster_.fixes = cluster_.fixes.in(release);
+        std::string missing;
+        for (const core::FixRow& fix : core::fix_table)
+            if (!fix.is_in(release) && fix.is_in(core::default_release))
+                missing += fmt::format("{}{}", missing.empty() ? "" : ", ", fix.name);
+        if (!missing.empty())
+            diagnostics_.remark(view.place(),
+                                fmt::format("version {} is Kafka 4.1 without {}; no other "
+                                            "difference is simulated, not even its defaults",
+                                            core::to_string(release), missing));
+    }
+
     void check(const ShapedValue& config, const Settings& settings) {
         if (const auto why = find_contradiction(core::ConfigRole::broker, settings))
             diagnostics_.add(config.place(), *why);

@@ -190,7 +190,9 @@ struct Client {
     std::string id;
     std::string family;    ///< the key in the file
     core::Duration start;  ///< its process starts that long after time 0
-    std::string profile;   ///< `java-4.1`, or one of these two
+    std::string profile;   ///< `java-4.1`, or one of these
+    /// The Java client with the fixes of the cluster's version. Other profiles have those of 4.1.
+    static constexpr std::string_view java = "java";
     /// A real program takes this part, under `serve`.
     static constexpr std::string_view outside = "outside";
     /// So it does, and nobody had foreseen it: no part of the file.
@@ -200,6 +202,9 @@ struct Client {
     std::optional<ProducerSpec> producer;
     std::optional<ConsumerSpec> consumer;
     bool is_real() const { return profile == outside || profile == joined; }
+    core::Fixes fixes_in(const Cluster& cluster) const {
+        return profile == java ? cluster.fixes : cluster.fixes.in(core::default_release);
+    }
     friend bool operator==(const Client&, const Client&) = default;
 };
 

@@ -122,6 +122,8 @@ private:
             }
             case Form::any: return Json::object();
             case Form::event_kind: return names_as_enum(event_kind_names());
+            case Form::release:
+                return Json{{"type", {"string", "number"}}, {"pattern", pattern(Form::release)}};
             case Form::fix: {
                 std::vector<std::string_view> fixes;
                 for (std::size_t i = 0; i < core::fix_count; ++i)

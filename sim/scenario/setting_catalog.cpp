@@ -1,6 +1,6 @@
 // The names come from the ConfigDefs of Kafka 4.1.2 (KafkaConfig, LogConfig, ProducerConfig,
-// ConsumerConfig). A setting that has a row in core/config but is not modeled has no bearing on
-// delivery, unless it is listed in `gaps`.
+// ConsumerConfig), and of 4.4.0 for later settings. A setting that has a row in core/config but is
+// not modeled has no bearing on delivery, unless it is listed in `gaps`.
 
 #include "sim/scenario/setting_catalog.h"
 
@@ -47,12 +47,15 @@ constexpr std::string_view no_tiers = "there is no tiered storage; logs keep all
 constexpr std::string_view no_preallocation = "segment files grow as they are written";
 constexpr std::string_view split_timestamp_limit =
     "Kafka 4 has the settings ending in timestamp.before.max.ms and timestamp.after.max.ms instead";
+constexpr std::string_view no_size_limit = ">=134217728";
+constexpr std::string_view limit_of_128_mib = "a batch can always decompress to 128 MiB";
 constexpr std::string_view max_long = "9223372036854775807";
 
 constexpr auto gaps = std::to_array<SettingGap>({
     {GapOwner::broker, "broker.rack", "",
      "set the broker's \"rack\", as in \"brokers: [{id: broker-1, rack: a}]\""},
     {GapOwner::broker, "client.quota.callback.class", "", "set a client's \"quota\" instead"},
+    {GapOwner::broker, "cordoned.log.dirs", "", "every log directory accepts new partitions"},
     {GapOwner::broker, "delete.topic.enable", "true", "a \"delete-topic\" fault always succeeds"},
     {GapOwner::broker, "follower.replication.throttled.rate", max_long, no_throttle},
     {GapOwner::broker, "group.coordinator.rebalance.protocols",
@@ -68,6 +71,7 @@ constexpr auto gaps = std::to_array<SettingGap>({
     {GapOwner::broker, "max.connections", no_limit, no_connection_limit},
     {GapOwner::broker, "max.connections.per.ip", no_limit, no_connection_limit},
     {GapOwner::broker, "max.connections.per.ip.overrides", "", no_connection_limit},
+    {GapOwner::broker, "max.decompressed.message.bytes", no_size_limit, limit_of_128_mib},
     {GapOwner::broker, "offsets.commit.required.acks", "-1",
      "since Kafka 4, a commit always waits for all in-sync replicas"},
     {GapOwner::broker, "remote.log.storage.system.enable", "false", no_tiers},
@@ -75,9 +79,11 @@ constexpr auto gaps = std::to_array<SettingGap>({
     {GapOwner::topic, "follower.replication.throttled.replicas", "", no_throttle},
     {GapOwner::topic, "internal.segment.bytes", "", "use \"segment.bytes\" instead"},
     {GapOwner::topic, "leader.replication.throttled.replicas", "", no_throttle},
+    {GapOwner::topic, "max.decompressed.message.bytes", no_size_limit, limit_of_128_mib},
     {GapOwner::topic, "message.timestamp.difference.max.ms", max_long, split_timestamp_limit},
     {GapOwner::topic, "preallocate", "false", no_preallocation},
     {GapOwner::topic, "remote.storage.enable", "false", no_tiers},
+    {GapOwner::producer, "partitioner.rack.aware", "false", "simulated clients have no rack"},
     {GapOwner::producer, "transactional.id", "", "transactions are not supported"},
     {GapOwner::consumer, "internal.leave.group.on.close", "true",
      "with a group.instance.id, a consumer also stays in its group when it closes"},
@@ -119,7 +125,13 @@ constexpr auto idle_broker_names = std::to_array<std::string_view>({
     "control.plane.listener.name",
     "controlled.shutdown.max.retries",
     "controlled.shutdown.retry.backoff.ms",
+    "controller.quorum.fetch.max.bytes",
+    "controller.quorum.fetch.snapshot.max.bytes",
     "cruise.control.",
+    "errors.deadletterqueue.",
+    "follower.fetch.last.tiered.offset.enable",
+    "group.coordinator.background.threads",
+    "group.coordinator.cached.buffer.max.bytes",
     "group.share.",
     "group.streams.",
     "host.name",
@@ -148,6 +160,7 @@ constexpr auto idle_broker_names = std::to_array<std::string_view>({
     "zookeeper.",
 });
 constexpr auto idle_topic_names = std::to_array<std::string_view>({
+    "errors.deadletterqueue.",
     "message.downconversion.enable",
     "message.format.version",
 });
@@ -156,6 +169,8 @@ constexpr auto idle_client_names = std::to_array<std::string_view>({
     "auto.register.schemas",
     "basic.auth.",
     "bearer.auth.",
+    "bootstrap.resolve.timeout.ms",
+    "client.rack",
     "config.providers.",
     "confluent.monitoring.",
     "deserializer.encoding",
@@ -163,6 +178,7 @@ constexpr auto idle_client_names = std::to_array<std::string_view>({
     "key.deserializer.",
     "key.serializer.",
     "key.subject.name.strategy",
+    "metadata.cluster.check.enable",
     "metrics.jmx.",
     "schema.registry.",
     "serializer.encoding",

@@ -110,6 +110,7 @@ const Shape controllers_shape{.what = "a number of controllers",
                               .pending_words = quorums,
                               .pending_map = true};
 
+const Shape release_shape{.what = "a version of Kafka", .scalar = Form::release};
 const Shape fix_shape{.what = "a Kafka fix", .scalar = Form::fix};
 const Shape fixes_shape{.what = "a list of fixes", .item = &fix_shape};
 
@@ -191,6 +192,7 @@ constexpr Key cluster_keys[] = {
      "the number of brokers, or a list of brokers with names, racks and disks"},
     {"controllers", &controllers_shape, "1", "number of KRaft controllers"},
     {"config", &broker_settings_shape, {}, "broker settings, by their Kafka names"},
+    {"version", &release_shape, "4.1", "the release of Kafka whose behavior is simulated"},
     {"without",
      &fixes_shape,
      {},
@@ -360,8 +362,8 @@ constexpr Key process_keys[] = {
 };
 const Shape process_shape{.what = "the processing settings", .keys = process_keys};
 
-constexpr Words profile_words[] = {"java-4.1", "java-3.0", "librdkafka-2.0", "librdkafka-1.8",
-                                   "outside"};
+constexpr Words profile_words[] = {"java-4.1",       "java",           "java-3.0",
+                                   "librdkafka-2.0", "librdkafka-1.8", "outside"};
 const Shape profile_shape{.what = "a client profile", .words = profile_words};
 constexpr Words on_failure_words[] = {"alarm", "ignore", "stop", "resend"};
 const Shape on_failure_shape{.what = "the policy for failed sends", .words = on_failure_words};

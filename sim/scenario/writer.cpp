@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope::sim::scenario {
 namespace {
@@ -84,7 +85,11 @@ private:
             if (!values.empty()) line(indent, key, settings(role, std::move(values)));
             return;
         }
-        values = with_defaults(role, profile, values);
+        const Settings own = std::exchange(values, with_defaults(role, profile, values));
+        if (!scenario_.cluster.fixes.has(core::Fix::kip_1263))
+            std::erase_if(values, [&](const auto& one) {
+                return one.first.ends_with(".assignment.interval.ms") && !own.contains(one.first);
+            });
         line(indent, key, values.empty() ? "{}" : "");
         for (const auto& [name, value] : values)
             line(indent + 2, name, yaml_scalar(write_setting(role, name, value)));
@@ -139,9 +144,11 @@ private:
         line(2, "controllers",
              fmt::to_string(static_cast<std::int64_t>(cluster.controllers.size())));
         settings_block(2, "config", core::ConfigRole::broker, cluster.config);
+        if (const core::Release release = cluster.fixes.release(); release != core::default_release)
+            line(2, "version", fmt::format("\"{}\"", core::to_string(release)));
         std::vector<std::string> without;
         for (std::size_t i = 0; i < core::fix_count; ++i)
-            if (const auto fix = static_cast<core::Fix>(i); !cluster.fixes.has(fix))
+            if (const auto fix = static_cast<core::Fix>(i); cluster.fixes.is_taken_out(fix))
                 without.emplace_back(core::to_string(fix));
         line(2, "without", flow_list(without));
         if (cluster.cpu == Cpu{}) {

@@ -49,7 +49,7 @@ bool is_answered(const core::SharedBytes& frame,
     return core::load_big_endian<std::int16_t>(rest.data() + skip) != 0;
 }
 
-std::string complaint(core::BytesView frame) {
+std::string complaint(core::BytesView frame, core::Release release) {
     const auto head = core::peek_request_header(frame);
     if (!head) return "its request is too short to contain a header";
     const core::Api* api = core::find_api(head->api_key);
@@ -58,10 +58,10 @@ std::string complaint(core::BytesView frame) {
         return "SASL is not supported; set security.protocol=PLAINTEXT";
     if (api == nullptr)
         return fmt::format("unsupported API key {}", std::to_underlying(head->api_key));
-    if (!api->has(head->api_version))
+    if (!api->has(head->api_version, release))
         return fmt::format("{} v{} is not supported; use v{} to v{}",
                            core::to_string(head->api_key), head->api_version, api->version_min,
-                           api->version_max);
+                           api->version_max_in(release));
     return "its request header is malformed";
 }
 
@@ -104,8 +104,8 @@ std::expected<std::optional<ReceivedRequest>, std::string> RequestFrames::next()
     size_ = 0;
     ReceivedRequest request;
     request.frame = core::SharedBytes(std::exchange(frame_, {}));
-    const auto header = core::decode_request_header(request.frame);
-    if (!header) return std::unexpected(complaint(request.frame.view()));
+    const auto header = core::decode_request_header(request.frame, release_);
+    if (!header) return std::unexpected(complaint(request.frame.view(), release_));
     request.client_id = header->header.client_id.value_or("");
     request.api = header->header.api_key;
     request.is_answered = is_answered(request.frame, *header);

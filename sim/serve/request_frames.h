@@ -4,6 +4,7 @@
 
 #include "core/base/api_key.h"
 #include "core/base/bytes.h"
+#include "core/base/releases.h"
 
 #include <cstdint>
 #include <expected>
@@ -23,7 +24,8 @@ struct ReceivedRequest {
 class RequestFrames {
 public:
     /// `frame_max`: socket.request.max.bytes.
-    explicit RequestFrames(std::size_t frame_max) : frame_max_(frame_max) {}
+    explicit RequestFrames(std::size_t frame_max, core::Release release = core::default_release)
+        : frame_max_(frame_max), release_(release) {}
 
     /// Takes what has come.
     void add(core::BytesView bytes);
@@ -35,6 +37,7 @@ public:
 
 private:
     std::size_t frame_max_;
+    core::Release release_;
     core::Bytes bytes_;
     std::size_t read_ = 0;  ///< of `bytes_`
     core::Bytes frame_;     ///< that has begun to come; what is behind it lies in `bytes_`

@@ -2,11 +2,17 @@
 
 # In these scenarios, `expect` holds Kafka's value.
 foreach(scenario compact-delete-retention max-compaction-lag own-partition-back
-        backlog-comes-in-one-poll busy-reader-does-not-fetch fatal-produce-error
+        backlog-comes-in-one-poll busy-reader-does-not-fetch fatal-produce-error follower-back-within-session
         kip848-auto-commit-after-overrun kip848-short-overrun only-copy-wiped outage-send-expires
         request-timeout-noticed-late requests-after-close)
     add_test(NAME conformance.scenario.${scenario}
         COMMAND brokerscope run ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/${scenario}.yaml)
+    set_tests_properties(conformance.scenario.${scenario} PROPERTIES LABELS compat TIMEOUT 60)
+endforeach()
+
+foreach(scenario assignment-waits-for-interval split-batch-is-halved)
+    add_test(NAME conformance.scenario.${scenario}
+        COMMAND brokerscope run ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/${scenario}.yaml --all-variants)
     set_tests_properties(conformance.scenario.${scenario} PROPERTIES LABELS compat TIMEOUT 60)
 endforeach()
 
@@ -19,11 +25,14 @@ set(jars ${PROJECT_SOURCE_DIR}/build/tools/clients/java)
 add_test(NAME conformance.requests
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py requests --stored
             --brokerscope $<TARGET_FILE:brokerscope> --jars ${jars})
+add_test(NAME conformance.requests.later
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/conformance.py requests --stored
+            --kafka 4.4.0 --brokerscope $<TARGET_FILE:brokerscope> --jars ${jars})
 add_test(NAME conformance.scenario.clear-elr
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/clear_elr.py
             $<TARGET_FILE:brokerscope> ${jars})
-set_tests_properties(conformance.requests conformance.scenario.clear-elr PROPERTIES
-                     LABELS compat TIMEOUT 300 FIXTURES_REQUIRED clients)
+set_tests_properties(conformance.requests conformance.requests.later
+                     conformance.scenario.clear-elr PROPERTIES LABELS compat TIMEOUT 300 FIXTURES_REQUIRED clients)
 add_test(NAME conformance.differences
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/differences_test.py)
 set_tests_properties(conformance.differences PROPERTIES LABELS compat TIMEOUT 60)

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import argparse
 import fnmatch
+import re
 import signal
 import sys
 from pathlib import Path
 from typing import Protocol
 
+import benchmark
 import programs
 import raw_requests
 from outcomes import part as outcomes
+from rig import releases
 from rig.clusters import ClusterError
 
 
@@ -29,7 +32,9 @@ PARTS: dict[str, Part] = {
     "requests": raw_requests,
     "outcomes": outcomes,
     "programs": programs,
+    "benchmark": benchmark,
 }
+COMPARISONS = ("requests", "outcomes", "programs")
 
 
 def seed_range(text: str) -> range:
@@ -43,6 +48,14 @@ def part_name(text: str) -> str:
     return text
 
 
+def release_name(text: str) -> str:
+    if not re.fullmatch(r"\d+\.\d+\.\d+", text) or (
+        releases.numbers(text) < releases.numbers(releases.DEFAULT)
+    ):
+        raise argparse.ArgumentTypeError(f"'{text}' is not {releases.DEFAULT} or a later release")
+    return text
+
+
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="./dev conformance", description=__doc__)
     parser.add_argument(
@@ -50,7 +63,7 @@ def parse_arguments() -> argparse.Namespace:
         nargs="*",
         type=part_name,
         metavar="PART",
-        help=f"what to compare: {', '.join(PARTS)} (default: all)",
+        help=f"what to compare: {', '.join(PARTS)} (default: all but benchmark)",
     )
     parser.add_argument("--brokerscope", type=Path, required=True, help=argparse.SUPPRESS)
     parser.add_argument("--jars", type=Path, required=True, help=argparse.SUPPRESS)
@@ -68,6 +81,13 @@ def parse_arguments() -> argparse.Namespace:
         help="play other random cases than the stored ones",
     )
     parser.add_argument(
+        "--kafka",
+        type=release_name,
+        default=releases.DEFAULT,
+        metavar="RELEASE",
+        help="compare requests and outcomes with a later release, such as 4.4.0",
+    )
+    parser.add_argument(
         "--only",
         default="*",
         metavar="PATTERN",
@@ -78,12 +98,19 @@ def parse_arguments() -> argparse.Namespace:
         action="store_true",
         help="rewrite the table of confirmed scenarios from the stored results",
     )
-    return parser.parse_intermixed_args()
+    options = parser.parse_intermixed_args()
+    is_later = options.kafka != releases.DEFAULT
+    options.parts = options.parts or COMPARISONS[: 2 if is_later else None]
+    if is_later and not set(options.parts) <= set(COMPARISONS[:2]):
+        parser.error("--kafka applies only to requests and outcomes")
+    if is_later:
+        options.jars = releases.install(options.kafka, only_schemas=options.stored)
+    return options
 
 
 def main() -> int:
     options = parse_arguments()
-    names = {part: PARTS[part].names(options) for part in options.parts or PARTS}
+    names = {part: PARTS[part].names(options) for part in options.parts}
     chosen = [part for part in names if fnmatch.filter(names[part], options.only)]
     if not chosen:
         print(f"conformance: nothing matches '{options.only}'. The names are:", file=sys.stderr)

@@ -13,7 +13,7 @@ from rig.session import Case
 def problems(kafka: Any, here: Any, *listed: Listed) -> list[str]:
     with contextlib.redirect_stdout(io.StringIO()):
         return judge(
-            {"s/a": Case("Fetch", 4, kafka)}, {"s/a": Case("Fetch", 4, here)}, listed, True
+            {"s/a": Case("Fetch", 4, kafka)}, {"s/a": Case("Fetch", 4, here)}, listed, listed
         )
 
 
@@ -55,8 +55,8 @@ class DifferencesTest(unittest.TestCase):
     def test_a_case_that_only_one_side_has_is_a_difference(self) -> None:
         cases = {"s/a": Case("Fetch", 4, {})}
         with contextlib.redirect_stdout(io.StringIO()):
-            self.assertEqual(len(judge(cases, {}, [], True)), 1)
-            self.assertEqual(len(judge({}, cases, [], True)), 1)
+            self.assertEqual(len(judge(cases, {}, [], [])), 1)
+            self.assertEqual(len(judge({}, cases, [], [])), 1)
 
 
 if __name__ == "__main__":

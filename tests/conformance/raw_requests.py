@@ -9,19 +9,22 @@ import traceback
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from rig import differences
+from rig import differences, releases
 from rig.clusters import Brokerscope, Cluster, ClusterError, Kafka, wait_until
 from rig.session import Case, Script, Session
 from rig.wire import Api, load_apis
-from scripts import SETTINGS, all_scripts
+from scripts import all_scripts, settings_for
 
 HERE = Path(__file__).resolve().parent
 RECORDED = HERE / "recorded"
 # With seed 17, a producer resends a batch after five newer ones of its client.id.
 RECORDED_SEEDS = (*range(1, 9), 17)
+LATER_PAGE = differences.PAGE.with_name("kafka-versions.md")
+LATER_SECTION = "## Responses that differ from a later release's"
 
 
 def play(
@@ -76,7 +79,7 @@ def judge(
     kafka: Mapping[str, Case],
     here: Mapping[str, Case],
     listed: Sequence[differences.Listed],
-    complete: bool,
+    must_exist: Sequence[differences.Listed],
 ) -> list[str]:
     """Prints a summary, and returns what the documentation gets wrong."""
     found = list(differences.compare(kafka, here))
@@ -94,45 +97,87 @@ def judge(
         if each.case in here:
             problem += f"\n  version {here[each.case].version}: {here[each.case].request!s:.400}"
         problems.append(problem)
-    problems += differences.outdated(listed, found) if complete else []
+    problems += differences.outdated(must_exist, found)
     print(f"{len(kafka)} cases, {len(kafka.keys() - headings.keys())} agree with Kafka")
     for heading, count in sorted(Counter(headings.values()).items()):
         print(f"  {heading}: {count}")
     return problems
 
 
+def scripts_of(options: argparse.Namespace) -> list[Script]:
+    """Scripts with random steps can be played only once."""
+    return list(all_scripts(options.seeds or RECORDED_SEEDS, options.kafka))
+
+
 def names(options: argparse.Namespace) -> list[str]:
-    return [script.name for script in all_scripts(options.seeds or RECORDED_SEEDS)]
+    return [script.name for script in scripts_of(options)]
+
+
+def by_script(cases: Mapping[str, Case]) -> dict[str, dict[str, Case]]:
+    scripts: dict[str, dict[str, Case]] = {}
+    for name, case in cases.items():
+        scripts.setdefault(name.partition("/")[0], {})[name] = replace(case, request=None)
+    return scripts
+
+
+def load(release: str) -> dict[str, Case]:
+    """A later release has stored only the scripts in which it differs from the default one."""
+    scripts = by_script(differences.load(RECORDED)) | by_script(differences.load(RECORDED / release))
+    return {name: case for cases in scripts.values() for name, case in cases.items()}
+
+
+def save(release: str, cases: Mapping[str, Case]) -> None:
+    if release == releases.DEFAULT:
+        differences.save(RECORDED, cases)
+        return
+    default = by_script(differences.load(RECORDED))
+    own = [each for script, each in by_script(cases).items() if each != default.get(script)]
+    (RECORDED / release).mkdir(exist_ok=True)
+    differences.save(RECORDED / release, {name: each[name] for each in own for name in each})
+
+
+def play_side(options: argparse.Namespace, is_kafka: bool, problems: list[str]) -> dict[str, Case]:
+    """Starts one cluster for each set of broker settings that the chosen scripts need."""
+    apis, cases = load_apis(options.jars), {}
+    chosen = [script for script in scripts_of(options) if fnmatchcase(script.name, options.only)]
+    for own in dict.fromkeys(script.settings for script in chosen):
+        settings = settings_for(options.kafka) | dict(own)
+        scripts = [script for script in chosen if script.settings == own]
+        if is_kafka:
+            print(f"playing {len(scripts)} scripts on Kafka {options.kafka}", file=sys.stderr)
+            with Kafka(options.jars, settings) as real:
+                cases |= play(real, apis, scripts, problems)
+            continue
+        with Brokerscope(options.brokerscope, settings, version=options.kafka) as simulated:
+            cases |= play(simulated, apis, scripts, problems)
+            report = simulated.ask({"end": True})[0]["report"]
+        if report["verdict"] != "as-expected":
+            problems.append(f"the verdict of serve is {report['verdict']}:\n{json.dumps(report)}")
+    return cases
 
 
 def check(options: argparse.Namespace) -> list[str]:
-    apis = load_apis(options.jars)
-
     def is_chosen(name: str) -> bool:
         return fnmatchcase(name.partition("/")[0], options.only)
 
-    def scripts() -> list[Script]:
-        every = all_scripts(options.seeds or RECORDED_SEEDS)
-        return [script for script in every if is_chosen(script.name)]
-
     problems: list[str] = []
-    stored = differences.load(RECORDED)
+    is_default = options.kafka == releases.DEFAULT
+    if options.stored and not is_default and not (RECORDED / options.kafka).is_dir():
+        return [f"no responses of Kafka {options.kafka} are stored"]
+    stored = load(options.kafka)
     if options.stored:
         kafka = {name: case for name, case in stored.items() if is_chosen(name)}
     else:
-        print("starting Kafka", file=sys.stderr)
-        with Kafka(options.jars, SETTINGS) as real:
-            print(f"playing {len(scripts())} scripts on Kafka", file=sys.stderr)
-            kafka = play(real, apis, scripts(), problems)
+        kafka = play_side(options, True, problems)
         if options.record and not problems:
             others = {name: case for name, case in stored.items() if not is_chosen(name)}
-            differences.save(RECORDED, others | kafka)
-    with Brokerscope(options.brokerscope, SETTINGS) as simulated:
-        here = play(simulated, apis, scripts(), problems)
-        report = simulated.ask({"end": True})[0]["report"]
-    if report["verdict"] != "as-expected":
-        problems.append(f"the verdict of serve is {report['verdict']}:\n{json.dumps(report)}")
+            save(options.kafka, others | kafka)
+    here = play_side(options, False, problems)
     complete = options.only == "*"
     if complete and not problems:
-        problems += uncovered(apis, here)
-    return problems + judge(kafka, here, differences.read_listed(differences.PAGE), complete)
+        problems += uncovered(load_apis(options.jars), here)
+    listed = differences.read_listed(differences.PAGE)
+    later = [] if is_default else differences.read_listed(LATER_PAGE, LATER_SECTION)
+    # The list for later releases is that of the newest one, whose responses are stored.
+    must_exist = listed if is_default else later * (RECORDED / options.kafka).is_dir()
+    return problems + judge(kafka, here, listed + later, must_exist if complete else [])

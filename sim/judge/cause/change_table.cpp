@@ -90,9 +90,13 @@ void replica_lag(Draft& d) {
         d.set_brokers("replica.lag.time.max.ms", "3000");
 }
 void kafka_fixes(Draft& d) {
+    const core::Fixes fixes = d.scenario.cluster.fixes;
     const auto own = core::corrections_since_0_1_0;
-    if (d.scenario.cluster.fixes.without(own) != core::Fixes{}.without(own))
+    if (fixes.in(core::default_release).without(own) != core::Fixes{}.without(own))
         d.set_key(Owner::broker, "", "cluster.", "without", "[]", "");
+    if (fixes.release() < core::default_release)
+        d.set_key(Owner::broker, "", "cluster.", "version", core::to_string(core::default_release),
+                  core::to_string(fixes.release()));
 }
 
 // Producers

@@ -230,6 +230,10 @@ GroupTerms group_terms(const scenario::Scenario& scenario,
         terms.is_group = !group.empty();
         terms.name = terms.is_group ? group : member->id;
         weigh_reading(*member, *member->consumer, terms);
+        const core::Fixes fixes = member->fixes_in(scenario.cluster);
+        for (const core::Fix fix :
+             {core::Fix::kafka_5211, core::Fix::kafka_12257, core::Fix::kip_320})
+            unless(terms.polls_in_order, fixes.has(fix), because::without_consumer_fix);
     }
     for (const scenario::Client* member : terms.members) {
         if (!member->consumer || !member->consumer->process.given) continue;
@@ -240,7 +244,7 @@ GroupTerms group_terms(const scenario::Scenario& scenario,
         const bool is_automatic =
             member->consumer->process.commit.when == scenario::Commit::When::automatic;
         unless(terms.commits_done,
-               !is_automatic || scenario.cluster.fixes.has(core::Fix::kafka_14196),
+               !is_automatic || member->fixes_in(scenario.cluster).has(core::Fix::kafka_14196),
                because::without_consumer_fix);
     }
     // The next owner starts after the committed offset, and does not wait for the previous one.

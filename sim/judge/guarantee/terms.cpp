@@ -189,7 +189,10 @@ void Terms::search_consumer_check(Check check, const GroupTerms& group, Search& 
 
 Allowance Terms::obstacle(Check check, std::string_view scope, Of of) const {
     if (check == Check::lost_silent || check == Check::dup_delivery) return {because::no_setting};
-    if (check == Check::phantom && !scenario_.cluster.fixes.has(core::Fix::kafka_19012))
+    const auto reuses_buffers = [this](const scenario::Client& client) {
+        return !client.fixes_in(scenario_.cluster).has(core::Fix::kafka_19012);
+    };
+    if (check == Check::phantom && std::ranges::any_of(scenario_.clients, reuses_buffers))
         return {because::without_kafka_19012};
     Search search(*this, of);
     search_log_check(check, scope, search);

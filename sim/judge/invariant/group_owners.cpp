@@ -61,11 +61,17 @@ std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
             given_.clear();
         }
     } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&payload)) {
-        // What is made anew under its name is another topic: nobody has anything of it yet.
-        std::erase_if(held_,
-                      [&](const auto& held) { return held.first.second.topic == deleted->topic; });
+        forget_topic(deleted->topic);
+    } else if (const auto* created = std::get_if<trace::TopicCreated>(&payload)) {
+        // An assignment of the deleted topic may have arrived since.
+        forget_topic(created->topic);
     }
     return std::nullopt;
+}
+
+/// A new topic with the same name is another topic, and no member owns any of it yet.
+void GroupOwners::forget_topic(trace::Name topic) {
+    std::erase_if(held_, [&](const auto& held) { return held.first.second.topic == topic; });
 }
 
 void GroupOwners::note_static_member(const trace::Payload& payload) {

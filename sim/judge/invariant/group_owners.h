@@ -36,6 +36,7 @@ private:
     void note_static_member(const trace::Payload& payload);
     void note_upgrade(const trace::Payload& payload);
     void forget(trace::Name node);
+    void forget_topic(trace::Name topic);
     std::string name(const Share& share) const;
 
     const trace::NameTable& names_;

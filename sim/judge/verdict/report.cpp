@@ -184,7 +184,8 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
                   .reached_duration = facts.reached_duration,
                   .counts = reported_counts(scenario, facts),
                   .faults = facts.faults,
-                  .metrics = facts.metrics};
+                  .metrics = facts.metrics,
+                  .kafka = scenario.cluster.fixes.release()};
     if (const auto& outside = facts.invariants.circumstances().outside)
         report.outside = {outside->event.value, outside->time.ns,
                           std::string(facts.names.text(outside->node)),

@@ -163,6 +163,7 @@ struct Report {
     std::map<std::string, std::map<std::string, std::int64_t>, std::less<>> scopes;
     /// Partitions to which records were sent, and which the final audit could not read.
     std::vector<std::string> unreadable;
+    core::Release kafka = core::default_release;  ///< `cluster.version`
 };
 
 /// A count by its name in `expect`.

@@ -116,6 +116,8 @@ Json json_of(const Report& report) {
     json["scenario"] = report.scenario;
     json["variant"] = report.variant.empty() ? Json(nullptr) : Json(report.variant);
     json["seed"] = report.seed;
+    if (report.kafka != core::default_release)
+        json["kafka_version"] = core::to_string(report.kafka);
     json["trace_hash"] = fmt::format("{:016x}", report.trace_hash);
     json["virtual_time_ns"] = report.virtual_time_ns;
     json["events"] = report.events;

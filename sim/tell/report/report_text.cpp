@@ -104,6 +104,8 @@ void add_header(const Report& report, const Speech& say, std::string_view langua
     page.add(report.scenario, Tone::strong);
     page.line(fmt::format("{}  {}", report.variant.empty() ? "" : " · " + report.variant,
                           report.title.in(language)));
+    if (report.kafka != core::default_release)
+        page.add(say.fill("Kafka {}, ", "Kafka {}，", core::to_string(report.kafka)), Tone::dim);
     page.add(say.fill("seed {}, {} of virtual time", "种子 {}，虚拟时间 {}", report.seed,
                       seconds_text(report.virtual_time_ns)),
              Tone::dim);

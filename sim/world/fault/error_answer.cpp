@@ -17,6 +17,7 @@ Response refuse_partitions(const Request& request) {
     for (const auto& topic : request.topics) {
         auto& refused = response.topics.emplace_back();
         refused.name = topic.name;
+        if constexpr (requires { topic.topic_id; }) refused.topic_id = topic.topic_id;
         for (const auto& partition : topic.partitions)
             refused.partitions.emplace_back().partition_index = partition.partition_index;
     }

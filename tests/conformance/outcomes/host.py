@@ -6,6 +6,7 @@ import asyncio
 import itertools
 import json
 import subprocess
+import zipfile
 import time
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
@@ -78,11 +79,22 @@ class Host:
         raise ClusterError(f"the JVM exited. Its log is {self.log}")
 
 
+def write_sources(jars: Path, folder: Path) -> list[Path]:
+    """Copies the Java files. Later releases of Kafka have the class Exit in another package."""
+    with zipfile.ZipFile(next(jars.glob("kafka-clients-*.jar"))) as jar:
+        has_moved = "org/apache/kafka/common/utils/internals/Exit.class" in jar.namelist()
+    for source in (Path(__file__).parent / "java").glob("*.java"):
+        text = source.read_text()
+        moved = text.replace("utils.Exit;", "utils.internals.Exit;")
+        (folder / source.name).write_text(moved if has_moved else text)
+    return sorted(folder.glob("*.java"))
+
+
 @asynccontextmanager
 async def started(jars: Path, scratch: Path, log: Path) -> AsyncIterator[Host]:
     """The JVM exits when its input is closed, so it never outlives this program."""
     classes = ["-cp", f"{jars}/*:{scratch}"]
-    sources = sorted((Path(__file__).parent / "java").glob("*.java"))
+    sources = write_sources(jars, scratch)
     compiled = subprocess.run(
         ["javac", "-J-XX:TieredStopAtLevel=1", "-proc:none", *classes, "-d", scratch, *sources],
         capture_output=True,

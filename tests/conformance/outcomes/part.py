@@ -17,7 +17,7 @@ from .playable import reason_not_playable
 from .playing import Player
 from .scenarios import Plan, Program, Scenario
 from .table import Status
-from rig import differences
+from rig import differences, releases
 from rig.clusters import ClusterError
 
 HERE = Path(__file__).resolve().parent
@@ -119,7 +119,11 @@ def play(
             kept = {key: each for key, each in stored.load(RECORDED).items() if key in known}
             stored.save(RECORDED, kept | results)
 
-    playable = [each for each in scenarios if not reason_not_playable(each.plan)]
+    def is_playable(plan: Plan) -> bool:
+        line = releases.line_of(plan["cluster"].get("version", releases.DEFAULT))
+        return line == releases.line_of(options.kafka) and not reason_not_playable(plan)
+
+    playable = [each for each in scenarios if is_playable(each.plan)]
     errors = Player(program, options.jars, LOGS, keep).play_all(playable) if playable else []
     return results, errors
 
@@ -134,6 +138,9 @@ def check(options: argparse.Namespace) -> list[str]:
         results, problems = stored.load(RECORDED), []
     else:
         results, problems = play(options, program, scenarios)
+        # The scenarios of other releases were not played now.
+        kept = stored.load(RECORDED).items()
+        results = {name: each for name, each in kept if each.version != options.kafka} | results
     statuses = statuses_of(program, scenarios, results)
     complete = options.only == "*" and not options.seeds
     summarize(statuses, is_detailed=options.only != "*")

@@ -10,6 +10,7 @@ from typing import Any
 from .faults import ERRORS, MESSAGE_FIELDS, ON_MESSAGES, Awaited, action_of, awaited_by
 from .scenarios import Plan, topic_specs
 from .units import is_time, seconds, size
+from rig.releases import DEFAULT, numbers
 
 MOST_RECORDS = 3000
 LONGEST = 300  # seconds
@@ -141,8 +142,10 @@ def in_fault(fault: dict[str, Any]) -> Iterator[str]:
 def obstacles(plan: Plan) -> Iterator[str]:
     cluster = plan["cluster"]
     yield from unknown(plan, {"cluster", "clients", "faults", "duration", "until", "settle"})
-    yield from unknown(cluster, {"brokers", "config", "topics"})
+    yield from unknown(cluster, {"brokers", "config", "topics", "version"})
     yield from other_values(plan, {"settle": ("none",)})
+    if numbers(cluster.get("version", DEFAULT))[:2] < numbers(DEFAULT)[:2]:
+        yield "an older version"
     if not isinstance(cluster["brokers"], int):
         yield "settings for single brokers"
     yield from in_settings(cluster["config"])

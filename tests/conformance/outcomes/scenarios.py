@@ -105,7 +105,7 @@ class Scenario:
             "config": changed(cluster["config"], usual["config"]),
         }
         for client in plan["clients"].values():
-            if client["profile"] == self.defaults["clients"]["producer"]["profile"]:
+            if client["profile"] in ("java", self.defaults["clients"]["producer"]["profile"]):
                 del client["profile"]
             for side in client.keys() & {"producer", "consumer"}:
                 client[side] = changed(client[side], self.defaults["clients"][side][side])

@@ -48,6 +48,10 @@ MAIN_CLASSES = {
 }
 
 
+def install_jars() -> None:
+    output_of([ROOT / ".ci/install", "java", HERE / "pom.xml", JARS])
+
+
 class UnexpectedOutputError(Exception):
     """A program failed, or printed something else than it does with Kafka."""
 
@@ -236,7 +240,7 @@ class JavaSuite(Suite):
         self.functions = {test.__name__.replace("_", "-"): test for test in tests}
 
     def install(self) -> None:
-        output_of([ROOT / ".ci/install", "java", HERE / "pom.xml", JARS])
+        install_jars()
 
     def tests(self) -> list[str]:
         return list(self.functions)

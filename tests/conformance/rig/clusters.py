@@ -52,6 +52,7 @@ class Cluster(ABC):
         self.host = "127.0.0.1"  # as advertised
         self.cleanup = ExitStack()
         self.folder = Path()
+        self.processes: list[subprocess.Popen[bytes]] = []
 
     def __enter__(self) -> Self:
         with ExitStack() as self.cleanup:
@@ -73,6 +74,7 @@ class Cluster(ABC):
                 stdin=subprocess.DEVNULL,
                 start_new_session=True,
             )
+        self.processes.append(process)
         self.cleanup.callback(process.wait)
         self.cleanup.callback(process.kill)
         return process
@@ -174,10 +176,14 @@ class Brokerscope(Cluster):
     """`arguments` of `serve` can name a scenario, which replaces the cluster and its settings."""
 
     def __init__(
-        self, program: Path, settings: Mapping[str, str], arguments: Sequence[str | Path] = ()
+        self,
+        program: Path,
+        settings: Mapping[str, str],
+        arguments: Sequence[str | Path] = (),
+        version: str = "4.1",
     ) -> None:
         super().__init__(settings)
-        self.program, self.arguments = program, arguments
+        self.program, self.arguments, self.version = program, arguments, version
 
     def start(self) -> None:
         scenario, ready, control = (self.folder / name for name in ("s.yaml", "ready", "control"))
@@ -188,7 +194,7 @@ class Brokerscope(Cluster):
                 {
                     "scenario": "conformance",
                     "title": "Compared with Kafka",
-                    "cluster": cluster,
+                    "cluster": {"version": self.version, **cluster},
                     "clients": {},
                     "expect": {},
                 }

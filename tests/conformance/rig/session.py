@@ -66,6 +66,7 @@ class Script:
     run: Callable[[Session], None]
     pick: Callable[[range], int]  # chooses the version of each request
     alone: bool = False  # it reads or changes the whole cluster
+    settings: tuple[tuple[str, str], ...] = ()  # it needs a cluster with these broker settings
 
 
 @dataclass(frozen=True)

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from functools import partial
 
-from . import admin, groups, migration, outage, records, sequences
+from . import admin, groups, later, migration, outage, records, sequences
+from rig.releases import numbers
 from rig.session import Script
 
 # Of both clusters. All other settings have Kafka's defaults.
@@ -16,14 +17,25 @@ SETTINGS = {
     "log.initial.task.delay.ms": "3600000",  # retention must not delete the old records
     "log.cleaner.backoff.ms": "200",
 }
+ASSIGNMENT_INTERVAL = "group.consumer.assignment.interval.ms"
 
 
-def all_scripts(seeds: Iterable[int]) -> Iterator[Script]:
+def settings_for(release: str) -> dict[str, str]:
+    """Without the interval between assignments, no response depends on the machine's speed."""
+    return SETTINGS | ({ASSIGNMENT_INTERVAL: "0"} if numbers(release) >= (4, 3) else {})
+
+
+def all_scripts(seeds: Iterable[int], release: str) -> Iterator[Script]:
     of_groups = (*groups.SCRIPTS, *migration.SCRIPTS)
     for run in (*records.SCRIPTS, *of_groups, *admin.SCRIPTS, *admin.ALONE):
         name = run.__name__.replace("_", "-")
         yield Script(f"{name}-lowest", run, min, run in admin.ALONE)
         yield Script(f"{name}-highest", run, max, run in admin.ALONE)
+    for run in later.SCRIPTS:
+        yield Script(run.__name__.replace("_", "-"), run, max)
+    if numbers(release) >= (4, 3):
+        interval = ((ASSIGNMENT_INTERVAL, str(later.INTERVAL_MS)),)
+        yield Script("assignment-interval", later.assignment_interval, max, settings=interval)
     for seed in seeds:
         for kind in sequences.KINDS:
             dice = sequences.Dice(name := f"random-{kind.__name__}-{seed}")

@@ -71,19 +71,20 @@ class Group:
             label,
             "OffsetCommit",
             GroupId=self.id,
-            Topics=[{"Name": topic.name, "Partitions": offsets}],
+            Topics=[{"Name": topic.name, "TopicId": topic.id, "Partitions": offsets}],
             **more,
         )
 
     def offsets(self, label: str, topic: Topic | None = None, **member: Any) -> None:
         topics = [{"Name": topic.name, "PartitionIndexes": [0, 1, 9]}] if topic else None
+        with_ids = [{**topics[0], "TopicId": topic.id}] if topic and topics else None
         self.check(
             label,
             "OffsetFetch",
             version=max(self.s.version("OffsetFetch"), 1 if topic else 2),
             GroupId=self.id,
             Topics=topics,
-            Groups=[{"GroupId": self.id, "Topics": topics, **member}],
+            Groups=[{"GroupId": self.id, "Topics": with_ids, **member}],
         )
 
     def delete_offsets(self, label: str, topic: Topic, partitions: Sequence[int] = (0,)) -> None:

@@ -1,3 +1,4 @@
 brokerscope_test(core/base
-    SOURCES printable_test.cpp random_test.cpp rounds_test.cpp types_test.cpp varint_test.cpp
+    SOURCES fixes_test.cpp printable_test.cpp random_test.cpp rounds_test.cpp types_test.cpp
+            varint_test.cpp
     DEPENDS core/base)

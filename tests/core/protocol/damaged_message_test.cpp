@@ -64,7 +64,7 @@ TEST(DamagedMessages, never_crash_and_say_where) {
     for_each_message([]<class Request, class Response>(std::type_identity<Request>,
                                                        std::type_identity<Response>) {
         const Api& api = api_of(Request::api);
-        for (std::int16_t version = api.version_min; version <= api.version_max; ++version) {
+        for (std::int16_t version = api.version_min; api.has(version); ++version) {
             Dice dice{static_cast<std::uint64_t>(version)};
             for (std::uint64_t seed = 0; seed < 200; ++seed) {
                 const RequestHeader header{Request::api, version, 1, "client"};

@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <type_traits>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::core {
@@ -76,12 +77,21 @@ public:
     Filler(Source& source, std::int16_t version, bool all)
         : source_(source), version_(version), all_(all) {}
 
+    /// Leaves out the fields that came later: those after version `newest`, and some tagged ones.
+    template <class Struct>
+    void fill_as_in_4_1(Struct& message, std::int16_t newest) {
+        newest_in_4_1_ = newest;
+        fill_composed(message, every);
+    }
+
     template <class T>
     void field(T& value, Versions versions = every) {
+        if (newest_in_4_1_ && versions.first > *newest_in_4_1_) return;
         if (all_ || versions.contain(version_)) fill(value, versions);
     }
     template <class T>
     void tagged(std::uint32_t, T& value, Versions versions, const std::type_identity_t<T>& = T{}) {
+        if (skips_tags_) return;
         if ((all_ || versions.contain(version_)) && source_.tag()) fill(value, versions);
     }
 
@@ -123,12 +133,18 @@ private:
     }
     template <class Struct>
     void fill_composed(Struct& value, Versions) {
+        constexpr bool has_later_tags =
+            requires { value.assignment_epochs; } || requires { value.assignment_timestamp; };
+        const bool before = std::exchange(skips_tags_, has_later_tags && newest_in_4_1_);
         Struct::describe(*this, value);
+        skips_tags_ = before;
     }
 
     Source& source_;
     std::int16_t version_;
     bool all_;
+    std::optional<std::int16_t> newest_in_4_1_;
+    bool skips_tags_ = false;
 };
 
 }  // namespace brokerscope::core

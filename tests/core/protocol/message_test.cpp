@@ -41,7 +41,7 @@ TEST(Messages, random_ones_come_back_equal_in_every_version) {
     for_each_message([]<class Request, class Response>(std::type_identity<Request>,
                                                        std::type_identity<Response>) {
         const Api& api = api_of(Request::api);
-        for (std::int16_t version = api.version_min; version <= api.version_max; ++version) {
+        for (std::int16_t version = api.version_min; api.has(version); ++version) {
             SCOPED_TRACE(std::string{to_string(api.key)} + " " + std::to_string(version));
             for (std::uint64_t seed = 0; seed < 50; ++seed)
                 round_trip<Request, Response>(version, seed);

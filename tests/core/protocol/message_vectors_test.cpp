@@ -55,15 +55,17 @@ Bytes encode_body(const Message& message, std::int16_t version, bool flexible) {
 
 int compared = 0;
 
+/// The vectors are from Kafka 4.1, whose highest version of the message is `newest`.
 template <class Message>
-void compare(const std::string& name, std::int16_t version, bool flexible) {
+void compare(const std::string& name, std::int16_t version, bool flexible,
+             std::int16_t newest = Api::never) {
     for (const bool full : {true, false}) {
         const std::string line = name + " " + std::to_string(version) + (full ? " full" : " bare");
         SCOPED_TRACE(line);
         CountingSource source{full};
         Filler filler{source, version, true};
         Message message;
-        Message::describe(filler, message);
+        filler.fill_as_in_4_1(message, newest);
         const Bytes bytes = encode_body(message, version, flexible);
         ASSERT_TRUE(vectors().contains(line));
         EXPECT_EQ(hex(bytes), vectors().at(line));
@@ -86,8 +88,9 @@ TEST(MessageVectors, every_message_is_encoded_as_kafkas_schemas_say) {
         const Api& api = api_of(Request::api);
         const std::string name{to_string(api.key)};
         for (std::int16_t version = api.version_min; version <= api.version_max; ++version) {
-            compare<Request>(name + "Request", version, api.is_flexible(version));
-            compare<Response>(name + "Response", version, api.is_flexible(version));
+            compare<Request>(name + "Request", version, api.is_flexible(version), api.version_max);
+            compare<Response>(name + "Response", version, api.is_flexible(version),
+                              api.version_max);
         }
     });
     EXPECT_EQ(compared, 760);

@@ -138,5 +138,51 @@ TEST(AuditSetup, an_invalid_value_is_reported_with_its_place) {
     EXPECT_THAT(conflict.error(), HasSubstr("requires acks=all"));
 }
 
+std::vector<ConfigFile> compose_with(const std::string& image) {
+    return files_of({{"compose.yaml", "services:\n  kafka:\n    image: " + image +
+                                          "\n    environment: {KAFKA_NODE_ID: 1, "
+                                          "KAFKA_LISTENERS: 'PLAINTEXT://:9092'}\n"}});
+}
+
+TEST(AuditSetup, the_version_comes_from_the_files) {
+    const std::pair<std::string, std::string> images[] = {
+        {"apache/kafka:4.3.1", "4.3.1"},
+        {"apache/kafka:4.4.7", "4.4"},
+        {"apache/kafka:latest", "4.1"},
+        {"apache/kafka:${VERSION:-3.9.0}", "3.9.0"},
+        {"localhost:5000/apache/kafka", "4.1"},
+        {"bitnami/kafka:3.6.1-debian-11-r0", "3.6.1"},
+        {"docker.io/bitnami/kafka:2", "2.8"},
+        {"confluentinc/cp-kafka:5.5.3", "2.5"},
+        {"confluentinc/cp-kafka:6.2.0", "2.8"},
+        {"confluentinc/cp-server:7.8.0", "3.8"},
+        {"wurstmeister/kafka:2.13-2.7.1", "2.7.1"},
+        {"quay.io/strimzi/kafka:0.45.0-kafka-3.9.0", "3.9.0"},
+        {"example/kafka:1.0.0", "4.1"},
+    };
+    for (const auto& [image, version] : images)
+        EXPECT_THAT(scenario_text(taken(compose_with(image)).setup),
+                    HasSubstr("version: \"" + version + "\""))
+            << image;
+    const auto files =
+        files_of({{"kafka.yaml",
+                   "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nspec:\n  kafka:\n"
+                   "    version: 3.8.0\n    replicas: 3\n"},
+                  {"server.properties", "broker.id=7\ninter.broker.protocol.version=3.6-IV2\n"}});
+    EXPECT_EQ(taken({files[0]}).setup.release, core::release_from("3.8.0"));
+    const Intake both = taken(files);
+    EXPECT_THAT(both.assumed, testing::Contains("Kafka 3.6 with KRaft, from server.properties:2"));
+    EXPECT_THAT(both.assumed, testing::Contains(HasSubstr("without KAFKA-15583, KIP-966;")));
+}
+
+TEST(AuditSetup, an_unknown_version_gets_the_list_unless_one_is_chosen) {
+    const auto files = compose_with("apache/kafka:9.1.0");
+    const auto intake = take_in(files, {});
+    ASSERT_FALSE(intake.has_value());
+    EXPECT_THAT(intake.error(), testing::AllOf(HasSubstr("compose.yaml:3"), HasSubstr("4.3, 4.4")));
+    const auto chosen = core::release_from("4.4");
+    EXPECT_EQ(taken(files, {.release = chosen}).setup.release, chosen);
+}
+
 }  // namespace
 }  // namespace brokerscope::sim::audit

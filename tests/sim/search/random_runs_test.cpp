@@ -58,5 +58,27 @@ TEST(RandomRuns, faults_have_an_effect_and_lost_acked_is_enforced) {
     EXPECT_GE(enforced * 100, safe.runs * 90);
 }
 
+TEST(RandomRuns, give_no_false_alarm_on_the_newest_version) {
+    const bool is_thorough = std::getenv("BROKERSCOPE_THOROUGH") != nullptr;
+    SweptScenario swept = swept_ordinary("");
+    swept.with_seed = [](std::uint64_t seed) -> std::expected<scenario::Scenario, std::string> {
+        const std::string version = "cluster.version=" + to_string(core::release_lines.back());
+        auto loaded = scenario::load(ordinary_scenario(seed), "random", {.sets = {version}});
+        if (!loaded) return std::unexpected(loaded.error().lines().front());
+        return *std::move(loaded);
+    };
+    Tally tally;
+    sweep({swept}, is_thorough ? SeedRange{910'001, 912'000} : SeedRange{101, 200},
+          workers_of_this_machine(), tally, [](const SweepProgress& now) {
+              if (now.outcome != nullptr) {
+                  EXPECT_TRUE(now.outcome->fate == Fate::as_expected ||
+                              now.outcome->fate == Fate::idle_fault)
+                      << now.outcome->seed << ": " << now.outcome->example;
+              }
+              return true;
+          });
+    EXPECT_GE(tally.runs(), 100U);
+}
+
 }  // namespace
 }  // namespace brokerscope::sim

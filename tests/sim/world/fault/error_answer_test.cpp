@@ -56,7 +56,7 @@ TEST(ErrorAnswer, is_there_for_every_request_in_every_version) {
     for_each_message([]<class Request, class Response>(std::type_identity<Request>,
                                                        std::type_identity<Response>) {
         const Api& api = api_of(Request::api);
-        for (std::int16_t version = api.version_min; version <= api.version_max; ++version) {
+        for (std::int16_t version = api.version_min; api.has(version); ++version) {
             Request request;
             if constexpr (std::is_same_v<Request, MetadataRequest>)
                 request.topics.emplace().emplace_back().name = "orders";

@@ -1,0 +1,171 @@
+// The target assignment of a KIP-848 group, and each member's steps toward it.
+
+#include "core/base/hash.h"
+#include "core/group/consumer_group.h"
+#include "core/group/consumer_group_draft.h"
+#include "core/group/topic_pattern.h"
+
+#include <algorithm>
+#include <set>
+#include <span>
+#include <utility>
+
+namespace brokerscope::core {
+
+/// Starts a new epoch if a member or the topics have changed, and computes the missing target.
+void ConsumerGroup::update_target(const std::string& client, std::optional<trace::Rebalance> change,
+                                  WallTime wall, Draft& draft) const {
+    if (change)
+        begin_epoch(client, *change, draft);
+    else if (hash_topics(draft.state()) != state_.metadata_hash)
+        begin_epoch(client, trace::Rebalance::topics, draft);
+    // GroupMetadataManager.canComputeNextTargetAssignment in Kafka 4.3
+    const Duration interval = config_.consumer_assignment_interval;
+    const std::int64_t last = draft.state().target_time_ms;
+    const bool is_too_soon = fixes_.has(Fix::kip_1263) && last != 0 && interval > Duration{} &&
+                             wall.value < last + (interval.ns / milliseconds(1).ns);
+    if (draft.state().epoch > draft.state().target_epoch && !is_too_soon) assign(wall, draft);
+}
+
+void ConsumerGroup::begin_epoch(const std::string& client, trace::Rebalance why,
+                                Draft& draft) const {
+    const std::int32_t epoch = std::max(draft.state().epoch, fixes_.has(Fix::kip_1263) ? 1 : 0);
+    draft.write(ConsumerGroupMetadataKey{id_},
+                ConsumerGroupMetadataValue{epoch + 1, hash_topics(draft.state())});
+    draft.turn.events.push_back(trace::GroupRebalancing{name(id_), epoch, name(client), why});
+}
+
+/// Computes what everybody is to have in the group's epoch.
+void ConsumerGroup::assign(WallTime wall, Draft& draft) const {
+    const ConsumerGroupState& group = draft.state();
+    ServerAssignorInput input;
+    for (const auto& [id, member] : group.members) {
+        ServerAssignorInput::Member& reader = input.members[id];
+        reader.instance_id = member.metadata.instance_id;
+        reader.assigned = group.target_of(id);
+        for (const GroupTopics::Topic& topic : topics_of(member)) {
+            reader.subscribed_topics.insert(topic.id);
+            input.partitions[topic.id] = topic.partitions;
+        }
+    }
+    const std::string assignor = assignor_of(group);
+    const std::int32_t epoch = group.epoch;
+    const TargetAssignment assignment = find_server_assignor(assignor)->assign(input);
+    for (const auto& [id, target] : assignment) {
+        const auto before = draft.state().target.find(id);
+        if (before == draft.state().target.end() || before->second != target)
+            draft.write_target(id, target);
+    }
+    draft.write(ConsumerGroupTargetAssignmentMetadataKey{id_},
+                ConsumerGroupTargetAssignmentMetadataValue{
+                    epoch, fixes_.has(Fix::kip_1263) ? wall.value : 0});
+    tell_assigned(assignment, assignor, draft);
+}
+
+std::string ConsumerGroup::assignor_of(const ConsumerGroupState& group) const {
+    return group.preferred_assignor().value_or(config_.consumer_assignors.front());
+}
+
+/// From the first on a partition is its next owner's, though the one before may still have to give
+/// it back.
+void ConsumerGroup::tell_assigned(const TargetAssignment& assignment, std::string_view assignor,
+                                  Draft& draft) const {
+    const std::int32_t epoch = draft.state().epoch;
+    draft.turn.events.push_back(trace::GroupRebalanced{
+        name(id_), epoch, static_cast<std::int32_t>(assignment.size()), name(assignor)});
+    for (const auto& [id, target] : assignment) {
+        const trace::Name group = name(id_), member = name(id);
+        const trace::Name client = name(draft.state().members.at(id).metadata.client_id);
+        for (const auto& [topic, partitions] : target) {
+            const trace::Name topic_name = name(topics_.name_of(topic));
+            for (const std::int32_t partition : partitions)
+                draft.turn.events.push_back(trace::PartitionAssigned{
+                    group, epoch, trace::Partition{topic_name, partition}, member, client});
+        }
+    }
+}
+
+MemberAssignment ConsumerGroup::next_assignment(const std::string& member,
+                                                const std::optional<AssignedPartitions>& owned,
+                                                const Draft& draft) const {
+    const ConsumerGroupState& group = draft.state();
+    const ConsumerGroupMember& reader = group.members.at(member);
+    const bool follows_subscription = fixes_.has(Fix::kafka_19431);
+    const auto known = state_.members.find(member);
+    const bool has_resubscribed =
+        follows_subscription &&
+        (known == state_.members.end() ||
+         known->second.metadata.subscribed_topic_names != reader.metadata.subscribed_topic_names ||
+         known->second.metadata.subscribed_topic_regex != reader.metadata.subscribed_topic_regex);
+    MemberAssignment before = reader.assignment;
+    if (before.is_reconciled_to(group.target_epoch) && !has_resubscribed) return before;
+    // It has nothing any more (check_epoch), and begins from there.
+    if (before.state == MemberState::unknown) before.state = MemberState::unreleased_partitions;
+    AssignedPartitions target = group.target_of(member);
+    std::set<Uuid> subscribed;
+    if (follows_subscription) {
+        for (const GroupTopics::Topic& topic : topics_of(reader)) subscribed.insert(topic.id);
+        target = of_topics(std::move(target), subscribed);
+    }
+    MemberAssignment next = reconcile(before, {.target_epoch = group.target_epoch,
+                                               .target = target,
+                                               .owned = owned,
+                                               .held = group.held(),
+                                               .counts_revocations = !follows_subscription});
+    if (has_resubscribed) next = keep_only(std::move(next), subscribed, owned);
+    if (fixes_.has(Fix::kip_1251)) note_assignment_epochs(next, before);
+    return next;
+}
+
+/// Takes the member a step toward its target, and returns its new assignment.
+MemberAssignment ConsumerGroup::advance(const std::string& member,
+                                        const std::optional<AssignedPartitions>& owned, Instant now,
+                                        Draft& draft) {
+    const ConsumerGroupMember& reader = draft.state().members.at(member);
+    MemberAssignment next = next_assignment(member, owned, draft);
+    if (next == reader.assignment) return next;
+    draft.end_with_assignment(member, next);
+    // A classic member has deadlines for JoinGroup and SyncGroup instead.
+    const bool must_revoke =
+        next.state == MemberState::unrevoked_partitions && !reader.is_classic();
+    deadlines_[member].revocation =
+        must_revoke ? now + milliseconds(reader.metadata.rebalance_timeout_ms) : Instant::never();
+    return next;
+}
+
+std::set<std::string> ConsumerGroup::subscribed_topics(const ConsumerGroupState& state) const {
+    std::set<std::string> names;
+    std::set<std::string> patterns;
+    for (const auto& [id, member] : state.members) {
+        names.insert(member.metadata.subscribed_topic_names.begin(),
+                     member.metadata.subscribed_topic_names.end());
+        if (const auto& pattern = member.metadata.subscribed_topic_regex) patterns.insert(*pattern);
+    }
+    for (const std::string& pattern : patterns)
+        for (std::string& topic : topics_matching(pattern, topics_.names()))
+            names.insert(std::move(topic));
+    return names;
+}
+
+std::vector<GroupTopics::Topic> ConsumerGroup::topics_of(const ConsumerGroupMember& member) const {
+    std::vector<std::string> names = member.metadata.subscribed_topic_names;
+    if (const auto& pattern = member.metadata.subscribed_topic_regex)
+        std::ranges::move(topics_matching(*pattern, topics_.names()), std::back_inserter(names));
+    std::vector<GroupTopics::Topic> topics;
+    for (const std::string& topic : names)
+        if (const auto known = topics_.find(topic)) topics.push_back(*known);
+    return topics;
+}
+
+/// Another one if a topic that somebody reads comes, goes or grows.
+std::int64_t ConsumerGroup::hash_topics(const ConsumerGroupState& state) const {
+    std::uint64_t hash = 0;
+    for (const std::string& topic : subscribed_topics(state))
+        if (const auto known = topics_.find(topic)) {
+            hash = hash64(std::as_bytes(std::span{known->id.bytes}), hash64(topic, hash));
+            hash = hash_step(hash, static_cast<std::uint64_t>(known->partitions));
+        }
+    return static_cast<std::int64_t>(hash);
+}
+
+}  // namespace brokerscope::core

@@ -1,0 +1,60 @@
+"""The three servers of the benchmark, each with three brokers and its own defaults."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+from programs import go_suites
+from programs.suite import TOOLS, output_of
+from rig.clusters import BROKERS, Brokerscope, Cluster, Kafka, accepts_connections, free_ports
+
+HERE = Path(__file__).resolve().parent
+
+
+def build_kfake() -> Path:
+    program = TOOLS / "kfake"
+    env = {key: value for key, value in os.environ.items() if key != "GOROOT"}
+    output_of([go_suites.go_command(), "build", "-o", program], HERE / "kfake", env)
+    return program
+
+
+class Kfake(Cluster):
+    def __init__(self, program: Path) -> None:
+        super().__init__({})
+        self.program = program
+
+    def start(self) -> None:
+        self.ports = dict(zip(BROKERS, free_ports(len(BROKERS)), strict=True))
+        process = self.spawn("kfake", [self.program, *map(str, self.ports.values())])
+        self.await_start(
+            "kfake", process, lambda: all(map(accepts_connections, self.ports.values()))
+        )
+
+    def stop_broker(self, broker: int) -> None:
+        raise NotImplementedError
+
+    def start_broker(self, broker: int) -> None:
+        raise NotImplementedError
+
+
+class PlainServe(Brokerscope):
+    """`brokerscope serve` without a scenario."""
+
+    def __init__(self, program: Path) -> None:
+        super().__init__(program, {}, ["--seed", "1"])
+
+
+class JitKafka(Kafka):
+    """With the optimizing compiler, and the heap and collector of kafka-server-start.sh."""
+
+    def __init__(self, jars: Path) -> None:
+        super().__init__(jars, {})
+        self.java = [
+            "java",
+            "-Xmx1g",
+            "-XX:+UseG1GC",
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+            "-cp",
+            f"{jars}/*",
+        ]
