@@ -46,7 +46,8 @@ title: {}
 cluster:
   brokers: 3
   config: {{default.replication.factor: {}, min.insync.replicas: {}}}
-  network: {{latency: 50us}}
+  cpu: none
+  network: {{latency: 1us, bandwidth: 100GB/s}}
 clients: {{}}
 expect: {{}}
 )",

@@ -12,12 +12,8 @@
 
 #include <algorithm>
 #include <array>
-#include <atomic>
-#include <condition_variable>
 #include <deque>
 #include <map>
-#include <mutex>
-#include <thread>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -52,7 +48,7 @@ std::string name_of(const tcp::endpoint& peer) {
 
 class Gateway::Impl {
 public:
-    explicit Impl(GatewayOptions options) : options_(std::move(options)), idle_(io_) {}
+    explicit Impl(GatewayOptions options) : options_(std::move(options)), idle_(io_), alarm_(io_) {}
     ~Impl() { stop(); }
 
     std::expected<void, std::string> listen();
@@ -66,31 +62,23 @@ public:
         core::SharedBytes frame;
         bool is_last = false;  ///< nothing more comes: close behind it
     };
-    std::vector<Outgoing> outgoing_;  ///< of the world's thread
-    void send(std::vector<Outgoing> all);
-    std::vector<bool> should_listen_;  ///< by broker; of the world's thread
-    void post_listening(std::size_t broker, bool is_listening) {
-        asio::post(io_, [this, broker, is_listening] { set_listening(broker, is_listening); });
+    std::vector<Outgoing> outgoing_;
+    void flush();
+    std::vector<GuestInput> take(Clock::time_point until);
+    void wake() {
+        asio::post(io_, [this] { is_woken_ = true; });
     }
-    void hear_closed(std::string who, std::string why) {
-        asio::post(io_,
-                   [this, who = std::move(who), why = std::move(why)] { note_closed(who, why); });
-    }
-
-    std::mutex mutex_;
-    std::condition_variable news_;
-    std::vector<GuestInput> inbox_;
-    std::atomic<std::size_t> untaken_bytes_ = 0;
-    std::atomic<bool> is_full_ = false;
-    void read_all();
+    void set_listening(std::size_t broker, bool is_listening);
+    void note_closed(const std::string& peer, std::string_view reason);
     std::vector<std::string> notes_;
-    bool is_woken_ = false;
-    std::atomic<std::size_t> connection_count_ = 0;
+    std::size_t connection_count() const { return connections_.size(); }
 
 private:
     struct Connection {
-        Connection(tcp::socket opened, std::size_t to, std::size_t frame_max)
-            : socket(std::move(opened)), broker(to), requests(frame_max) {}
+        Connection(tcp::socket opened, std::size_t to, const GatewayOptions& options)
+            : socket(std::move(opened)),
+              broker(to),
+              requests(options.request_bytes_max, options.release) {}
         tcp::socket socket;
         std::size_t broker;
         std::string peer;
@@ -118,7 +106,6 @@ private:
     using Pointer = std::shared_ptr<Connection>;
 
     void stop();
-    void set_listening(std::size_t broker, bool is_listening);
     void accept(std::size_t broker);
     void read(const Pointer& connection);
     bool read_some(Connection& connection);
@@ -126,16 +113,21 @@ private:
     void write(const Pointer& connection);
     void close(Connection& connection, std::string_view reason);
     void look_for_idle();
-    void tell(std::vector<GuestInput> inputs);
     /// Reports `line`, unless one of the same `kind` was reported a moment ago.
     void note(std::string_view kind, std::string_view line);
-    void note_closed(const std::string& peer, std::string_view reason);
 
-    asio::io_context io_;
+    asio::io_context io_{1};
     std::vector<tcp::acceptor> acceptors_;
     std::vector<tcp::endpoint> bound_;
     std::vector<std::uint64_t> reopened_;  ///< how often each acceptor was replaced
+    std::vector<bool> should_listen_;
     asio::steady_timer idle_;
+    asio::steady_timer alarm_;  ///< ends the wait of `take`
+    bool is_alarm_set_ = false;
+    bool is_woken_ = false;
+    std::vector<GuestInput> inbox_;
+    std::size_t untaken_bytes_ = 0;
+    bool is_full_ = false;
     std::map<Connection*, Pointer> connections_;
     std::array<std::byte, 64 << 10> buffer_;  ///< for whoever has something to read
     std::map<GuestLink, Connection*> links_;
@@ -146,7 +138,6 @@ private:
     };
     std::map<std::string, Said, std::less<>> said_;  ///< by how the reason begins
     std::int64_t next_link_ = 1;
-    std::thread thread_;
 };
 
 std::expected<void, std::string> Gateway::Impl::listen() {
@@ -181,28 +172,27 @@ void Gateway::Impl::start() {
     reopened_.resize(acceptors_.size());
     for (std::size_t broker = 0; broker < acceptors_.size(); ++broker) accept(broker);
     look_for_idle();
-    thread_ = std::thread([this] { io_.run(); });
 }
 
 void Gateway::Impl::stop() {
-    if (!thread_.joinable()) return;
     // What was answered last still leaves; who does not read it is not waited for.
-    asio::post(io_, [this] {
-        for (tcp::acceptor& acceptor : acceptors_) acceptor.close();
-        idle_.cancel();
-        const std::map<Connection*, Pointer> all = connections_;  // closing takes them away
-        for (const auto& [raw, connection] : all)
-            if (!connection->is_writing) close(*connection, "");
-    });
-    for (int i = 0; i < 100 && connection_count_ > 0; ++i)
-        std::this_thread::sleep_for(std::chrono::milliseconds(5));
-    io_.stop();
-    thread_.join();
+    error_code ignored;
+    for (tcp::acceptor& acceptor : acceptors_) (void)acceptor.close(ignored);
+    const std::map<Connection*, Pointer> all = connections_;  // closing takes them away
+    for (const auto& [raw, connection] : all) {
+        connection->is_closing = true;
+        write(connection);
+    }
+    const auto deadline = Clock::now() + std::chrono::milliseconds(500);
+    while (!connections_.empty() && io_.run_one_until(deadline) > 0) {
+    }
 }
 
 /// A socket that is bound but does not listen refuses connections, and keeps the port from being
 /// handed out again.
 void Gateway::Impl::set_listening(std::size_t broker, bool is_listening) {
+    if (should_listen_.at(broker) == is_listening) return;
+    should_listen_[broker] = is_listening;
     tcp::acceptor& acceptor = acceptors_[broker];
     ++reopened_[broker];
     error_code error;
@@ -229,13 +219,12 @@ void Gateway::Impl::accept(std::size_t broker) {
                                                 connections_.size()));
         else if (!error) {
             const auto connection =
-                std::make_shared<Connection>(std::move(socket), broker, options_.request_bytes_max);
+                std::make_shared<Connection>(std::move(socket), broker, options_);
             error_code ignored;
             connection->peer = name_of(connection->socket.remote_endpoint(ignored));
             (void)connection->socket.set_option(tcp::no_delay(true), ignored);
             (void)connection->socket.non_blocking(true, ignored);
             connections_[connection.get()] = connection;
-            connection_count_ = connections_.size();
             read(connection);
         }
         if (!error) return accept(broker);
@@ -292,23 +281,37 @@ bool Gateway::Impl::read_some(Connection& connection) {
     return size == buffer_.size() && !connection.is_closed && connection.may_ask();
 }
 
-/// The world has taken what there was.
-void Gateway::Impl::read_all() {
-    asio::post(io_, [this] {
+std::vector<GuestInput> Gateway::Impl::take(Clock::time_point until) {
+    if (inbox_.empty() && !is_woken_ && until > Clock::now()) {
+        // Setting a timer is a system call, so an earlier one stays and ends some wait too soon.
+        if (!is_alarm_set_ || until < alarm_.expiry()) {
+            is_alarm_set_ = true;
+            alarm_.expires_at(until);
+            alarm_.async_wait([this](const error_code& cancelled) {
+                if (cancelled) return;
+                is_alarm_set_ = false;
+                is_woken_ = true;
+            });
+        }
+        while (inbox_.empty() && !is_woken_) io_.run_one();
+    } else {
+        io_.poll();
+    }
+    is_woken_ = false;
+    untaken_bytes_ = 0;
+    std::vector<GuestInput> inputs = std::exchange(inbox_, {});
+    if (std::exchange(is_full_, false)) {
         const std::map<Connection*, Pointer> all = connections_;  // reading may close some
         for (const auto& [raw, connection] : all) read(connection);
-    });
+    }
+    return inputs;
 }
 
 /// Hands on what is whole, as far as the connection may ask.
 void Gateway::Impl::take_requests(Connection& connection) {
-    std::vector<GuestInput> inputs;
     while (connection.may_ask()) {
         auto next = connection.requests.next();
-        if (!next) {
-            tell(std::move(inputs));
-            return close(connection, next.error());
-        }
+        if (!next) return close(connection, next.error());
         if (!*next) break;
         ReceivedRequest& request = **next;
         if (connection.link.value == 0) {
@@ -316,47 +319,38 @@ void Gateway::Impl::take_requests(Connection& connection) {
             links_[connection.link] = &connection;
             connection.peer =
                 fmt::format("{} at {}", program_name(request.client_id), connection.peer);
-            inputs.push_back({.kind = GuestInput::Kind::open,
+            inbox_.push_back({.kind = GuestInput::Kind::open,
                               .link = connection.link,
                               .program = std::move(request.client_id),
                               .broker = connection.broker});
         }
         if (request.is_answered) connection.unanswered.push_back(request.api);
-        inputs.push_back({.kind = GuestInput::Kind::frame,
+        untaken_bytes_ += request.frame.size();
+        inbox_.push_back({.kind = GuestInput::Kind::frame,
                           .link = connection.link,
                           .frame = std::move(request.frame)});
     }
-    tell(std::move(inputs));
 }
 
-void Gateway::Impl::tell(std::vector<GuestInput> inputs) {
-    if (inputs.empty()) return;
-    std::unique_lock lock(mutex_);
-    for (GuestInput& input : inputs) {
-        untaken_bytes_ += input.frame.size();
-        inbox_.push_back(std::move(input));
-    }
-    lock.unlock();
-    news_.notify_one();
-}
-
-void Gateway::Impl::send(std::vector<Outgoing> all) {
-    asio::post(io_, [this, all = std::move(all)]() mutable {
-        for (Outgoing& one : all) {
-            const auto link = links_.find(one.link);
-            if (link == links_.end()) continue;
-            Connection& connection = *link->second;
-            if (one.is_last) {
-                connection.is_closing = true;
-            } else {
-                if (!connection.unanswered.empty())
-                    connection.unanswered.erase(connection.unanswered.begin());
-                connection.unread_bytes += one.frame.size();
-                connection.unread.push_back(std::move(one.frame));
-            }
-            write(connections_.at(&connection));
+void Gateway::Impl::flush() {
+    bool has_queued = false;
+    for (Outgoing& one : std::exchange(outgoing_, {})) {
+        const auto link = links_.find(one.link);
+        if (link == links_.end()) continue;
+        const Pointer connection = connections_.at(link->second);
+        if (one.is_last) {
+            connection->is_closing = true;
+        } else {
+            if (!connection->unanswered.empty())
+                connection->unanswered.erase(connection->unanswered.begin());
+            connection->unread_bytes += one.frame.size();
+            connection->unread.push_back(std::move(one.frame));
         }
-    });
+        has_queued = has_queued || connection->is_writing;
+        write(connection);
+    }
+    // A write starts immediately, unless it waits for the handler of the one before it.
+    if (has_queued) io_.poll();
 }
 
 void Gateway::Impl::write(const Pointer& connection) {
@@ -400,10 +394,9 @@ void Gateway::Impl::close(Connection& connection, std::string_view reason) {
     (void)connection.socket.close(ignored);
     if (connection.link.value != 0) {
         links_.erase(connection.link);
-        tell({{.kind = GuestInput::Kind::close, .link = connection.link}});
+        inbox_.push_back({.kind = GuestInput::Kind::close, .link = connection.link});
     }
     const Pointer last = connections_.extract(&connection).mapped();
-    connection_count_ = connections_.size();
 }
 
 void Gateway::Impl::look_for_idle() {
@@ -435,7 +428,6 @@ void Gateway::Impl::note(std::string_view kind, std::string_view line) {
     std::string text = core::printable(line);
     if (said.unsaid > 0) text += fmt::format(" ({} more since the last report)", said.unsaid);
     said = {.at = Clock::now()};
-    const std::lock_guard lock(mutex_);
     if (notes_.size() < notes_max) notes_.push_back(std::move(text));
 }
 
@@ -451,25 +443,9 @@ std::expected<std::unique_ptr<Gateway>, std::string> Gateway::open(const Gateway
 }
 
 const std::vector<core::Endpoint>& Gateway::endpoints() const { return impl_->endpoints_; }
-std::size_t Gateway::connections() const { return impl_->connection_count_; }
-
-std::vector<GuestInput> Gateway::take(Clock::time_point until) {
-    std::unique_lock lock(impl_->mutex_);
-    impl_->news_.wait_until(lock, until,
-                            [&] { return !impl_->inbox_.empty() || impl_->is_woken_; });
-    impl_->is_woken_ = false;
-    impl_->untaken_bytes_ = 0;
-    std::vector<GuestInput> inputs = std::exchange(impl_->inbox_, {});
-    lock.unlock();
-    if (impl_->is_full_.exchange(false)) impl_->read_all();
-    return inputs;
-}
-
-void Gateway::wake() {
-    const std::lock_guard lock(impl_->mutex_);
-    impl_->is_woken_ = true;
-    impl_->news_.notify_one();
-}
+std::size_t Gateway::connections() const { return impl_->connection_count(); }
+std::vector<GuestInput> Gateway::take(Clock::time_point until) { return impl_->take(until); }
+void Gateway::wake() { impl_->wake(); }
 
 void Gateway::on_answer(GuestLink link, const core::SharedBytes& frame) {
     impl_->outgoing_.push_back({.link = link, .frame = frame});
@@ -479,22 +455,13 @@ void Gateway::on_gone(GuestLink link) {
 }
 
 void Gateway::set_listening(std::size_t broker, bool is_listening) {
-    if (impl_->should_listen_.at(broker) == is_listening) return;
-    impl_->should_listen_[broker] = is_listening;
-    impl_->post_listening(broker, is_listening);
+    impl_->set_listening(broker, is_listening);
 }
 
-void Gateway::flush() {
-    if (!impl_->outgoing_.empty()) impl_->send(std::exchange(impl_->outgoing_, {}));
-}
+void Gateway::flush() { impl_->flush(); }
 
-void Gateway::note_closed(std::string who, std::string why) {
-    impl_->hear_closed(std::move(who), std::move(why));
-}
+void Gateway::note_closed(std::string who, std::string why) { impl_->note_closed(who, why); }
 
-std::vector<std::string> Gateway::notes() {
-    const std::lock_guard lock(impl_->mutex_);
-    return std::exchange(impl_->notes_, {});
-}
+std::vector<std::string> Gateway::notes() { return std::exchange(impl_->notes_, {}); }
 
 }  // namespace brokerscope::sim

@@ -2,10 +2,11 @@
 // The loopback ports of a simulated cluster: real sockets on one side, inputs of a run on the
 // other.
 //
-// One thread of its own reads and writes the sockets. The world's thread takes what came (`take`),
-// and what the cluster answers leaves with `flush`. Who sends faster than the world works, or reads
-// slower than it answers, waits, as TCP has it: his socket is not read meanwhile.
+// It has no thread, because switching threads costs more than handling a request. `take` reads the
+// sockets, and `flush` writes the responses. A client that sends faster than the simulation works,
+// or reads too slowly, has to wait: its socket is not read meanwhile.
 
+#include "core/base/releases.h"
 #include "sim/run/guests.h"
 #include "sim/world/guest/guest_link.h"
 
@@ -28,6 +29,7 @@ struct GatewayOptions {
     std::size_t request_bytes_max = 100 << 20;  ///< socket.request.max.bytes
     std::size_t connections_max = 10'000;       ///< max.connections
     std::chrono::milliseconds idle_max = std::chrono::minutes(10);  ///< connections.max.idle.ms
+    core::Release release = core::default_release;                  ///< of the brokers
 };
 
 class Gateway final : public GuestCarrier {
@@ -41,6 +43,7 @@ public:
 
     // --- For the world's thread.
     /// What came since the last call, in its order. Waits for it until `until` at the longest.
+    /// Sockets are served only during this call and `flush`.
     std::vector<GuestInput> take(std::chrono::steady_clock::time_point until);
     void on_answer(GuestLink link, const core::SharedBytes& frame) override;
     void on_gone(GuestLink link) override;

@@ -27,6 +27,7 @@ core::WallTime wall_clock() {
 std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scenario scenario,
                                                                   ServerOptions options) {
     options.gateway.ports.resize(scenario.cluster.brokers.size());
+    options.gateway.release = scenario.cluster.fixes.release();
     auto gateway = Gateway::open(options.gateway);
     if (!gateway) return std::unexpected(gateway.error());
     std::unique_ptr<Server> server(new Server(*std::move(gateway), options.speed));

@@ -2,7 +2,6 @@
 // A simulated cluster on loopback ports, for programs that know nothing of it.
 //
 //   sockets ──▶ Gateway ──▶ inputs, stamped ──▶ Run ──▶ answers ──▶ Gateway ──▶ sockets
-//               its thread                    the caller's thread
 
 #include "sim/run/run.h"
 #include "sim/serve/control.h"

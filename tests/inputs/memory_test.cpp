@@ -57,7 +57,7 @@ TEST_F(ResourceLimits, a_worker_without_memory_is_not_a_failed_seed) {
     EXPECT_THAT(read("result"), HasSubstr("\"runs\": 0"));
 }
 
-TEST_F(ResourceLimits, a_run_needs_no_second_thread_but_a_server_does) {
+TEST_F(ResourceLimits, only_the_control_socket_needs_a_second_thread) {
     // A new thread's stack is as large as the stack limit.
     const std::string no_threads = "ulimit -s 4000000 && ulimit -v 3000000 && brokerscope ";
     if (shell(no_threads + "--version").exit != 0) GTEST_SKIP() << "the stack limit is fixed";
@@ -65,7 +65,8 @@ TEST_F(ResourceLimits, a_run_needs_no_second_thread_but_a_server_does) {
     const Output limited = shell(no_threads + "-q " + long_run);
     EXPECT_EQ(limited.exit, 0);
     EXPECT_EQ(limited.text, run("-q " + long_run).text);
-    const Output server = shell(no_threads + "serve --for 1ms");
+    EXPECT_EQ(shell(no_threads + "serve --for 1ms").exit, 0);
+    const Output server = shell(no_threads + "serve --for 1ms --control control");
     EXPECT_EQ(server.exit, 2) << server.text;
 }
 

@@ -31,8 +31,16 @@ def topics() -> dict[str, Any]:
     return {"topics": with_admin(lambda admin: admin.list_topics())}
 
 
+def connect(make: Any, **settings: Any) -> Any:
+    """If a connection is lost during the version probe, kafka-python 2.0 may discard the ApiVersions
+    response that it has already received, and take the broker for Kafka 0.9."""
+    while (client := make(**common, **settings)).config["api_version"] < (0, 11):
+        client.close()
+    return client
+
+
 def with_admin(use: Any) -> Any:
-    admin = KafkaAdminClient(**common)
+    admin = connect(KafkaAdminClient)
     try:
         return use(admin)
     finally:
@@ -42,10 +50,10 @@ def with_admin(use: Any) -> Any:
 def send(topic: str, how: str, *records: str) -> dict[str, Any]:
     codec, *more = how.split("+")
     idempotence = {"enable_idempotence": "idempotent" in more} if numbers_batches else {}
-    producer = KafkaProducer(**common, **idempotence, acks="all", retries=10,
-                             request_timeout_ms=5000, linger_ms=0 if "singly" in more else 20,
-                             max_in_flight_requests_per_connection=1,
-                             compression_type=None if codec == "none" else codec)
+    producer = connect(KafkaProducer, **idempotence, acks="all", retries=10,
+                       request_timeout_ms=5000, linger_ms=0 if "singly" in more else 20,
+                       max_in_flight_requests_per_connection=1,
+                       compression_type=None if codec == "none" else codec)
     waiting = []
     for record in map(Record.parse, records):
         waiting.append(producer.send(topic, record.value, record.key, record.headers,
@@ -59,7 +67,7 @@ def send(topic: str, how: str, *records: str) -> dict[str, Any]:
 
 
 def offset(topic: str, partition: str, time: str) -> dict[str, Any]:
-    asking = KafkaConsumer(**common)
+    asking = connect(KafkaConsumer)
     place = TopicPartition(topic, int(partition))
     found = asking.offsets_for_times({place: int(time)})[place]
     asking.close()
@@ -72,9 +80,9 @@ class Listener(TellsAssignment, ConsumerRebalanceListener):
 
 def join(group: str, topic: str) -> None:
     global consumer
-    consumer = KafkaConsumer(**common, group_id=group, auto_offset_reset="earliest",
-                             enable_auto_commit=False, session_timeout_ms=6000,
-                             heartbeat_interval_ms=300, metadata_max_age_ms=1000)
+    consumer = connect(KafkaConsumer, group_id=group, auto_offset_reset="earliest",
+                       enable_auto_commit=False, session_timeout_ms=6000,
+                       heartbeat_interval_ms=300, metadata_max_age_ms=1000)
     consumer.subscribe([topic], listener=Listener())
 
 
