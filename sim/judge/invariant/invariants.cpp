@@ -490,7 +490,7 @@ void Invariants::on(const trace::Event& event, const trace::LogTruncated& fact) 
     PartitionModel& model = this->model(fact.partition);
     Replica& replica = model.replicas[event.node];
     const bool in_sync = model.isr.contains(number_of_broker(names_.text(event.node)));
-    if (in_sync && fact.to < model.true_hw &&
+    if (in_sync && fact.to < std::min(model.true_hw, replica.log.end()) &&
         !is_exempt_by_loss(Invariant::trunc, fact.partition, model))
         broke(Invariant::trunc, event,
               fmt::format("{} is in the ISR and truncated {} to offset {}, but records below "

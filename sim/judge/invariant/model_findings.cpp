@@ -194,6 +194,8 @@ bool Invariants::replicas_are_equal() const {
 void Invariants::judge_convergence(trace::EventId now, core::Instant time) {
     const Incidents& incidents = circumstances_.incidents;
     bool is_violated = !knows_of_deleted_topics() && !incidents.damaged_controller;
+    bool has_damage = false;
+    bool has_commit_in_flight = false;
     for (const auto& [partition, model] : models_) {
         if (has_converged(partition, model)) continue;
         std::optional<Promise> damage = damage_of(partition, {});
@@ -205,9 +207,14 @@ void Invariants::judge_convergence(trace::EventId now, core::Instant time) {
                     damage = reason(because::disk_broke_contract, name(partition), {file.hit});
         }
         if (damage) leave_unjudged(Invariant::conv, *damage);
-        is_violated |= !damage;
+        const bool is_only_busy = names_.text(partition.topic).starts_with("__") &&
+                                  std::cmp_equal(model.isr.count, model.replicas.size());
+        has_damage |= damage.has_value();
+        has_commit_in_flight |= !damage && is_only_busy;
+        is_violated |= !damage && !is_only_busy;
     }
-    if (is_violated) add_unsettled(now, time);
+    // A damaged partition never converges, so its run ends at a time limit, maybe during a commit.
+    if (is_violated || (has_commit_in_flight && !has_damage)) add_unsettled(now, time);
 }
 
 }  // namespace brokerscope::sim
