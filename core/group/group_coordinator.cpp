@@ -1,32 +1,12 @@
 #include "core/group/group_coordinator.h"
 
-#include "core/protocol/coordinator_partition.h"
-
 #include <utility>
 
 namespace brokerscope::core {
 
-void GroupCoordinator::on_role(Partition& partition) {
-    if (partition.name().topic != offsets_topic) return;
-    const std::int32_t index = partition.name().partition;
-    const auto known = shards_.find(index);
-    if (partition.is_leader()) {
-        // A leader that is elected again has what it had.
-        if (known == shards_.end())
-            shards_.emplace(index, std::make_unique<GroupShard>(context_, partition));
-        return;
-    }
-    if (known == shards_.end()) return;
-    const std::unique_ptr<GroupShard> shard = std::move(known->second);
-    shards_.erase(known);
-    shard->resign();
-}
+void GroupCoordinator::on_role(Partition& partition) { shards_.on_role(context_, partition); }
 
-void GroupCoordinator::on_watermark(Partition& partition) {
-    if (partition.name().topic != offsets_topic) return;
-    const auto known = shards_.find(partition.name().partition);
-    if (known != shards_.end()) known->second->check();
-}
+void GroupCoordinator::on_watermark(Partition& partition) { shards_.on_watermark(partition); }
 
 void GroupCoordinator::on_topic_deleted(std::string_view topic) {
     for (const auto& [partition, shard] : shards_)
@@ -34,20 +14,12 @@ void GroupCoordinator::on_topic_deleted(std::string_view topic) {
 }
 
 std::int32_t GroupCoordinator::partition_of(std::string_view group) const {
-    return coordinator_partition(group, partition_count_());
+    return shards_.partition_of(group);
 }
 
 std::expected<GroupShard*, ErrorCode> GroupCoordinator::shard_of(std::string_view group) const {
     if (group.empty()) return std::unexpected(ErrorCode::invalid_group_id);
-    return shard_of_any(group);
-}
-
-std::expected<GroupShard*, ErrorCode> GroupCoordinator::shard_of_any(std::string_view group) const {
-    const auto shard = shards_.find(partition_of(group));
-    if (shard == shards_.end()) return std::unexpected(ErrorCode::not_coordinator);
-    if (shard->second->is_loading())
-        return std::unexpected(ErrorCode::coordinator_load_in_progress);
-    return shard->second.get();
+    return shards_.find(group);
 }
 
 void GroupCoordinator::join(const JoinGroupRequest& request, const Caller& caller,
@@ -106,7 +78,7 @@ void GroupCoordinator::heartbeat(const ConsumerGroupHeartbeatRequest& request, c
 
 void GroupCoordinator::commit(const OffsetCommitRequest& request, const Caller& caller,
                               Reply<OffsetCommitResponse> reply) {
-    if (const auto shard = shard_of_any(request.group_id))
+    if (const auto shard = shards_.find(request.group_id))
         (*shard)->commit(request, caller, std::move(reply));
     else
         reply(GroupShard::refuse_commit(request, shard.error()));
@@ -115,7 +87,7 @@ void GroupCoordinator::commit(const OffsetCommitRequest& request, const Caller& 
 void GroupCoordinator::fetch(const OffsetFetchRequest::OffsetFetchRequestGroup& request,
                              bool require_stable,
                              Reply<OffsetFetchResponse::OffsetFetchResponseGroup> reply) {
-    if (const auto shard = shard_of_any(request.group_id))
+    if (const auto shard = shards_.find(request.group_id))
         (*shard)->fetch(request, require_stable, std::move(reply));
     else
         reply({.group_id = request.group_id, .error_code = shard.error()});
@@ -131,7 +103,7 @@ void GroupCoordinator::forget_offsets(const OffsetDeleteRequest& request,
 
 void GroupCoordinator::remove(const std::string& group,
                               Reply<DeleteGroupsResponse::DeletableGroupResult> reply) {
-    if (const auto shard = shard_of_any(group))
+    if (const auto shard = shards_.find(group))
         (*shard)->remove(group, std::move(reply));
     else
         reply({group, shard.error()});
@@ -155,7 +127,7 @@ ConsumerGroupDescribeResponse::DescribedGroup GroupCoordinator::describe_consume
 
 DescribeGroupsResponse::DescribedGroup GroupCoordinator::describe(const std::string& group,
                                                                   std::int16_t version) const {
-    const auto shard = shard_of_any(group);
+    const auto shard = shards_.find(group);
     if (shard) return (*shard)->describe(group, version);
     return {.error_code = shard.error(), .group_id = group};
 }

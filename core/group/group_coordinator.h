@@ -1,18 +1,14 @@
 #pragma once
 // A broker's part as coordinator of groups (GroupCoordinatorService.java): one shard for each
 // partition of `__consumer_offsets` that it leads, and the way from a group's id to its shard.
-//
-//      group id ──hash──▶ partition ──▶ we lead it? no: NOT_COORDINATOR, the client looks again
-//                                       still reading it? COORDINATOR_LOAD_IN_PROGRESS, it waits
 
+#include "core/coordinator/coordinator_shards.h"
 #include "core/group/group_shard.h"
 #include "core/protocol/coordinator_partition.h"
 
 #include <cstdint>
 #include <expected>
 #include <functional>
-#include <map>
-#include <memory>
 #include <string_view>
 
 namespace brokerscope::core {
@@ -21,7 +17,7 @@ class GroupCoordinator {
 public:
     /// `partition_count` tells how many partitions the offsets topic has.
     GroupCoordinator(GroupContext context, std::function<std::int32_t()> partition_count)
-        : context_(std::move(context)), partition_count_(std::move(partition_count)) {}
+        : context_(std::move(context)), shards_(offsets_topic, std::move(partition_count)) {}
 
     /// A partition's role changed, or its high watermark moved; those of other topics are ignored.
     void on_role(Partition& partition);
@@ -57,13 +53,11 @@ public:
         const std::string& group) const;
 
 private:
+    /// The group without a name can have offsets, but no members, so this rejects it.
     std::expected<GroupShard*, ErrorCode> shard_of(std::string_view group) const;
-    /// Also of the group without a name, which has offsets, and no members.
-    std::expected<GroupShard*, ErrorCode> shard_of_any(std::string_view group) const;
 
     GroupContext context_;
-    std::function<std::int32_t()> partition_count_;
-    std::map<std::int32_t, std::unique_ptr<GroupShard>> shards_;  ///< by partition
+    CoordinatorShards<GroupShard> shards_;
 };
 
 }  // namespace brokerscope::core

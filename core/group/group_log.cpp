@@ -3,47 +3,16 @@
 #include "core/base/assert.h"
 #include "core/record/builder.h"
 
+#include <optional>
 #include <utility>
 
 namespace brokerscope::core {
-
-namespace {
-
-/// Written here is enough for the coordinator to act by; `wait` waits for the others. So an ISR
-/// below min.insync.replicas refuses nothing: the record stands in the log and is committed when
-/// the ISR has recovered, whatever the client was told meanwhile (CoordinatorPartitionWriter).
-constexpr std::int16_t acks_leader = 1;
-/// As if a client of today had sent the batch.
-constexpr std::int16_t produce_version = 12;
-
-}  // namespace
-
-ErrorCode coordinator_error(ErrorCode error) {
-    switch (error) {
-        case ErrorCode::unknown_topic_or_partition:
-        case ErrorCode::not_enough_replicas:
-        case ErrorCode::request_timed_out: return ErrorCode::coordinator_not_available;
-        case ErrorCode::not_leader_or_follower:
-        case ErrorCode::kafka_storage_error: return ErrorCode::not_coordinator;
-        case ErrorCode::message_too_large:
-        case ErrorCode::record_list_too_large: return ErrorCode::unknown_server_error;
-        default: return error;
-    }
-}
-
-GroupLog::GroupLog(Env& env, Partition& partition, Duration timeout,
-                   std::function<void()> on_deadline)
-    : env_(env),
-      partition_(partition),
-      timeout_(timeout),
-      end_(partition.log_end_offset()),
-      deadline_(env.clock(), std::move(on_deadline)) {}
 
 std::expected<Offset, ErrorCode> GroupLog::append(std::span<const GroupRecord> records,
                                                   OnStored on_stored) {
     ASSERT(!records.empty());
     BatchBuilder builder({});
-    const WallTime now = env_.clock().wall();
+    const WallTime now = clock_.wall();
     for (const GroupRecord& record : records) {
         const Bytes key = encode_group_key(record.key);
         const Bytes value = record.value ? encode_group_value(*record.value) : Bytes{};
@@ -51,52 +20,7 @@ std::expected<Offset, ErrorCode> GroupLog::append(std::span<const GroupRecord> r
                         .key = key,
                         .value = record.value ? std::optional<BytesView>(value) : std::nullopt});
     }
-    const Bytes batch = builder.finish();
-    const AppendAnswer appended = partition_.append_as_leader(
-        {.records = batch, .acks = acks_leader, .produce_version = produce_version});
-    // A failed append is news too: it takes the log directory offline.
-    appended_ = true;
-    if (appended.error != ErrorCode::none)
-        return std::unexpected(coordinator_error(appended.error));
-    ASSERT(appended.required == appended.base_offset + std::ssize(records));
-    end_ = appended.required;
-    wait(std::move(on_stored));
-    return appended.base_offset;
-}
-
-void GroupLog::when_stored(OnStored on_stored) {
-    if (partition_.high_watermark() >= end_)
-        on_stored(ErrorCode::none);
-    else
-        wait(std::move(on_stored));
-}
-
-void GroupLog::wait(OnStored on_stored) {
-    waiting_.push_back({end_, env_.clock().now() + timeout_, std::move(on_stored)});
-    if (!deadline_.armed()) deadline_.arm_at(waiting_.front().deadline);
-}
-
-void GroupLog::check() {
-    while (!waiting_.empty() && waiting_.front().required <= partition_.high_watermark()) {
-        const OnStored on_stored = std::move(waiting_.front().on_stored);
-        waiting_.pop_front();
-        on_stored(ErrorCode::none);
-    }
-}
-
-void GroupLog::expire() {
-    const Instant now = env_.clock().now();
-    while (!waiting_.empty() && waiting_.front().deadline <= now) {
-        const OnStored on_stored = std::move(waiting_.front().on_stored);
-        waiting_.pop_front();
-        on_stored(coordinator_error(ErrorCode::request_timed_out));
-    }
-    if (!waiting_.empty() && !deadline_.armed()) deadline_.arm_at(waiting_.front().deadline);
-}
-
-void GroupLog::fail(ErrorCode error) {
-    deadline_.disarm();
-    for (Waiting& waiting : std::exchange(waiting_, {})) waiting.on_stored(error);
+    return append_batch(builder.finish(), std::move(on_stored));
 }
 
 }  // namespace brokerscope::core

@@ -13,9 +13,6 @@ namespace brokerscope::core {
 
 namespace {
 
-/// Read in one input.
-constexpr std::int64_t load_bytes = 1 << 20;
-
 /// A random UUID in Java's text form.
 std::string draw_uuid_text(RandomStream& stream) {
     const std::uint64_t high = (stream.next() & ~std::uint64_t{0xf000}) | 0x4000;
@@ -40,34 +37,17 @@ GroupShard::GroupShard(GroupContext& context, Partition& partition)
       // A stream an epoch: a coordinator that begins again must not give the same ids once more.
       member_ids_(context.env.random(fmt::format("member-ids/{}/{}", partition.name().partition,
                                                  partition.leader_epoch().value))),
-      loaded_(partition.log_start_offset()),
-      load_timer_(context.env.clock(), [this] { load_step(); }),
+      loader_(context.env.clock(), partition,
+              {.on_batch = [this](const BatchView& batch) { load(batch); },
+               .on_step =
+                   [this] {
+                       offsets_.commit_up_to(log_.partition().high_watermark(), [](const auto&) {});
+                   },
+               .on_loaded = [this] { begin(); },
+               .on_failed = [this] { context_.settle(log_.partition()); }}),
       group_timer_(context.env.clock(), [this] { on_time(); }),
       expiry_timer_(context.env.clock(), [this] { expire_offsets(); }) {
-    ASSERT(partition.is_leader());
-    if (loaded_ == partition.log_end_offset())
-        begin();
-    else
-        load_timer_.arm(Duration{});
-}
-
-void GroupShard::load_step() {
-    Partition& partition = log_.partition();
-    // Nothing is appended while we read: only a coordinator writes here.
-    const Offset end = partition.log_end_offset();
-    const auto read = partition.read_own(loaded_, load_bytes);
-    if (!read || read->next_offset == loaded_) {
-        context_.settle(partition);  // the disk has failed: its broker has to know
-        return;
-    }
-    BatchIterator batches(read->bytes.view());
-    while (const auto batch = batches.next()) load(*batch);
-    loaded_ = read->next_offset;
-    offsets_.commit_up_to(partition.high_watermark(), [](const auto&) {});
-    if (loaded_ < end)
-        load_timer_.arm(Duration{});
-    else
-        begin();
+    loader_.start();
 }
 
 void GroupShard::load(const BatchView& batch) {
@@ -110,7 +90,6 @@ void GroupShard::load(const RecordView& record) {
 }
 
 void GroupShard::begin() {
-    loading_ = false;
     Partition& partition = log_.partition();
     context_.env.tracer().emit(trace::CoordinatorStarted{
         .partition = partition.trace_name(),
@@ -128,10 +107,10 @@ void GroupShard::begin() {
 }
 
 void GroupShard::resign() {
-    load_timer_.disarm();
+    loader_.stop();
     group_timer_.disarm();
     expiry_timer_.disarm();
-    if (loading_) return;
+    if (is_loading()) return;
     for (auto& [id, known] : std::exchange(groups_, {})) {
         GroupTurn turn = this->turn();
         known.group.dissolve(ErrorCode::not_coordinator, turn);
@@ -143,7 +122,7 @@ void GroupShard::resign() {
 }
 
 void GroupShard::check() {
-    if (loading_) return;
+    if (is_loading()) return;
     commit_up_to_watermark();
     consumer_groups_.commit_up_to(log_.partition().high_watermark());
     log_.check();

@@ -10,6 +10,7 @@
 //
 // Answers come by the given callbacks: once each, at once or later, never after `resign`.
 
+#include "core/coordinator/coordinator_loader.h"
 #include "core/group/classic_group.h"
 #include "core/group/consumer_groups.h"
 #include "core/group/group_context.h"
@@ -37,7 +38,7 @@ public:
     /// Begins to read the partition's log. Pre: this broker leads `partition`, which outlives it.
     GroupShard(GroupContext& context, Partition& partition);
 
-    bool is_loading() const { return loading_; }
+    bool is_loading() const { return loader_.is_loading(); }
     /// The partition's high watermark has moved.
     void check();
     /// The partition is not ours any more: whoever waits is told NOT_COORDINATOR.
@@ -82,7 +83,6 @@ private:
     using Groups = std::map<std::string, Known, std::less<>>;
 
     // Life.
-    void load_step();
     void load(const BatchView& batch);
     void load(const RecordView& record);
     void begin();
@@ -131,10 +131,8 @@ private:
     std::uint64_t next_ticket_ = 1;
     std::uint64_t next_life_ = 1;
 
-    bool loading_ = true;
-    Offset loaded_;  ///< up to here
     Bytes scratch_;
-    Timer load_timer_;
+    CoordinatorLoader loader_;
     Timer group_timer_;
     Timer expiry_timer_;
 };
