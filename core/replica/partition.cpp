@@ -183,15 +183,18 @@ bool Partition::flush_if_old() {
 }
 
 std::optional<Log::Dirt> Partition::find_dirt(Offset clean_to) const {
-    if (role_ == ReplicaRole::idle || !log_.config().compacted) return std::nullopt;
+    if (role_ == ReplicaRole::idle || !log_.config().compacted || is_uncleanable_)
+        return std::nullopt;
     return log_.find_dirt(clean_to, hw_);
 }
 
 bool Partition::compact_step() {
     if (role_ == ReplicaRole::idle) return false;
     const auto more = log_.compact_step();
-    if (!more) (void)storage_error(more.error());
-    return more && *more;
+    if (more) return *more;
+    is_uncleanable_ = true;  // LogCleaner.tryCleanFilthiestLog
+    (void)storage_error(more.error());
+    return false;
 }
 
 void Partition::count_append() {

@@ -335,6 +335,7 @@ private:
     PartitionNews news_;
     Bytes scratch_;
     std::int32_t appends_since_digest_ = 0;
+    bool is_uncleanable_ = false;  ///< compaction has failed, and is not tried again
 };
 
 }  // namespace brokerscope::core

@@ -58,6 +58,16 @@ TEST(RandomRuns, faults_have_an_effect_and_lost_acked_is_enforced) {
     EXPECT_GE(enforced * 100, safe.runs * 90);
 }
 
+TEST(RandomRuns, a_corrupt_log_does_not_keep_the_cleaner_busy) {
+    auto scenario = scenario::load_file(BROKERSCOPE_SOURCE_DIR
+                                        "/tests/verdicts/cleaner-meets-a-corrupt-batch.yaml");
+    ASSERT_TRUE(scenario.has_value());
+    const std::uint64_t seed = scenario->seed;
+    SweptScenario limited = swept(*std::move(scenario), "cleaner", "");
+    limited.inputs_max = 100'000;
+    EXPECT_EQ(judge_run(limited, seed).fate, Fate::as_expected);
+}
+
 TEST(RandomRuns, give_no_false_alarm_on_the_newest_version) {
     const bool is_thorough = std::getenv("BROKERSCOPE_THOROUGH") != nullptr;
     SweptScenario swept = swept_ordinary("");
