@@ -310,8 +310,12 @@ void Invariants::on(const trace::Event& event, const trace::IsrShrunk& fact) {
 void Invariants::on(const trace::Event& event, const trace::IsrExpanded& fact) {
     PartitionModel& model = this->model(fact.partition);
     model.set_isr(fact.isr);
-    for (auto& [node, replica] : model.replicas)
-        if (number_of_broker(names_.text(node)) == fact.added) replica.mark_complete();
+    for (auto& [node, replica] : model.replicas) {
+        if (number_of_broker(names_.text(node)) != fact.added) continue;
+        // Until the new process registers, the controller has not learned of the unclean shutdown.
+        const auto process = registered_.find(node);
+        if (process == registered_.end() || process->second) replica.mark_complete();
+    }
     check_members(event, fact.partition, model);
 }
 
