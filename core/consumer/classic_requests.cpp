@@ -145,6 +145,11 @@ void ClassicMembership::fail(ErrorCode error) {
 /// The leader distributes the partitions, once it knows how many there are
 /// (ConsumerCoordinator.onLeaderElected). From then on it watches the topics of the whole group.
 bool ClassicMembership::lead() {
+    // A heartbeat ended the generation while the leader waited for metadata.
+    if (assignor_ == nullptr) {
+        join_again(ErrorCode::illegal_generation);
+        return true;
+    }
     const bool all_known = std::ranges::all_of(
         group_topics_, [&](const std::string& topic) { return metadata_.has_answer_about(topic); });
     if (!all_known) return false;
