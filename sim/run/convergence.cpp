@@ -4,6 +4,7 @@
 #include "sim/judge/guarantee/still_impaired.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope::sim {
 
@@ -16,9 +17,10 @@ std::optional<trace::Name> topic_left_without_leader(const scenario::Scenario& s
     const auto setting = scenario.cluster.config.find("auto.leader.rebalance.enable");
     if (setting == scenario.cluster.config.end() || setting->second != "false") return std::nullopt;
     const Incidents& incidents = invariants.circumstances().incidents;
-    for (const auto& [partition, leaderships] : incidents.leaderships) {
-        const bool was_wiped = std::ranges::any_of(
-            leaderships, [&](const Leadership& one) { return incidents.wiped.contains(one.node); });
+    for (const trace::Partition partition : incidents.leaderships | std::views::keys) {
+        const bool was_wiped = std::ranges::any_of(incidents.wiped, [&](const auto& wipe) {
+            return invariants.storage_of(partition, wipe.first).has_value();
+        });
         if (was_wiped && !invariants.leader_of(partition)) return partition.topic;
     }
     return std::nullopt;

@@ -187,10 +187,10 @@ void ClientHistory::on(const trace::Event&, const trace::LeaderElected& fact) {
 }
 
 void ClientHistory::on(const trace::Event& event, const trace::TopicDeleted& fact) {
-    for (const auto& [name, at] : partition_of_) {
+    for (const auto& [name, leader] : elected_) {
         if (name.topic != fact.topic) continue;
         deleted_.insert(name);
-        deleted_at_.try_emplace(at, event.id);
+        deleted_at_.try_emplace(partition(name), event.id);
     }
 }
 

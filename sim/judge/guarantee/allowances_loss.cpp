@@ -66,13 +66,16 @@ bool may_miss_downgrade(const RunRecord& run, const GroupTerms& group) {
 Allowance Allowances::lost_acked(const Case& one) const {
     if (one.producer != nullptr && !one.producer->durable.empty())
         return {one.producer->durable, one.producer->name};
-    return run_.destroyed(one.record, one.partition);
+    if (Allowance lost = run_.destroyed(one.record, one.partition)) return lost;
+    return run_.written_to_deleted_log(one.record, one.partition);
 }
 
 Allowance Allowances::inconsistent_offset(const Case& one) const {
     for (const RecordSlot record : one.witness.records)
         if (const ProducerTerms* producer = producer_of(record))
             if (!producer->durable.empty()) return {producer->durable, producer->name};
+    for (const RecordSlot record : one.witness.records)
+        if (Allowance deleted = run_.written_to_deleted_log(record, one.partition)) return deleted;
     return run_.rewritten(name_of(one.partition), one.offset(), trace::no_event);
 }
 

@@ -24,7 +24,7 @@ bool is_work(const trace::Payload& payload) {
 void note_incident(const trace::Event& event, const trace::BatchAppended& batch, Incidents& all) {
     if (batch.role != trace::Role::leader || batch.control) return;
     all.writes.push_back({batch.partition, batch.base_offset, batch.count, batch.epoch,
-                          batch.content, batch.producer_id, event.id});
+                          batch.content, batch.producer_id, event.id, event.node});
 }
 
 void note_incident(const trace::Event& event, const trace::ProducersExpired& fact, Incidents& all) {
@@ -50,6 +50,11 @@ void note_incident(const trace::Event& event, const trace::FollowerStarted& fact
 
 void note_incident(const trace::Event& event, const trace::TopicDeleted& fact, Incidents& all) {
     all.topic_deletions[fact.topic].push_back(event.id);
+}
+
+void note_incident(const trace::Event& event, const trace::LogDeleted& fact, Incidents& all) {
+    if (all.topic_deletions.contains(fact.partition.topic))
+        all.log_deletions[{event.node, fact.partition}] = event.id;
 }
 
 void note_incident(const trace::Event& event, const trace::NodeStarted&, Incidents& all) {
@@ -169,25 +174,28 @@ void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& c
         circumstances.incidents.commits_overtaken.insert(client);
     };
     const auto on_handled = [&](trace::Name client, std::int32_t correlation_id) {
-        const auto queued = queued_commits_.extract({client, correlation_id});
+        const auto queued = queued_commits_.extract({event.node, client, correlation_id});
         if (!queued) return;
         compare(client, queued.mapped());
         last_commit_[client] = std::max(last_commit_[client], queued.mapped());
     };
     if (const auto* request = std::get_if<trace::MessageDelivered>(&event.payload)) {
         if (request->api == commit && request->kind == trace::Kind::request)
-            queued_commits_[{request->from, request->correlation_id}] = request->message;
+            queued_commits_[{event.node, request->from, request->correlation_id}] =
+                request->message;
     } else if (const auto* response = std::get_if<trace::MessageSent>(&event.payload)) {
         if (response->api == commit && response->kind == trace::Kind::response)
             on_handled(response->to, response->correlation_id);
     } else if (const auto* parked = std::get_if<trace::RequestParked>(&event.payload)) {
         if (parked->api == commit) on_handled(parked->client, parked->correlation_id);
     } else if (const auto* stored = std::get_if<trace::OffsetsCommitted>(&event.payload)) {
-        const auto oldest = queued_commits_.lower_bound({stored->client, INT32_MIN});
-        if (oldest != queued_commits_.end() && oldest->first.first == stored->client)
+        const auto oldest = queued_commits_.lower_bound({event.node, stored->client, INT32_MIN});
+        if (oldest != queued_commits_.end() && std::get<0>(oldest->first) == event.node &&
+            std::get<1>(oldest->first) == stored->client)
             compare(stored->client, oldest->second);
-    } else if (std::holds_alternative<trace::CoordinatorStarted>(event.payload)) {
-        queued_commits_.clear();  // the former coordinator will not store them
+    } else if (std::holds_alternative<trace::NodeStarted>(event.payload)) {
+        std::erase_if(queued_commits_,
+                      [&](const auto& queued) { return std::get<0>(queued.first) == event.node; });
     }
 }
 

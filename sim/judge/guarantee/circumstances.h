@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -77,8 +78,8 @@ private:
     std::map<trace::Name, std::map<trace::Name, trace::Damage>> damaged_;
     /// The newest commit that a coordinator began to handle, by sender.
     std::map<trace::Name, trace::MessageId> last_commit_;
-    /// Commits that arrived and wait behind other requests, by sender and correlation ID.
-    std::map<std::pair<trace::Name, std::int32_t>, trace::MessageId> queued_commits_;
+    /// Commits that arrived and wait behind other requests, by broker, sender and correlation ID.
+    std::map<std::tuple<trace::Name, trace::Name, std::int32_t>, trace::MessageId> queued_commits_;
     std::vector<std::int32_t> in_progress_;  ///< by the node's name: records that workers hold
     std::map<trace::Name, core::Instant> throttled_until_;
     std::set<trace::Name> overdue_;                        ///< who has not gone on since

@@ -32,6 +32,7 @@ struct LeaderWrite {
     trace::ContentHash content;
     core::ProducerId producer_id;
     trace::EventId event = trace::no_event;
+    trace::Name leader = {};
 };
 
 /// A replica that could lack committed records became the leader, or no replica has them anymore.
@@ -101,6 +102,8 @@ struct Incidents {
     std::map<trace::Name, trace::EventId> wiped;
 
     std::map<trace::Name, std::vector<trace::EventId>> topic_deletions;
+    /// By broker and partition: when it last deleted the log of a deleted topic.
+    std::map<std::pair<trace::Name, trace::Partition>, trace::EventId> log_deletions;
 
     std::map<trace::Name, trace::EventId> first_starts;
     /// For each node: how its processes ended, in order.

@@ -172,6 +172,20 @@ std::vector<RunRecord::Write> RunRecord::writes_of(RecordSlot record,
     return found;
 }
 
+Allowance RunRecord::written_to_deleted_log(RecordSlot record, PartitionIndex partition) const {
+    if (incidents.log_deletions.empty() || !record) return {};
+    const std::vector<Write> writes = writes_of(record, partition);
+    if (writes.empty()) return {};
+    const LeaderWrite& last = *writes.back().batch;
+    const auto deleted = incidents.log_deletions.find({last.leader, last.partition});
+    if (deleted == incidents.log_deletions.end() || deleted->second < last.event) return {};
+    // If the topic was deleted only after the write, the record had to be there until then.
+    if (has_between(incidents.topic_deletions.at(last.partition.topic), last.event,
+                    deleted->second))
+        return {};
+    return {because::topic_deleted, std::string(topic_of(partition))};
+}
+
 Allowance RunRecord::destroyed(RecordSlot record, PartitionIndex partition) const {
     const trace::Partition name = history.partitions()[partition];
     if (!record) return rewritten(name, std::nullopt, trace::no_event);

@@ -60,6 +60,8 @@ public:
 
     // Each of these gives the reason if what it describes happened, and otherwise nothing.
 
+    /// The record was last written by a leader that had not learned of its topic's deletion yet.
+    Allowance written_to_deleted_log(RecordSlot record, PartitionIndex partition) const;
     /// The record was written to the partition, and then lost with its replicas or corrupted.
     Allowance destroyed(RecordSlot record, PartitionIndex partition) const;
     /// Before `event`, the partition lost committed records at or below `offset`, or a corrupted
