@@ -1,5 +1,6 @@
 #include "sim/judge/guarantee/renumbering.h"
 
+#include <algorithm>
 #include <variant>
 
 namespace brokerscope::sim {
@@ -11,6 +12,13 @@ void note_renumbered(const trace::Event& event, trace::Partition partition,
     circumstances.retry_renumbered = true;
     circumstances.incidents.sequence_breaks[partition].push_back(
         {SequenceBreak::Kind::retry_renumbered, producer, event.id});
+}
+
+/// Another broker has started to lead the partition in a later epoch.
+bool is_deposed(trace::Name broker, trace::Partition partition, const Incidents& incidents) {
+    const auto known = incidents.leaderships.find(partition);
+    return known != incidents.leaderships.end() && !known->second.empty() &&
+           std::ranges::max(known->second, {}, &Leadership::epoch).node != broker;
 }
 
 }  // namespace
@@ -40,6 +48,9 @@ void RenumberingFinder::on_out_of_order(const trace::Event& event,
     if (written == written_.end() || refused.base_sequence > written->second.last.sequence) return;
     if (refused.base_sequence < written->second.first.sequence)
         gap_in_[producer] = written->second.first.epoch;
+    // A deposed leader can lack earlier batches that its successor has acknowledged.
+    if (is_deposed(event.node, refused.partition, circumstances.incidents))
+        gap_in_[producer] = written->second.last.epoch;
     if (starts_[event.node] <= 1) return;
     circumstances.retry_forgotten = true;
     circumstances.incidents.sequence_breaks[refused.partition].push_back(
