@@ -14,7 +14,7 @@ clients:
     producer: {}
     send:
       - {topic: orders, count: 1, partition: 0, start: 5s}
-      - {topic: orders, count: 1, partition: 1, start: 5s}
+      - {topic: orders, count: 1, partition: 1, start: 5500ms}
   billing:
     consumer: {group.id: g, group.protocol: consumer, auto.offset.reset: earliest}
     subscribe: [orders]
