@@ -5,6 +5,6 @@ brokerscope_library(core/group
             group_coordinator.cpp group_log.cpp
             group_shard.cpp group_shard_consumers.cpp group_shard_members.cpp
             group_shard_offsets.cpp member_assignment.cpp offset_store.cpp topic_pattern.cpp
-    DEPENDS core/coordinator core/replica core/config core/env core/trace core/assignor
+    DEPENDS core/coordinator core/config core/env core/trace core/assignor
             core/protocol core/record core/base
     LIBRARIES re2)
