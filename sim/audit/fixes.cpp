@@ -60,6 +60,10 @@ private:
 
     bool fails_in_replay(const std::vector<Remedy>& remedies) {
         const Setup changed = with_remedies(setup_, remedies);
+        // Rejecting every write loses no record, but is no fix.
+        if (const auto faultless = searches_.run(changed);
+            faultless && faultless->counts.acked == 0)
+            return true;
         return std::any_of(failing_.rbegin(), failing_.rend(),
                            [&](const scenario::Scenario* failing) {
                                const std::optional<Report> report = searches_.run(changed, failing);

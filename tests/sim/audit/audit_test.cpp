@@ -29,6 +29,16 @@ TEST(Audit, a_power_loss_defeats_the_safe_settings_until_every_write_is_flushed)
     EXPECT_EQ(result.required.at(0).holds, false);
 }
 
+TEST(Audit, a_fix_that_rejects_every_write_is_not_offered) {
+    // Before Kafka 3.7, min.insync.replicas=2 with one replica does that.
+    const Audit result = audited("node.id=1\nprocess.roles=broker\ndefault.replication.factor=1",
+                                 FaultModel::one_broker, {.release = core::release_from("3.6")});
+    std::vector<std::string> changes;
+    for (const FileChange& change : answer_to(result, Question::loss).fix)
+        changes.push_back(change.spelled.text);
+    EXPECT_THAT(changes, Contains("default.replication.factor=3"));
+}
+
 TEST(Audit, no_setting_is_offered_against_redelivery) {
     const Audit result = audited("acks=all", FaultModel::clients, {.required = {"at-least-once"}});
     const Finding& duplicates = answer_to(result, Question::duplicates);
