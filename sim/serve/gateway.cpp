@@ -460,7 +460,9 @@ void Gateway::set_listening(std::size_t broker, bool is_listening) {
 
 void Gateway::flush() { impl_->flush(); }
 
-void Gateway::note_closed(std::string who, std::string why) { impl_->note_closed(who, why); }
+void Gateway::note_closed(const std::string& who, const std::string& why) {
+    impl_->note_closed(who, why);
+}
 
 std::vector<std::string> Gateway::notes() { return std::exchange(impl_->notes_, {}); }
 

@@ -52,7 +52,7 @@ public:
     /// What was answered since the last call leaves now.
     void flush();
     /// A broker has hung up on `who`: that is one of the `notes`.
-    void note_closed(std::string who, std::string why);
+    void note_closed(const std::string& who, const std::string& why);
     /// Lines for whoever runs the server: connections that were refused or cut off, and why.
     std::vector<std::string> notes();
     std::size_t connections() const;
