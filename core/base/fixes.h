@@ -96,9 +96,9 @@ inline constexpr auto fix_table = std::to_array<FixRow>({
      "a KIP-848 group gets a new assignment at most once per "
      "group.consumer.assignment.interval.ms, and starts at epoch 1", {4, 3}},
     {"KAFKA-20434", FixRow::Of::broker,
-     "a KIP-848 group gets a new assignment when its members prefer another assignor", {4, 4}},
+     "a KIP-848 group gets a new assignment when its members prefer another assignor", {4, 3, 2}},
     {"KAFKA-20442", FixRow::Of::broker,
-     "the assignment epoch of an empty KIP-848 group equals its group epoch", {4, 4}},
+     "the assignment epoch of an empty KIP-848 group equals its group epoch", {4, 3, 2}},
 });
 // clang-format on
 inline constexpr std::size_t fix_count = fix_table.size();

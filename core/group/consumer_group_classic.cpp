@@ -110,9 +110,10 @@ ConsumerGroup::Turn ConsumerGroup::classic_join(const JoinQuestion& question, In
     const auto subscription = decode_subscription(request.protocols.front().metadata);
     if (!subscription) {
         // GroupMetadataManager.deserializeSubscription
-        response.error_code = fixes_.release() >= Release{4, 4}
-                                  ? ErrorCode::inconsistent_group_protocol
-                                  : ErrorCode::unknown_server_error;
+        const Release release = fixes_.release();
+        const bool names_cause = release >= Release{4, 3, 2} || release == Release{4, 2, 2};
+        response.error_code =
+            names_cause ? ErrorCode::inconsistent_group_protocol : ErrorCode::unknown_server_error;
         return {};
     }
 

@@ -31,6 +31,8 @@ TEST(Fixes, a_release_has_backports_and_lacks_later_fixes) {
     EXPECT_FALSE(Fixes{}.has(Fix::kip_1251));
     EXPECT_FALSE(of("4.2").has(Fix::kip_1251));
     EXPECT_TRUE(of("4.3.0").has(Fix::kip_1251));
+    EXPECT_FALSE(of("4.3.1").has(Fix::kafka_20434));
+    EXPECT_TRUE(of("4.3").has(Fix::kafka_20434));
 }
 
 TEST(Fixes, what_is_taken_out_stays_out_in_every_release) {
