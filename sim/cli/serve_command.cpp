@@ -46,7 +46,7 @@ title: {}
 cluster:
   brokers: 3
   config: {{default.replication.factor: {}, min.insync.replicas: {}}}
-  cpu: none
+  cpu: {{per.request: 0, per.KiB: 0}}
   network: {{latency: 1us, bandwidth: 100GB/s}}
 clients: {{}}
 expect: {{}}

@@ -32,6 +32,11 @@ protected:
     TemporaryFolder folder_;
 };
 
+TEST_F(Serve, one_cpu_setting_of_the_default_cluster_can_be_changed) {
+    const Output output = script("$B -q serve --for 1ms --set cluster.cpu.copies=four 2>&1");
+    EXPECT_EQ(output.exit, 0) << output.text;
+}
+
 TEST_F(Serve, control_waits_for_a_server_that_is_starting) {
     const Output output = script(
         "(sleep 0.3; exec $B -q serve --control c --for 30s) & "
