@@ -8,8 +8,7 @@ namespace brokerscope::sim::config_files {
 
 namespace {
 
-/// Confluent Platform has its own numbers, and its own patch releases. Source: Confluent's
-/// "Supported Versions and Interoperability".
+/// Confluent Platform has its own numbers and patch releases: 5.5 is Kafka 2.5, and 7.8 is 3.8.
 std::string of_confluent_platform(const std::string& version) {
     const auto parts = split(version, '.');
     const std::int32_t major = to_count(parts[0]).value_or(0);
