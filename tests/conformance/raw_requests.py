@@ -122,7 +122,8 @@ def by_script(cases: Mapping[str, Case]) -> dict[str, dict[str, Case]]:
 
 def load(release: str) -> dict[str, Case]:
     """A later release has stored only the scripts in which it differs from the default one."""
-    scripts = by_script(differences.load(RECORDED)) | by_script(differences.load(RECORDED / release))
+    scripts = by_script(differences.load(RECORDED))
+    scripts |= by_script(differences.load(RECORDED / release))
     return {name: case for cases in scripts.values() for name, case in cases.items()}
 
 

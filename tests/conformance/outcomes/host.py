@@ -6,8 +6,8 @@ import asyncio
 import itertools
 import json
 import subprocess
-import zipfile
 import time
+import zipfile
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from pathlib import Path

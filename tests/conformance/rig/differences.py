@@ -58,7 +58,8 @@ def outdated(listed: Sequence[Listed], found: Sequence[Difference]) -> list[str]
         parts = [replace(row, cases=(case,)) for case in row.cases]
         parts += [replace(row, fields=(field,)) for field in row.fields]
         problems += [
-            f"the documentation lists a difference that no longer exists: {part.cases} {part.fields}"
+            f"the documentation lists a difference that no longer exists: "
+            f"{part.cases} {part.fields}"
             for part in dict.fromkeys(parts)
             if not any(map(part.covers, found))
         ]
