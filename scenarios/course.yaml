@@ -30,6 +30,10 @@ modules:
     question: {en: "What survives, and what can still be written?", zh: 什么能保住，还能不能写？}
     lessons: [who-is-in-sync, all-gone]
     further: [two-copies-or-three, the-last-one, a-good-word, read-on]
+  - id: transactions
+    title: {en: Exactly-once, zh: 精确一次}
+    question: {en: "What do transactions guarantee, and where does it end?", zh: 事务保证什么，保证到哪里为止？}
+    lessons: [all-or-none, read-work-write, the-second-email]
   - id: disk
     title: {en: The log on the disk, zh: 持久化}
     question: {en: "Why on a disk, and what is safe there?", zh: 为什么放在磁盘上，放在那里安全吗？}

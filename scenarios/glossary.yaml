@@ -402,6 +402,31 @@
   zh_term: "分支"
   en_text: "Another continuation of a run from a moment at which you did something. The first one is kept."
   zh_text: "从你动手的那一刻起，运行的另一种走向；原来的走向仍然保留。"
+- term: transaction
+  en: "transaction"
+  zh_term: "事务"
+  en_text: "Records in any partitions, and consumer offsets, that a producer commits or aborts together."
+  zh_text: "生产者一起提交或一起中止的一组消息（可跨分区）和消费偏移量。"
+- term: transaction-marker
+  en: "transaction marker"
+  zh_term: "事务标记"
+  en_text: "A control record that says whether a producer's preceding records in a partition are committed or aborted."
+  zh_text: "一条控制消息，说明某个生产者在该分区里之前的消息是已提交还是已中止。"
+- term: last-stable-offset
+  en: "last stable offset"
+  zh_term: "LSO"
+  en_text: "The first offset of the earliest open transaction, or else the high watermark. A read_committed consumer stops there."
+  zh_text: "最早的未结束事务的第一个偏移量；没有这样的事务时等于高水位。read_committed 消费者只能读到这里。"
+- term: isolation-level
+  en: "isolation level"
+  zh_term: "隔离级别"
+  en_text: "Whether a consumer gets only committed transactions (read_committed) or all records (read_uncommitted)."
+  zh_text: "消费者只读取已提交的事务（read_committed），还是读取所有消息（read_uncommitted）。"
+- term: producer-fencing
+  en: "producer fencing"
+  zh_term: "生产者隔离"
+  en_text: "A new producer with the same transactional.id gets a higher epoch, so brokers reject the old one."
+  zh_text: "使用同一 transactional.id 的新生产者得到更高的 epoch，Broker 因此拒绝旧的生产者。"
 - term: verdict
   en: "verdict"
   zh_term: "结论"

@@ -36,6 +36,12 @@ enum class Fix : std::uint8_t {
     kip_1263,
     kafka_20434,
     kafka_20442,
+    kafka_6119,
+    kip_447,
+    kip_890,
+    kip_1228,
+    kafka_19999,
+    librdkafka_3575,
 };
 
 struct FixRow {
@@ -99,6 +105,23 @@ inline constexpr auto fix_table = std::to_array<FixRow>({
      "a KIP-848 group gets a new assignment when its members prefer another assignor", {4, 3, 2}},
     {"KAFKA-20442", FixRow::Of::broker,
      "the assignment epoch of an empty KIP-848 group equals its group epoch", {4, 3, 2}},
+    {"KAFKA-6119", FixRow::Of::broker,
+     "the coordinator bumps the producer epoch when it aborts a transaction that timed out",
+     {1, 0}},
+    {"KIP-447", FixRow::Of::client,
+     "offsets in a transaction carry the consumer's generation, and a new owner waits for them",
+     {2, 5}},
+    {"KIP-890", FixRow::Of::broker,
+     "a leader verifies with the coordinator that a transaction is open before its first append",
+     {3, 6}},
+    {"KIP-1228", FixRow::Of::broker,
+     "with transaction version 2, a marker needs a higher epoch than the records that it decides",
+     {4, 2}},
+    {"KAFKA-19999", FixRow::Of::broker,
+     "a leader accepts the retry of a marker that it has already appended", {4, 2}, {}, {4, 2}},
+    {"librdkafka-3575", FixRow::Of::client,
+     "a sequence error makes the application abort, instead of bumping the epoch inside its "
+     "transaction", {0, 11}},
 });
 // clang-format on
 inline constexpr std::size_t fix_count = fix_table.size();

@@ -31,11 +31,11 @@
     API(21, delete_records, DeleteRecords, 0, 2, 2, 1, broker) \
     API(22, init_producer_id, InitProducerId, 0, 5, 2, 1, broker) \
     API(23, offset_for_leader_epoch, OffsetForLeaderEpoch, 2, 4, 4, never, broker) \
-    UNSUPPORTED(24, add_partitions_to_txn, AddPartitionsToTxn) \
-    UNSUPPORTED(25, add_offsets_to_txn, AddOffsetsToTxn) \
-    UNSUPPORTED(26, end_txn, EndTxn) \
-    UNSUPPORTED(27, write_txn_markers, WriteTxnMarkers) \
-    UNSUPPORTED(28, txn_offset_commit, TxnOffsetCommit) \
+    API(24, add_partitions_to_txn, AddPartitionsToTxn, 0, 5, 3, 1, broker) \
+    API(25, add_offsets_to_txn, AddOffsetsToTxn, 0, 4, 3, 1, broker) \
+    API(26, end_txn, EndTxn, 0, 5, 3, 1, broker) \
+    API(27, write_txn_markers, WriteTxnMarkers, 1, 1, 1, never, broker) \
+    API(28, txn_offset_commit, TxnOffsetCommit, 0, 5, 3, 1, broker) \
     UNSUPPORTED(29, describe_acls, DescribeAcls) \
     API(32, describe_configs, DescribeConfigs, 1, 4, 4, 2, broker) \
     API(33, alter_configs, AlterConfigs, 0, 2, 2, 1, both) \
@@ -55,8 +55,11 @@
     UNSUPPORTED(58, envelope, Envelope) \
     UNSUPPORTED(59, fetch_snapshot, FetchSnapshot) \
     API(60, describe_cluster, DescribeCluster, 0, 2, 0, never, broker) \
+    API(61, describe_producers, DescribeProducers, 0, 0, 0, never, broker) \
     API(62, broker_registration, BrokerRegistration, 0, 4, 0, never, controller) \
     API(63, broker_heartbeat, BrokerHeartbeat, 0, 1, 0, never, controller) \
+    API(65, describe_transactions, DescribeTransactions, 0, 0, 0, never, broker) \
+    API(66, list_transactions, ListTransactions, 0, 2, 0, never, broker) \
     API(67, allocate_producer_ids, AllocateProducerIds, 0, 0, 0, never, controller) \
     API(68, consumer_group_heartbeat, ConsumerGroupHeartbeat, 0, 1, 0, never, broker) \
     API(69, consumer_group_describe, ConsumerGroupDescribe, 0, 1, 0, never, broker) \

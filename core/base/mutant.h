@@ -43,6 +43,14 @@ enum class Mutant : std::uint8_t {
     commits_unread,      ///< a new coordinator forgets what was committed
     commit_unfenced,     ///< whoever was a member may commit, whatever generation it is of
     given_while_in_use,  ///< a member gets partitions that another one has not given back
+    // Transactions
+    aborts_unindexed,     ///< an aborted transaction gets no entry in the transaction index
+    lso_ignored,          ///< the last stable offset is always the high watermark
+    marker_skipped,       ///< the coordinator forgets the last partition of a transaction
+    marker_flipped,       ///< the last partition of a commit gets an abort marker
+    commit_aborts,        ///< every partition of a commit gets an abort marker
+    txn_offsets_at_once,  ///< offsets in a transaction count before its marker
+    txn_state_unread,     ///< a new coordinator forgets the partitions of open transactions
     // The clients
     assignment_incomplete,     ///< the member that assigns forgets a partition
     commit_too_far,            ///< a commit is one offset beyond what was processed

@@ -2,9 +2,10 @@ brokerscope_library(core/broker
     SOURCES admin_handler.cpp broker.cpp broker_lifecycle.cpp config_queries.cpp
             coordinator_finder.cpp delete_records_handler.cpp describe_handler.cpp
             directory_assigner.cpp fetch_handler.cpp fetch_sessions.cpp group_handler.cpp
-            isr_proposer.cpp log_cleaner.cpp metadata_queries.cpp offset_topic_ids.cpp
-            offsets_handler.cpp produce_handler.cpp producer_ids.cpp quota_manager.cpp quota_rate.cpp
-            replica_fetcher.cpp replica_manager.cpp request_queue.cpp
-    DEPENDS core/raft core/metadata core/group core/replica core/client core/log core/protocol
-            core/config core/env core/trace core/base
+            isr_proposer.cpp log_cleaner.cpp marker_handler.cpp marker_sender.cpp
+            metadata_queries.cpp offset_topic_ids.cpp offsets_handler.cpp produce_handler.cpp
+            producer_ids.cpp quota_manager.cpp quota_rate.cpp replica_fetcher.cpp
+            replica_manager.cpp request_queue.cpp transaction_handler.cpp transaction_verifier.cpp
+    DEPENDS core/raft core/metadata core/group core/transaction core/replica core/client
+            core/log core/protocol core/config core/env core/trace core/base
     LIBRARIES fmt::fmt)

@@ -1,5 +1,6 @@
 #include "core/broker/admin_handler.h"
 
+#include "core/base/corrections.h"
 #include "core/broker/metadata_queries.h"
 #include "core/metadata/identifiers.h"
 #include "core/protocol/alter_configs.h"
@@ -9,6 +10,7 @@
 #include "core/protocol/metadata.h"
 
 #include <algorithm>
+#include <array>
 #include <string_view>
 #include <utility>
 
@@ -22,6 +24,25 @@ ApiVersionsResponse::ApiVersion version_range(ApiKey key, Release release) {
     // never sends those.
     const std::int16_t min = key == ApiKey::produce ? std::int16_t{0} : api.version_min;
     return {.api_key = key, .min_version = min, .max_version = api.version_max_in(release)};
+}
+
+bool is_for_transactions(ApiKey key) {
+    constexpr std::array keys{
+        ApiKey::add_partitions_to_txn, ApiKey::add_offsets_to_txn, ApiKey::end_txn,
+        ApiKey::write_txn_markers,     ApiKey::txn_offset_commit,  ApiKey::describe_producers,
+        ApiKey::describe_transactions, ApiKey::list_transactions};
+    return std::ranges::find(keys, key) != keys.end();
+}
+
+/// The Java producer chooses its transaction protocol by this feature.
+void add_features(ApiVersionsResponse& response, std::int16_t version,
+                  std::int16_t transaction_version) {
+    constexpr const char* name = "transaction.version";
+    // Older clients fail on a minimum of 0 (KAFKA-17011).
+    if (version >= 4) response.supported_features.push_back({name, 0, 2});
+    response.finalized_features_epoch = 0;
+    if (transaction_version > 0)
+        response.finalized_features.push_back({name, transaction_version, transaction_version});
 }
 
 bool is_alphanumeric(char c) {
@@ -62,8 +83,11 @@ void AdminHandler::handle_api_versions(const Request& request) {
         response.error_code = ErrorCode::rebootstrap_required;  // KIP-1242
     } else {
         for (const Api& api : api_table())
-            if (api.is_served_by_brokers())
+            if (api.is_served_by_brokers() &&
+                (options_.advertises_transactions || !is_for_transactions(api.key)))
                 response.api_keys.push_back(version_range(api.key, release));
+        if (options_.advertises_transactions)
+            add_features(response, to.version, options_.transaction_version);
     }
     responder_.answer(to, response);
 }
@@ -104,7 +128,8 @@ void AdminHandler::make_topics(std::set<std::string> names) {
         });
 }
 
-void AdminHandler::handle_init_producer_id(const Request& request) {
+void AdminHandler::handle_init_producer_id(const Request& request,
+                                           const ForTransaction& for_transaction) {
     const auto body = responder_.read<InitProducerIdRequest>(request);
     if (!body) return;
     InitProducerIdResponse response{.producer_epoch = -1};
@@ -112,7 +137,8 @@ void AdminHandler::handle_init_producer_id(const Request& request) {
     if (body->transactional_id == "" || (body->producer_id == -1) != (body->producer_epoch == -1)) {
         response.error_code = ErrorCode::invalid_request;
     } else if (body->transactional_id) {
-        // As `FindCoordinator` answers: nobody coordinates transactions here.
+        if (for_transaction && is_corrected(options_.fixes))
+            return for_transaction(request.id, *body);
         response.error_code = ErrorCode::transactional_id_authorization_failed;
     } else if (const auto id = producer_ids_.next()) {
         response.producer_id = id->value;

@@ -16,7 +16,9 @@
 #include "core/protocol/create_topics.h"
 #include "core/protocol/delete_topics.h"
 #include "core/protocol/elect_leaders.h"
+#include "core/protocol/init_producer_id.h"
 
+#include <functional>
 #include <set>
 #include <string>
 
@@ -34,7 +36,11 @@ public:
 
     void handle_api_versions(const Request& request);
     void handle_metadata(const Request& request);
-    void handle_init_producer_id(const Request& request);
+    using ForTransaction = std::function<void(const RequestId&, const InitProducerIdRequest&)>;
+    /// A valid request with a transactional ID goes to `for_transaction`, or is rejected without
+    /// it.
+    void handle_init_producer_id(const Request& request,
+                                 const ForTransaction& for_transaction = nullptr);
     void handle_create_topics(const Request& request);
     void handle_create_partitions(const Request& request);
     void handle_delete_topics(const Request& request);

@@ -13,6 +13,8 @@
 #include "core/broker/group_handler.h"
 #include "core/broker/isr_proposer.h"
 #include "core/broker/log_cleaner.h"
+#include "core/broker/marker_handler.h"
+#include "core/broker/marker_sender.h"
 #include "core/broker/metadata_queries.h"
 #include "core/broker/offsets_handler.h"
 #include "core/broker/produce_handler.h"
@@ -20,6 +22,7 @@
 #include "core/broker/replica_fetcher.h"
 #include "core/broker/replica_manager.h"
 #include "core/broker/request_queue.h"
+#include "core/broker/transaction_handler.h"
 #include "core/client/network_client.h"
 #include "core/log/log_dirs.h"
 #include "core/metadata/identifiers.h"
@@ -66,7 +69,8 @@ public:
     void shut_down();
     /// Whose connection it is; nullptr: somebody else opened it.
     NetworkClient* client_of(ConnectionId connection) {
-        for (NetworkClient* client : {&client_, &metadata_client_, &heartbeat_client_})
+        for (NetworkClient* client :
+             {&client_, &metadata_client_, &heartbeat_client_, &marker_client_, &verifier_client_})
             if (client->handles(connection)) return client;
         return nullptr;
     }
@@ -79,6 +83,9 @@ public:
     /// both have one of their own, as in Kafka (NodeToControllerChannelManager).
     NetworkClient metadata_client_;
     NetworkClient heartbeat_client_;
+    /// Markers and verifications wait for replication, so they do not share a connection either.
+    NetworkClient marker_client_;
+    NetworkClient verifier_client_;
     LogDirs logs_;
     MetadataObserver observer_;
     std::function<BrokerEpoch()> own_epoch_;
@@ -99,12 +106,20 @@ public:
     CoordinatorFinder finder_;
     GroupCoordinator groups_;
     GroupHandler group_requests_;
+    TransactionVerifier verifier_;
+    MarkerSender marker_sender_;
+    TransactionCoordinator transactions_;
+    TransactionHandler transaction_requests_;
+    MarkerHandler markers_;
     std::unique_ptr<BrokerLifecycle> lifecycle_;  ///< from the end of recovery on
 
     bool is_serving() const { return is_serving_ && !is_stopped_; }
 
 private:
     NetworkClientConfig client_config(std::string purpose) const;
+    BrokerEpoch registered_epoch() const;
+    GroupContext group_context();
+    TransactionContext transaction_context();
     void recover();
     void join_cluster();
     void on_metadata(const MetadataDelta& delta);
@@ -140,6 +155,8 @@ Broker::Impl::Impl(Env& env, BrokerOptions options)
       client_(env, client_config("broker")),
       metadata_client_(env, client_config("metadata")),
       heartbeat_client_(env, client_config("heartbeat")),
+      marker_client_(env, client_config("markers")),
+      verifier_client_(env, client_config("verifications")),
       logs_(env, log_directories(options_),
             {.config = options_.config.topic,
              .producer_id_expiration = options_.config.producer_id_expiration,
@@ -169,13 +186,7 @@ Broker::Impl::Impl(Env& env, BrokerOptions options)
              quotas_, [this](const Request& request) { handle(request); }),
       producer_ids_(env, client_, options_, own_epoch_),
       proposer_(env, client_, options_, replicas_, own_epoch_),
-      assigner_(env, client_, options_, observer_.image(),
-                [this] {
-                    // From the metadata, as in Kafka, so that it works before this process is
-                    // registered.
-                    const BrokerRegistration* known = observer_.image().find_broker(options_.id);
-                    return known == nullptr ? BrokerEpoch{-1} : known->epoch;
-                }),
+      assigner_(env, client_, options_, observer_.image(), [this] { return registered_epoch(); }),
       fetchers_({.env = env,
                  .client = client_,
                  .options = options_,
@@ -191,18 +202,46 @@ Broker::Impl::Impl(Env& env, BrokerOptions options)
       admin_(client_, options_, observer_.image(), producer_ids_, queue_),
       descriptions_(options_, observer_.image(), logs_, log_directories(options_), queue_),
       finder_(client_, options_, observer_.image(), queue_),
-      groups_({.env = env,
-               .config = options_.config.group,
-               .settle = [this](Partition& partition) { replicas_.settle(partition); },
-               .topics = group_topics(observer_.image()),
-               .fixes = options_.fixes},
-              [this] { return finder_.offsets_partitions(); }),
+      groups_(group_context(), [this] { return finder_.offsets_partitions(); }),
       group_requests_(env, groups_, observer_.image(), queue_),
+      verifier_(env, verifier_client_, options_, observer_.image()),
+      marker_sender_(env, marker_client_, observer_.image()),
+      transactions_(transaction_context(),
+                    [this] { return finder_.transaction_state_partitions(); }),
+      transaction_requests_(transactions_, groups_, observer_.image(), queue_),
+      markers_(env, options_, replicas_, groups_, observer_.image(), queue_),
       recovery_timer_(env.clock(), [this] { recover(); }),
       recovery_point_timer_(env.clock(), [this] { checkpoint_recovery_points(); }),
       start_offset_timer_(env.clock(), [this] { checkpoint_start_offsets(); }),
       shutdown_timer_(env.clock(), [this] { stop(); }),
-      failure_timer_(env.clock(), [this] { go_on_without_failed(); }) {}
+      failure_timer_(env.clock(), [this] { go_on_without_failed(); }) {
+    produce_.verify_with(verifier_);
+}
+
+/// From the metadata, as in Kafka, so that it works before this process is registered.
+BrokerEpoch Broker::Impl::registered_epoch() const {
+    const BrokerRegistration* known = observer_.image().find_broker(options_.id);
+    return known == nullptr ? BrokerEpoch{-1} : known->epoch;
+}
+
+GroupContext Broker::Impl::group_context() {
+    return {.env = env_,
+            .config = options_.config.group,
+            .settle = [this](Partition& partition) { replicas_.settle(partition); },
+            .topics = group_topics(observer_.image()),
+            .fixes = options_.fixes};
+}
+
+TransactionContext Broker::Impl::transaction_context() {
+    return {.env = env_,
+            .config = options_.config.transaction,
+            .transaction_version = options_.transaction_version,
+            .fixes = options_.fixes,
+            .started = env_.clock().now(),
+            .settle = [this](Partition& partition) { replicas_.settle(partition); },
+            .next_producer_id = [this] { return producer_ids_.next(); },
+            .send_markers = [this](const auto& job) { marker_sender_.send(job); }};
+}
 
 NetworkClientConfig Broker::Impl::client_config(std::string purpose) const {
     return {.client_id = env_.name(),
@@ -335,11 +374,15 @@ void Broker::Impl::stop() {
     assigner_.stop();
     observer_.stop();
     groups_.stop();
+    transactions_.stop();
+    verifier_.stop();
     if (has_replicas_) replicas_.stop();
     queue_.close_all();
     client_.close();
     metadata_client_.close();
     heartbeat_client_.close();
+    marker_client_.close();
+    verifier_client_.close();
     // Without logs there is nothing to leave behind in order: the next start recovers.
     // Kafka loads its logs only once it has caught up with the metadata. Until then, the marker of
     // the previous shutdown stays (BrokerMetadataPublisher.initializeManagers).
@@ -387,12 +430,17 @@ void Broker::Impl::on_news(Partition& partition, PartitionNews news) {
     if (news.proposal) proposer_.propose(partition, *std::move(news.proposal));
     if (news.role_changed || is_leaving()) fetchers_.update(partition);
     const bool has_committed = news.hw_advanced && partition.is_leader();
-    if (has_committed || news.role_changed) produce_.check(partition);
+    if (has_committed || news.role_changed) {
+        produce_.check(partition);
+        markers_.check(partition);
+    }
     if (news.appended || news.hw_advanced || news.role_changed) fetch_.check(partition);
     if (news.start_advanced || news.role_changed) deletions_.check(partition);
     // Last: a coordinator may append again, and that is news, too.
     if (news.role_changed) groups_.on_role(partition);
     if (has_committed) groups_.on_watermark(partition);
+    if (news.role_changed) transactions_.on_role(partition);
+    if (has_committed) transactions_.on_watermark(partition);
 }
 
 void Broker::Impl::handle(const Request& request) {
@@ -406,7 +454,16 @@ void Broker::Impl::handle(const Request& request) {
             return;
         case ApiKey::api_versions: admin_.handle_api_versions(request); return;
         case ApiKey::metadata: admin_.handle_metadata(request); return;
-        case ApiKey::init_producer_id: admin_.handle_init_producer_id(request); return;
+        case ApiKey::init_producer_id:
+            admin_.handle_init_producer_id(request, [this](const RequestId& id, const auto& body) {
+                transaction_requests_.init_producer_id(id, body);
+            });
+            return;
+        case ApiKey::txn_offset_commit:
+            group_requests_.commit_in_transaction(request, replicas_, verifier_);
+            return;
+        case ApiKey::write_txn_markers: markers_.write_markers(request); return;
+        case ApiKey::describe_producers: markers_.describe_producers(request); return;
         case ApiKey::create_topics: admin_.handle_create_topics(request); return;
         case ApiKey::create_partitions: admin_.handle_create_partitions(request); return;
         case ApiKey::delete_topics: admin_.handle_delete_topics(request); return;
@@ -417,7 +474,8 @@ void Broker::Impl::handle(const Request& request) {
         case ApiKey::alter_client_quotas: admin_.handle_alter_quotas(request); return;
         case ApiKey::find_coordinator: finder_.handle(request); return;
         default:
-            if (!group_requests_.handle(request) && !descriptions_.handle(request))
+            if (!group_requests_.handle(request) && !descriptions_.handle(request) &&
+                !transaction_requests_.handle(request))
                 queue_.close(request.id);
             return;
     }

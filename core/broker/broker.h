@@ -40,6 +40,10 @@ struct BrokerOptions {
     /// How often each log directory was formatted again, in the order of log.dirs; none: never.
     /// Each time gives it a new directory.id, as kafka-storage does.
     std::vector<std::int32_t> reformatted = {};
+    /// The cluster's feature level; 2 is part 2 of KIP-890.
+    std::int16_t transaction_version = 2;
+    /// Whether ApiVersions lists the APIs and the feature for transactions.
+    bool advertises_transactions = true;
 };
 
 class MetadataImage;

@@ -1,5 +1,6 @@
 #include "core/broker/coordinator_finder.h"
 
+#include "core/base/corrections.h"
 #include "core/broker/metadata_queries.h"
 #include "core/group/group_coordinator.h"
 #include "core/protocol/coordinator_partition.h"
@@ -44,29 +45,36 @@ std::int32_t CoordinatorFinder::offsets_partitions() const {
                             : static_cast<std::int32_t>(topic->partitions.size());
 }
 
+std::int32_t CoordinatorFinder::transaction_state_partitions() const {
+    const TopicImage* topic = image_.find_topic(transaction_state_topic);
+    return topic == nullptr ? options_.config.transaction.state_log_num_partitions
+                            : static_cast<std::int32_t>(topic->partitions.size());
+}
+
 FindCoordinatorResponse::Coordinator CoordinatorFinder::find(std::int8_t key_type,
                                                              const std::string& key,
                                                              std::string_view listener) {
     FindCoordinatorResponse::Coordinator found{.key = key, .node_id = -1, .port = -1};
-    // As a cluster answers in which nobody may use transactions (KafkaApis.getCoordinator): at any
-    // other error librdkafka asks on until its own time-out (rd_kafka_txn_handle_FindCoordinator).
-    if (key_type == key_type_transaction) {
+    const bool is_for_transaction = key_type == key_type_transaction;
+    // Release 0.1.0 had no transactions, and its recordings replay as they were made.
+    if (is_for_transaction && !is_corrected(options_.fixes)) {
         found.error_code = ErrorCode::transactional_id_authorization_failed;
         found.error_message = "there are no transactions here: leave out transactional.id";
         return found;
     }
-    if (key_type != key_type_group) {
+    if (key_type != key_type_group && !is_for_transaction) {
         found.error_code = ErrorCode::invalid_request;
         return found;
     }
     found.error_code = ErrorCode::coordinator_not_available;
-    const TopicImage* topic = image_.find_topic(offsets_topic);
+    const std::string_view name = is_for_transaction ? transaction_state_topic : offsets_topic;
+    const TopicImage* topic = image_.find_topic(name);
     if (topic == nullptr) {
-        make_offsets_topic();
+        make_topic(name);
         return found;
     }
-    const auto partition =
-        static_cast<std::size_t>(coordinator_partition(key, offsets_partitions()));
+    const auto partition = static_cast<std::size_t>(
+        coordinator_partition(key, static_cast<std::int32_t>(topic->partitions.size())));
     const BrokerId leader = topic->partitions[partition].leader;
     const Endpoint* endpoint = live_endpoint(image_, leader, listener);
     if (endpoint == nullptr) return found;
@@ -77,21 +85,32 @@ FindCoordinatorResponse::Coordinator CoordinatorFinder::find(std::int8_t key_typ
     return found;
 }
 
-void CoordinatorFinder::make_offsets_topic() {
-    if (std::exchange(is_making_, true)) return;
-    const GroupConfig& config = options_.config.group;
+void CoordinatorFinder::make_topic(std::string_view name) {
+    if (!making_.insert(name).second) return;
     CreateTopicsRequest request;
     auto& topic = request.topics.emplace_back();
-    topic.name = std::string(offsets_topic);
-    topic.num_partitions = config.offsets_topic_num_partitions;
-    topic.replication_factor = config.offsets_topic_replication_factor;
-    topic.configs = {{"cleanup.policy", "compact"},
-                     {"compression.type", "producer"},
-                     {"segment.bytes", fmt::format("{}", config.offsets_topic_segment_bytes)}};
+    topic.name = std::string(name);
+    if (name == offsets_topic) {
+        const GroupConfig& config = options_.config.group;
+        topic.num_partitions = config.offsets_topic_num_partitions;
+        topic.replication_factor = config.offsets_topic_replication_factor;
+        topic.configs = {{"cleanup.policy", "compact"},
+                         {"compression.type", "producer"},
+                         {"segment.bytes", fmt::format("{}", config.offsets_topic_segment_bytes)}};
+    } else {
+        const TransactionConfig& config = options_.config.transaction;
+        topic.num_partitions = config.state_log_num_partitions;
+        topic.replication_factor = config.state_log_replication_factor;
+        topic.configs = {{"cleanup.policy", "compact"},
+                         {"compression.type", "uncompressed"},
+                         {"min.insync.replicas", fmt::format("{}", config.state_log_min_isr)},
+                         {"segment.bytes", fmt::format("{}", config.state_log_segment_bytes)},
+                         {"unclean.leader.election.enable", "false"}};
+    }
     // Whatever comes of it, the client asks again, and the metadata will tell.
     client_.send<CreateTopicsRequest>(
         options_.controller_endpoint, std::move(request),
-        [this](const Answer<CreateTopicsResponse>&) { is_making_ = false; });
+        [this, name](const Answer<CreateTopicsResponse>&) { making_.erase(name); });
 }
 
 }  // namespace brokerscope::core

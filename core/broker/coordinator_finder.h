@@ -1,6 +1,7 @@
 #pragma once
-// FindCoordinator: which broker coordinates a group. It is the leader of the group's partition of
-// `__consumer_offsets`; whoever asks first has that topic made (AutoTopicCreationManager.scala).
+// FindCoordinator: which broker coordinates a group or a transactional ID. It is the leader of a
+// partition of `__consumer_offsets` or `__transaction_state`; whoever asks first has that topic
+// made (AutoTopicCreationManager.scala).
 
 #include "core/broker/broker.h"
 #include "core/broker/request.h"
@@ -8,6 +9,7 @@
 #include "core/metadata/metadata_image.h"
 #include "core/protocol/find_coordinator.h"
 
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -23,17 +25,18 @@ public:
 
     /// How many partitions the offsets topic has, or will have when it is made.
     std::int32_t offsets_partitions() const;
+    std::int32_t transaction_state_partitions() const;
 
 private:
     FindCoordinatorResponse::Coordinator find(std::int8_t key_type, const std::string& key,
                                               std::string_view listener);
-    void make_offsets_topic();
+    void make_topic(std::string_view name);
 
     NetworkClient& client_;
     const BrokerOptions& options_;
     const MetadataImage& image_;
     Responder& responder_;
-    bool is_making_ = false;
+    std::set<std::string_view> making_;
 };
 
 }  // namespace brokerscope::core

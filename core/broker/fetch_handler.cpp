@@ -131,6 +131,8 @@ void FetchHandler::ask(const RequestId& id, const FetchRequest& body,
         .offset = Offset{partition.fetch_offset},
         .log_start_offset = Offset{partition.log_start_offset},
         .max_bytes = partition.partition_max_bytes};
+    asked.question.is_read_committed =
+        body.isolation_level == 1 && !asked.question.is_from_follower();
     // FetchParams.fetchOnlyLeader
     asked.question.needs_leader =
         asked.question.is_from_follower() || id.version < first_version_for_followers;
@@ -160,11 +162,12 @@ void FetchHandler::read(Fetch& fetch, bool peek) {
         if (partition != nullptr && partition->is_at_end(asked.question)) {
             const Offset hw = partition->high_watermark();
             const Offset start = partition->log_start_offset();
+            const Offset lso = partition->last_stable_offset();
             if (partition->fetch_at_end(asked.question, peek, now)) {
-                if (found.hw == hw && found.log_start_offset == start && !found.diverging &&
-                    found.error == ErrorCode::none && found.records.empty())
+                if (found.hw == hw && found.lso == lso && found.log_start_offset == start &&
+                    !found.diverging && found.error == ErrorCode::none && found.records.empty())
                     continue;
-                found = {.hw = hw, .log_start_offset = start};
+                found = {.hw = hw, .log_start_offset = start, .lso = lso};
                 fetch.response.clear();
                 continue;
             }
@@ -201,8 +204,7 @@ FetchResponse FetchHandler::response_to(Fetch& fetch) const {
         data.partition_index = asked.index;
         data.error_code = found.error;
         data.high_watermark = found.hw.value;
-        // Without transactions everything committed is stable.
-        data.last_stable_offset = found.hw.value;
+        data.last_stable_offset = found.lso.value;
         data.log_start_offset = found.log_start_offset.value;
         if (found.diverging)
             data.diverging_epoch = {.epoch = found.diverging->epoch.value,
@@ -213,6 +215,10 @@ FetchResponse FetchHandler::response_to(Fetch& fetch) const {
         const bool was_read = data.error_code == ErrorCode::none && data.diverging_epoch.epoch < 0;
         if (is_unknown || (was_read && fetch.is_read_committed))
             data.aborted_transactions.emplace();
+        for (const AbortedTxn& aborted : std::exchange(found.aborted, {}))
+            if (data.aborted_transactions)
+                data.aborted_transactions->push_back(
+                    {aborted.producer_id.value, aborted.first_offset.value});
         data.records.emplace();
         if (!found.records.empty()) data.records = std::exchange(found.records, {});
         if (found.error == ErrorCode::none ||

@@ -3,6 +3,7 @@
 #include "core/base/assert.h"
 #include "core/broker/authorized_operations.h"
 #include "core/broker/offset_topic_ids.h"
+#include "core/protocol/txn_offset_commit.h"
 
 #include <algorithm>
 #include <utility>
@@ -16,6 +17,7 @@ constexpr std::int16_t leave_first_version_of_many = 3;
 constexpr std::int16_t sync_first_version_with_protocol = 5;
 constexpr std::int16_t fetch_first_version_with_error = 2;
 constexpr std::int16_t fetch_first_version_of_many = 8;
+constexpr std::int16_t txn_first_version_with_ids = 6;
 
 /// Takes the partitions that do not exist out of `request`; the answer for them.
 template <class Response, class Request>
@@ -52,6 +54,36 @@ void merge_refused(Response& response, const Response& refused) {
         else
             std::ranges::copy(topic.partitions, std::back_inserter(same->partitions));
     }
+}
+
+OffsetCommitRequest as_commit(const TxnOffsetCommitRequest& body) {
+    OffsetCommitRequest commit{.group_id = body.group_id,
+                               .generation_id_or_member_epoch = body.generation_id,
+                               .member_id = body.member_id,
+                               .group_instance_id = body.group_instance_id};
+    for (const TxnOffsetCommitRequest::Topic& topic : body.topics) {
+        commit.topics.push_back({.name = topic.name, .topic_id = topic.topic_id});
+        for (const TxnOffsetCommitRequest::Partition& partition : topic.partitions)
+            commit.topics.back().partitions.push_back(
+                {partition.partition_index, partition.committed_offset,
+                 partition.committed_leader_epoch, partition.committed_metadata});
+    }
+    return commit;
+}
+
+TxnOffsetCommitResponse as_txn_response(const OffsetCommitResponse& commit, std::int16_t version) {
+    TxnOffsetCommitResponse response;
+    for (const auto& topic : commit.topics) {
+        response.topics.push_back({.name = topic.name, .topic_id = topic.topic_id});
+        for (const auto& [index, error] : topic.partitions) {
+            // Clients of these versions do not retry after the other error (KAFKA-7296).
+            const bool hides_loading =
+                version < 2 && error == ErrorCode::coordinator_load_in_progress;
+            response.topics.back().partitions.push_back(
+                {index, hides_loading ? ErrorCode::coordinator_not_available : error});
+        }
+    }
+    return response;
 }
 
 /// Says of each group that exists what its asker may do with it.
@@ -239,6 +271,51 @@ void GroupHandler::commit(const Request& request) {
             });
         tell_parked(id);
     });
+}
+
+void GroupHandler::commit_in_transaction(const Request& request, ReplicaManager& replicas,
+                                         TransactionVerifier& verifier) {
+    using Protocol = TransactionVerifier::Protocol;
+    const auto body = responder_.read<TxnOffsetCommitRequest>(request);
+    if (!body) return;
+    const RequestId& id = request.id;
+    OffsetCommitRequest commit = as_commit(*body);
+    const OffsetTopicIds ids(
+        image_, commit,
+        id.version >= txn_first_version_with_ids ? first_offsets_version_with_ids : 0);
+    const auto reply = [this, id, ids,
+                        refused = refuse_unknown<OffsetCommitResponse>(image_, commit)](
+                           OffsetCommitResponse response) {
+        merge_refused(response, refused);
+        ids.complete(response);
+        responder_.answer(id, as_txn_response(response, id.version));
+    };
+    if (commit.topics.empty()) return reply({});
+    if (commit.group_id.empty())
+        return reply(GroupShard::refuse_commit(commit, ErrorCode::invalid_group_id));
+    Partition* partition = replicas.find(offsets_topic, coordinator_.partition_of(commit.group_id));
+    if (partition == nullptr)
+        return reply(GroupShard::refuse_commit(commit, ErrorCode::not_coordinator));
+    CommitTransaction transaction{ProducerId{body->producer_id},
+                                  ProducerEpoch{body->producer_epoch}};
+    const Caller caller{id.version, std::string(request.client_id), id.client};
+    verifier.verify(
+        {.transactional_id = body->transactional_id,
+         .producer_id = transaction.producer_id,
+         .producer_epoch = transaction.producer_epoch,
+         .protocol = id.version >= 5   ? Protocol::add
+                     : id.version == 4 ? Protocol::verify_abortable
+                                       : Protocol::verify,
+         .appends = {{.partition = partition}},
+         .on_done = [this, transaction, commit, caller, reply](const auto& appends) mutable {
+             const ErrorCode error = appends.front().error;
+             transaction.proof = appends.front().proof;
+             if (error == ErrorCode::none)
+                 return coordinator_.commit_in(transaction, commit, caller, reply);
+             reply(GroupShard::refuse_commit(commit, error == ErrorCode::network_exception
+                                                         ? ErrorCode::coordinator_load_in_progress
+                                                         : coordinator_error(error)));
+         }});
 }
 
 void GroupHandler::fetch_offsets(const Request& request) {

@@ -1,7 +1,9 @@
 #pragma once
 // The requests of groups: read, handed to the coordinator, and answered when it answers.
 
+#include "core/broker/replica_manager.h"
 #include "core/broker/request.h"
+#include "core/broker/transaction_verifier.h"
 #include "core/env/env.h"
 #include "core/group/group_coordinator.h"
 #include "core/metadata/metadata_image.h"
@@ -23,6 +25,8 @@ public:
 
     /// Pre: the request is one of a group; false if it is not.
     bool handle(const Request& request);
+    void commit_in_transaction(const Request& request, ReplicaManager& replicas,
+                               TransactionVerifier& verifier);
 
 private:
     /// An answer that several groups give together.

@@ -137,4 +137,12 @@ MetadataResponse describe_cluster(const MetadataImage& image, const MetadataRequ
     return response;
 }
 
+const PartitionRegistration* find_partition(const MetadataImage& image,
+                                            const TopicPartition& partition) {
+    const TopicImage* topic = image.find_topic(partition.topic);
+    const auto index = static_cast<std::size_t>(partition.partition);
+    return topic != nullptr && index < topic->partitions.size() ? &topic->partitions[index]
+                                                                : nullptr;
+}
+
 }  // namespace brokerscope::core

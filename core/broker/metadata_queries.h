@@ -17,6 +17,10 @@ namespace brokerscope::core {
 const Endpoint* live_endpoint(const MetadataImage& image, BrokerId broker,
                               std::string_view listener = client_listener);
 
+/// Null if the cluster has no such partition.
+const PartitionRegistration* find_partition(const MetadataImage& image,
+                                            const TopicPartition& partition);
+
 /// What Metadata says of one topic. Errors: UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID,
 /// INVALID_TOPIC.
 MetadataResponse::MetadataResponseTopic describe_topic(

@@ -72,7 +72,9 @@ OffsetsHandler::Found OffsetsHandler::find_offset(const std::string& topic, cons
 void OffsetsHandler::handle_list_offsets(const Request& request) {
     const auto body = responder_.read<ListOffsetsRequest>(request);
     if (!body) return;
-    const OffsetsAsker asker = body->replica_id == -1   ? OffsetsAsker::consumer
+    const OffsetsAsker consumer =
+        body->isolation_level == 1 ? OffsetsAsker::read_committed : OffsetsAsker::consumer;
+    const OffsetsAsker asker = body->replica_id == -1   ? consumer
                                : body->replica_id == -2 ? OffsetsAsker::debugger
                                                         : OffsetsAsker::replica;
     std::map<std::pair<std::string_view, std::int32_t>, int> mentions;

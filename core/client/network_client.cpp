@@ -103,9 +103,10 @@ std::optional<std::int16_t> NetworkClient::version(const Peer& to, ApiKey api,
     const auto theirs = to.versions.find(api);
     if (theirs == to.versions.end()) return std::nullopt;
     const Api& ours = api_of(api);
+    const std::int16_t highest = ours.has(version_max) ? version_max : ours.version_max;
     const auto cap = config_.caps.find(api);
     if (cap != config_.caps.end()) version_max = std::min(version_max, cap->second);
-    return common_version({ours.version_min, ours.version_max}, theirs->second, version_max);
+    return common_version({ours.version_min, highest}, theirs->second, version_max);
 }
 
 std::optional<std::int16_t> NetworkClient::version(const Endpoint& to, ApiKey api,
@@ -216,6 +217,8 @@ void NetworkClient::on_versions(Peer& to, const std::expected<RawAnswer, Failure
     }
     if (body->body.error_code != ErrorCode::none)
         return break_connection(to, Failure::Kind::disconnected);
+    for (const auto& feature : body->body.finalized_features)
+        if (feature.name == "transaction.version") transaction_version_ = feature.max_version_level;
     if (body->body.throttle_time_ms > 0)
         heed_throttle(to, *answer, ApiKey::api_versions, body->body.throttle_time_ms);
     become_ready(to);

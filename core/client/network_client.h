@@ -143,6 +143,9 @@ public:
     std::optional<std::int16_t> version(const Endpoint& to, ApiKey api,
                                         std::int16_t version_max = INT16_MAX) const;
 
+    /// The cluster's transaction.version, as the latest peer announced it; 0 before that.
+    std::int16_t transaction_version() const { return transaction_version_; }
+
     /// Called when a connection became ready, broke, or may be tried again, and when the window of
     /// a full one opened: whoever found `ready` false looks again. Comes after the callbacks.
     void on_change(std::function<void()> look_again) { look_again_ = std::move(look_again); }
@@ -250,6 +253,7 @@ private:
     std::map<Endpoint, std::unique_ptr<Peer>> peers_;
     std::map<ConnectionId, Peer*> by_connection_;
     std::int32_t correlation_id_ = 0;
+    std::int16_t transaction_version_ = 0;
     std::function<void()> look_again_;
     std::function<void()> doubt_;
     bool closed_ = false;

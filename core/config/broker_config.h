@@ -5,6 +5,7 @@
 #include "core/config/config_table.h"
 #include "core/config/group_config.h"
 #include "core/config/topic_config.h"
+#include "core/config/transaction_config.h"
 
 #include <cstdint>
 #include <string>
@@ -63,6 +64,7 @@ struct BrokerConfig {
     Duration replica_socket_timeout = milliseconds(30'000);
     std::int32_t socket_request_max_bytes = 104'857'600;
     Duration unclean_leader_election_interval = milliseconds(300'000);
+    TransactionConfig transaction = {};
 
     /// Where the metadata log lies.
     std::string metadata_directory() const {

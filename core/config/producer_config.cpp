@@ -56,6 +56,14 @@ ConfigResult read_delivery_timeout(ProducerConfig& config, const ConfigKey& key,
     return read_value(key, text, config.delivery_timeout);
 }
 
+ConfigResult read_transactional_id(ProducerConfig& config, const ConfigKey& key,
+                                   std::string_view text) {
+    if (text.empty() || text.size() > INT16_MAX)
+        return wrong_value(key, "a name of 1 to 32767 bytes", text.substr(0, 40));
+    config.transactional_id = text;
+    return {};
+}
+
 namespace producer_table {
 using enum ConfigType;
 
@@ -89,9 +97,10 @@ constexpr auto rows = std::to_array<ConfigRow<ProducerConfig>>({
     {"partitioner.ignore.keys", boolean, "false", field<&ProducerConfig::partitioner_ignore_keys>},
     {"receive.buffer.bytes", bytes, "32768"},
     {"retries", count, "2147483647", field<&ProducerConfig::retries>, 0, INT32_MAX},
-    {"transaction.timeout.ms", milliseconds, "60000"},
+    {"transaction.timeout.ms", milliseconds, "60000", field<&ProducerConfig::transaction_timeout>,
+     INT32_MIN, INT32_MAX},
     {"transaction.two.phase.commit.enable", boolean, "false"},
-    {"transactional.id", text, ""},
+    {"transactional.id", text, "", read_transactional_id},
     {"value.serializer", text, ""},
 });
 }  // namespace producer_table
@@ -120,6 +129,10 @@ ConfigResult ProducerConfig::resolve() {
             return std::unexpected(fmt::format("enable.idempotence: requires {}", conflict));
         enable_idempotence = conflict.empty();
     }
+    if (!transactional_id.empty() && !enable_idempotence)
+        return std::unexpected(
+            std::string{"transactional.id: requires enable.idempotence=true, acks=all and retries "
+                        "greater than 0"});
     const Duration needed{linger.ns > INT64_MAX - client.request_timeout.ns
                               ? INT64_MAX
                               : linger.ns + client.request_timeout.ns};

@@ -50,6 +50,9 @@ struct ProducerConfig {
 
     KeyPartitioner key_partitioner = KeyPartitioner::java;  ///< applies with `built_in`
 
+    std::string transactional_id = {};  ///< empty: no transactions
+    Duration transaction_timeout = milliseconds(60'000);
+
     /// Sets one name. Errors: unknown, not modelled, not a value of its type, out of its range.
     ConfigResult apply(std::string_view name, std::string_view text);
 

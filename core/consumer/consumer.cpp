@@ -272,7 +272,7 @@ PartitionList Consumer::assignment() const {
 
 std::optional<std::int64_t> Consumer::lag(const TopicPartition& id) const {
     const auto at = position(id);
-    const auto end = high_watermark(id);
+    const auto end = at ? find(id)->readable_end : std::nullopt;
     if (!at || !end) return std::nullopt;
     return std::max<std::int64_t>(0, *end - *at);
 }
@@ -281,7 +281,7 @@ bool Consumer::is_caught_up() const {
     if (group_ && !group_->is_settled()) return false;
     return std::ranges::all_of(order_, [](const Partition* partition) {
         return partition->phase == Phase::fetching && !partition->fetched &&
-               partition->high_watermark && *partition->position >= *partition->high_watermark;
+               partition->readable_end && *partition->position >= *partition->readable_end;
     });
 }
 

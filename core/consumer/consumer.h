@@ -129,13 +129,16 @@ public:
     std::optional<Offset> position(const TopicPartition& partition) const;
     /// As of the last answer; nothing before the first.
     std::optional<Offset> high_watermark(const TopicPartition& partition) const;
-    /// Records between the two; nothing while one of them is not known (KafkaConsumer.currentLag).
+    /// Records between the two, or up to the last stable offset with read_committed; nothing while
+    /// one of them is not known (KafkaConsumer.currentLag).
     std::optional<std::int64_t> lag(const TopicPartition& partition) const;
-    /// Every partition has a position at the high watermark of its last answer, and the group, if
-    /// any, is not about to give us others.
+    /// No partition has a lag, and the group, if any, is not about to give us others.
     bool is_caught_up() const;
     /// What we read now, in order.
     PartitionList assignment() const;
+    /// The member ID and generation that the application last polled with
+    /// (KafkaConsumer.groupMetadata). Pre: a group.id.
+    MemberIdentity group_metadata() const;
 
     /// In good order: commits if enable.auto.commit says so, gives all partitions up
     /// (`on_revoked`), leaves the group, closes, and calls `done`; within 30 s (Kafka's default).
@@ -181,6 +184,7 @@ private:
         Instant retry_at;             ///< nothing is asked before
         std::optional<FetchedBatches> fetched;
         std::optional<Offset> high_watermark;
+        std::optional<Offset> readable_end;  ///< with read_committed, the last stable offset
     };
     /// One partition of a request.
     struct Asked {
@@ -266,6 +270,7 @@ private:
     std::deque<Partition*> available_;  ///< with `fetched`, first come first
     std::map<BrokerId, Broker> brokers_;
     std::int64_t generation_ = 0;
+    MemberIdentity last_identity_;
     Rounds rounds_;
     bool tell_available_ = false;
     bool is_outside_poll_ = false;  ///< see `polls_whenever_free`

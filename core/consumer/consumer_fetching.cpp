@@ -110,6 +110,10 @@ bool Consumer::take_fetched(const Asked& asked, const auto& told) {
     }
     partition->failures = 0;
     partition->high_watermark = Offset{told.high_watermark};
+    const bool is_stable_only = options_.config.isolation_level == IsolationLevel::read_committed;
+    partition->readable_end =
+        Offset{is_stable_only && told.last_stable_offset >= 0 ? told.last_stable_offset
+                                                              : told.high_watermark};
     if (!told.records || told.records->empty()) return false;
     const int skipped = mutated_once(Mutant::consumer_skips_record) ? 1 : 0;
     FetchedBatches::Options fetched{.records = *told.records,
@@ -158,15 +162,21 @@ void Consumer::on_fetch_error(Partition& partition, ErrorCode error) {
 /// Takes what it may of one partition. False: it has no more.
 bool Consumer::poll_partition(Partition& partition, std::int32_t& left,
                               std::vector<PolledRecords>& polled) {
-    while (left > 0) {
-        const auto range = partition.fetched->next(left);
+    while (left > 0 && partition.fetched) {
+        FetchedBatches& fetched = *partition.fetched;
+        const auto range = fetched.next(left);
+        if (const auto skipped = fetched.take_skipped()) {
+            partition.position = skipped->second;
+            env_.tracer().emit(
+                trace::TxnSkipped{partition.traced, skipped->first, skipped->second});
+        }
         if (!range) {
             fail(partition, ErrorCode::corrupt_message);
             return false;
         }
-        partition.position = partition.fetched->next_offset();
-        if (partition.fetched->last_epoch() != no_leader_epoch)
-            partition.position_epoch = partition.fetched->last_epoch();
+        partition.position = fetched.next_offset();
+        if (fetched.last_epoch() != no_leader_epoch)
+            partition.position_epoch = fetched.last_epoch();
         if (!*range) {
             drop_fetched(partition);
             return false;
@@ -177,7 +187,7 @@ bool Consumer::poll_partition(Partition& partition, std::int32_t& left,
                                                records.batch_offset, records.place(),
                                                records.content, records.epoch});
         polled.push_back(PolledRecords{partition.id, records});
-        if (partition.fetched->is_exhausted()) {
+        if (fetched.is_exhausted()) {
             if (mutated_once(Mutant::consumer_goes_back))
                 partition.position = *partition.position - 1;
             drop_fetched(partition);
@@ -206,6 +216,7 @@ std::vector<PolledRecords> Consumer::poll() {
     }
     if (group_ && !polled.empty()) {
         store_polled(polled);
+        last_identity_ = group_metadata();
         group_->on_polled();
     }
     may_prefetch_ = true;

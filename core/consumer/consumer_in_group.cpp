@@ -59,6 +59,13 @@ void Consumer::store(const Offsets& offsets) {
     group_->auto_commit().store(offsets);
 }
 
+MemberIdentity Consumer::group_metadata() const {
+    ASSERT(group_, "group metadata without a group.id");
+    if (!group_->is_subscribed()) return {};
+    const auto now = group_->identity();
+    return now && now->generation >= 0 ? *now : last_identity_;
+}
+
 /// SubscriptionState.allConsumed.
 Offsets Consumer::consumed() const {
     Offsets offsets;

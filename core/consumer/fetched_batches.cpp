@@ -57,6 +57,9 @@ std::expected<bool, BatchError> FetchedBatches::begin_batch() {
     last_epoch_ = batch->leader_epoch();
     behind_batch_ = batch->next_offset();
     const bool passes_over = is_aborted(*batch) || batch->is_control();
+    if (passes_over)
+        skipped_ = {skipped_ ? skipped_->first : std::max(batch->base_offset(), next_offset_),
+                    behind_batch_};
     if (passes_over || batch->record_count() == 0) {
         next_offset_ = behind_batch_;
         return true;

@@ -13,6 +13,7 @@
 #include <expected>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::core {
@@ -65,6 +66,11 @@ public:
     Offset next_offset() const { return next_offset_; }
     /// The epoch of the last batch that was begun; no_leader_epoch before the first.
     LeaderEpoch last_epoch() const { return last_epoch_; }
+    /// The offsets of markers and aborted records that were skipped since the last call, as
+    /// [from, to).
+    std::optional<std::pair<Offset, Offset>> take_skipped() {
+        return std::exchange(skipped_, std::nullopt);
+    }
 
 private:
     std::expected<bool, BatchError> begin_batch();
@@ -87,6 +93,7 @@ private:
     Offset behind_batch_;  ///< next_offset once the runs are handed out
     std::size_t aborted_seen_ = 0;
     std::set<ProducerId> aborting_;
+    std::optional<std::pair<Offset, Offset>> skipped_;
 };
 
 template <class Visit>

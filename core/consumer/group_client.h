@@ -48,6 +48,8 @@ public:
 
     void subscribe(std::set<std::string> topics);
     bool is_subscribed() const { return subscribed_; }
+    /// Pre: `is_subscribed()`.
+    std::expected<MemberIdentity, ErrorCode> identity() const { return member_->identity(); }
     /// Inside its callback about partitions that go: it polls in vain.
     bool is_application_in_callback() const { return owned_.is_giving_up(); }
 

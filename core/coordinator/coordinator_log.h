@@ -15,6 +15,7 @@
 #include <deque>
 #include <expected>
 #include <functional>
+#include <optional>
 #include <utility>
 
 namespace brokerscope::core {
@@ -22,6 +23,13 @@ namespace brokerscope::core {
 /// What a client of a coordinator is told when the log says `error`: it is to ask again, or to look
 /// for another coordinator (CoordinatorOperationExceptionHelper.java).
 ErrorCode coordinator_error(ErrorCode error);
+
+struct CoordinatorAppend {
+    /// Reject the batch while the ISR is below min.insync.replicas.
+    bool needs_min_isr = false;
+    std::optional<Duration> timeout = std::nullopt;  ///< instead of the log's
+    TransactionProof proof = {};
+};
 
 class CoordinatorLog {
 public:
@@ -34,7 +42,12 @@ public:
 
     /// Returns the offset of the batch's first record. An error is the one for the client, and
     /// means that nothing was written.
-    std::expected<Offset, ErrorCode> append_batch(BytesView batch, OnStored on_stored);
+    std::expected<Offset, ErrorCode> append_batch(BytesView batch, OnStored on_stored,
+                                                  const CoordinatorAppend& how = {});
+    /// The same for the marker of a transaction that has written here.
+    std::expected<Offset, ErrorCode> append_marker(const TxnMarker& marker,
+                                                   std::int16_t transaction_version,
+                                                   OnStored on_stored);
     /// Calls when all that was appended so far is committed; at once if it is.
     void when_stored(OnStored on_stored);
 
@@ -56,7 +69,9 @@ private:
         OnStored on_stored;
     };
 
-    void wait(OnStored on_stored);
+    std::expected<Offset, ErrorCode> await(const AppendAnswer& appended, OnStored on_stored,
+                                           Duration timeout);
+    void wait(OnStored on_stored, Duration timeout);
 
     Env& env_;
     Partition& partition_;

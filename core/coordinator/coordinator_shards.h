@@ -53,7 +53,11 @@ public:
     }
 
     std::expected<Shard*, ErrorCode> find(std::string_view key) const {
-        const auto shard = shards_.find(partition_of(key));
+        return at(partition_of(key));
+    }
+
+    std::expected<Shard*, ErrorCode> at(std::int32_t partition) const {
+        const auto shard = shards_.find(partition);
         if (shard == shards_.end()) return std::unexpected(ErrorCode::not_coordinator);
         if (shard->second->is_loading())
             return std::unexpected(ErrorCode::coordinator_load_in_progress);

@@ -94,6 +94,9 @@ public:
     /// May a commit be taken? Keeps the member's session, as any request of it does.
     ErrorCode check_commit(std::string_view member, const std::optional<std::string>& instance,
                            std::int32_t generation, Instant now);
+    /// The part of that which also applies inside a transaction.
+    ErrorCode check_generation(std::string_view id, const std::optional<std::string>& instance,
+                               std::int32_t generation) const;
     /// What became of a record that an input asked for: none, or what its client is told.
     void on_written(const GroupWrite& write, ErrorCode error, GroupTurn& turn);
     /// Pre: `due` has come.

@@ -103,13 +103,22 @@ ErrorCode ClassicGroup::check_commit(std::string_view id,
     if (mutated(Mutant::commit_unfenced)) return ErrorCode::none;
     if (generation < 0 && is_empty()) return ErrorCode::none;
     if (generation < 0 && id.empty() && !instance) return ErrorCode::unknown_member_id;
-    if (const ErrorCode error = check_member(id, instance); error != ErrorCode::none) return error;
-    if (generation != generation_) return ErrorCode::illegal_generation;
+    if (const ErrorCode error = check_generation(id, instance, generation);
+        error != ErrorCode::none)
+        return error;
     // Between generations nobody may know yet who has the partition.
     if (state_ == ClassicState::completing_rebalance) return ErrorCode::rebalance_in_progress;
     ClassicMember& member = members_.find(id)->second;
     keep(member, member.session_timeout, now);
     return ErrorCode::none;
+}
+
+ErrorCode ClassicGroup::check_generation(std::string_view id,
+                                         const std::optional<std::string>& instance,
+                                         std::int32_t generation) const {
+    if (mutated(Mutant::commit_unfenced) || (generation < 0 && is_empty())) return ErrorCode::none;
+    if (const ErrorCode error = check_member(id, instance); error != ErrorCode::none) return error;
+    return generation == generation_ ? ErrorCode::none : ErrorCode::illegal_generation;
 }
 
 void ClassicGroup::on_written(const GroupWrite& write, ErrorCode error, GroupTurn& turn) {

@@ -84,6 +84,24 @@ void GroupCoordinator::commit(const OffsetCommitRequest& request, const Caller& 
         reply(GroupShard::refuse_commit(request, shard.error()));
 }
 
+void GroupCoordinator::commit_in(const CommitTransaction& transaction,
+                                 const OffsetCommitRequest& request, const Caller& caller,
+                                 const Reply<OffsetCommitResponse>& reply) {
+    if (const auto shard = shard_of(request.group_id))
+        (*shard)->commit_in(transaction, request, caller, reply);
+    else
+        reply(GroupShard::refuse_commit(request, shard.error()));
+}
+
+void GroupCoordinator::end_transaction(std::int32_t partition, const TxnMarker& marker,
+                                       std::int16_t transaction_version,
+                                       const CoordinatorLog::OnStored& reply) {
+    if (const auto shard = shards_.at(partition))
+        (*shard)->end_transaction(marker, transaction_version, reply);
+    else
+        reply(shard.error());
+}
+
 void GroupCoordinator::fetch(const OffsetFetchRequest::OffsetFetchRequestGroup& request,
                              bool require_stable,
                              Reply<OffsetFetchResponse::OffsetFetchResponseGroup> reply) {

@@ -41,6 +41,12 @@ public:
                    Reply<ConsumerGroupHeartbeatResponse> reply);
     void commit(const OffsetCommitRequest& request, const Caller& caller,
                 Reply<OffsetCommitResponse> reply);
+    /// Pre: the leader has verified the transaction.
+    void commit_in(const CommitTransaction& transaction, const OffsetCommitRequest& request,
+                   const Caller& caller, const Reply<OffsetCommitResponse>& reply);
+    /// Appends a marker to a partition of `__consumer_offsets`.
+    void end_transaction(std::int32_t partition, const TxnMarker& marker,
+                         std::int16_t transaction_version, const CoordinatorLog::OnStored& reply);
     void fetch(const OffsetFetchRequest::OffsetFetchRequestGroup& request, bool require_stable,
                Reply<OffsetFetchResponse::OffsetFetchResponseGroup> reply);
     void forget_offsets(const OffsetDeleteRequest& request, Reply<OffsetDeleteResponse> reply);

@@ -9,9 +9,15 @@
 namespace brokerscope::core {
 
 std::expected<Offset, ErrorCode> GroupLog::append(std::span<const GroupRecord> records,
-                                                  OnStored on_stored) {
+                                                  OnStored on_stored,
+                                                  const CommitTransaction* transaction) {
     ASSERT(!records.empty());
-    BatchBuilder builder({});
+    BatchBuilder builder({.transactional = transaction != nullptr});
+    CoordinatorAppend how;
+    if (transaction != nullptr) {
+        builder.set_producer(transaction->producer_id, transaction->producer_epoch, Sequence{0});
+        how.proof = transaction->proof;
+    }
     const WallTime now = clock_.wall();
     for (const GroupRecord& record : records) {
         const Bytes key = encode_group_key(record.key);
@@ -20,7 +26,7 @@ std::expected<Offset, ErrorCode> GroupLog::append(std::span<const GroupRecord> r
                         .key = key,
                         .value = record.value ? std::optional<BytesView>(value) : std::nullopt});
     }
-    return append_batch(builder.finish(), std::move(on_stored));
+    return append_batch(builder.finish(), std::move(on_stored), how);
 }
 
 }  // namespace brokerscope::core

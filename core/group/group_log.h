@@ -11,6 +11,13 @@
 
 namespace brokerscope::core {
 
+/// The transaction that offsets are committed in.
+struct CommitTransaction {
+    ProducerId producer_id;
+    ProducerEpoch producer_epoch;
+    TransactionProof proof = {};
+};
+
 class GroupLog : public CoordinatorLog {
 public:
     /// Both outlive it. `timeout` is offsets.commit.timeout.ms.
@@ -19,7 +26,8 @@ public:
 
     /// Appends the records as one batch; see `append_batch`. Pre: there are records.
     std::expected<Offset, ErrorCode> append(std::span<const GroupRecord> records,
-                                            OnStored on_stored);
+                                            OnStored on_stored,
+                                            const CommitTransaction* transaction = nullptr);
 
 private:
     Clock& clock_;

@@ -51,11 +51,14 @@ GroupShard::GroupShard(GroupContext& context, Partition& partition)
 }
 
 void GroupShard::load(const BatchView& batch) {
+    if (const auto marker = read_marker(batch)) apply_marker(*marker, batch.base_offset());
     if (batch.is_control()) return;
-    (void)for_each_record(batch, scratch_, [this](const RecordView& record) { load(record); });
+    const ProducerId transaction = batch.is_transactional() ? batch.producer_id() : no_producer_id;
+    (void)for_each_record(batch, scratch_,
+                          [&](const RecordView& record) { load(record, transaction); });
 }
 
-void GroupShard::load(const RecordView& record) {
+void GroupShard::load(const RecordView& record, ProducerId transaction) {
     if (!record.key) return;
     const auto key = decode_group_key(*record.key);
     // Kafka skips what a later version wrote, too.
@@ -71,10 +74,10 @@ void GroupShard::load(const RecordView& record) {
         if (value && !groups_.contains(offset->group) &&
             consumer_groups_.find(offset->group) == nullptr)
             create(offset->group);
-        offsets_.apply(
+        apply_offset(
             *offset,
             value ? std::optional(std::get<OffsetCommitValue>(*std::move(value))) : std::nullopt,
-            record.offset, {});
+            record.offset, {}, transaction);
     } else if (const auto* group = std::get_if<GroupMetadataKey>(&*key)) {
         groups_.erase(group->group);
         if (!value) return;

@@ -16,6 +16,7 @@
 #include "core/group/group_context.h"
 #include "core/group/group_log.h"
 #include "core/group/offset_store.h"
+#include "core/group/pending_offsets.h"
 #include "core/protocol/delete_groups.h"
 #include "core/protocol/describe_groups.h"
 #include "core/protocol/heartbeat.h"
@@ -58,6 +59,11 @@ public:
 
     void commit(const OffsetCommitRequest& request, const Caller& caller,
                 Reply<OffsetCommitResponse> reply);
+    /// TxnOffsetCommit: the offsets take effect with the transaction's commit marker.
+    void commit_in(const CommitTransaction& transaction, const OffsetCommitRequest& request,
+                   const Caller& caller, const Reply<OffsetCommitResponse>& reply);
+    void end_transaction(const TxnMarker& marker, std::int16_t transaction_version,
+                         const CoordinatorLog::OnStored& reply);
     /// `error` for every partition: this request has no other place for it.
     static OffsetCommitResponse refuse_commit(const OffsetCommitRequest& request, ErrorCode error);
     void fetch(const OffsetFetchRequest::OffsetFetchRequestGroup& request, bool require_stable,
@@ -84,7 +90,8 @@ private:
 
     // Life.
     void load(const BatchView& batch);
-    void load(const RecordView& record);
+    /// `transaction` is the producer of a transactional batch.
+    void load(const RecordView& record, ProducerId transaction);
     void begin();
     void on_time();
     void arm(Instant due);
@@ -108,6 +115,18 @@ private:
     // Offsets.
     std::expected<Known*, ErrorCode> check_commit(const OffsetCommitRequest& request,
                                                   std::int16_t version);
+    std::expected<Known*, ErrorCode> check_commit_in_transaction(
+        const OffsetCommitRequest& request);
+    void store_offsets(const OffsetCommitRequest& request, const Caller& caller,
+                       const CommitTransaction* transaction,
+                       const Reply<OffsetCommitResponse>& reply);
+    /// A record about an offset is in the log at `at`. Without a value, it is a tombstone.
+    void apply_offset(const OffsetCommitKey& key, std::optional<OffsetCommitValue> value, Offset at,
+                      const Committer& by, ProducerId transaction = no_producer_id);
+    void apply_marker(const TxnMarker& marker, Offset at);
+    /// Adds tombstones for the group's offsets that only open transactions have.
+    void forget_pending(const std::string& group, std::optional<std::string_view> topic,
+                        std::vector<GroupRecord>& forgotten) const;
     using CommitTopic = OffsetCommitRequest::OffsetCommitRequestTopic;
     using CommitPartition = CommitTopic::OffsetCommitRequestPartition;
     void trace_rejected(const OffsetCommitRequest& request, const CommitTopic& topic,
@@ -125,6 +144,7 @@ private:
     Groups groups_;
     ConsumerGroups consumer_groups_;
     OffsetStore offsets_;
+    PendingOffsets pending_;
     RandomStream& member_ids_;
     std::map<Ticket, Reply<JoinGroupResponse>> joining_;
     std::map<Ticket, Reply<SyncGroupResponse>> syncing_;

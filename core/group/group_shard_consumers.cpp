@@ -87,7 +87,8 @@ bool GroupShard::expire_offsets(const ConsumerGroup& group,
             const bool is_old = value.expire_timestamp >= 0
                                     ? now >= value.expire_timestamp
                                     : now - value.commit_timestamp >= retention;
-            if (group.is_subscribed_to(topic) || !is_old)
+            if (group.is_subscribed_to(topic) || !is_old ||
+                pending_.has(group.id(), topic, partition))
                 all = false;
             else
                 forgotten.push_back(

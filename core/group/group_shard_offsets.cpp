@@ -64,6 +64,12 @@ std::expected<GroupShard::Known*, ErrorCode> GroupShard::check_commit(
 
 void GroupShard::commit(const OffsetCommitRequest& request, const Caller& caller,
                         Reply<OffsetCommitResponse> reply) {
+    store_offsets(request, caller, nullptr, reply);
+}
+
+void GroupShard::store_offsets(const OffsetCommitRequest& request, const Caller& caller,
+                               const CommitTransaction* transaction,
+                               const Reply<OffsetCommitResponse>& reply) {
     const auto refuse = [&](ErrorCode error) {
         for (const auto& topic : request.topics)
             for (const auto& partition : topic.partitions)
@@ -71,7 +77,8 @@ void GroupShard::commit(const OffsetCommitRequest& request, const Caller& caller
         reply(refuse_commit(request, error));
     };
     const bool is_new = !groups_.contains(request.group_id);
-    const auto known = check_commit(request, caller.version);
+    const auto known = transaction != nullptr ? check_commit_in_transaction(request)
+                                              : check_commit(request, caller.version);
     if (!known) return refuse(known.error());
     if (*known != nullptr) arm((*known)->group.due());
 
@@ -100,18 +107,21 @@ void GroupShard::commit(const OffsetCommitRequest& request, const Caller& caller
         }
     }
     if (records.empty()) return reply(response);
-    const auto at = log_.append(records, [request, response, reply](ErrorCode error) {
+    const auto on_stored = [request, response, reply](ErrorCode error) {
         reply(error == ErrorCode::none ? response : refuse_commit(request, error));
-    });
+    };
+    const auto at = log_.append(records, on_stored, transaction);
     if (!at) {
         if (is_new) groups_.erase(request.group_id);
         return refuse(at.error());
     }
     const Committer by{caller.client, request.generation_id_or_member_epoch};
     for (std::size_t i = 0; i < records.size(); ++i)
-        offsets_.apply(std::get<OffsetCommitKey>(records[i].key),
-                       std::get<OffsetCommitValue>(*std::move(records[i].value)),
-                       *at + static_cast<std::int64_t>(i), by);
+        if (auto& value = records[i].value)
+            apply_offset(std::get<OffsetCommitKey>(records[i].key),
+                         std::get<OffsetCommitValue>(*std::move(value)),
+                         *at + static_cast<std::int64_t>(i), by,
+                         transaction != nullptr ? transaction->producer_id : no_producer_id);
     finish();
 }
 
@@ -155,8 +165,14 @@ void GroupShard::fetch(const OffsetFetchRequest::OffsetFetchRequestGroup& reques
     // Who wants it stable gets the latest there is, and gets it when it is committed.
     const OffsetView view = require_stable ? OffsetView::latest : OffsetView::committed;
     OffsetFetchResponse::OffsetFetchResponseGroup response{.group_id = request.group_id};
-    const auto tell = [](auto& topic, std::int32_t partition, const OffsetCommitValue* value) {
-        if (value == nullptr)
+    const bool waits = require_stable && context_.fixes.has(Fix::kip_447);
+    const auto tell = [&](auto& topic, std::int32_t partition, const OffsetCommitValue* value) {
+        if (waits && pending_.has(request.group_id, topic.name, partition))
+            topic.partitions.push_back({.partition_index = partition,
+                                        .committed_offset = no_offset,
+                                        .metadata = "",
+                                        .error_code = ErrorCode::unstable_offset_commit});
+        else if (value == nullptr)
             topic.partitions.push_back(
                 {.partition_index = partition, .committed_offset = no_offset, .metadata = ""});
         else
@@ -198,7 +214,7 @@ ErrorCode GroupShard::forget(std::span<const GroupRecord> records) {
         if (!at) return at.error();
         for (std::size_t i = 0; i < part.size(); ++i) {
             if (const auto* offset = std::get_if<OffsetCommitKey>(&part[i].key))
-                offsets_.apply(*offset, std::nullopt, *at + static_cast<std::int64_t>(i), {});
+                apply_offset(*offset, std::nullopt, *at + static_cast<std::int64_t>(i), {});
             else if (const auto* group = std::get_if<GroupMetadataKey>(&part[i].key))
                 groups_.erase(group->group);
             else
@@ -228,7 +244,8 @@ void GroupShard::forget_offsets(const OffsetDeleteRequest& request,
             answered.partitions.push_back(
                 {partition, is_read ? ErrorCode::group_subscribed_to_topic : ErrorCode::none});
             if (!is_read &&
-                offsets_.find(request.group_id, topic.name, partition, OffsetView::latest))
+                (offsets_.find(request.group_id, topic.name, partition, OffsetView::latest) ||
+                 pending_.has(request.group_id, topic.name, partition)))
                 forgotten.push_back({OffsetCommitKey{request.group_id, topic.name, partition}, {}});
         }
     }
@@ -250,6 +267,7 @@ void GroupShard::forget_topic(std::string_view deleted) {
                     forgotten.push_back(
                         {OffsetCommitKey{group, std::string(topic), partition}, {}});
             });
+        forget_pending(group, deleted, forgotten);
     };
     for (const auto& [id, known] : groups_) forget_in(id);
     for (const auto& [id, group] : consumer_groups_.all()) forget_in(id);
@@ -272,6 +290,7 @@ void GroupShard::remove(const std::string& id,
         id, OffsetView::latest, [&](std::string_view topic, std::int32_t partition, const auto&) {
             forgotten.push_back({OffsetCommitKey{id, std::string(topic), partition}, {}});
         });
+    forget_pending(id, std::nullopt, forgotten);
     if (consumers != nullptr)
         std::ranges::move(consumers->forget(), std::back_inserter(forgotten));
     else
@@ -306,12 +325,12 @@ bool GroupShard::expire_offsets(const ClassicGroup& group,
     const bool members_keep = context_.fixes.has(Fix::kip_211);
     const bool is_settled = !members_keep || group.is_empty() ||
                             (group.state() == ClassicState::stable && group.knows_topics());
-    if (!is_settled) return !offsets_.has_any(group.id());
+    if (!is_settled) return !offsets_.has_any(group.id()) && pending_.keys_of(group.id()).empty();
     const std::int64_t now = context_.env.clock().wall().value;
     const std::int64_t retention = context_.config.offsets_retention.ns / milliseconds(1).ns;
     const bool from_empty =
         members_keep && group.is_empty() && group.protocol_type() && group.state_since().value >= 0;
-    bool all = true;
+    bool all = pending_.keys_of(group.id()).empty();
     offsets_.for_each(
         group.id(), OffsetView::latest,
         [&](std::string_view topic, std::int32_t partition, const OffsetCommitValue& value) {
@@ -319,7 +338,8 @@ bool GroupShard::expire_offsets(const ClassicGroup& group,
                 from_empty ? group.state_since().value : value.commit_timestamp;
             const bool is_old = value.expire_timestamp >= 0 ? now >= value.expire_timestamp
                                                             : now - since >= retention;
-            if ((members_keep && group.is_subscribed_to(topic)) || !is_old)
+            if ((members_keep && group.is_subscribed_to(topic)) || !is_old ||
+                pending_.has(group.id(), topic, partition))
                 all = false;
             else
                 forgotten.push_back(

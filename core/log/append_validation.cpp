@@ -75,8 +75,6 @@ std::expected<void, Refusal> check_header(const BatchView& batch, const AppendRu
     if (batch.is_idempotent() &&
         (batch.base_sequence() < Sequence{0} || batch.producer_epoch() < ProducerEpoch{0}))
         return refuse(ErrorCode::invalid_record, "a producer id without a sequence or an epoch");
-    if (batch.is_transactional())
-        return refuse(ErrorCode::invalid_txn_state, "no transaction is open on this partition");
     return {};
 }
 

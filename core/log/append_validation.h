@@ -60,7 +60,7 @@ private:
 };
 
 /// The one batch in `records`, or why it is refused: INVALID_RECORD, CORRUPT_MESSAGE,
-/// MESSAGE_TOO_LARGE, UNSUPPORTED_COMPRESSION_TYPE, INVALID_TIMESTAMP, INVALID_TXN_STATE,
+/// MESSAGE_TOO_LARGE, UNSUPPORTED_COMPRESSION_TYPE, INVALID_TIMESTAMP,
 /// UNKNOWN_SERVER_ERROR.
 /// `scratch` is room to decompress in, kept by the caller to be used again.
 std::expected<ValidatedBatch, Refusal> validate_client_append(BytesView records,

@@ -26,6 +26,7 @@ Log::Log(Env& env, LogOptions options)
       directory_(directory_of(options_)),
       traced_{env.tracer().intern(options_.partition.topic), options_.partition.partition},
       epochs_(env.storage(), directory_ + "/leader-epoch-checkpoint"),
+      aborted_(env.storage(), directory_),
       flushed_at_(env.clock().now()),
       flush_timer_(env.clock(), [this] { on_flush_due(); }),
       removal_timer_(env.clock(), [this] { on_removal_due(); }) {}
@@ -254,6 +255,8 @@ Log::Done Log::remove_segments_from(std::size_t index) {
             if (!removed && removed.error() != StorageError::not_found)
                 return fail(from_storage(removed.error()));
         }
+        aborted_.truncate_to(base);
+        if (auto stored = store_aborted(); !stored) return stored;
     }
     return {};
 }
@@ -295,6 +298,7 @@ Log::Done Log::flush(Offset offset) {
 Log::Done Log::sync_segments(std::size_t last) {
     for (std::size_t i = 0; i <= last; ++i)
         if (auto synced = segments_[i]->flush(); !synced) return fail(synced.error());
+    if (auto synced = aborted_.sync(segments_[last]->base()); !synced) return fail(synced.error());
     // Names: a segment that nobody finds after a power loss was not flushed.
     if (options_.fixes.has(Fix::kafka_3968)) {
         const auto named = env_.storage().sync_directory(directory_);
@@ -375,6 +379,8 @@ Log::Done Log::truncate_to(Offset to, Offset high_watermark) {
         if (!synced) return fail(from_storage(synced.error()));
     }
     if (auto cut = segments_[last]->truncate(*position, *end); !cut) return fail(cut.error());
+    aborted_.truncate_to(*end);
+    if (auto stored = store_aborted(); !stored) return stored;
     log_end_ = *end;
     log_start_ = std::min(log_start_, log_end_);
     recovery_point_ = std::min(recovery_point_, log_end_);

@@ -5,6 +5,7 @@
 //     00000000000000000000.log  .index  .timeindex   a segment, named by its base offset
 //     00000000000000004711.log  .index  .timeindex   the active one, at whose end we append
 //     00000000000000004711.snapshot                  producer states before that offset
+//     00000000000000004711.txnindex                  its aborted transactions, if it has any
 //     leader-epoch-checkpoint                         which leader epoch starts where
 //
 // Bytes are stored as they came over the wire; a leader stamps base offset and leader epoch, and
@@ -35,6 +36,7 @@
 #include "core/log/log_error.h"
 #include "core/log/producer_state.h"
 #include "core/log/segment.h"
+#include "core/log/transaction_index.h"
 #include "core/record/record.h"
 
 #include <cstdint>
@@ -113,10 +115,15 @@ public:
 
     /// Appends a client's batch: gives it the next offsets and `epoch`, and the topic's compression
     /// if it has one of its own. Errors: too_large_for_segment, too_large_for_topic,
-    /// invalid_producer_epoch, out_of_order_sequence, full, io, gone.
+    /// invalid_producer_epoch, out_of_order_sequence, invalid_txn_state, full, io, gone.
     /// Pre: `epoch` is not below the latest.
-    [[nodiscard]] std::expected<AppendInfo, LogError> append_as_leader(const ValidatedBatch& batch,
-                                                                       LeaderEpoch epoch);
+    [[nodiscard]] std::expected<AppendInfo, LogError> append_as_leader(
+        const ValidatedBatch& batch, LeaderEpoch epoch, const TransactionProof& proof = {});
+    /// Appends a transaction's marker. Errors: invalid_producer_epoch, coordinator_fenced, full,
+    /// io, gone.
+    [[nodiscard]] std::expected<AppendInfo, LogError> append_marker(const TxnMarker& marker,
+                                                                    MarkerRule rule,
+                                                                    LeaderEpoch epoch);
     /// The same for a batch that this process built itself: metadata, control records.
     [[nodiscard]] std::expected<AppendInfo, LogError> append_own(BytesView batch,
                                                                  LeaderEpoch epoch);
@@ -207,6 +214,17 @@ public:
     /// Due every producer.id.expiration.check.interval.ms.
     void remove_expired_producers();
 
+    /// A read_committed consumer reads only below it.
+    Offset last_stable_offset(Offset high_watermark) const;
+    void on_high_watermark(Offset high_watermark) { producers_.on_high_watermark(high_watermark); }
+    /// The aborted transactions that may have records in [from, to).
+    std::vector<AbortedTxn> aborted_between(Offset from, Offset to) const {
+        return aborted_.between(from, to);
+    }
+    /// See ProducerStateManager::start_verification.
+    std::expected<std::uint64_t, LogError> start_verification(ProducerId id, ProducerEpoch epoch,
+                                                              Sequence sequence, bool bumps_epoch);
+
     /// Hash of the batches whose last offset is in [from, to), by which this log is compared with
     /// another over what both have (core/base/log_hash.h). Pre: hashed_from() <= from <= to.
     std::uint64_t hash_between(Offset from, Offset to) const;
@@ -232,7 +250,8 @@ private:
     Done check_usable() const;
 
     // Appending.
-    std::expected<std::optional<AppendInfo>, LogError> judge_producer(const BatchView& batch);
+    std::expected<std::optional<AppendInfo>, LogError> judge_producer(
+        const BatchView& batch, const TransactionProof& proof);
     std::expected<BatchView, LogError> in_wanted_codec(const ValidatedBatch& batch, Offset first);
     std::expected<AppendInfo, LogError> append_one(const BatchView& batch, Offset first,
                                                    LeaderEpoch epoch,
@@ -250,6 +269,13 @@ private:
 
     std::expected<ReadResult, LogError> read_marked(const ReadRequest& request);
     std::expected<ReadResult, LogError> read_unmarked(const ReadRequest& request);
+
+    // Transactions.
+    void index_if_aborted(const BatchView& batch, const TxnEffect& effect);
+    void emit_effect(const BatchView& batch, const TxnEffect& effect, ContentHash content,
+                     trace::Role role);
+    Done store_aborted();
+    Done rebuild_aborted(Offset from);
 
     // Marks.
     void mark(const BatchView& batch, ContentHash content);
@@ -278,7 +304,10 @@ private:
     bool is_last_of_producer(const BatchView& batch) const;
     void note_gone(const BatchView& batch, const FilteredBatch& left,
                    const std::vector<Offset>& gone);
-    Done rename_segment(Offset base, std::string_view from, std::string_view to);
+    Done rename_segment(Offset base, std::string_view from, std::string_view to,
+                        bool has_txn_index);
+    std::expected<FilteredBatch, BatchError> clean(const BatchView& batch,
+                                                   std::vector<Offset>& gone);
     void abort_compaction();
     Done finish_swap(std::vector<std::string>& names);
 
@@ -294,8 +323,9 @@ private:
     Done write_snapshot();
     Done remove_snapshots_above(Offset offset);
     std::expected<bool, LogError> load_snapshot(Offset offset);
-    Done reload_producers();
-    Done replay_producers(Offset from);
+    /// Aborted transactions from `index_from` on are added to the index.
+    Done reload_producers(Offset index_from = Offset{INT64_MAX});
+    Done replay_producers(Offset from, Offset index_from);
     std::expected<Offset, LogError> end_of_cut(Segment& segment, std::int64_t position, Offset to);
     void on_flush_due();
 
@@ -322,6 +352,7 @@ private:
     trace::Partition traced_;
     LeaderEpochCache epochs_;
     ProducerStateManager producers_;
+    TransactionIndex aborted_;
     std::vector<std::unique_ptr<Segment>> segments_;
     std::int64_t gone_bytes_ = 0;  ///< of segments that were in front of the oldest
     /// The batches that this process has read or written, and the sums up to where they begin.

@@ -48,10 +48,11 @@ std::expected<Accepted, LogError> accept_batches(BytesView batches, Offset log_e
 
 }  // namespace
 
-std::expected<std::optional<AppendInfo>, LogError> Log::judge_producer(const BatchView& batch) {
+std::expected<std::optional<AppendInfo>, LogError> Log::judge_producer(
+    const BatchView& batch, const TransactionProof& proof) {
     if (!batch.is_idempotent()) return std::nullopt;
     if (mutated(Mutant::deduplication_off)) return std::nullopt;
-    const auto known = producers_.check(batch);
+    const auto known = producers_.check(batch, proof);
     if (!known) return std::unexpected(known.error());
     if (!*known) return std::nullopt;
     const BatchMetadata& original = **known;
@@ -69,9 +70,10 @@ std::expected<std::optional<AppendInfo>, LogError> Log::judge_producer(const Bat
 }
 
 std::expected<AppendInfo, LogError> Log::append_as_leader(const ValidatedBatch& batch,
-                                                          LeaderEpoch epoch) {
+                                                          LeaderEpoch epoch,
+                                                          const TransactionProof& proof) {
     if (auto usable = check_usable(); !usable) return std::unexpected(usable.error());
-    const auto repeated = judge_producer(batch.view());
+    const auto repeated = judge_producer(batch.view(), proof);
     if (!repeated) return std::unexpected(repeated.error());
     if (*repeated) return **repeated;
     const std::int64_t skipped = mutated_once(Mutant::leader_skips_offset) ? 1 : 0;
@@ -215,15 +217,19 @@ Log::Done Log::write_copies(BytesView batches) {
 void Log::note_written(const BatchView& batch, std::int64_t position, trace::Role role) {
     const ContentHash content = hash_of(batch);
     active().note_batch(batch, position, options_.config.index_interval_bytes);
-    if (batch.is_idempotent()) producers_.update(batch);
+    const TxnEffect effect = batch.is_idempotent() ? producers_.update(batch) : TxnEffect{};
     mark(batch, content);
     log_end_ = batch.next_offset();
     emit_appended(batch, content, role);
+    if (!batch.is_transactional()) return;
+    index_if_aborted(batch, effect);
+    emit_effect(batch, effect, content, role);
 }
 
 Log::Done Log::end_writing() {
     ASSERT(log_end_ == marks_.back().next && log_end_ > active().base());
     if (auto stored = active().store_index(); !stored) return fail(stored.error());
+    if (auto stored = store_aborted(); !stored) return stored;
     return flush_if_due();
 }
 

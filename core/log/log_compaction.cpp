@@ -1,5 +1,6 @@
 #include "core/log/log_compaction.h"
 
+#include "core/log/checkpoint_file.h"
 #include "core/record/filtered_batch.h"
 
 #include <algorithm>
@@ -49,6 +50,8 @@ void Log::begin_compaction(const Dirt& dirt) {
     compaction_->to = dirt.to;
     compaction_->now = env_.clock().wall();
     compaction_->read = segment_holding(std::max(dirt.from, segments_.front()->base()));
+    compaction_->transactions =
+        CleanedTransactions(aborted_.between(segments_[compaction_->read]->base(), dirt.to));
 }
 
 std::expected<bool, LogError> Log::compact_step() {
@@ -82,7 +85,7 @@ Log::Done Log::read_keys() {
     if (!bytes) return fail(bytes.error());
     BatchIterator batches(*bytes);
     while (const auto batch = batches.next()) {
-        if (batch->is_control()) continue;
+        if (job.transactions.is_discardable(*batch) || batch->is_control()) continue;
         const auto read = for_each_record(*batch, scratch_, [&](const RecordView& record) {
             if (record.key) job.last_of.insert_or_assign(text_of(*record.key), record.offset);
         });
@@ -96,6 +99,7 @@ Log::Done Log::begin_cleaned() {
     Compaction& job = *compaction_;
     std::int64_t bytes = 0;
     const Offset base = segments_[job.first]->base();
+    if (job.first == 0) job.transactions = CleanedTransactions(aborted_.between(base, job.to));
     for (job.behind = job.first; job.behind < job.read; ++job.behind) {
         bytes += segments_[job.behind]->size();
         const bool fits = bytes <= options_.config.segment_bytes &&
@@ -121,6 +125,24 @@ bool Log::is_needed(const BatchView& batch, const RecordView& record) const {
     return record.value || !batch.has_delete_horizon() || compaction_->now < batch.base_timestamp();
 }
 
+/// What is left of `batch`. `gone` gets the offsets of the other records.
+std::expected<FilteredBatch, BatchError> Log::clean(const BatchView& batch,
+                                                    std::vector<Offset>& gone) {
+    Compaction& job = *compaction_;
+    const WallTime horizon{job.now.value + options_.config.delete_retention.ns / 1'000'000};
+    const bool is_discardable = job.transactions.is_discardable(batch);
+    // Like a tombstone, a marker stays for delete.retention.ms after the records that it decided.
+    const bool is_due = batch.has_delete_horizon() && batch.base_timestamp() <= job.now;
+    if (is_discardable && batch.is_control() && !is_due && batch.record_count() > 0)
+        return date_marker(batch, horizon);
+    const auto keeps = [&](const RecordView& record) {
+        if (!is_discardable && is_needed(batch, record)) return true;
+        gone.push_back(record.offset);
+        return false;
+    };
+    return filter_batch(batch, keeps, horizon);
+}
+
 Log::Done Log::copy_part() {
     Compaction& job = *compaction_;
     if (!job.cleaned)
@@ -128,16 +150,10 @@ Log::Done Log::copy_part() {
     Segment& segment = *segments_[job.copied];
     const auto bytes = read_part(segment, job.position);
     if (!bytes) return fail(bytes.error());
-    const WallTime horizon{job.now.value + options_.config.delete_retention.ns / 1'000'000};
     BatchIterator batches(*bytes);
     while (const auto batch = batches.next()) {
         std::vector<Offset> gone;
-        const auto keeps = [&](const RecordView& record) {
-            if (is_needed(*batch, record)) return true;
-            gone.push_back(record.offset);
-            return false;
-        };
-        const auto left = filter_batch(*batch, keeps, horizon);
+        const auto left = clean(*batch, gone);
         if (!left) return std::unexpected(LogError::corrupt);
         const bool is_last =
             job.copied + 1 == job.behind &&
@@ -176,12 +192,16 @@ void Log::note_gone(const BatchView& batch, const FilteredBatch& left,
 /// Its batch tells what a producer sent last: without it the next one would seem out of order.
 bool Log::is_last_of_producer(const BatchView& batch) const {
     const auto known = producers_.producers().find(batch.producer_id());
-    if (known == producers_.producers().end() || known->second.last() == nullptr) return false;
+    if (known == producers_.producers().end()) return false;
+    if (known->second.last() == nullptr)
+        return batch.is_control() && batch.producer_epoch() == known->second.epoch;
     return known->second.last()->last_offset == batch.last_offset();
 }
 
-Log::Done Log::rename_segment(Offset base, std::string_view from, std::string_view to) {
-    for (const std::string_view suffix : segment_suffixes) {
+Log::Done Log::rename_segment(Offset base, std::string_view from, std::string_view to,
+                              bool has_txn_index) {
+    for (const std::string_view suffix : all_segment_suffixes) {
+        if (suffix == txn_index_suffix && !has_txn_index) continue;
         const std::string name = path_of(base, suffix);
         const auto renamed =
             env_.storage().rename(name + std::string(from), name + std::string(to));
@@ -201,7 +221,15 @@ Log::Done Log::swap_in() {
     if (auto synced = job.cleaned->flush(); !synced) return fail(synced.error());
     const Offset base = job.cleaned->base();
     const Offset end = segments_[job.behind]->base();
-    if (auto renamed = rename_segment(base, cleaned_suffix, swap_suffix); !renamed) return renamed;
+    std::vector<AbortedTxn> aborted = job.transactions.take_kept();
+    const bool has_aborted = !aborted.empty();
+    if (has_aborted) {
+        const std::string path = path_of(base, txn_index_suffix) + std::string(cleaned_suffix);
+        if (auto stored = replace_file(env_.storage(), path, encode_txn_index(aborted)); !stored)
+            return fail(stored.error());
+    }
+    if (auto renamed = rename_segment(base, cleaned_suffix, swap_suffix, has_aborted); !renamed)
+        return renamed;
     std::int64_t bytes = 0;
     for (std::size_t i = job.first; i < job.behind; ++i) {
         bytes += segments_[i]->size();
@@ -210,7 +238,8 @@ Log::Done Log::swap_in() {
         if (auto gone = mark_deleted(segments_[i]->base(), from, segments_[i + 1]->base()); !gone)
             return gone;
     }
-    if (auto renamed = rename_segment(base, swap_suffix, ""); !renamed) return renamed;
+    if (auto renamed = rename_segment(base, swap_suffix, "", has_aborted); !renamed) return renamed;
+    if (has_aborted) aborted_.adopt(base, std::move(aborted));
 
     const std::int64_t left = job.cleaned->size();
     // Its batches are others now, and not known one by one; those behind keep their places.
@@ -242,7 +271,7 @@ Log::Done Log::finish_swap(std::vector<std::string>& names) {
     const auto base_in = [](std::string_view name, std::string_view end) -> std::optional<Offset> {
         if (!name.ends_with(end)) return std::nullopt;
         name.remove_suffix(end.size());
-        for (const std::string_view suffix : segment_suffixes)
+        for (const std::string_view suffix : all_segment_suffixes)
             if (const auto base = offset_in_file_name(name, suffix)) return base;
         return std::nullopt;
     };
@@ -283,7 +312,10 @@ Log::Done Log::finish_swap(std::vector<std::string>& names) {
                 if (auto removed = remove(name); !removed) return removed;
             }
         }
-        if (auto renamed = rename_segment(base, swap_suffix, ""); !renamed) return renamed;
+        const bool has_txn_index = std::ranges::binary_search(
+            names, segment_file_name(base, txn_index_suffix) + std::string(swap_suffix));
+        if (auto renamed = rename_segment(base, swap_suffix, "", has_txn_index); !renamed)
+            return renamed;
     }
     auto left = env_.storage().list(directory_);
     if (!left) return fail(from_storage(left.error()));

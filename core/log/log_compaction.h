@@ -4,7 +4,7 @@
 //
 //   clean                 dirty                  not to be touched
 //   ├─────────────────────┼──────────────────────┼──────────────▶
-//   0                     from                   to: the active segment, what is not committed,
+//   0                     from                   to: the active segment, what is not stable,
 //                                                or younger than min.compaction.lag.ms
 //
 // First the dirty part is read, for the last offset of each key. Then all segments up to `to` are
@@ -17,6 +17,7 @@
 // last batch of a segment stays, if only as a header, so that the next segment begins where it
 // ends.
 
+#include "core/log/cleaned_transactions.h"
 #include "core/log/log.h"
 
 #include <map>
@@ -40,6 +41,7 @@ struct Log::Compaction {
     std::int64_t position = 0;                           ///< how far
     std::vector<trace::RecordsCompacted> gone;  ///< told when the cleaned segment takes their place
     std::unique_ptr<Segment> cleaned;           ///< what becomes of them
+    CleanedTransactions transactions;  ///< for the pass that is under way: reading, then copying
 
     /// Behind `bytes` that were read of `segment`, which has `size` of them; then to the next one.
     /// Error: not one batch was whole.

@@ -18,6 +18,8 @@ std::string_view to_string(LogError error) {
         case LogError::full: return "no space left on the device";
         case LogError::io: return "input/output error";
         case LogError::gone: return "the process is dead";
+        case LogError::invalid_txn_state: return "the batch is not part of an ongoing transaction";
+        case LogError::coordinator_fenced: return "the coordinator epoch is stale";
     }
     UNREACHABLE("a LogError without a text");
 }
@@ -31,6 +33,8 @@ ErrorCode to_error_code(LogError error) {
         case LogError::too_large_for_topic: return ErrorCode::message_too_large;
         case LogError::invalid_producer_epoch: return ErrorCode::invalid_producer_epoch;
         case LogError::out_of_order_sequence: return ErrorCode::out_of_order_sequence_number;
+        case LogError::invalid_txn_state: return ErrorCode::invalid_txn_state;
+        case LogError::coordinator_fenced: return ErrorCode::transaction_coordinator_fenced;
         case LogError::too_large:
         case LogError::full:
         case LogError::io:

@@ -24,6 +24,8 @@ enum class LogError : std::uint8_t {
     full,                    ///< no space; nothing of the append is in the log
     io,                      ///< the device failed; the log takes no more calls
     gone,                    ///< this process is dead
+    invalid_txn_state,       ///< the batch does not fit its producer's transaction
+    coordinator_fenced,      ///< the marker is from a former transaction coordinator
 };
 /// A sentence part: "the offset is not in the log".
 std::string_view to_string(LogError error);

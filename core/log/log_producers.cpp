@@ -59,30 +59,34 @@ std::expected<bool, LogError> Log::load_snapshot(Offset offset) {
 
 /// After a truncation: the latest snapshot, and the batches behind it once more
 /// (ProducerStateManager.truncateAndReload). Older batches of the window of five are forgotten.
-Log::Done Log::reload_producers() {
+Log::Done Log::reload_producers(Offset index_from) {
     producers_.clear();
     Offset from = log_start_;
     // One that is not behind the start tells of records that are gone, and not of all of them
     // (ProducerStateManager.truncateAndReload).
     for (std::size_t i = snapshots_.size(); i > 0 && snapshots_[i - 1] > log_start_; --i) {
+        if (snapshots_[i - 1] > index_from) continue;
         const auto loaded = load_snapshot(snapshots_[i - 1]);
         if (!loaded) return std::unexpected(loaded.error());
         if (!*loaded) continue;
         from = snapshots_[i - 1];
         break;
     }
-    return replay_producers(from);
+    return replay_producers(from, index_from);
 }
 
-Log::Done Log::replay_producers(Offset from) {
+Log::Done Log::replay_producers(Offset from, Offset index_from) {
     while (from < log_end_) {
         const auto part =
             read({.start = from, .max_bytes = replay_bytes, .end = log_end_, .min_one = true});
         if (!part) return std::unexpected(part.error());
         if (part->bytes.empty()) return {};  // a log may end inside a gap of offsets
         BatchIterator iterator(part->bytes.view());
-        while (const auto batch = iterator.next())
-            if (batch->is_idempotent()) producers_.update(*batch);
+        while (const auto batch = iterator.next()) {
+            if (!batch->is_idempotent()) continue;
+            const TxnEffect effect = producers_.update(*batch);
+            if (batch->base_offset() >= index_from) index_if_aborted(*batch, effect);
+        }
         from = part->next_offset;
     }
     return {};

@@ -68,7 +68,8 @@ std::size_t Log::count_trusted(const std::vector<std::string>& names) const {
             return std::ranges::binary_search(names,
                                               segment_file_name(segments_[count]->base(), suffix));
         });
-        if (!is_whole || !has_indexes) break;
+        if (!is_whole || !has_indexes || segments_[count]->base() >= recovery_->damaged_index)
+            break;
     }
     return count;
 }
@@ -104,6 +105,7 @@ void Log::begin_scan() {
     if (state.segment < segments_.size()) log_end_ = segments_[state.segment]->base();
     state.next = log_end_;
     forget_marks(state.segment);
+    aborted_.truncate_to(log_end_);
     for (const LeaderEpochCache::Entry& entry : epochs_.entries())
         if (entry.start < state.next) state.epochs.push_back(entry);
     if (!state.epochs.empty()) state.epoch = state.epochs.back().epoch;
@@ -114,7 +116,7 @@ void Log::begin_scan() {
 /// what was to go anyway.
 Log::Done Log::open_segments(const std::vector<std::string>& names) {
     const auto is_orphan = [&](std::string_view name) {
-        return std::ranges::any_of(segment_suffixes, [&](std::string_view suffix) {
+        return std::ranges::any_of(all_segment_suffixes, [&](std::string_view suffix) {
             const auto base = offset_in_file_name(name, suffix);
             return base && !std::ranges::binary_search(names, segment_file_name(*base, ".log"));
         });
@@ -123,6 +125,10 @@ Log::Done Log::open_segments(const std::vector<std::string>& names) {
         if (is_orphan(name) || name.ends_with(".tmp") || name.ends_with(deleted_suffix)) {
             const auto removed = env_.storage().remove(directory_ + '/' + name);
             if (!removed) return fail(from_storage(removed.error()));
+        } else if (const auto segment = offset_in_file_name(name, txn_index_suffix)) {
+            const auto is_sound = aborted_.load(*segment);
+            if (!is_sound) return fail(is_sound.error());
+            if (!*is_sound) recovery_->damaged_index = std::min(recovery_->damaged_index, *segment);
         }
         if (const auto snapshot = offset_in_file_name(name, ".snapshot"))
             snapshots_.push_back(*snapshot);
@@ -180,8 +186,12 @@ bool Log::accept(const BatchView& batch) {
     mark(batch, hash_of(batch));
     // Of what is deleted only a snapshot tells (UnifiedLog.rebuildProducerState).
     const bool is_kept = batch.next_offset() > recovered_start();
-    if (batch.is_idempotent() && is_kept && !mutated(Mutant::recovery_forgets_producers))
-        producers_.update(batch);
+    if (batch.is_idempotent() && is_kept && !mutated(Mutant::recovery_forgets_producers)) {
+        const TxnEffect effect = producers_.update(batch);
+        if (effect.marker && !state.knows_producers)
+            state.unindexed = std::min(state.unindexed, batch.base_offset());
+        index_if_aborted(batch, effect);
+    }
     state.position += size;
     state.epoch = batch.leader_epoch();
     state.next = batch.next_offset();
@@ -253,9 +263,14 @@ Log::Done Log::end_recovery() {
         options_.clean ? log_end_ : std::clamp(options_.recovery_point, log_start_, log_end_);
     const std::int64_t cut_bytes = state.cut_bytes;
     const bool knows_producers = state.knows_producers;
+    const Offset unindexed = state.unindexed;
     recovery_.reset();
-    if (!knows_producers)
+    if (unindexed < log_end_) {
+        if (auto rebuilt = rebuild_aborted(unindexed); !rebuilt) return rebuilt;
+    } else if (!knows_producers) {
         if (auto reloaded = reload_producers(); !reloaded) return reloaded;
+    }
+    if (auto stored = store_aborted(); !stored) return stored;
     env_.tracer().emit(trace::LogRecovered{.partition = traced_,
                                            .log_start_offset = log_start_,
                                            .log_end_offset = log_end_,

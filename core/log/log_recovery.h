@@ -31,6 +31,10 @@ struct Log::Recovery {
     std::int64_t cut_bytes = 0;
     /// The producers are those of a snapshot, or of everything that the log has.
     bool knows_producers = true;
+    /// The first segment with a damaged transaction index, and the first marker that was read while
+    /// the producers were not known.
+    Offset damaged_index{INT64_MAX};
+    Offset unindexed{INT64_MAX};
 };
 
 }  // namespace brokerscope::core

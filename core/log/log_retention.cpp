@@ -75,6 +75,8 @@ Log::Done Log::mark_deleted(Offset base, Offset snapshots_from, Offset snapshots
     // The log file first: what a power loss leaves of the others is an index without a segment.
     std::vector<std::string> names;
     for (const std::string_view suffix : segment_suffixes) names.push_back(path_of(base, suffix));
+    if (aborted_.has_file(base)) names.push_back(path_of(base, txn_index_suffix));
+    aborted_.forget(base);
     std::erase_if(snapshots_, [&](Offset offset) {
         if (offset < snapshots_from || offset >= snapshots_to) return false;
         names.push_back(path_of(offset, ".snapshot"));

@@ -5,6 +5,7 @@
 #include "core/base/mutant.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope::core {
 
@@ -54,8 +55,8 @@ void put_entry(Cursor& to, ProducerId id, const ProducerState& state) {
     to.put(last ? last->last_offset.value : std::int64_t{-1});
     to.put(last ? last->offset_delta : std::int32_t{0});
     to.put(state.last_timestamp.value);
-    to.put(std::int32_t{-1});  // coordinator epoch: no transaction ended
-    to.put(std::int64_t{-1});  // first offset of an open transaction: none
+    to.put(state.coordinator_epoch);
+    to.put(state.txn_first_offset.value_or(Offset{-1}).value);
 }
 
 bool get_entry(Reader& from, ProducerId& id, ProducerState& state) {
@@ -65,8 +66,9 @@ bool get_entry(Reader& from, ProducerId& id, ProducerState& state) {
     const Offset last_offset{from.get<std::int64_t>()};
     const auto delta = from.get<std::int32_t>();
     state.last_timestamp = WallTime{from.get<std::int64_t>()};
-    from.get<std::int32_t>();
-    from.get<std::int64_t>();
+    state.coordinator_epoch = from.get<std::int32_t>();
+    if (const auto first = from.get<std::int64_t>(); first >= 0)
+        state.txn_first_offset = Offset{first};
     if (id.value < 0 || delta < 0 || last_sequence < no_sequence) return false;
     if (last_offset < Offset{} || last_sequence == no_sequence) return true;
     if (last_offset < Offset{delta}) return false;
@@ -93,46 +95,160 @@ const BatchMetadata* ProducerState::find(Sequence first, Sequence last) const {
 }
 
 std::expected<std::optional<BatchMetadata>, LogError> ProducerStateManager::check(
-    const BatchView& batch) const {
+    const BatchView& batch, const TransactionProof& proof) const {
     ASSERT(batch.is_idempotent());
     const auto known = producers_.find(batch.producer_id());
-    // Nothing is known of it: its state has expired or was truncated away, so that any sequence is
-    // as good as another (KIP-360).
-    if (known == producers_.end()) return std::nullopt;
-    const ProducerState& state = known->second;
+    const ProducerState* state = known == producers_.end() ? nullptr : &known->second;
     const ProducerEpoch epoch = batch.producer_epoch();
-    if (epoch == state.epoch) {
-        const BatchMetadata* same = state.find(batch.base_sequence(), batch.last_sequence());
+    if (state != nullptr && epoch == state->epoch && !proof.is_coordinator) {
+        const BatchMetadata* same = state->find(batch.base_sequence(), batch.last_sequence());
         if (same) return *same;
     }
-    if (epoch < state.epoch) return std::unexpected(LogError::invalid_producer_epoch);
-    const bool is_second = mutated(Mutant::sequence_unchecked_once) && state.batch_count == 1;
-    if (mutated(Mutant::sequence_unchecked) || is_second) return std::nullopt;
-    const Sequence last =
-        epoch == state.epoch && state.last() ? state.last()->last_sequence : no_sequence;
-    if (!follows(last, batch.base_sequence()))
-        return std::unexpected(LogError::out_of_order_sequence);
+    if (state != nullptr && epoch < state->epoch)
+        return std::unexpected(LogError::invalid_producer_epoch);
+    const bool is_open = state != nullptr && state->txn_first_offset;
+    if (batch.is_transactional() && proof.is_required && !(is_open && epoch == state->epoch)) {
+        const auto verification = verifications_.find(batch.producer_id());
+        if (verification == verifications_.end() || verification->second.guard != proof.guard)
+            return std::unexpected(LogError::invalid_txn_state);
+    }
+    if (!proof.is_coordinator)
+        if (auto in_order = check_sequence(batch, state); !in_order)
+            return std::unexpected(in_order.error());
+    if (is_open && !batch.is_transactional()) return std::unexpected(LogError::invalid_txn_state);
     return std::nullopt;
 }
 
-void ProducerStateManager::update(const BatchView& batch) {
+std::expected<void, LogError> ProducerStateManager::check_sequence(
+    const BatchView& batch, const ProducerState* state) const {
+    const auto out_of_order = std::unexpected(LogError::out_of_order_sequence);
+    if (const auto found = verifications_.find(batch.producer_id());
+        found != verifications_.end()) {
+        const bool has_batches = state != nullptr && state->last() != nullptr;
+        if (found->second.bumps_epoch && !has_batches && batch.base_sequence() != Sequence{0})
+            return out_of_order;
+        // An earlier batch failed its verification, and this one must not overtake it.
+        if (batch.base_sequence() > found->second.lowest_sequence) return out_of_order;
+    }
+    // Nothing is known of it: its state has expired or was truncated away, so that any sequence is
+    // as good as another (KIP-360).
+    if (state == nullptr) return {};
+    const bool is_second = mutated(Mutant::sequence_unchecked_once) && state->batch_count == 1;
+    if (mutated(Mutant::sequence_unchecked) || is_second) return {};
+    const Sequence last = batch.producer_epoch() == state->epoch && state->last()
+                              ? state->last()->last_sequence
+                              : no_sequence;
+    if (!follows(last, batch.base_sequence())) return out_of_order;
+    return {};
+}
+
+std::expected<void, LogError> ProducerStateManager::check(const TxnMarker& marker,
+                                                          MarkerRule rule) const {
+    const auto known = producers_.find(marker.producer_id);
+    if (known == producers_.end()) return {};
+    const ProducerState& state = known->second;
+    const bool needs_higher =
+        rule == MarkerRule::higher || (rule == MarkerRule::higher_if_open &&
+                                       state.txn_first_offset && state.epoch.value != INT16_MAX);
+    if (marker.producer_epoch < state.epoch ||
+        (needs_higher && marker.producer_epoch == state.epoch))
+        return std::unexpected(LogError::invalid_producer_epoch);
+    if (marker.coordinator_epoch < state.coordinator_epoch)
+        return std::unexpected(LogError::coordinator_fenced);
+    return {};
+}
+
+std::expected<std::uint64_t, LogError> ProducerStateManager::start_verification(
+    ProducerId id, ProducerEpoch epoch, Sequence sequence, bool bumps_epoch, WallTime now) {
+    if (const auto known = producers_.find(id); known != producers_.end()) {
+        if (epoch < known->second.epoch) return std::unexpected(LogError::invalid_producer_epoch);
+        if (epoch == known->second.epoch && known->second.txn_first_offset) return 0;
+    }
+    Verification& verification =
+        verifications_
+            .try_emplace(id, Verification{++last_guard_, epoch, sequence, bumps_epoch, now})
+            .first->second;
+    if (epoch > verification.epoch ||
+        (epoch == verification.epoch && sequence < verification.lowest_sequence)) {
+        verification.epoch = epoch;
+        verification.lowest_sequence = sequence;
+    }
+    return verification.guard;
+}
+
+TxnEffect ProducerStateManager::update(const BatchView& batch) {
     ASSERT(batch.is_idempotent());
+    if (batch.is_control()) return end_transaction(batch);
     ProducerState& state = producers_[batch.producer_id()];
     if (state.epoch != batch.producer_epoch()) {
         state.epoch = batch.producer_epoch();
         state.batch_count = 0;
     }
     state.last_timestamp = batch.max_timestamp();
-    if (batch.is_control() || batch.base_sequence() == no_sequence) return;
-    state.add({batch.base_sequence(), batch.last_sequence(), batch.last_offset(),
-               batch.last_offset_delta(), batch.max_timestamp()});
+    if (batch.base_sequence() != no_sequence)
+        state.add({batch.base_sequence(), batch.last_sequence(), batch.last_offset(),
+                   batch.last_offset_delta(), batch.max_timestamp()});
+    if (!batch.is_transactional()) return {};
+    verifications_.erase(batch.producer_id());
+    if (state.txn_first_offset) return {};
+    state.txn_first_offset = batch.base_offset();
+    open_.insert(batch.base_offset());
+    return {.opens = true};
+}
+
+TxnEffect ProducerStateManager::end_transaction(const BatchView& batch) {
+    const std::optional<TxnMarker> marker = read_marker(batch);
+    if (!marker) return {};
+    ProducerState& state = producers_[marker->producer_id];
+    if (state.epoch != marker->producer_epoch) {
+        state.epoch = marker->producer_epoch;
+        state.batch_count = 0;
+    }
+    state.last_timestamp = batch.max_timestamp();
+    state.coordinator_epoch = marker->coordinator_epoch;
+    // With transaction version 2, a verification in the marker's epoch is for the next transaction.
+    const auto verification = verifications_.find(marker->producer_id);
+    if (verification != verifications_.end() &&
+        !(verification->second.bumps_epoch && verification->second.epoch == state.epoch))
+        verifications_.erase(verification);
+    const std::optional<Offset> first = std::exchange(state.txn_first_offset, std::nullopt);
+    if (first) {
+        open_.erase(*first);
+        unreplicated_[*first] = batch.base_offset();
+    }
+    return {.marker = marker, .first_offset = first};
+}
+
+std::optional<Offset> ProducerStateManager::first_open_offset() const {
+    return open_.empty() ? std::nullopt : std::optional(*open_.begin());
+}
+
+std::optional<Offset> ProducerStateManager::first_unstable_offset(Offset hw) const {
+    const std::optional<Offset> open = first_open_offset();
+    for (const auto& [first, marker] : unreplicated_)
+        if (marker >= hw) return std::min(first, open.value_or(first));
+    return open;
+}
+
+void ProducerStateManager::on_high_watermark(Offset hw) {
+    for (auto at = unreplicated_.begin(); at != unreplicated_.end() && at->first < hw;)
+        at = at->second < hw ? unreplicated_.erase(at) : std::next(at);
+}
+
+void ProducerStateManager::clear() {
+    producers_.clear();
+    open_.clear();
+    unreplicated_.clear();
+    verifications_.clear();
 }
 
 void ProducerStateManager::remove_expired(WallTime now, Duration expiration) {
     // A timestamp is whatever a client said: no difference to it is formed.
     const WallTime expired{now.value - expiration.ns / 1'000'000};
-    std::erase_if(producers_,
-                  [&](const auto& entry) { return entry.second.last_timestamp <= expired; });
+    std::erase_if(producers_, [&](const auto& entry) {
+        return entry.second.last_timestamp <= expired && !entry.second.txn_first_offset;
+    });
+    std::erase_if(verifications_, [&](const auto& entry) { return entry.second.since <= expired; });
 }
 
 std::uint64_t ProducerStateManager::hash() const {
@@ -146,6 +262,7 @@ std::uint64_t ProducerStateManager::hash() const {
         fold(producer.epoch.value);
         fold(last ? last->last_sequence.value : no_sequence.value);
         fold(last ? last->last_offset.value : -1);
+        if (producer.txn_first_offset) fold(producer.txn_first_offset->value);
     }
     return state;
 }
@@ -164,7 +281,7 @@ Bytes ProducerStateManager::encode_snapshot() const {
 }
 
 std::expected<void, LogError> ProducerStateManager::decode_snapshot(BytesView bytes) {
-    producers_.clear();
+    clear();
     const auto corrupt = std::unexpected(LogError::corrupt);
     if (bytes.size() < header_bytes) return corrupt;
     Reader from{bytes.data()};
@@ -177,10 +294,11 @@ std::expected<void, LogError> ProducerStateManager::decode_snapshot(BytesView by
         ProducerId id;
         ProducerState state;
         if (!get_entry(from, id, state)) {
-            producers_.clear();
+            clear();
             return corrupt;
         }
         producers_.insert_or_assign(id, state);
+        if (state.txn_first_offset) open_.insert(*state.txn_first_offset);
     }
     return {};
 }

@@ -18,6 +18,9 @@ namespace brokerscope::core {
 
 /// The files of a segment. A crash may leave some of them without the first: nobody misses those.
 inline constexpr std::array<std::string_view, 3> segment_suffixes{".log", ".index", ".timeindex"};
+/// With the transaction index, which most segments do not have.
+inline constexpr std::array<std::string_view, 4> all_segment_suffixes{".log", ".index",
+                                                                      ".timeindex", ".txnindex"};
 /// Behind the name of a file that is to be removed.
 inline constexpr std::string_view deleted_suffix = ".deleted";
 

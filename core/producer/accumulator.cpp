@@ -135,7 +135,8 @@ ProducerBatch* Accumulator::open_batch(PartitionQueue& queue, const ProducerReco
                                .levels = config_.compression_levels,
                                .size_max = batch_size,
                                .created = env_.clock().now(),
-                               .buffer = pooled ? take_buffer() : nullptr}));
+                               .buffer = pooled ? take_buffer() : nullptr,
+                               .transactional = !config_.transactional_id.empty()}));
     queue.waiting.back()->memory = memory;
     return queue.waiting.back().get();
 }

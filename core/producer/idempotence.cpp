@@ -36,6 +36,24 @@ void PartitionSequence::begin_anew(ProducerIdAndEpoch producer) {
     last_acked_ = no_sequence;
 }
 
+/// TxnPartitionEntry.adjustSequencesDueToFailedBatch
+void PartitionSequence::close_gap(const ProducerBatch& failed) {
+    if (failed.producer() != producer_) return;
+    next_ = Sequence{std::max(next_.value - failed.record_count(), 0)};
+    for (ProducerBatch* batch : in_flight_) {
+        if (batch->base_sequence() < failed.base_sequence()) continue;
+        batch->set_producer(producer_,
+                            Sequence{batch->base_sequence().value - failed.record_count()});
+        batch->sequence_was_reset = true;
+    }
+}
+
+void Idempotence::restart(ProducerIdAndEpoch producer,
+                          std::span<PartitionSequence* const> partitions) {
+    for (PartitionSequence* on : partitions) on->rewrite_ = true;
+    identify(producer, partitions);
+}
+
 void Idempotence::identify(ProducerIdAndEpoch producer,
                            std::span<PartitionSequence* const> partitions) {
     ASSERT(producer.is_valid());
@@ -88,12 +106,14 @@ bool Idempotence::can_retry(PartitionSequence& on, const ProducerBatch& batch,
         // Without the log's start nobody can say what was lost: ask again to learn it. A batch
         // whose sequence was reset is refused only for what it said before.
         if (refusal.log_start_offset == Offset{-1} || batch.sequence_was_reset) return true;
+        if (is_transactional_) return false;
         ask_bump(on);
         return true;
     }
     if (refusal.error == ErrorCode::out_of_order_sequence_number) {
         const bool is_successor = batch.sequence_was_reset || !on.is_next(batch.base_sequence());
         if (!on.is_unresolved() && is_successor) return true;  // its turn has not come yet
+        if (is_transactional_) return false;
         const bool follows_the_unresolved = on.unresolved_after_ == batch.base_sequence();
         if (!on.is_unresolved() || follows_the_unresolved) ask_bump(on);  // there is a gap
         return true;
@@ -105,6 +125,10 @@ void Idempotence::failed(PartitionSequence& on, const ProducerBatch& batch, Erro
                          bool adjust) {
     on.remove(batch);
     if (!batch.has_sequence()) return;
+    if (is_transactional_) {
+        if (adjust) on.close_gap(batch);
+        return;
+    }
     if (error == ErrorCode::out_of_order_sequence_number ||
         error == ErrorCode::unknown_producer_id || adjust)
         ask_bump(on);

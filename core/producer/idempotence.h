@@ -17,6 +17,7 @@
 #include "core/producer/producer_batch.h"
 
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::core {
@@ -36,6 +37,7 @@ private:
     void remove(const ProducerBatch& batch);
     bool is_next(Sequence sequence) const;
     void begin_anew(ProducerIdAndEpoch producer);
+    void close_gap(const ProducerBatch& failed);
 
     ProducerIdAndEpoch producer_;
     Sequence next_{0};
@@ -58,6 +60,13 @@ public:
     ProducerIdAndEpoch producer() const { return producer_; }
     /// A new id came from a broker. `partitions`: all of them.
     void identify(ProducerIdAndEpoch producer, std::span<PartitionSequence* const> partitions);
+
+    /// Only the coordinator bumps the epoch of a transactional producer, so a gap is just noted.
+    void set_transactional() { is_transactional_ = true; }
+    /// Whether a transactional producer has found a gap since the last call.
+    bool take_gap() { return std::exchange(bump_, false); }
+    /// Every sequence begins at 0 with this epoch. `partitions`: all of them.
+    void restart(ProducerIdAndEpoch producer, std::span<PartitionSequence* const> partitions);
 
     /// May `first`, the front of the partition's queue, be sent now?
     bool may_send(const PartitionSequence& on, const ProducerBatch& first) const;
@@ -91,6 +100,7 @@ private:
 
     ProducerIdAndEpoch producer_;
     bool bump_ = false;
+    bool is_transactional_ = false;
 };
 
 }  // namespace brokerscope::core

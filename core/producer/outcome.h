@@ -29,6 +29,10 @@ constexpr bool certainly_not_written(ErrorCode error, bool waits) {
         case ErrorCode::unsupported_compression_type:
         case ErrorCode::invalid_record:
         case ErrorCode::leader_not_available:
+        case ErrorCode::invalid_txn_state:
+        case ErrorCode::invalid_producer_id_mapping:
+        case ErrorCode::concurrent_transactions:
+        case ErrorCode::transaction_abortable:
         case ErrorCode::throttling_quota_exceeded: return true;
         case ErrorCode::not_leader_or_follower:
         case ErrorCode::unknown_topic_or_partition:

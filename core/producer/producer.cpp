@@ -3,6 +3,7 @@
 #include "core/base/corrections.h"
 #include "core/client/client_setup.h"
 #include "core/client/later.h"
+#include "core/producer/transaction_manager.h"
 
 #include <algorithm>
 #include <utility>
@@ -43,6 +44,7 @@ Producer::Producer(Env& env, ProducerOptions options, ProducerCallbacks callback
         metadata_.poll();
         run();
     });
+    if (!options_.config.transactional_id.empty()) open_transactions();
 }
 
 Producer::~Producer() = default;
@@ -54,6 +56,8 @@ void Producer::start() {
 
 ErrorCode Producer::refusal(const ProducerRecord& record) {
     if (fatal_ != ErrorCode::none) return fatal_;
+    if (transactions_ && transactions_->send_error() != ErrorCode::none)
+        return transactions_->send_error();
     if (has_waited_too_long(record)) return ErrorCode::request_timed_out;
     // BufferPool.allocate: an IllegalArgumentException, which no code of Kafka's names.
     if (options_.config.batch_size > options_.config.buffer_memory)
@@ -74,6 +78,10 @@ bool Producer::has_waited_too_long(const ProducerRecord& record) {
 SendResult Producer::refuse(const ProducerRecord& record, std::size_t accepted, ErrorCode error) {
     accumulator_.report_sent();
     env_.tracer().emit(trace::RecordRefused{record.number, 1, error});
+    if (transactions_) {
+        blocked_until_.erase(record.number);
+        transactions_->on_send_failed(error);
+    }
     return SendResult{SendStatus::refused, accepted, error};
 }
 

@@ -17,6 +17,7 @@
 #include "core/client/cluster_metadata.h"
 #include "core/config/producer_config.h"
 #include "core/producer/accumulator.h"
+#include "core/producer/transaction.h"
 
 #include <map>
 #include <memory>
@@ -29,6 +30,7 @@ namespace brokerscope::core {
 
 struct ProduceResponse;
 struct InitProducerIdResponse;
+class TransactionManager;
 
 struct ProducerOptions {
     std::string client_id;
@@ -40,6 +42,8 @@ struct ProducerOptions {
     /// does not exist, its partitions are forgotten, sequences and all.
     bool forgets_missing_topics = false;
     ClientProfile profile = ClientProfile::java;
+    /// Like the Java client from 4.0 on, it uses transaction version 2 where the cluster has it.
+    bool knows_transaction_version_2 = true;
 };
 
 class Producer {
@@ -71,13 +75,25 @@ public:
     /// Batches without an outcome.
     std::size_t incomplete() const { return accumulator_.incomplete(); }
 
-    bool handles(ConnectionId connection) const { return network_.handles(connection); }
-    void on_connected(ConnectionId connection) { network_.on_connected(connection); }
+    // Transactions. Pre: the producer has a transactional.id, and its previous call has ended.
+    // Records can be sent only between `begin_transaction` and the commit or abort.
+
+    /// Fences earlier producers with this ID, and completes the transaction that they left open.
+    void init_transactions(OnTransactionStep done);
+    TransactionResult begin_transaction();
+    void send_offsets_to_transaction(TransactionOffsets offsets, OnTransactionStep done);
+    /// Waits for all records first, and fails if one of them has.
+    void commit_transaction(OnTransactionStep done);
+    /// Records that were not sent yet fail.
+    void abort_transaction(OnTransactionStep done);
+
+    bool handles(ConnectionId connection) const;
+    void on_connected(ConnectionId connection) { network_for(connection).on_connected(connection); }
     void on_frame(ConnectionId connection, const Frame& frame) {
-        network_.on_frame(connection, frame);
+        network_for(connection).on_frame(connection, frame);
     }
     void on_closed(ConnectionId connection, CloseReason reason) {
-        network_.on_closed(connection, reason);
+        network_for(connection).on_closed(connection, reason);
     }
 
 private:
@@ -127,6 +143,12 @@ private:
     static Verdict verdict_on(const Failure& failure);
     Verdict verdict_on(const Carried& carried, const ProduceResponse& answer);
 
+    // Transactions (producer_transactions.cpp).
+    void open_transactions();
+    void run_transaction();
+    void drop_unsent(PartitionQueue& queue, ErrorCode error);
+    NetworkClient& network_for(ConnectionId connection);
+
     // Outcomes (producer_outcomes.cpp).
     void complete(const Carried& carried, const Verdict& verdict);
     bool can_retry(PartitionQueue& queue, const ProducerBatch& batch, const Verdict& verdict);
@@ -159,6 +181,7 @@ private:
     std::vector<Carried> unanswered_;          ///< sent in this run with acks=0
     std::map<BrokerId, std::size_t> drained_upto_;  ///< where the next request begins to collect
     Idempotence idempotence_;
+    std::unique_ptr<TransactionManager> transactions_;  ///< null without a transactional.id
     bool identifying_ = false;
     std::int32_t identify_failures_ = 0;
     ErrorCode fatal_ = ErrorCode::none;

@@ -49,8 +49,11 @@ ProducerBatch::ProducerBatch(const Options& options)
       levels_(options.levels),
       size_max_(options.size_max),
       created_(options.created),
-      builder_(BatchOptions{
-          .codec = options.codec, .levels = options.levels, .reserve = options.size_max}),
+      is_transactional_(options.transactional),
+      builder_(BatchOptions{.codec = options.codec,
+                            .levels = options.levels,
+                            .reserve = options.size_max,
+                            .transactional = options.transactional}),
       buffer_(options.buffer) {}
 
 std::size_t ProducerBatch::size(std::int32_t compressed_permille) const {
@@ -147,8 +150,8 @@ std::deque<std::unique_ptr<ProducerBatch>> ProducerBatch::split(
         if (!parts.empty() && parts.back()->try_append(again, record.timestamp, 1000)) return;
         const trace::BatchNumber number{first_number.value +
                                         static_cast<std::int64_t>(parts.size())};
-        parts.push_back(
-            std::make_unique<ProducerBatch>(Options{number, codec_, levels_, size_max, created_}));
+        parts.push_back(std::make_unique<ProducerBatch>(
+            Options{number, codec_, levels_, size_max, created_, nullptr, is_transactional_}));
         parts.back()->maybe_written = maybe_written;
         const bool fits = parts.back()->try_append(again, record.timestamp, 1000);
         ASSERT(fits, "an empty batch takes any record");

@@ -33,6 +33,7 @@ public:
         Instant created;
         /// Where the batch is to lie when it is closed, if it fits; absent: in memory of its own.
         std::shared_ptr<Bytes> buffer = nullptr;
+        bool transactional = false;
     };
     explicit ProducerBatch(const Options& options);
 
@@ -94,6 +95,7 @@ private:
     CompressionLevels levels_;
     std::size_t size_max_;
     Instant created_;
+    bool is_transactional_;
     BatchBuilder builder_;
     std::vector<RecordRun> runs_;
     std::int32_t record_count_ = 0;

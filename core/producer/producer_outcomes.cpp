@@ -3,6 +3,7 @@
 #include "core/base/corrections.h"
 #include "core/base/mutant.h"
 #include "core/producer/producer.h"
+#include "core/producer/transaction_manager.h"
 
 #include <algorithm>
 
@@ -61,6 +62,11 @@ bool Producer::can_retry(PartitionQueue& queue, const ProducerBatch& batch,
     const Instant expires = batch.created() + options_.config.delivery_timeout;
     if (expires <= env_.clock().now() || !has_retries_left(batch)) return false;
     if (!options_.config.enable_idempotence) return is_retriable(verdict.error);
+    if (transactions_ && verdict.error == ErrorCode::out_of_order_sequence_number &&
+        !options_.fixes.has(Fix::librdkafka_3575)) {
+        transactions_->bump_inside_transaction();
+        return true;
+    }
     return idempotence_.can_retry(queue.sequence, batch,
                                   BrokerRefusal{verdict.error, verdict.log_start_offset});
 }
@@ -102,6 +108,10 @@ void Producer::give_up(PartitionQueue& queue, const ProducerBatch& batch, ErrorC
                        bool adjust) {
     if (options_.config.enable_idempotence)
         idempotence_.failed(queue.sequence, batch, error, adjust);
+    if (transactions_) {
+        transactions_->on_send_failed(error);
+        rounds_.again();
+    }
     const bool unknown = batch.maybe_written && !mutated(Mutant::unknown_told_as_failed);
     env_.tracer().emit(
         trace::BatchFailed{queue.name, batch.number(), batch.record_count(), error,

@@ -6,6 +6,7 @@
 #include "core/protocol/produce.h"
 
 #include "core/producer/outcome.h"
+#include "core/producer/transaction_manager.h"
 
 #include <algorithm>
 #include <iterator>
@@ -16,6 +17,8 @@ namespace {
 
 /// Topics go by name up to here, by id from the next version on.
 constexpr std::int16_t last_version_with_names = 12;
+/// From the next version on, the leader adds the partition to the transaction.
+constexpr std::int16_t last_version_that_verifies = 11;
 
 }  // namespace
 
@@ -30,6 +33,7 @@ void Producer::run() {
     if (closing_ && incomplete() == 0 && on_all_closed_) {
         close_timer_.disarm();
         network_.close();
+        if (transactions_) transactions_->close();
         std::exchange(on_all_closed_, nullptr)();
     }
 }
@@ -46,7 +50,10 @@ void Producer::run_once() {
     network_.wake();
     const Instant now = env_.clock().now();
     wake_at_ = Instant::never();
-    if (options_.config.enable_idempotence) run_idempotence();
+    if (transactions_)
+        run_transaction();
+    else if (options_.config.enable_idempotence)
+        run_idempotence();
     for (const BrokerId node : nodes_with_sendable(now)) {
         const auto to = metadata_.endpoint(node);
         // What else may be sent, now that these are gone, the next round finds out.
@@ -159,6 +166,9 @@ std::vector<BrokerId> Producer::nodes_with_sendable(Instant now) {
 
 bool Producer::may_take(PartitionQueue& queue, std::size_t room, bool is_first, Instant now) {
     if (queue.muted || queue.waiting.empty()) return false;
+    if (transactions_ &&
+        (transactions_->is_busy() || !transactions_->include({queue.topic->name, queue.index})))
+        return false;
     ProducerBatch& first = *queue.waiting.front();
     const bool leader_changed = first.attempts_at_leader_change == first.attempts;
     if (first.attempts > 0 && !leader_changed && now < first.retry_at) return false;
@@ -225,6 +235,10 @@ void Producer::send_request(const Endpoint& to, std::span<PartitionQueue* const>
         static_cast<std::int32_t>(options_.config.client.request_timeout.ns / 1'000'000);
     SendOptions send;
     send.lent = !options_.fixes.has(Fix::kafka_19012);
+    if (transactions_) {
+        request.transactional_id = options_.config.transactional_id;
+        if (!transactions_->uses_version_2()) send.version_max = last_version_that_verifies;
+    }
     std::vector<Carried> carried;
     for (PartitionQueue* queue : queues) {
         const ProducerBatch& batch = *queue->sent.back();
@@ -232,7 +246,8 @@ void Producer::send_request(const Endpoint& to, std::span<PartitionQueue* const>
         if (topic == request.topic_data.end()) {
             const TopicMetadata* known = metadata_.topic(queue->topic->name);
             const Uuid id = known == nullptr ? Uuid{} : known->id;
-            if (id.is_zero()) send.version_max = last_version_with_names;
+            if (id.is_zero())
+                send.version_max = std::min(send.version_max, last_version_with_names);
             request.topic_data.push_back(Topics{queue->topic->name, id, {}});
             topic = std::prev(request.topic_data.end());
         }

@@ -25,9 +25,11 @@ inline constexpr auto later_versions = std::to_array<LaterVersion>({
     {ApiKey::list_offsets, 11, {4, 2}},
     {ApiKey::offset_commit, 10, {4, 2}},
     {ApiKey::offset_fetch, 10, {4, 2}},
+    {ApiKey::write_txn_markers, 2, {4, 2}},
     {ApiKey::describe_log_dirs, 5, {4, 3}},
     {ApiKey::api_versions, 5, {4, 4}},
     {ApiKey::delete_groups, 3, {4, 4}},
+    {ApiKey::txn_offset_commit, 6, {4, 4}},
 });
 
 struct Api {

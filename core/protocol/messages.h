@@ -1,6 +1,8 @@
 #pragma once
 // All messages in one place, for whoever handles any of them: dispatch, dumps, fuzzing.
 
+#include "core/protocol/add_offsets_to_txn.h"
+#include "core/protocol/add_partitions_to_txn.h"
 #include "core/protocol/allocate_producer_ids.h"
 #include "core/protocol/alter_client_quotas.h"
 #include "core/protocol/alter_configs.h"
@@ -21,8 +23,11 @@
 #include "core/protocol/describe_configs.h"
 #include "core/protocol/describe_groups.h"
 #include "core/protocol/describe_log_dirs.h"
+#include "core/protocol/describe_producers.h"
 #include "core/protocol/describe_topic_partitions.h"
+#include "core/protocol/describe_transactions.h"
 #include "core/protocol/elect_leaders.h"
+#include "core/protocol/end_txn.h"
 #include "core/protocol/fetch.h"
 #include "core/protocol/find_coordinator.h"
 #include "core/protocol/heartbeat.h"
@@ -32,6 +37,7 @@
 #include "core/protocol/leave_group.h"
 #include "core/protocol/list_groups.h"
 #include "core/protocol/list_offsets.h"
+#include "core/protocol/list_transactions.h"
 #include "core/protocol/metadata.h"
 #include "core/protocol/offset_commit.h"
 #include "core/protocol/offset_delete.h"
@@ -39,6 +45,8 @@
 #include "core/protocol/offset_for_leader_epoch.h"
 #include "core/protocol/produce.h"
 #include "core/protocol/sync_group.h"
+#include "core/protocol/txn_offset_commit.h"
+#include "core/protocol/write_txn_markers.h"
 
 #include <type_traits>
 

@@ -28,4 +28,17 @@ std::array<std::byte, 4> control_key(ControlType type);
 /// A batch of the one control record, to be stamped by the leader that appends it.
 Bytes control_batch(ControlType type, BytesView value, WallTime timestamp);
 
+/// The control record that ends a producer's transaction in one partition
+/// (EndTransactionMarker.java). Its value is version 0 (2 bytes) and the coordinator epoch (4).
+struct TxnMarker {
+    ProducerId producer_id;
+    ProducerEpoch producer_epoch;
+    bool commit = false;
+    std::int32_t coordinator_epoch = 0;
+};
+
+Bytes marker_batch(const TxnMarker& marker, WallTime timestamp);
+/// Nothing for any other batch, including a marker that compaction has emptied.
+std::optional<TxnMarker> read_marker(const BatchView& batch);
+
 }  // namespace brokerscope::core

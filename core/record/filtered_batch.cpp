@@ -26,11 +26,9 @@ void append_record(Bytes& out, BytesView record, WallTime from, WallTime to) {
     out.insert(out.end(), rest.begin(), rest.end());
 }
 
-}  // namespace
-
-std::expected<FilteredBatch, BatchError> filter_batch(
-    const BatchView& batch, const std::function<bool(const RecordView&)>& keeps,
-    WallTime tombstone_horizon) {
+std::expected<FilteredBatch, BatchError> filter(const BatchView& batch,
+                                                const std::function<bool(const RecordView&)>& keeps,
+                                                WallTime tombstone_horizon, bool is_spent_marker) {
     Bytes scratch;
     auto reader = RecordReader::open(batch, scratch);
     if (!reader) return std::unexpected(reader.error());
@@ -48,7 +46,8 @@ std::expected<FilteredBatch, BatchError> filter_batch(
         latest = std::max(latest, record.timestamp);
     }
     FilteredBatch result{.records = static_cast<std::int32_t>(std::ranges::count(kept, true))};
-    const bool sets_horizon = has_tombstone && !batch.has_delete_horizon() && !batch.is_control();
+    const bool sets_horizon =
+        (batch.is_control() ? is_spent_marker : has_tombstone) && !batch.has_delete_horizon();
     if (result.records == std::ssize(kept) && !sets_horizon) {
         result.bytes.assign(batch.bytes().begin(), batch.bytes().end());
         return result;
@@ -80,6 +79,18 @@ std::expected<FilteredBatch, BatchError> filter_batch(
     store_big_endian(at + 57, result.records);
     seal(result.bytes);
     return result;
+}
+
+}  // namespace
+
+std::expected<FilteredBatch, BatchError> filter_batch(
+    const BatchView& batch, const std::function<bool(const RecordView&)>& keeps,
+    WallTime tombstone_horizon) {
+    return filter(batch, keeps, tombstone_horizon, false);
+}
+
+std::expected<FilteredBatch, BatchError> date_marker(const BatchView& batch, WallTime horizon) {
+    return filter(batch, [](const RecordView&) { return true; }, horizon, true);
 }
 
 }  // namespace brokerscope::core

@@ -22,5 +22,8 @@ struct FilteredBatch {
 std::expected<FilteredBatch, BatchError> filter_batch(
     const BatchView& batch, const std::function<bool(const RecordView&)>& keeps,
     WallTime tombstone_horizon);
+/// The same for a marker whose transaction has no records left: it is kept, and gets a time from
+/// which on it may go.
+std::expected<FilteredBatch, BatchError> date_marker(const BatchView& batch, WallTime horizon);
 
 }  // namespace brokerscope::core

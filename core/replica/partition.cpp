@@ -82,6 +82,8 @@ void Partition::become_leader(const PartitionAssignment& assignment) {
                                                     .hw = hw_,
                                                     .isr = traced(assignment.isr)});
     emit_digest();
+    reported_lso_.reset();
+    report_lso();
     advance_hw();
 }
 
@@ -172,6 +174,7 @@ bool Partition::retain_step() {
     if (role_ == ReplicaRole::idle) return false;
     const auto more = log_.retain_step(hw_);
     if (!more) (void)storage_error(more.error());
+    report_lso();
     return more && *more;
 }
 
@@ -185,7 +188,7 @@ bool Partition::flush_if_old() {
 std::optional<Log::Dirt> Partition::find_dirt(Offset clean_to) const {
     if (role_ == ReplicaRole::idle || !log_.config().compacted || is_uncleanable_)
         return std::nullopt;
-    return log_.find_dirt(clean_to, hw_);
+    return log_.find_dirt(clean_to, last_stable_offset());
 }
 
 bool Partition::compact_step() {
@@ -260,6 +263,15 @@ void Partition::advance_hw() {
                                                  .hw = hw_,
                                                  .log_end_offset = log_end_offset(),
                                                  .role = trace::Role::leader});
+    log_.on_high_watermark(hw_);
+    report_lso();
+}
+
+void Partition::report_lso() {
+    const Offset lso = last_stable_offset();
+    const std::optional<Offset> held = lso < hw_ ? std::optional(lso) : std::nullopt;
+    if (is_leader() && std::exchange(reported_lso_, held) != held)
+        context_.env.tracer().emit(trace::LsoChanged{trace_name_, lso, hw_});
 }
 
 void Partition::record_fetch(const FetchQuestion& question, FollowerProgress& follower,

@@ -87,6 +87,7 @@ struct AppendQuestion {
     BytesView records;
     std::int16_t acks = -1;
     std::int16_t produce_version = 0;
+    TransactionProof proof = {};
 };
 
 struct AppendAnswer {
@@ -114,6 +115,7 @@ struct FetchQuestion {
     bool at_least_one_batch = false;  ///< even if it is larger than `max_bytes` (KIP-74)
     Offset segment{-1};        ///< where `offset` lay when the question was parked; -1: it was not
     bool needs_leader = true;  ///< false: a follower may serve it too (KIP-392)
+    bool is_read_committed = false;
 
     bool is_from_follower() const { return replica != no_broker; }
 };
@@ -124,13 +126,16 @@ struct FetchAnswer {
     Offset log_start_offset{-1};
     std::optional<EpochEnd> diverging;
     SharedBytes records;
+    Offset lso{-1};
+    std::vector<AbortedTxn> aborted = {};  ///< for read_committed
 };
 
 /// Who sends a ListOffsets request.
 enum class OffsetsAsker : std::uint8_t {
-    consumer,  ///< sees committed records, at the leader
-    replica,   ///< sees all records, at the leader
-    debugger,  ///< sees all records, at any replica (replica ID -2)
+    consumer,        ///< sees committed records, at the leader
+    replica,         ///< sees all records, at the leader
+    debugger,        ///< sees all records, at any replica (replica ID -2)
+    read_committed,  ///< a consumer that sees only what is below the last stable offset
 };
 
 /// The timestamps in a ListOffsets request that have a special meaning (ListOffsetsRequest.java).
@@ -183,6 +188,7 @@ public:
     PartitionEpoch partition_epoch() const { return isr_.partition_epoch(); }
     const IsrState& isr() const { return isr_; }
     Offset high_watermark() const { return hw_; }
+    Offset last_stable_offset() const { return log_.last_stable_offset(hw_); }
     Offset log_start_offset() const { return log_.log_start_offset(); }
     Offset log_end_offset() const { return log_.log_end_offset(); }
     Log& log() { return log_; }
@@ -208,6 +214,13 @@ public:
     /// Writes one batch of a client. Errors: NOT_LEADER_OR_FOLLOWER, NOT_ENOUGH_REPLICAS,
     /// KAFKA_STORAGE_ERROR, those of `validate_client_append` and of producer state.
     AppendAnswer append_as_leader(const AppendQuestion& question);
+    /// Writes a transaction's marker. `transaction_version` is that of its producer. Errors: those
+    /// above, INVALID_PRODUCER_EPOCH and TRANSACTION_COORDINATOR_FENCED.
+    AppendAnswer append_marker(const TxnMarker& marker, std::int16_t transaction_version,
+                               std::int16_t acks);
+    /// See ProducerStateManager::start_verification.
+    std::expected<std::uint64_t, ErrorCode> start_verification(ProducerId id, ProducerEpoch epoch,
+                                                               Sequence sequence, bool bumps_epoch);
     /// Is everything below `required` committed, and by enough replicas?
     AckStatus ack_status(Offset required) const;
     /// Reads; a follower's question is also remembered as its progress, unless `peek`.
@@ -311,6 +324,8 @@ private:
     void record_fetch(const FetchQuestion& question, FollowerProgress& follower, Instant now);
     void propose();
     void advance_hw();
+    void report_lso();
+    Offset end_for(const FetchQuestion& question) const;
     std::expected<void, ErrorCode> begin_with_batch(BytesView records);
     void set_follower_hw(Offset leader_hw);
     std::expected<void, ErrorCode> truncate_to(Offset offset);
@@ -335,7 +350,8 @@ private:
     PartitionNews news_;
     Bytes scratch_;
     std::int32_t appends_since_digest_ = 0;
-    bool is_uncleanable_ = false;  ///< compaction has failed, and is not tried again
+    std::optional<Offset> reported_lso_;  ///< while it is below the high watermark
+    bool is_uncleanable_ = false;         ///< compaction has failed, and is not tried again
 };
 
 }  // namespace brokerscope::core

@@ -56,6 +56,7 @@ void Partition::set_follower_hw(Offset leader_hw) {
         tracer.emit(trace::HwLowered{.partition = trace_name_, .hw = hw, .from = hw_});
     news_.hw_advanced |= hw > hw_;  // consumers may be waiting here (KIP-392)
     hw_ = hw;
+    log_.on_high_watermark(hw_);
 }
 
 std::expected<bool, ErrorCode> Partition::truncate_on_divergence(EpochEnd leader_end) {

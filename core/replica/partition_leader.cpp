@@ -65,7 +65,7 @@ AppendAnswer Partition::append_as_leader(const AppendQuestion& question) {
 
     if (mutated(Mutant::append_lost))
         return {.base_offset = log_end_offset(), .count = batch->view().record_count()};
-    const auto appended = log_.append_as_leader(*batch, leader_epoch_);
+    const auto appended = log_.append_as_leader(*batch, leader_epoch_, question.proof);
     if (!appended)
         return refuse(question, storage_error(appended.error()), reason_of(appended.error()));
     ASSERT(appended->last_offset < log_end_offset());
@@ -81,6 +81,42 @@ AppendAnswer Partition::append_as_leader(const AppendQuestion& question) {
             .duplicate = appended->duplicate,
             .append_time = appended->append_time,
             .required = appended->last_offset + 1};
+}
+
+AppendAnswer Partition::append_marker(const TxnMarker& marker, std::int16_t transaction_version,
+                                      std::int16_t acks) {
+    if (const ErrorCode error = check_epoch(no_leader_epoch); error != ErrorCode::none)
+        return {.error = error};
+    if (acks == acks_all && std::cmp_less(isr_.committed().size(), effective_min_isr()))
+        return {.error = ErrorCode::not_enough_replicas};
+    MarkerRule rule = MarkerRule::not_lower;
+    if (transaction_version >= 2 && context_.fixes.has(Fix::kip_1228))
+        rule =
+            context_.fixes.has(Fix::kafka_19999) ? MarkerRule::higher_if_open : MarkerRule::higher;
+    const auto appended = log_.append_marker(marker, rule, leader_epoch_);
+    if (!appended) return {.error = storage_error(appended.error())};
+    news_.appended = true;
+    advance_hw();
+    count_append();
+    return {
+        .base_offset = appended->base_offset, .count = 1, .required = appended->last_offset + 1};
+}
+
+std::expected<std::uint64_t, ErrorCode> Partition::start_verification(ProducerId id,
+                                                                      ProducerEpoch epoch,
+                                                                      Sequence sequence,
+                                                                      bool bumps_epoch) {
+    if (const ErrorCode error = check_epoch(no_leader_epoch); error != ErrorCode::none)
+        return std::unexpected(error);
+    const auto guard = log_.start_verification(id, epoch, sequence, bumps_epoch);
+    if (!guard) return std::unexpected(to_error_code(guard.error()));
+    return *guard;
+}
+
+/// The asker may read what is below it.
+Offset Partition::end_for(const FetchQuestion& question) const {
+    if (question.is_from_follower()) return log_end_offset();
+    return question.is_read_committed ? last_stable_offset() : hw_;
 }
 
 AckStatus Partition::ack_status(Offset required) const {
@@ -103,7 +139,10 @@ std::optional<FetchAnswer> Partition::check_divergence(const FetchQuestion& ques
     if (!end.is_known() || question.offset < log_start_offset())
         return FetchAnswer{.error = ErrorCode::offset_out_of_range};
     if (end.epoch >= question.last_fetched_epoch && end.end >= question.offset) return std::nullopt;
-    return FetchAnswer{.hw = hw_, .log_start_offset = log_start_offset(), .diverging = end};
+    return FetchAnswer{.hw = hw_,
+                       .log_start_offset = log_start_offset(),
+                       .diverging = end,
+                       .lso = last_stable_offset()};
 }
 
 FetchAnswer Partition::fetch(const FetchQuestion& question, bool peek) {
@@ -125,8 +164,9 @@ FetchAnswer Partition::fetch(const FetchQuestion& question, bool peek) {
     if (question.offset < log_start_offset() || question.offset > log_end_offset())
         return {.error = ErrorCode::offset_out_of_range};
 
-    FetchAnswer answer{.hw = hw_, .log_start_offset = log_start_offset()};
-    const Offset end = follower != nullptr ? log_end_offset() : hw_;
+    FetchAnswer answer{
+        .hw = hw_, .log_start_offset = log_start_offset(), .lso = last_stable_offset()};
+    const Offset end = end_for(question);
     if (question.offset < end && (question.max_bytes > 0 || question.at_least_one_batch)) {
         const ReadRequest request{.start = question.offset,
                                   .max_bytes = question.max_bytes,
@@ -136,6 +176,8 @@ FetchAnswer Partition::fetch(const FetchQuestion& question, bool peek) {
         auto read = follower != nullptr ? log_.read(request) : read_for_consumer(request);
         if (!read) return {.error = storage_error(read.error())};
         answer.records = std::move(read->bytes);
+        if (question.is_read_committed)
+            answer.aborted = log_.aborted_between(question.offset, read->next_offset);
     }
     if (follower != nullptr && !peek) record_fetch(question, *follower, context_.env.clock().now());
     return answer;
@@ -182,7 +224,7 @@ FetchProspect Partition::prospect(const FetchQuestion& question) const {
     if (check_divergence(question)) return {.complete = true};
     if (question.offset < log_start_offset() || question.offset > log_end_offset())
         return {.complete = true};
-    const Offset end = question.is_from_follower() ? log_end_offset() : hw_;
+    const Offset end = end_for(question);
     if (question.offset >= end) return {};
     // Nobody waits for more at the end of a segment that is full (DelayedFetch.tryComplete).
     if (question.segment.value >= 0 && log_.segment_base(end - 1) > question.segment)
@@ -225,8 +267,11 @@ std::expected<TimedOffset, ErrorCode> Partition::list_offset(LeaderEpoch current
     if (error != ErrorCode::none) return std::unexpected(error);
     if (query == OffsetsQuery::earliest || query == OffsetsQuery::earliest_local)
         return TimedOffset{.offset = log_start_offset()};
-    const bool is_consumer = asker == OffsetsAsker::consumer;
-    const Offset end = is_consumer ? hw_ : log_end_offset();
+    const bool is_consumer =
+        asker == OffsetsAsker::consumer || asker == OffsetsAsker::read_committed;
+    const Offset end = !is_consumer                      ? log_end_offset()
+                       : asker == OffsetsAsker::consumer ? hw_
+                                                         : last_stable_offset();
     const bool is_of_tiers =
         query == OffsetsQuery::latest_tiered || query == OffsetsQuery::earliest_pending_upload;
     if (query != OffsetsQuery::latest && !is_of_tiers) {
@@ -263,6 +308,7 @@ std::expected<Offset, ErrorCode> Partition::delete_records(Offset before) {
     if (const auto moved = log_.advance_start(before, trace::StartMove::request); !moved)
         return std::unexpected(storage_error(moved.error()));
     news_.start_advanced |= log_start_offset() > start;
+    report_lso();
     return before;
 }
 

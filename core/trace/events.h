@@ -9,6 +9,7 @@
 #include "core/trace/client_events.h"
 #include "core/trace/cluster_events.h"
 #include "core/trace/group_events.h"
+#include "core/trace/transaction_events.h"
 #include "core/trace/world_events.h"
 
 #include <array>
@@ -36,7 +37,9 @@ using Payload = std::variant<
     PartitionRevoked, CommitSent, CommitAnswered, RecordDerived, RecordParked, RecordRecognised,
     RowWritten, RowUndone, CallMade, CallAnswered, CallRefused, ServiceEffect, PollOverdue,
     LogStartAdvanced, LogShrunk, RecordsCompacted, TombstoneMade, BatchRecompressed, DiskDamaged,
-    LogDirFailed, ReplicaOffline, DiskFailed, ClientThrottled, RequestRejected>;
+    LogDirFailed, ReplicaOffline, DiskFailed, ClientThrottled, RequestRejected, TxnBegun,
+    TxnOffsetSent, TxnEnding, TxnEnded, TxnFailed, TxnChanged, TxnPartitionAdded, TxnRejected,
+    TxnOpened, TxnOffsetStored, MarkerAppended, MarkerRejected, LsoChanged, TxnSkipped>;
 
 struct Event {
     EventId id;

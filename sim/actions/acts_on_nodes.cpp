@@ -25,6 +25,7 @@ bool may_name(const NodeRefs& refs, const Situation& now, std::string_view node)
             case Kind::leader:
             case Kind::follower:
             case Kind::brokers:
+            case Kind::transaction_coordinator:
             case Kind::coordinator:
             case Kind::rack: return broker;
             case Kind::controller:

@@ -9,9 +9,11 @@ namespace {
 
 using scenario::FaultModel;
 
-bool needs_answer(std::string_view guarantee, Question question) {
+bool needs_answer(std::string_view guarantee, Question question, bool is_transactional) {
+    if (question == Question::exactly_once) return is_transactional && guarantee == "exactly-once";
     if (guarantee == "ordered") return question == Question::order;
-    if (question == Question::duplicates) return guarantee != "at-least-once";
+    if (question == Question::duplicates)
+        return guarantee == "at-most-once" || (guarantee == "exactly-once" && !is_transactional);
     return guarantee != "at-most-once" &&
            (question == Question::loss || question == Question::skipped);
 }
@@ -31,12 +33,21 @@ public:
         audit_.simulated = describe(intake_.setup, say_);
         for (const Gap& gap : intake_.gaps) audit_.not_modeled.push_back(gap.text);
         choose_models();
+        if (is_transactional())
+            audit_.assumed.push_back(
+                say_("the producer commits every 4 records; exactly-once is judged from topic to "
+                     "topic, for a processor that commits its offsets in its transactions",
+                     "生产者每 4 条消息提交一次；“精确一次”针对在事务中提交 offset 的处理程序，从 "
+                     "topic 到 topic 判定"));
         faultless_ = searches_.run(intake_.setup);
         search_all_models();
         answer_all();
         for (const FaultModel model : audit_.models) search_longer_for_gate(model);
         list_defects();
         add_details();
+        if (!is_transactional())
+            for (const FaultModel model : audit_.models)
+                audit_.findings.push_back(without_transactions(model));
         for (const std::string& guarantee : options_.required)
             audit_.required.push_back(judge(guarantee));
         audit_.runs = searches_.runs();
@@ -49,6 +60,33 @@ private:
     static constexpr double searched = 0.35;
     static constexpr double proved = 0.45;
     static constexpr std::uint64_t gate_factor = 4;
+
+    bool is_transactional() const { return intake_.setup.is_transactional(); }
+
+    /// Without transactions, exactly-once is broken by any duplicate, loss or skip.
+    Finding without_transactions(FaultModel model) const {
+        const auto rank = [](const Finding& one) {
+            return std::pair(one.possible.value_or(false) ? 0
+                             : !one.possible              ? 1
+                             : !one.reason.empty()        ? 2
+                                                          : 3,
+                             one.question != Question::duplicates);
+        };
+        const Finding* worst = nullptr;
+        for (const Finding& other : audit_.findings)
+            if (other.model == model && needs_answer("exactly-once", other.question, false) &&
+                (worst == nullptr || rank(other) < rank(*worst)))
+                worst = &other;
+        ASSERT(worst != nullptr);
+        Finding finding = *worst;
+        finding.question = Question::exactly_once;
+        if (!finding.possible.value_or(false)) return finding;
+        finding.same_as = worst->name();
+        if (const std::size_t id = finding.scenario_text.find(finding.same_as);
+            id != std::string::npos)
+            finding.scenario_text.replace(id, finding.same_as.size(), finding.name());
+        return finding;
+    }
 
     void choose_models() {
         using enum FaultModel;
@@ -87,7 +125,8 @@ private:
         audit_.findings.clear();
         for (std::size_t question = 0; question < question_names.size(); ++question)
             for (const FaultModel model : audit_.models)
-                audit_.findings.push_back(answer(static_cast<Question>(question), model));
+                if (is_transactional() || static_cast<Question>(question) != Question::exactly_once)
+                    audit_.findings.push_back(answer(static_cast<Question>(question), model));
     }
 
     /// A guarantee must not pass on a short search while the settings do not provide it.
@@ -96,7 +135,8 @@ private:
         for (const std::string& guarantee : options_.required) {
             if (!judge(guarantee).holds.value_or(false)) continue;
             for (const Finding& finding : audit_.findings)
-                if (finding.model == model && needs_answer(guarantee, finding.question) &&
+                if (finding.model == model &&
+                    needs_answer(guarantee, finding.question, is_transactional()) &&
                     !finding.reason.empty())
                     std::ranges::copy(symptoms_of(finding.question), std::back_inserter(doubtful));
         }
@@ -205,7 +245,8 @@ private:
     Requirement judge(const std::string& guarantee) const {
         std::vector<std::string> failed, unknown;
         for (const Finding& finding : audit_.findings)
-            if (needs_answer(guarantee, finding.question) && finding.possible.value_or(true))
+            if (needs_answer(guarantee, finding.question, is_transactional()) &&
+                finding.possible.value_or(true))
                 (finding.possible ? failed : unknown).push_back(finding.name());
         if (!failed.empty())
             return {guarantee, false,
@@ -214,6 +255,13 @@ private:
             return {guarantee, std::nullopt,
                     say_("{} could not be judged: {}", "{} 无法判定：{}", guarantee,
                          say_.list(unknown))};
+        if (guarantee == "exactly-once" && is_transactional())
+            return {guarantee, true,
+                    say_("exactly-once held from topic to topic in every run under {}; it does not "
+                         "cover side effects",
+                         "从 topic 到 topic 的 exactly-once 在 {} "
+                         "下的每次运行中都成立；它不包括业务效果",
+                         scenario::to_string(audit_.models))};
         return {guarantee, true,
                 say_("{} held in every run under {}", "{} 在 {} 下的每次运行中都成立", guarantee,
                      scenario::to_string(audit_.models))};

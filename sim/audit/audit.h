@@ -16,11 +16,11 @@
 
 namespace brokerscope::sim::audit {
 
-enum class Question : std::uint8_t { loss, duplicates, order, skipped, availability };
+enum class Question : std::uint8_t { loss, duplicates, order, skipped, availability, exactly_once };
 
 /// In the order of the enumerators.
-inline constexpr std::array<std::string_view, 5> question_names{"loss", "duplicates", "order",
-                                                                "skipped", "availability"};
+inline constexpr std::array<std::string_view, 6> question_names{
+    "loss", "duplicates", "order", "skipped", "availability", "exactly-once"};
 inline constexpr std::array<std::string_view, 4> guarantee_names{"at-least-once", "at-most-once",
                                                                  "exactly-once", "ordered"};
 inline constexpr std::uint64_t default_runs = 50;
@@ -69,6 +69,8 @@ struct Finding {
     bool is_fix_complete = false;  ///< false: it removes only the failure that `check` names
     std::vector<std::string>
         advice;  ///< how the fix was tested and what it costs, or why there is none
+    /// The name of an earlier finding with the same failure, if this one only repeats it.
+    std::string same_as = {};
 
     /// `loss-one-broker`.
     std::string name() const;

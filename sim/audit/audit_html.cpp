@@ -54,7 +54,9 @@ std::string html_cell(const Finding& finding, const Wording& say) {
     std::string content =
         fmt::format("<b>{}{}</b><small>{}</small>", say.answer(finding), is_starred ? "*" : "",
                     is_possible ? say("details", "详情") : say.runs(finding.runs));
-    if (is_possible) content = fmt::format("<a href=\"#{}\">{}</a>", finding.name(), content);
+    if (is_possible)
+        content = fmt::format("<a href=\"#{}\">{}</a>",
+                              finding.same_as.empty() ? finding.name() : finding.same_as, content);
     return fmt::format("<td class=\"{}\">{}</td>", class_of(finding.possible), content);
 }
 
@@ -123,7 +125,8 @@ std::string to_html(const Audit& audit) {
                         xml_text(required.text));
     html += html_table(audit, say);
     for (const Finding& finding : audit.findings)
-        if (finding.possible.value_or(false)) html += html_finding(finding, say);
+        if (finding.possible.value_or(false) && finding.same_as.empty())
+            html += html_finding(finding, say);
     for (const NoteSection& section : note_sections(audit)) {
         html += fmt::format("<h2>{}</h2>\n<ul>\n", section.title);
         for (const std::string& note : section.notes)

@@ -30,6 +30,7 @@ Json json_of(const Finding& finding) {
     }
     if (!finding.reason.empty()) json["reason"] = finding.reason;
     if (!finding.possible.value_or(false)) return json;
+    if (!finding.same_as.empty()) json["same_as"] = finding.same_as;
     json["fix_complete"] = finding.is_fix_complete;
     json["advice"] = finding.advice;
     json["check"] = finding.check;

@@ -25,7 +25,8 @@ public:
         write_table();
         int number = 0;
         for (const Finding& finding : audit_.findings)
-            if (finding.possible.value_or(false)) write_finding(finding, ++number);
+            if (finding.possible.value_or(false) && finding.same_as.empty())
+                write_finding(finding, ++number);
         for (const NoteSection& section : note_sections(audit_)) {
             text_ += "\n" + styled(section.title, "1") + "\n";
             for (const std::string& note : section.notes) text_ += "  - " + wrapped(note, 4, 4);
@@ -46,9 +47,10 @@ private:
         return color_ ? fmt::format("\x1b[{}m{}\x1b[0m", style, text) : text;
     }
 
-    std::string cell(const Finding& finding, int& number) const {
+    std::string cell(const Finding& finding) const {
         if (!finding.possible) return say_.answer(finding);
-        if (*finding.possible) return fmt::format("{} [{}]", say_.answer(finding), ++number);
+        if (*finding.possible)
+            return fmt::format("{} [{}]", say_.answer(finding), number_of(audit_, finding));
         return fmt::format("{}{} ({})", say_.answer(finding), finding.reason.empty() ? "" : "*",
                            finding.runs);
     }
@@ -60,10 +62,9 @@ private:
             row.emplace_back(scenario::to_string(model));
         const std::size_t columns = row.size();
         table.add(std::exchange(row, {}));
-        int number = 0;
         for (const Finding& finding : audit_.findings) {
             if (row.empty()) row.push_back(say_.question(finding.question));
-            row.push_back(cell(finding, number));
+            row.push_back(cell(finding));
             if (row.size() == columns) table.add(std::exchange(row, {}));
         }
         std::string text = table.text();

@@ -99,6 +99,12 @@ std::string why_no_setting_helps(Question question, const Wording& say) {
             "its processing idempotent, for example with a unique key in its database.",
             "先处理后提交的消费者在故障后必然会重复处理。请让处理过程幂等，例如在数据库中使用唯一键"
             "。");
+    if (question == Question::exactly_once)
+        return say(
+            "Late requests and markers are ruled out only by Kafka 4.2 with a Java client of 4.0 "
+            "or later (KIP-890, KIP-1228).",
+            "只有 Kafka 4.2 加上 4.0 及以上的 Java "
+            "客户端才能排除迟到的请求和标记（KIP-890、KIP-1228）。");
     if (question == Question::availability)
         return say(
             "A send fails if an outage outlasts delivery.timeout.ms, so the application must "

@@ -21,10 +21,10 @@ bool is_among(std::string_view name, std::initializer_list<std::string_view> nam
 
 /// Modeled settings for which the audit's scenario has its own values.
 bool is_replaced(std::string_view name) {
-    return is_among(name,
-                    {"bootstrap.servers", "group.id", "log.dir", "log.dirs", "metadata.log.dir",
-                     "num.io.threads", "broker.rack", "offsets.topic.num.partitions",
-                     "group.initial.rebalance.delay.ms", "metadata.max.idle.interval.ms"});
+    return is_among(name, {"bootstrap.servers", "group.id", "log.dir", "log.dirs",
+                           "metadata.log.dir", "num.io.threads", "broker.rack",
+                           "offsets.topic.num.partitions", "transaction.state.log.num.partitions",
+                           "group.initial.rebalance.delay.ms", "metadata.max.idle.interval.ms"});
 }
 
 bool is_setting_anywhere(std::string_view name) {
@@ -217,9 +217,6 @@ IntakeBuilder::Use IntakeBuilder::add_setting(SetupPart& part, const ConfigFile&
                     ? say("{}: {} names a custom class", "{}：{} 指定了自定义类", where, key)
                     : say("{}: {} is not modeled", "{}：{} 未建模", where, key),
                 part.role == ConfigRole::consumer);
-        // Transactions require idempotence, in both libraries.
-        if (setting.name == "transactional.id" && !part.values.contains("enable.idempotence"))
-            part.set("enable.idempotence", "true");
         return Use::used;
     }
     if (!value) {

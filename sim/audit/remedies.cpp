@@ -98,6 +98,22 @@ public:
             set(ConfigRole::consumer, "auto.offset.reset", "earliest");
     }
 
+    void add_isolation() {
+        if (setup_.is_transactional() && setup_.consumer.get("isolation.level") != "read_committed")
+            set(ConfigRole::consumer, "isolation.level", "read_committed");
+    }
+
+    void add_state_replication() {
+        if (!setup_.is_transactional()) return;
+        const std::string replicas = "transaction.state.log.replication.factor";
+        if (setup_.broker.number(replicas) < 3)
+            add_with_brokers({{{ConfigRole::broker, replicas, "3"}},
+                              say_("If __transaction_state exists, it must be reassigned.",
+                                   "若 __transaction_state 已存在，需要重新分配它的副本。")});
+        if (setup_.broker.number("transaction.state.log.min.isr") < 2)
+            set(ConfigRole::broker, "transaction.state.log.min.isr", "2");
+    }
+
     void add_patience() {
         const SetupPart& producer = setup_.producer;
         const std::int64_t replicas = std::max<std::int64_t>(setup_.replication_factor, 3);
@@ -201,7 +217,9 @@ std::vector<Remedy> remedies_for(const Setup& setup, Question question, scenario
         list.add_replication();
         if (question != Question::loss) list.add_offsets_replication();
         list.add_durable_commit();
+        list.add_state_replication();
     }
+    if (question != Question::loss && question != Question::skipped) list.add_isolation();
     if (question == Question::order) list.add_keyed_partitioning();
     if (question == Question::duplicates || question == Question::order) list.add_idempotence();
     if (question == Question::skipped) list.add_complete_reading();

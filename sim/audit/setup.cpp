@@ -22,6 +22,10 @@ FlowMap settings_map(const SetupPart& part) {
     return map;
 }
 
+std::string output_topic(const Setup& setup) {
+    return setup.topic_name == "output" ? "results" : "output";
+}
+
 std::string cluster_text(const Setup& setup) {
     std::vector<std::string> brokers;
     for (const SetupBroker& broker : setup.brokers) {
@@ -35,6 +39,7 @@ std::string cluster_text(const Setup& setup) {
     broker.set("offsets.topic.num.partitions", "1");
     broker.set("group.initial.rebalance.delay.ms", "200");
     broker.set("metadata.max.idle.interval.ms", "60000");
+    if (setup.is_transactional()) broker.set("transaction.state.log.num.partitions", "1");
     FlowMap topic;
     topic.add("partitions", std::to_string(setup.partitions));
     topic.add("replication.factor", std::to_string(setup.replication_factor));
@@ -44,10 +49,39 @@ std::string cluster_text(const Setup& setup) {
         replicas.push_back(fmt::format("[{}]", fmt::join(ids, ", ")));
     if (!replicas.empty()) topic.add("replicas", scenario::flow_list(replicas));
     topic.add("config", settings_map(setup.topic).text());
+    FlowMap topics;
+    topics.add(setup.topic_name, topic.text());
+    if (setup.is_transactional()) topics.add(output_topic(setup), topic.text());
     return fmt::format("cluster:\n  version: \"{}\"\n  brokers: {}\n  config: {}\n  topics: {}\n",
                        core::to_string(setup.release), scenario::flow_list(brokers),
-                       settings_map(broker).text(),
-                       FlowMap().add(setup.topic_name, topic.text()).text());
+                       settings_map(broker).text(), topics.text());
+}
+
+/// The files' transactional.id may be a prefix, or belong to one of many instances.
+std::string producer_settings(const Setup& setup) {
+    SetupPart producer = setup.producer;
+    if (setup.is_transactional()) producer.set("transactional.id", "producer");
+    return settings_map(producer).text();
+}
+
+/// Reads, processes and writes in transactions, with the same settings as the other two clients.
+std::string processor_text(const Setup& setup) {
+    if (!setup.is_transactional()) return {};
+    SetupPart consumer = setup.consumer;
+    consumer.set("group.id", "processor");
+    consumer.set("enable.auto.commit", "false");
+    SetupPart producer = setup.producer;
+    // One client has one library, and another library's settings may mean nothing to it.
+    if (producer.is_librdkafka() != consumer.is_librdkafka())
+        std::erase_if(producer.values, [](const auto& setting) {
+            return setting.first != "transaction.timeout.ms";
+        });
+    producer.set("transactional.id", "processor");
+    return fmt::format(
+        "  processor:\n    profile: {}\n    instances: 2\n    consumer: {}\n    producer: {}\n"
+        "    subscribe: [{}]\n    process: {{takes: 10ms, emit: {}, commit: in-transaction}}\n",
+        consumer.profile, settings_map(consumer).text(), settings_map(producer).text(),
+        yaml_scalar(setup.topic_name), output_topic(setup));
 }
 
 /// The records start once the group has its partitions, and go out in separate batches.
@@ -57,10 +91,10 @@ std::string producer_text(const Setup& setup) {
         2000 + (is_classic ? 0 : 2 * setup.broker.number("group.consumer.heartbeat.interval.ms"));
     return fmt::format(
         "  producer:\n    profile: {}\n    producer: {}\n"
-        "    send: {{topic: {}, count: {}, every: {}ms, start: {}ms, key: \"key-{{n % 4}}\"}}\n",
-        setup.producer.profile, settings_map(setup.producer).text(), yaml_scalar(setup.topic_name),
+        "    send: {{topic: {}, count: {}, every: {}ms, start: {}ms, key: \"key-{{n % 4}}\"{}}}\n",
+        setup.producer.profile, producer_settings(setup), yaml_scalar(setup.topic_name),
         records_sent, std::clamp<std::int64_t>(setup.producer.number("linger.ms") + 1, 100, 2000),
-        start_ms);
+        start_ms, setup.is_transactional() ? ", transaction: {records: 4}" : "");
 }
 
 std::string consumer_text(const Setup& setup) {
@@ -91,6 +125,7 @@ std::string SetupPart::get(std::string_view name) const {
     own = scenario::with_profile(std::move(own), profile, role);
     if (const auto found = own.find(name); found != own.end()) return found->second;
     if (name == "enable.auto.offset.store") return "true";
+    if (name == "enable.idempotence" && own.contains("transactional.id")) return "true";
     // The Java producer silently gives up its default if another setting rules it out.
     if (name == "enable.idempotence" &&
         (get("acks") == "0" || get("acks") == "1" || number("retries") == 0 ||
@@ -150,7 +185,7 @@ std::string scenario_text(const Setup& setup, std::string_view id, std::string_v
                           std::string_view expect) {
     return fmt::format("scenario: {}\ntitle: {}\nduration: 30min\n{}clients:\n{}{}expect: {}\n", id,
                        yaml_scalar(title), cluster_text(setup), producer_text(setup),
-                       consumer_text(setup), expect);
+                       consumer_text(setup) + processor_text(setup), expect);
 }
 
 std::string describe(const Setup& setup, const Wording& say) {

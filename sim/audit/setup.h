@@ -63,6 +63,7 @@ struct Setup {
     /// Adds brokers up to `count`. If brokers have racks, each new one has its own.
     void grow_to(std::int64_t count);
     bool has_racks() const;
+    bool is_transactional() const { return !producer.get("transactional.id").empty(); }
 };
 
 /// Something that can affect delivery and is not simulated. It turns a "no" into "not judged".

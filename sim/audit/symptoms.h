@@ -43,6 +43,10 @@ inline constexpr auto symptoms = std::to_array<Symptom>({
     {Question::order, "order-key", "{order-key: 0}", true},
     {Question::skipped, "lost-effect", "{lost-effect: 0}", true},
     {Question::availability, "failed", "{failed: 0, unknown: 0}", false},
+    {Question::exactly_once, "aborted-read", "{aborted-read: 0}", true},
+    {Question::exactly_once, "txn-lost", "{txn-lost: 0}", false},
+    {Question::exactly_once, "torn-txn", "{torn-txn: 0}", false},
+    {Question::exactly_once, "eos-loop", "{eos-loop: 0}", true},
 });
 
 /// Positions in `symptoms`.

@@ -39,6 +39,7 @@ std::string Wording::question(Question question) const {
         case Question::order: return say("Records reordered", "消息乱序");
         case Question::skipped: return say("Records skipped by the consumer", "消费者跳过消息");
         case Question::availability: return say("Writes fail", "写入失败");
+        case Question::exactly_once: return say("Exactly-once broken", "精确一次被破坏");
     }
     UNREACHABLE("a question without a label");
 }
@@ -91,6 +92,16 @@ std::vector<NoteSection> note_sections(const Audit& audit) {
         {say("Ignored, with no bearing on delivery", "已忽略，与投递无关"), std::move(ignored)}};
     std::erase_if(sections, [](const NoteSection& section) { return section.notes.empty(); });
     return sections;
+}
+
+int number_of(const Audit& audit, const Finding& finding) {
+    const std::string name = finding.same_as.empty() ? finding.name() : finding.same_as;
+    int number = 0;
+    for (const Finding& other : audit.findings) {
+        if (other.possible.value_or(false)) ++number;
+        if (other.name() == name) break;
+    }
+    return number;
 }
 
 }  // namespace brokerscope::sim::audit

@@ -37,4 +37,7 @@ struct NoteSection {
 /// Everything that follows the findings. Sections without notes are omitted.
 std::vector<NoteSection> note_sections(const Audit& audit);
 
+/// The number under which a possible failure is described, from 1.
+int number_of(const Audit& audit, const Finding& finding);
+
 }  // namespace brokerscope::sim::audit

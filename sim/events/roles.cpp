@@ -4,6 +4,7 @@
 #include "sim/scenario/forms.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 namespace brokerscope::sim {
 
@@ -72,19 +73,22 @@ trace::Partition Roles::partition_of(const NodeRef& ref) const {
     return {names_.intern(ref.partition.topic), ref.partition.partition};
 }
 
-/// The partition of __consumer_offsets whose leader coordinates the group (Kafka's Utils.abs of
-/// Java's String.hashCode, modulo offsets.topic.num.partitions).
-trace::Partition Roles::offsets_partition(std::string_view group) const {
+/// Kafka's Utils.abs of Java's String.hashCode, modulo the number of partitions.
+std::int32_t partition_for_id(std::string_view id, std::int32_t partitions) {
     std::uint32_t hash = 0;
-    for (const char letter : group) hash = hash * 31 + static_cast<unsigned char>(letter);
+    for (const char letter : id) hash = hash * 31 + static_cast<unsigned char>(letter);
     const auto as_signed = static_cast<std::int32_t>(hash);
-    const std::int32_t magnitude = as_signed == INT32_MIN ? 0
-                                   : as_signed < 0        ? -as_signed
-                                                          : as_signed;
-    const auto setting = scenario_.cluster.config.find("offsets.topic.num.partitions");
-    const std::int32_t partitions =
-        setting == scenario_.cluster.config.end() ? 50 : std::stoi(setting->second);
-    return {names_.intern("__consumer_offsets"), magnitude % partitions};
+    return as_signed == INT32_MIN ? 0 : std::abs(as_signed) % partitions;
+}
+
+trace::Partition Roles::coordinator_partition(const NodeRef& ref) const {
+    const bool is_group = ref.kind == NodeRef::Kind::coordinator;
+    const scenario::Settings& config = scenario_.cluster.config;
+    const auto setting = config.find(is_group ? "offsets.topic.num.partitions"
+                                              : "transaction.state.log.num.partitions");
+    const std::int32_t partitions = setting == config.end() ? 50 : std::stoi(setting->second);
+    return {names_.intern(is_group ? "__consumer_offsets" : "__transaction_state"),
+            partition_for_id(ref.name, partitions)};
 }
 
 const std::vector<trace::Name>& Roles::group(const NodeRef& ref) const {
@@ -121,8 +125,9 @@ void Roles::add(std::vector<trace::Name>& to, const NodeRef& ref,
             }
             return;
         }
-        case Kind::coordinator: {
-            const auto leader = leaders_.find(offsets_partition(ref.name));
+        case Kind::coordinator:
+        case Kind::transaction_coordinator: {
+            const auto leader = leaders_.find(coordinator_partition(ref));
             if (leader != leaders_.end()) put(broker_named(leader->second));
             return;
         }

@@ -12,6 +12,9 @@
 
 namespace brokerscope::sim {
 
+/// The partition whose leader coordinates a group or a transactional ID.
+std::int32_t partition_for_id(std::string_view id, std::int32_t partitions);
+
 class Roles {
 public:
     /// `scenario` outlives it. Names are the run's.
@@ -40,7 +43,7 @@ private:
     core::trace::Name broker_named(std::int32_t id) const;
     const std::vector<core::trace::Name>& group(const scenario::NodeRef& ref) const;
     core::trace::Partition partition_of(const scenario::NodeRef& ref) const;
-    core::trace::Partition offsets_partition(std::string_view group) const;
+    core::trace::Partition coordinator_partition(const scenario::NodeRef& ref) const;
 
     const scenario::Scenario& scenario_;
     core::trace::NameTable& names_;

@@ -64,6 +64,7 @@ std::vector<FaultPlans::Combination> FaultPlans::combinations(
     std::size_t step_rank = 0;
     for (std::size_t index = 0; index < survey.size(); ++index) {
         const auto step = static_cast<ProtocolStep>(index);
+        if (step == ProtocolStep::transaction_open) step_rank = 0;  // these have their own ranking
         if (opening && !follows_from_faults(step)) continue;
         if (opening && kinds_[*opening].model != model && !exposes_a_record(step)) continue;
         std::size_t kind_rank = 0;

@@ -22,6 +22,12 @@ std::optional<ProtocolStep> step_of_message(const trace::Message& message) {
         case core::ApiKey::offset_commit:
             return is_request ? ProtocolStep::commit_in_flight
                               : ProtocolStep::commit_response_in_flight;
+        case core::ApiKey::end_txn:
+            return is_request ? ProtocolStep::end_in_flight : ProtocolStep::end_response_in_flight;
+        case core::ApiKey::write_txn_markers: return ProtocolStep::marker_in_flight;
+        case core::ApiKey::add_partitions_to_txn:
+        case core::ApiKey::add_offsets_to_txn:
+        case core::ApiKey::txn_offset_commit: return ProtocolStep::transaction_request_in_flight;
         case core::ApiKey::join_group:
         case core::ApiKey::sync_group: return ProtocolStep::rebalance;
         case core::ApiKey::consumer_group_heartbeat:
@@ -134,6 +140,9 @@ void StepFinder::on(const Event& event, const trace::MessageSent& fact) {
         occurrence.partition = waiting.mapped();
         return report(occurrence, ProtocolStep::replication_in_flight, broker);
     }
+    if (step == ProtocolStep::end_in_flight) transaction_coordinators_[client] = broker;
+    if (step > ProtocolStep::heartbeat && health_.is_broker(client))
+        return report(occurrence, *step, broker);
     if (step == ProtocolStep::rebalance || step == ProtocolStep::commit_in_flight)
         coordinators_[client] = broker;
     report(occurrence, *step, broker, client);
@@ -236,6 +245,24 @@ void StepFinder::on(const Event& event, const trace::LogRecovered& fact) {
 void StepFinder::on(const Event& event, const trace::LogTruncated& fact) {
     log_ends_[fact.partition][event.node] = fact.to;
     report(count_on(event, fact.partition), ProtocolStep::log_truncated, event.node);
+}
+
+void StepFinder::on(const Event& event, const trace::TxnChanged& fact) {
+    const StepOccurrence occurrence = count(event, {.node = event.node});
+    if (fact.state == trace::TxnState::prepare_commit ||
+        fact.state == trace::TxnState::prepare_abort)
+        report(occurrence, ProtocolStep::decided_without_markers, event.node, fact.client);
+}
+
+void StepFinder::on(const Event& event, const trace::TxnOpened& fact) {
+    const StepOccurrence occurrence = count_on(event, fact.partition);
+    if (fact.role == trace::Role::leader)
+        report(occurrence, ProtocolStep::transaction_open, event.node, producers_[fact.partition]);
+}
+
+void StepFinder::on(const Event& event, const trace::TxnEnded&) {
+    report(count(event, {.node = event.node}), ProtocolStep::transaction_ended,
+           transaction_coordinators_[event.node], event.node);
 }
 
 }  // namespace brokerscope::sim

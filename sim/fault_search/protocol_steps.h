@@ -17,7 +17,7 @@
 
 namespace brokerscope::sim {
 
-/// The steps at which the most state is at risk come first.
+/// The steps at which the most state is at risk come first; those of transactions follow the rest.
 enum class ProtocolStep : std::uint8_t {
     acknowledged_on_leader_only,
     acknowledged_not_replicated,
@@ -42,6 +42,13 @@ enum class ProtocolStep : std::uint8_t {
     log_truncated,
     isr_restored,
     heartbeat,
+    transaction_open,
+    end_in_flight,
+    decided_without_markers,
+    marker_in_flight,
+    end_response_in_flight,
+    transaction_ended,
+    transaction_request_in_flight,
 };
 inline constexpr auto protocol_step_names = std::to_array<std::string_view>({
     "acknowledged-on-leader-only",
@@ -67,8 +74,16 @@ inline constexpr auto protocol_step_names = std::to_array<std::string_view>({
     "log-truncated",
     "isr-restored",
     "heartbeat",
+    "transaction-open",
+    "end-in-flight",
+    "decided-without-markers",
+    "marker-in-flight",
+    "end-response-in-flight",
+    "transaction-ended",
+    "transaction-request-in-flight",
 });
-static_assert(protocol_step_names.size() == static_cast<std::size_t>(ProtocolStep::heartbeat) + 1);
+static_assert(protocol_step_names.size() ==
+              static_cast<std::size_t>(ProtocolStep::transaction_request_in_flight) + 1);
 
 constexpr std::string_view to_string(ProtocolStep step) {
     return protocol_step_names[static_cast<std::size_t>(step)];
@@ -144,6 +159,9 @@ private:
     void on(const Event& event, const core::trace::LeaderElected& fact);
     void on(const Event& event, const core::trace::LogRecovered& fact);
     void on(const Event& event, const core::trace::LogTruncated& fact);
+    void on(const Event& event, const core::trace::TxnChanged& fact);
+    void on(const Event& event, const core::trace::TxnOpened& fact);
+    void on(const Event& event, const core::trace::TxnEnded& fact);
     template <class Other>
     void on(const Event&, const Other&) {}
 
@@ -166,7 +184,8 @@ private:
     std::map<Name, Partition> last_written_;  ///< by leader
     Partition last_produced_;
     std::map<Partition, Name> producers_;
-    std::map<Name, Name> coordinators_;  ///< by consumer
+    std::map<Name, Name> coordinators_;              ///< by consumer
+    std::map<Name, Name> transaction_coordinators_;  ///< by producer
     std::map<Partition, std::map<Name, core::Offset>> log_ends_;
     /// Leaders and followers between which new records are waiting to be fetched.
     std::map<std::pair<Name, Name>, Partition> unfetched_;

@@ -4,12 +4,14 @@
 #include "core/broker/broker.h"
 #include "core/controller/controller.h"
 #include "core/metadata/client_quotas.h"
+#include "core/protocol/coordinator_partition.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/run/guests.h"
 #include "sim/scenario/bootstrap.h"
 #include "sim/scenario/client_config.h"
 #include "sim/scenario/disk_size.h"
 #include "sim/scenario/limits.h"
+#include "sim/scenario/transactions.h"
 #include "sim/world/app/admin.h"
 #include "sim/world/app/application.h"
 #include "sim/world/app/service.h"
@@ -116,6 +118,19 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
     std::int16_t& copies = options.config.group.offsets_topic_replication_factor;
     copies = static_cast<std::int16_t>(
         std::min<std::size_t>(static_cast<std::size_t>(copies), scenario.cluster.brokers.size()));
+    core::TransactionConfig& transactions = options.config.transaction;
+    if (std::cmp_greater(transactions.state_log_replication_factor,
+                         scenario.cluster.brokers.size()))
+        transactions.state_log_replication_factor =
+            static_cast<std::int16_t>(scenario.cluster.brokers.size());
+    if (!broker.config.contains("transaction.state.log.min.isr"))
+        transactions.state_log_min_isr = std::min<std::int32_t>(
+            transactions.state_log_min_isr, transactions.state_log_replication_factor);
+    options.transaction_version = scenario.cluster.transaction_version;
+    // The size of a response decides its timing, so a longer list would change every trace hash.
+    options.advertises_transactions =
+        core::is_corrected(scenario.cluster.fixes) &&
+        (scenario::has_transactions(scenario) || scenario.came.outside != nullptr);
     return options;
 }
 
@@ -189,6 +204,8 @@ core::ProducerOptions producer_options(const scenario::Scenario& scenario,
     options.caps = scenario.versions;
     options.fixes = client.fixes_in(scenario.cluster);
     options.forgets_missing_topics = client.profile == "librdkafka-1.8";
+    options.config.transactional_id = scenario::transactional_id_of(client);
+    options.knows_transaction_version_2 = scenario::uses_transaction_version_2(scenario, client);
     options.profile = profile_of(client);
     return options;
 }
@@ -384,6 +401,8 @@ std::vector<ScopeRule> scope_rules(const scenario::Scenario& scenario, trace::Na
                         .effect = client.consumer->process.effect};
         ScopeRule& rule = known != rules.end() ? *known : rules.emplace_back(std::move(fresh));
         const std::ptrdiff_t place = &rule - rules.data();
+        if (scenario::reads_committed(client)) rule.read_committed.insert(names.intern(client.id));
+        if (!client.consumer->process.emit.empty()) rule.emits = true;
         const auto add = [&](trace::Partition partition) {
             if (assigned.emplace(place, partition).second) rule.assigned.push_back(partition);
         };
@@ -424,7 +443,9 @@ Judgement judgement_of(const scenario::Scenario& scenario, trace::NameTable& nam
             .held_back = invariants.held_back(),
             .let_go = invariants.let_go(),
             .compacted = invariants.compacted(),
-            .deleted = invariants.deleted()};
+            .deleted = invariants.deleted(),
+            .logs = history.transactions().is_used() ? invariants.logs() : std::vector<Unread>{},
+            .expects_transactions = scenario::expects_transactions(scenario)};
 }
 
 void set_groups(const scenario::Scenario& scenario, trace::NameTable& names,
@@ -463,6 +484,13 @@ std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
                              effective_min_isr(scenario, topic),
                              topic_setting(scenario, topic, "unclean.leader.election.enable",
                                            "false") == "true"});
+    if (!scenario::has_transactions(scenario) && !scenario.came.outside) return rules;
+    const core::TransactionConfig config =
+        broker_options(scenario, scenario.cluster.brokers.front()).config.transaction;
+    rules.push_back(
+        {{names.intern(core::transaction_state_topic), PartitionRule::all},
+         std::min<std::int32_t>(config.state_log_min_isr, config.state_log_replication_factor),
+         false});
     return rules;
 }
 

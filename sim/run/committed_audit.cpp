@@ -2,6 +2,7 @@
 
 #include "core/protocol/coordinator_partition.h"
 #include "core/protocol/group_records.h"
+#include "core/record/control.h"
 #include "core/record/record.h"
 #include "sim/run/disk_audit.h"
 
@@ -11,6 +12,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -23,33 +25,60 @@ using Committed = std::optional<core::Offset>;
 /// What may be answered for each partition of each group.
 using Replayed = std::map<std::string, std::map<core::TopicPartition, std::vector<Committed>>>;
 
-/// Reads the log below `end`; what lies below `began` was committed before anybody was asked.
+struct StoredOffset {
+    core::OffsetCommitKey key;
+    Committed committed;
+    core::Offset at;
+};
+
+std::optional<StoredOffset> offset_in(const core::RecordView& record) {
+    if (!record.key) return std::nullopt;
+    const auto key = core::decode_group_key(*record.key);
+    const auto* const of = key ? std::get_if<core::OffsetCommitKey>(&*key) : nullptr;
+    if (of == nullptr) return std::nullopt;
+    StoredOffset stored{*of, std::nullopt, record.offset};
+    if (record.value)
+        if (const auto value = core::decode_group_value(*key, *record.value))
+            stored.committed = core::Offset{std::get<core::OffsetCommitValue>(*value).offset};
+    return stored;
+}
+
+/// Reads the log below `end`; what lies below `began` was committed before anybody was asked. An
+/// offset in a transaction counts from its commit marker on, unless a later record has replaced it.
 void replay(const std::vector<core::StoredFile>& files, core::Offset began, core::Offset end,
             Replayed& offsets) {
     core::Bytes scratch;
-    const auto take = [&](const core::RecordView& record) {
-        if (!record.key || record.offset >= end) return;
-        const auto key = core::decode_group_key(*record.key);
-        const auto* const of = key ? std::get_if<core::OffsetCommitKey>(&*key) : nullptr;
-        if (of == nullptr) return;
-        Committed committed;
-        if (record.value)
-            if (const auto value = core::decode_group_value(*key, *record.value))
-                committed = core::Offset{std::get<core::OffsetCommitValue>(*value).offset};
-        auto& told = offsets[of->group][{of->topic, of->partition}];
-        if (record.offset < began)
+    std::map<core::ProducerId, std::vector<StoredOffset>> pending;
+    std::map<std::pair<std::string, core::TopicPartition>, core::Offset> latest;
+    const auto take = [&](const StoredOffset& stored, core::Offset from) {
+        const core::TopicPartition partition{stored.key.topic, stored.key.partition};
+        core::Offset& at =
+            latest.try_emplace({stored.key.group, partition}, stored.at).first->second;
+        if (from >= end || stored.at < at) return;
+        at = stored.at;
+        auto& told = offsets[stored.key.group][partition];
+        if (from < began)
             told.clear();
         else if (told.empty())
             told.emplace_back();
-        told.push_back(committed);
+        told.push_back(stored.committed);
     };
-    const core::StoredLogRules rules{.judges_index = false,
-                                     .meet = [&](const core::BatchView& batch) {
-                                         if (!batch.is_control())
-                                             (void)core::for_each_record(batch, scratch, take);
-                                         return std::optional<std::string>{};
-                                     }};
-    (void)core::inspect_stored_log(files, rules);
+    const auto meet = [&](const core::BatchView& batch) {
+        if (const auto marker = core::read_marker(batch)) {
+            for (const StoredOffset& stored : std::exchange(pending[marker->producer_id], {}))
+                if (marker->commit) take(stored, batch.base_offset());
+        } else if (!batch.is_control()) {
+            (void)core::for_each_record(batch, scratch, [&](const core::RecordView& record) {
+                const auto stored = offset_in(record);
+                if (stored && batch.is_transactional())
+                    pending[batch.producer_id()].push_back(*stored);
+                else if (stored)
+                    take(*stored, stored->at);
+            });
+        }
+        return std::optional<std::string>{};
+    };
+    (void)core::inspect_stored_log(files, {.judges_index = false, .meet = meet});
 }
 
 std::string text(Committed committed) {

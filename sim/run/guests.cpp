@@ -99,12 +99,6 @@ void Guests::add_node(Program& fresh) {
                         "consumer. Give each consumer its own client.id.",
                         fresh.name, program_name(fresh.memory.group), program_name(group)));
     };
-    fresh.memory.on_transaction = [this, &fresh] {
-        advice_.push_back(
-            fmt::format("{} uses a transactional.id, but transactions are not supported. It gets "
-                        "TRANSACTIONAL_ID_AUTHORIZATION_FAILED; remove the setting.",
-                        fresh.name));
-    };
     const Outside* outside = scenario_.came.outside.get();
     const scenario::Scenario& declared = outside && outside->before ? *outside->before : scenario_;
     for (const scenario::Topic& topic : declared.cluster.topics)
@@ -218,6 +212,8 @@ void Guests::add_to(scenario::Scenario& scenario) const {
         if (!who->memory.read_topics.empty()) {
             client.consumer.emplace();
             if (!who->memory.group.empty()) client.consumer->config["group.id"] = who->memory.group;
+            if (!who->memory.reads_uncommitted)
+                client.consumer->config["isolation.level"] = "read_committed";
             for (const trace::Name topic : who->memory.read_topics)
                 if (scenario.topic(world_.names().text(topic)) != nullptr)
                     client.consumer->subscribe.emplace_back(world_.names().text(topic));

@@ -1,6 +1,7 @@
 #include "sim/run/readers.h"
 
 #include "sim/events/dispatch.h"
+#include "sim/scenario/transactions.h"
 
 #include <algorithm>
 #include <variant>
@@ -26,6 +27,7 @@ Readers::Readers(const scenario::Scenario& scenario, trace::NameTable& names,
         const bool reads_apart = !group.empty() && client.consumer->subscribe.empty();
         consumer.reading_scope = reads_apart ? scopes_.size() : consumer.scope;
         if (reads_apart) scopes_.emplace_back();
+        scopes_[consumer.reading_scope].reads_committed |= scenario::reads_committed(client);
         consumer_of_node_[node] = i;
         for (const std::string& topic : client.consumer->subscribe)
             consumer.subscribed.insert(names.intern(topic));
@@ -71,8 +73,14 @@ void Readers::judge(Scope& scope, trace::Partition partition, const Progress& pr
     // A group may have committed more than a topic holds that was made anew: whoever goes on there
     // is set back first.
     const bool is_beyond = scope.is_group && reader.position > end;
-    note(scope.unread, exists && (std::max(reader.position, core::Offset{0}) < end || is_beyond));
-    note(scope.uncommitted, exists && progress.has_polled && reader.committed < reader.position);
+    const auto held = scope.reads_committed ? held_at_.find(partition) : held_at_.end();
+    const core::Offset readable = held == held_at_.end() ? end : held->second;
+    note(scope.unread,
+         exists && (std::max(reader.position, core::Offset{0}) < readable || is_beyond));
+    note(scope.uncommitted,
+         exists && progress.has_polled &&
+             reader.committed <
+                 std::min(reader.position, progress.before_skip.value_or(reader.position)));
     note(scope.ownerless, exists && progress.was_read && reader.owner == trace::Name{});
 }
 
@@ -117,7 +125,21 @@ void Readers::on(const trace::Event& event, const trace::RecordPolled& fact) {
     update(event.node, fact.partition, [&](Progress& progress, trace::Name member) {
         progress.reader.poll(member, fact.offset + fact.count);
         progress.has_polled = true;
+        progress.before_skip.reset();
     });
+}
+
+void Readers::on(const trace::Event& event, const trace::TxnSkipped& fact) {
+    update(event.node, fact.partition, [&](Progress& progress, trace::Name member) {
+        progress.reader.poll(member, fact.to);
+        if (!progress.before_skip) progress.before_skip = fact.from;
+    });
+}
+
+void Readers::on(const trace::Event&, const trace::LsoChanged& fact) {
+    held_at_.erase(fact.partition);
+    if (fact.lso < fact.hw) held_at_[fact.partition] = fact.lso;
+    moved_.insert(fact.partition);
 }
 
 void Readers::on(const trace::Event& event, const trace::PositionReset& fact) {
@@ -167,6 +189,7 @@ void Readers::on(const trace::Event&, const trace::HwAdvanced& fact) {
 /// The first leader after a deletion: from here on the name means another log.
 void Readers::on(const trace::Event&, const trace::LeaderStarted& fact) {
     moved_.insert(fact.partition);
+    held_at_.erase(fact.partition);
     if (deleted_.erase(fact.partition) == 0) return;
     for (const std::size_t reader : readers_of_[fact.partition.topic])
         change(scopes_[reader], fact.partition) = {.has_changed = true};

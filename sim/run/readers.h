@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -41,11 +42,14 @@ private:
         bool was_read = false;     ///< by somebody, or it was committed
         bool has_polled = false;   ///< somebody got records of it
         bool has_changed = false;  ///< since it was judged
+        /// Where it was before it skipped markers, which an application need not commit.
+        std::optional<core::Offset> before_skip = std::nullopt;
     };
     /// A group, or a consumer without one.
     struct Scope {
         bool is_group = false;
         bool was_met = false;  ///< somebody of it has done something
+        bool reads_committed = false;
         std::map<core::trace::Partition, Progress> partitions;
         std::vector<core::trace::Partition> changed;
         core::trace::EventId coordinated_since{};
@@ -80,6 +84,8 @@ private:
     void on(const core::trace::Event& event, const core::trace::CoordinatorStarted&);
     void on(const core::trace::Event& event, const core::trace::OffsetsCommitted& fact);
     void on(const core::trace::Event& event, const core::trace::HwAdvanced& fact);
+    void on(const core::trace::Event& event, const core::trace::LsoChanged& fact);
+    void on(const core::trace::Event& event, const core::trace::TxnSkipped& fact);
     void on(const core::trace::Event& event, const core::trace::LeaderStarted& fact);
     void on(const core::trace::Event& event, const core::trace::TopicDeleted& fact);
 
@@ -91,6 +97,8 @@ private:
     std::map<core::trace::Name, std::set<std::size_t>> readers_of_;  ///< scopes, by topic
     std::set<core::trace::Partition> moved_;    ///< their ends, since the last question
     std::set<core::trace::Partition> deleted_;  ///< with their topics, and not made anew
+    /// Last stable offsets that are below their high watermarks.
+    std::map<core::trace::Partition, core::Offset> held_at_;
     Coordinators coordinators_;
 };
 

@@ -36,6 +36,8 @@ Rest::Rest(World& world, const scenario::Scenario& scenario, const AdminTasks& t
 void Rest::on_event(const core::trace::Event& event) {
     replication_.on_event(event);
     readers_.on_event(event);
+    if (const auto* change = std::get_if<core::trace::TxnChanged>(&event.payload))
+        transactions_.on_change(event, *change);
 }
 
 const Application* Rest::application(const Client& client) const {
@@ -116,7 +118,7 @@ bool Rest::groups_had_time() {
 bool Rest::is_complete() {
     return !injector_.has_timed_work() && tasks_.are_done() && clients_are_done() &&
            consumers_have_caught_up() && groups_are_at_rest() && replication_.is_complete() &&
-           records_have_arrived();
+           transactions_.unfinished().empty() && records_have_arrived();
 }
 
 bool Rest::is_story_over() {
@@ -126,7 +128,7 @@ bool Rest::is_story_over() {
     }
     if (injector_.has_lasting_effects()) return groups_had_time();
     return consumers_have_caught_up() && groups_are_at_rest() && replication_.is_complete() &&
-           records_have_arrived();
+           transactions_.unfinished().empty() && records_have_arrived();
 }
 
 }  // namespace brokerscope::sim

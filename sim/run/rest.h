@@ -5,6 +5,7 @@
 // replicas are is known from the world's events. Who had work at the last question is asked first:
 // as long as he has, nobody else need be.
 
+#include "sim/events/transaction_states.h"
 #include "sim/run/readers.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/app/admin.h"
@@ -55,6 +56,7 @@ private:
     const Injector& injector_;
     Replication replication_;
     Readers readers_;
+    TransactionStates transactions_;
     std::vector<Client> clients_;
     std::vector<NodeId> services_;
     std::size_t at_work_ = 0;                  ///< who had work at the last question

@@ -31,6 +31,14 @@ enum class Check : std::uint8_t {
     commit_regress,
     commit_ahead,
     ghost_effect,
+    aborted_read,
+    dirty_read,
+    torn_txn,
+    txn_lost,
+    hung_txn,
+    eos_loop,
+    write_cycle,
+    read_cycle,
 };
 
 struct CheckInfo {
@@ -66,6 +74,14 @@ inline constexpr auto check_table = std::to_array<CheckInfo>({
     {Check::commit_ahead, "commit-ahead", "offset commits past an unprocessed record"},
     {Check::ghost_effect, "ghost-effect",
      "records without their database row, or rows without their record"},
+    {Check::aborted_read, "aborted-read", "polled records of aborted transactions"},
+    {Check::dirty_read, "dirty-read", "records polled before their transaction was decided"},
+    {Check::torn_txn, "torn-txn", "transactions that took effect in part, or without a commit"},
+    {Check::txn_lost, "txn-lost", "committed transactions of which nothing can be read"},
+    {Check::hung_txn, "hung-txn", "transactions that are still undecided when the run ends"},
+    {Check::eos_loop, "eos-loop", "input records whose output does not match the committed offset"},
+    {Check::write_cycle, "write-cycle", "sets of transactions whose records interleave (G0)"},
+    {Check::read_cycle, "read-cycle", "sets of transactions that read each other's records (G1c)"},
 });
 
 static_assert(
@@ -79,6 +95,9 @@ static_assert(
 constexpr std::string_view check_name(Check check) {
     return check_table[static_cast<std::size_t>(check)].name;
 }
+
+/// A report has these checks only if its run has transactions, or its scenario expects them.
+constexpr bool is_about_transactions(Check check) { return check >= Check::aborted_read; }
 
 /// Whether `name`, as a scenario or a report spells it, is this check.
 constexpr bool operator==(std::string_view name, Check check) { return name == check_name(check); }

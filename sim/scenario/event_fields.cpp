@@ -37,6 +37,10 @@ template <>
 constexpr std::size_t enumerators<trace::Departure> = 4;
 template <>
 constexpr std::size_t enumerators<trace::Rebalance> = 4;
+template <>
+constexpr std::size_t enumerators<trace::TxnState> = 7;
+template <>
+constexpr std::size_t enumerators<trace::TxnCause> = 6;
 
 template <class T>
 concept HasValue = std::is_integral_v<decltype(T::value)>;

@@ -319,22 +319,19 @@ const Shape check_shape{.what = "a comparison, or a map of scopes and comparison
                         .own_names = Form::name,
                         .value = &comparison_shape};
 constexpr Words guarantee_words[] = {"at-most-once", "at-least-once", "effectively-once",
-                                     "key-order", "total-order"};
-constexpr Words guarantee_pending[] = {"exactly-once"};
-const Shape one_guarantee_shape{
-    .what = "a guarantee", .words = guarantee_words, .pending_words = guarantee_pending};
+                                     "exactly-once", "key-order",     "total-order"};
+const Shape one_guarantee_shape{.what = "a guarantee", .words = guarantee_words};
 const Shape guarantee_shape{.what = "a guarantee, or a list of them",
                             .words = guarantee_words,
-                            .pending_words = guarantee_pending,
                             .item = &one_guarantee_shape};
 const Shape metrics_shape{
     .what = "a map of metrics", .names = Names::metrics, .value = &comparison_shape};
 const Shape kind_shape{.what = "an event type", .scalar = Form::event_kind};
 const Shape reaches_shape{.what = "a list of event types", .item = &kind_shape};
-constexpr Words invariant_words[] = {"I-epoch",  "I-truehw", "I-match", "I-log",
-                                     "I-leader", "I-strong", "I-trunc", "I-disk",
-                                     "I-pid",    "I-group",  "Q-conv"};
-constexpr Words invariant_pending[] = {"I-chain", "I-super", "I-read", "I-lso", "I-txn", "I-meta"};
+constexpr Words invariant_words[] = {"I-epoch",  "I-truehw", "I-match", "I-log", "I-leader",
+                                     "I-strong", "I-trunc",  "I-disk",  "I-pid", "I-group",
+                                     "Q-conv",   "I-lso",    "I-txn"};
+constexpr Words invariant_pending[] = {"I-chain", "I-super", "I-read", "I-meta"};
 const Shape invariant_shape{
     .what = "an invariant", .words = invariant_words, .pending_words = invariant_pending};
 const Shape broken_shape{.what = "a list of invariants", .item = &invariant_shape};
@@ -357,14 +354,8 @@ const Shape compare_shape{
     .what = "a list of comparisons with variants", .item = &compared_shape, .items_most = 100};
 
 constexpr Key other_expect_keys[] = {
-    {"aborted-read", &pending_shape, {}, {}, false, true},
     {"compaction-state", &pending_shape, {}, {}, false, true},
-    {"dirty-read", &pending_shape, {}, {}, false, true},
-    {"eos-loop", &pending_shape, {}, {}, false, true},
-    {"hung-txn", &pending_shape, {}, {}, false, true},
     {"precommitted-read", &pending_shape, {}, {}, false, true},
-    {"torn-txn", &pending_shape, {}, {}, false, true},
-    {"txn-lost", &pending_shape, {}, {}, false, true},
     {"sent", &comparison_shape, {}, "calls to send()"},
     {"acked", &comparison_shape, {}, "records acknowledged to the application"},
     {"failed", &comparison_shape, {}, "records that definitely were not written"},

@@ -290,9 +290,13 @@ std::optional<NodeRef> parse_role_in_group(const Call& call, std::string& why) {
             node.name = std::string(arguments[0].substr(group.size()));
             return node;
         }
-        why = arguments[0].starts_with("transaction ")
-                  ? "coordinator(transaction ...) is not modeled yet; remove it"
-                  : "write a coordinator as coordinator(group billing)";
+        constexpr std::string_view transaction = "transaction ";
+        if (arguments[0].starts_with(transaction) && arguments[0].size() > transaction.size()) {
+            node.kind = NodeRef::Kind::transaction_coordinator;
+            node.name = std::string(arguments[0].substr(transaction.size()));
+            return node;
+        }
+        why = "write a coordinator as coordinator(group billing) or coordinator(transaction tx)";
     }
     if (call.name == "owner" && arguments.size() == 2) {
         const auto partition = parse_partition(arguments[0]);
@@ -446,6 +450,8 @@ std::string to_string(const NodeRef& node) {
         case Kind::controllers: return "controllers";
         case Kind::clients: return "clients";
         case Kind::rack: return fmt::format("rack({})", node.name);
+        case Kind::transaction_coordinator:
+            return fmt::format("coordinator(transaction {})", node.name);
         case Kind::coordinator: return fmt::format("coordinator(group {})", node.name);
         case Kind::owner: return fmt::format("owner({}, {})", partition, node.name);
     }

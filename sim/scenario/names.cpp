@@ -1,6 +1,7 @@
 #include "sim/scenario/names.h"
 
 #include "core/config/broker_config.h"
+#include "sim/scenario/transactions.h"
 #include "sim/scenario/utf8.h"
 
 #include <fmt/format.h>
@@ -69,7 +70,10 @@ bool DeclaredNames::check_partition(const core::TopicPartition& partition, Place
 }
 
 bool DeclaredNames::check_record(const RecordName& record, Place place) const {
-    return check_producer(record.client, place);
+    const Client* known = scenario_.client(record.client);
+    const bool emits =
+        known != nullptr && known->consumer && !known->consumer->process.emit.empty();
+    return emits || check_producer(record.client, place);
 }
 
 bool DeclaredNames::check_producer(std::string_view name, Place place) const {
@@ -121,6 +125,17 @@ bool DeclaredNames::check_group(std::string_view group, Place place) const {
     return dangling("group", group, {groups.begin(), groups.end()}, place);
 }
 
+bool DeclaredNames::check_transactional_id(std::string_view id, Place place) const {
+    std::vector<std::string> ids;
+    for (const Client& client : scenario_.clients)
+        if (std::string own = transactional_id_of(client); !own.empty())
+            ids.push_back(std::move(own));
+    if (std::ranges::find(ids, id) != ids.end() || scenario_.came.outside ||
+        std::ranges::any_of(scenario_.clients, &Client::is_real))
+        return true;
+    return dangling("transactional.id", id, {ids.begin(), ids.end()}, place);
+}
+
 bool DeclaredNames::check_node(const NodeRef& node, Place place) const {
     using Kind = NodeRef::Kind;
     switch (node.kind) {
@@ -148,6 +163,7 @@ bool DeclaredNames::check_node(const NodeRef& node, Place place) const {
                             core::to_string(node.partition), node.rank, topic.replication_factor));
             return false;
         }
+        case Kind::transaction_coordinator: return check_transactional_id(node.name, place);
         case Kind::coordinator: return check_group(node.name, place);
         case Kind::owner:
             return check_partition(node.partition, place) && check_group(node.name, place);

@@ -42,6 +42,7 @@ public:
     bool check_service(std::string_view service, Place place) const;
     /// A group that a consumer names in its `group.id`.
     bool check_group(std::string_view group, Place place) const;
+    bool check_transactional_id(std::string_view id, Place place) const;
     /// A node's id, or `rack-NAME`.
     bool check_link_end(std::string_view end, Place place) const;
 

@@ -33,14 +33,18 @@ std::optional<std::int64_t> number_setting(const Settings& settings, std::string
 /// itself. A batch never exceeds message.max.bytes or the queue.
 Settings librdkafka_producer(const Settings& own) {
     const auto idempotence = own.find("enable.idempotence");
-    const bool idempotent = idempotence != own.end() && idempotence->second == "true";
+    const bool is_transactional = own.contains("transactional.id");
+    const bool idempotent =
+        idempotence == own.end() ? is_transactional : idempotence->second == "true";
+    const std::int64_t timeout =
+        is_transactional ? number_setting(own, "transaction.timeout.ms").value_or(60'000) : 300'000;
     std::int64_t batch_size = 1'000'000;
     for (const std::string_view limit : {"max.request.size", "buffer.memory"})
         batch_size = std::min(batch_size, number_setting(own, limit).value_or(batch_size));
     return {{"batch.size", std::to_string(batch_size)},
             {"buffer.memory", "1073741824"},
-            {"delivery.timeout.ms", "300000"},
-            {"enable.idempotence", "false"},
+            {"delivery.timeout.ms", std::to_string(timeout)},
+            {"enable.idempotence", is_transactional ? "true" : "false"},
             {"max.in.flight.requests.per.connection", idempotent ? "5" : "1000000"},
             {"max.request.size", "1000000"},
             {"partitioner", "consistent_random"}};
@@ -59,6 +63,8 @@ Settings librdkafka_consumer(const Settings& own) {
 }  // namespace
 
 Settings with_profile(Settings own, std::string_view profile, core::ConfigRole role) {
+    if (profile == "java-3.0" && own.contains("transactional.id"))
+        own.emplace("enable.idempotence", "true");
     if (profile == "java-3.0") own.merge(java_3_0(role));
     if (is_librdkafka(profile))
         own.merge(role == core::ConfigRole::producer ? librdkafka_producer(own)
@@ -93,6 +99,7 @@ std::vector<std::string> take_as_before(Settings& settings, core::ConfigRole rol
     std::vector<std::string> said;
     const auto in_flight = number_setting(settings, "max.in.flight.requests.per.connection");
     if (role == core::ConfigRole::producer && !settings.contains("enable.idempotence") &&
+        !settings.contains("transactional.id") &&
         in_flight.value_or(0) > core::idempotent_in_flight_max) {
         settings.emplace("enable.idempotence", "false");
         said.push_back(

@@ -14,8 +14,9 @@ namespace {
 /// One `send` entry, and what contradicts itself in it.
 class SendReader {
 public:
-    SendReader(const ShapedValue& view, Diagnostics& diagnostics)
-        : view_(view), diagnostics_(diagnostics) {}
+    SendReader(const ShapedValue& view, Diagnostics& diagnostics,
+               std::string_view default_topic = {})
+        : view_(view), diagnostics_(diagnostics), default_topic_(default_topic) {}
 
     Send read() {
         where();
@@ -28,6 +29,7 @@ public:
             send_.number = Expression::parse(view_["number"].text(), why);
         }
         send_.wait = view_["wait"].boolean();
+        send_.transactions = read_transactions(view_["transaction"], diagnostics_);
         first_and_last();
         return std::move(send_);
     }
@@ -47,7 +49,9 @@ private:
             send_.calls.push_back(service.string());
         send_.parallel = view_["parallel"].boolean();
         const bool calls = view_["calls"].in_file();
-        if (calls == view_["topic"].in_file())
+        if (!calls && !view_["topic"].in_file() && !default_topic_.empty())
+            send_.topic = default_topic_;
+        else if (calls == view_["topic"].in_file())
             add(calls ? view_["calls"].place() : view_.place(),
                 "a send entry needs exactly one of \"topic\" and \"calls\"");
         if (view_["parallel"].in_file() && !calls)
@@ -167,6 +171,7 @@ private:
     static constexpr std::int64_t value_bytes_max = std::int64_t{100} << 20;
     const ShapedValue& view_;
     Diagnostics& diagnostics_;
+    std::string_view default_topic_;
     Send send_;
 };
 
@@ -182,13 +187,15 @@ DatabaseSpec read_database(const NamedValue& table) {
     return database;
 }
 
-ProducerSpec read_producer(const ShapedValue& view, Diagnostics& diagnostics) {
+ProducerSpec read_producer(const ShapedValue& view, const Cluster& cluster,
+                           Diagnostics& diagnostics) {
     ProducerSpec producer;
     const ShapedValue settings = view["producer"];
     producer.config = read_producer_settings(view, diagnostics);
     if (const auto why =
             find_contradiction(core::ConfigRole::producer, view["profile"].text(), producer.config))
         diagnostics.add(settings.place(), *why);
+    producer.send = read_script(view["transactions"], cluster, diagnostics);
     for (const ShapedValue& entry : view["send"].items_or_self())
         producer.send.push_back(SendReader(entry, diagnostics).read());
     for (const NamedValue& table : view["database"].own_entries())
@@ -293,6 +300,10 @@ Send read_send(const ShapedValue& view, Diagnostics& diagnostics) {
     return SendReader(view, diagnostics).read();
 }
 
+Send read_send(const ShapedValue& view, std::string_view default_topic, Diagnostics& diagnostics) {
+    return SendReader(view, diagnostics, default_topic).read();
+}
+
 void check_send_names(const ShapedValue& send, const DeclaredNames& names) {
     for (const ShapedValue& service : send["calls"].items_or_self())
         names.check_service(service.string(), service.place());
@@ -321,9 +332,9 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
             !body["profile"].in_file() && cluster.fixes.release() != core::default_release;
         client.profile = follows_version ? std::string(Client::java) : body["profile"].string();
         client.quota = read_quota(body["quota"]);
-        const bool produces = body["send"].in_file();
+        const bool produces = body["send"].in_file() || body["transactions"].in_file();
         const bool consumes = body["assign"].in_file() || body["subscribe"].in_file();
-        if (produces) client.producer = read_producer(body, diagnostics);
+        if (produces) client.producer = read_producer(body, cluster, diagnostics);
         if (consumes) client.consumer = read_consumer(body, diagnostics);
         if (produces)
             check_bootstrap(body["producer"], client.producer->config, cluster, diagnostics);
@@ -332,6 +343,7 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
             check_bootstrap(body["producer"], client.consumer->output, cluster, diagnostics);
         }
         check_halves(body, produces, client.consumer, diagnostics);
+        check_transactions(body, faults, client, diagnostics);
         for (const ShapedValue& send : body["send"].items_or_self())
             check_outbox_timestamp(send, client, diagnostics);
         for_each_action(faults, "send", [&](const ShapedValue& send) {
@@ -391,7 +403,7 @@ std::vector<Service> read_services(const ShapedValue& view, const Scenario& scen
 void check_client_names(const ShapedValue& view, const DeclaredNames& names) {
     for (const NamedValue& entry : view.own_entries()) {
         const ShapedValue& body = entry.value;
-        for (const ShapedValue& send : body["send"].items_or_self()) check_send_names(send, names);
+        for (const ShapedValue& send : send_entries(body)) check_send_names(send, names);
         for (const NamedValue& table : body["database"].own_entries()) {
             names.check_topic(*table.name, table.place);
             for (const ShapedValue& record : table.value["rollback"].items())

@@ -2,6 +2,7 @@
 #include "sim/scenario/readers.h"
 #include "sim/scenario/scalar_source.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
 
@@ -70,6 +71,7 @@ public:
         check(view["config"], cluster_.config);
         cluster_.disk = read_disk(view["disk"], diagnostics_);
         version(view["version"]);
+        features(view["features"]["transaction.version"]);
         for (const ShapedValue& fix : view["without"].items())
             if (const auto known = core::fix_from(fix.text()))
                 cluster_.fixes = cluster_.fixes.without(*known);
@@ -88,6 +90,17 @@ public:
     }
 
 private:
+    void features(const ShapedValue& transactions) {
+        const std::int16_t highest = default_transaction_version(cluster_.fixes.release());
+        cluster_.transaction_version = transactions.in_file()
+                                           ? static_cast<std::int16_t>(transactions.small_integer())
+                                           : highest;
+        if (cluster_.transaction_version > highest && highest == 0)
+            diagnostics_.add(
+                transactions.place(),
+                "transaction.version requires version 4.0 or later; remove one of them");
+    }
+
     void version(const ShapedValue& view) {
         const core::Release release =
             core::release_from(view.text()).value_or(core::default_release);

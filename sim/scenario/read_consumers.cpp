@@ -57,6 +57,7 @@ Commit read_commit(const ShapedValue& view) {
                                    {"before", When::before},
                                    {"stored", When::stored},
                                    {"with-output", When::with_output},
+                                   {"in-transaction", When::in_transaction},
                                    {"never", When::never}},
                                   When::after);
     if (!view.is_map()) return commit;
@@ -99,6 +100,9 @@ Process read_process(const ShapedValue& view) {
     process.commits_on_revoke = view["on.revoke"].text() != "nothing";
     process.effect = view["effect"].string();
     process.emit = view["emit"].string();
+    process.rewinds = view["on.abort"].text() != "continue";
+    for (const ShapedValue& number : view["abort"].items_or_self())
+        process.abort.push_back(number.integer());
     if (view["commit"].in_file()) process.commit = read_commit(view["commit"]);
     if (view["sink"].in_file()) process.sink = read_sink(view["sink"]);
     return process;

@@ -15,6 +15,9 @@ std::vector<Check> checks_of(std::string_view guarantee) {
     if (guarantee == "at-least-once") return {Check::lost_acked, Check::lost_effect};
     if (guarantee == "effectively-once")
         return {Check::lost_acked, Check::lost_effect, Check::dup_effect};
+    if (guarantee == "exactly-once")
+        return {Check::lost_acked, Check::lost_effect, Check::dup_effect, Check::aborted_read,
+                Check::torn_txn,   Check::txn_lost,    Check::eos_loop};
     if (guarantee == "key-order") return {Check::order_log, Check::order_key};
     if (guarantee == "total-order") return {Check::order_global};
     return {};

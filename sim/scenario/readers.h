@@ -33,12 +33,24 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
                                  const Cluster& cluster, Diagnostics& diagnostics);
 /// One entry of `send`; also the records of an action.
 Send read_send(const ShapedValue& view, Diagnostics& diagnostics);
+/// The same for an entry that may leave out its topic.
+Send read_send(const ShapedValue& view, std::string_view default_topic, Diagnostics& diagnostics);
 /// Whether its topic, partition and services are there.
 void check_send_names(const ShapedValue& send, const DeclaredNames& names);
 /// Pre: `scenario` has its clients.
 std::vector<Service> read_services(const ShapedValue& view, const Scenario& scenario,
                                    Diagnostics& diagnostics);
 void check_client_names(const ShapedValue& view, const DeclaredNames& names);
+/// The entries of a client's `send`, or of all its scripted transactions.
+std::vector<ShapedValue> send_entries(const ShapedValue& client);
+/// `transaction` of a send entry.
+Transactions read_transactions(const ShapedValue& view, Diagnostics& diagnostics);
+/// A client's `transactions`, as send entries that continue each other.
+std::vector<Send> read_script(const ShapedValue& view, const Cluster& cluster,
+                              Diagnostics& diagnostics);
+/// Reports what needs a transactional.id, and what cannot be combined with one.
+void check_transactions(const ShapedValue& view, const ShapedValue& faults, const Client& client,
+                        Diagnostics& diagnostics);
 /// The settings of a client's producer, with those of its profile.
 Settings read_producer_settings(const ShapedValue& client, Diagnostics& diagnostics);
 /// The consuming half of one client.

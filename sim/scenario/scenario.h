@@ -76,6 +76,7 @@ struct Cluster {
     NetworkSpec network;
     Disk disk;                  ///< of brokers and controllers that name none of their own
     std::vector<Topic> topics;  ///< in file order
+    std::int16_t transaction_version = 2;  ///< the feature level; 2 is part 2 of KIP-890
     friend bool operator==(const Cluster&, const Cluster&) = default;
 };
 
@@ -125,7 +126,8 @@ struct Commit {
         before,       ///< it is polled, and not processed yet
         stored,       ///< it is stored in the sink, and not processed yet
         with_output,  ///< in the sink's transaction; the group is told nothing
-        never
+        never,
+        in_transaction,  ///< in the Kafka transaction that writes the output
     };
     When when = When::automatic;
     std::int32_t every = 0;  ///< records; 0: once a poll
@@ -162,6 +164,9 @@ struct Process {
     Commit commit;                  ///< means nothing without a group
     std::optional<Sink> sink;
     std::string emit;  ///< the topic that gets one record for each processed record; empty: none
+    /// After an aborted transaction, it goes back to the first record of that transaction.
+    bool rewinds = true;
+    std::vector<std::int64_t> abort = {};  ///< the transactions that it aborts, from 1
     friend bool operator==(const Process&, const Process&) = default;
 };
 

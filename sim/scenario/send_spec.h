@@ -11,6 +11,17 @@
 
 namespace brokerscope::sim::scenario {
 
+/// How a transactional producer divides the records of one entry into transactions.
+struct Transactions {
+    /// What happens after the entry's last record. With `next`, the following entry continues the
+    /// same transaction.
+    enum class End : std::uint8_t { commit, abort, never, next };
+    std::int64_t records = 0;         ///< in each; 0: the whole entry
+    std::vector<std::int64_t> abort;  ///< which of them the application aborts, from 1
+    End end = End::commit;
+    friend bool operator==(const Transactions&, const Transactions&) = default;
+};
+
 /// `send()` calls of one entry, or direct calls; n of its templates counts from 1.
 struct Send {
     std::string topic;                      ///< empty: it calls services
@@ -31,6 +42,7 @@ struct Send {
     /// The record's timestamp in milliseconds since 1970. Without it, the producer's clock is used.
     std::optional<Expression> timestamp;
     core::Duration timestamp_shift;  ///< added to the producer's clock if there is no `timestamp`
+    Transactions transactions = {};  ///< only with a transactional.id
     friend bool operator==(const Send&, const Send&) = default;
 };
 

@@ -84,7 +84,6 @@ constexpr auto gaps = std::to_array<SettingGap>({
     {GapOwner::topic, "preallocate", "false", no_preallocation},
     {GapOwner::topic, "remote.storage.enable", "false", no_tiers},
     {GapOwner::producer, "partitioner.rack.aware", "false", "simulated clients have no rack"},
-    {GapOwner::producer, "transactional.id", "", "transactions are not supported"},
     {GapOwner::consumer, "internal.leave.group.on.close", "true",
      "with a group.instance.id, a consumer also stays in its group when it closes"},
     {GapOwner::librdkafka, "api.version.request", "true",

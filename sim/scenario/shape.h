@@ -107,5 +107,12 @@ extern const Shape bandwidth_shape;
 extern const Shape partition_shape;
 extern const Shape record_shape;
 extern const Shape pending_shape;  ///< of keys that are not modelled yet
+extern const Shape size_shape;
+extern const Shape rate_shape;
+extern const Shape include_shape;
+
+inline constexpr Key include_keys[] = {
+    {"include", &include_shape, {}, "real configuration files, relative to the scenario file"},
+};
 
 }  // namespace brokerscope::sim::scenario

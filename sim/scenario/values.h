@@ -66,6 +66,7 @@ struct NodeRef {
         rack,         ///< `rack(a)`: the brokers of a rack
         coordinator,  ///< `coordinator(group billing)`: the broker that coordinates a group
         owner,        ///< `owner(orders/0, billing)`: the group's member that has a partition
+        transaction_coordinator,  ///< `coordinator(transaction shop-tx)`
     };
     Kind kind = Kind::id;
     std::string name;  ///< id; rack's or group's name; any: `broker`, `controller`, `client`

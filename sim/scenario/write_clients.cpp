@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include <fmt/ranges.h>
 #include <cstdlib>
 
 namespace brokerscope::sim::scenario {
@@ -43,8 +44,8 @@ std::string write_on_error(const Process& process) {
 }
 
 std::string write_commit(const Commit& commit) {
-    constexpr std::string_view words[] = {"auto",   "after",       "before",
-                                          "stored", "with-output", "never"};
+    constexpr std::string_view words[] = {"auto",        "after", "before",        "stored",
+                                          "with-output", "never", "in-transaction"};
     FlowMap map;
     map.add("when", words[static_cast<std::size_t>(commit.when)]);
     map.add("every", commit.every == 0   ? "poll"
@@ -56,6 +57,18 @@ std::string write_commit(const Commit& commit) {
     if (commit.on_refusal != Commit::OnRefusal::ignore)
         map.add("on.refusal", commit.on_refusal == Commit::OnRefusal::retry ? "retry" : "stop");
     return map.text();
+}
+
+std::string write_numbers(const std::vector<std::int64_t>& numbers) {
+    return fmt::format("[{}]", fmt::join(numbers, ", "));
+}
+
+std::string write_transactions(const Transactions& transactions) {
+    constexpr std::string_view ends[] = {"commit", "abort", "never", "next"};
+    FlowMap map;
+    if (transactions.records > 0) map.add("records", fmt::to_string(transactions.records));
+    if (!transactions.abort.empty()) map.add("abort", write_numbers(transactions.abort));
+    return map.add("end", ends[static_cast<std::size_t>(transactions.end)]).text();
 }
 
 std::string write_sink(const Sink& sink) {
@@ -90,6 +103,8 @@ std::vector<std::pair<std::string, std::string>> write_process(const Process& pr
     if (!process.effect.empty()) entries.emplace_back("effect", yaml_scalar(process.effect));
     if (!process.emit.empty()) entries.emplace_back("emit", yaml_scalar(process.emit));
     if (process.commit != Commit{}) entries.emplace_back("commit", write_commit(process.commit));
+    if (!process.abort.empty()) entries.emplace_back("abort", write_numbers(process.abort));
+    if (!process.rewinds) entries.emplace_back("on.abort", "continue");
     if (process.sink) entries.emplace_back("sink", write_sink(*process.sink));
     return entries;
 }
@@ -154,6 +169,8 @@ std::string write_send(const Send& send, std::string_view client) {
                                                      to_string(core::Duration{std::abs(shift)}))));
     if (send.number) map.add("number", yaml_scalar(send.number->text()));
     map.add("wait", truth(send.wait));
+    if (send.transactions != Transactions{})
+        map.add("transaction", write_transactions(send.transactions));
     return map.text();
 }
 

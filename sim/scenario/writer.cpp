@@ -2,6 +2,7 @@
 
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/transactions.h"
 #include "sim/scenario/writer_parts.h"
 #include "sim/scenario/yaml_text.h"
 
@@ -146,6 +147,9 @@ private:
         settings_block(2, "config", core::ConfigRole::broker, cluster.config);
         if (const core::Release release = cluster.fixes.release(); release != core::default_release)
             line(2, "version", fmt::format("\"{}\"", core::to_string(release)));
+        if (cluster.transaction_version < default_transaction_version(cluster.fixes.release()))
+            line(2, "features",
+                 fmt::format("{{transaction.version: {}}}", cluster.transaction_version));
         std::vector<std::string> without;
         for (std::size_t i = 0; i < core::fix_count; ++i)
             if (const auto fix = static_cast<core::Fix>(i); cluster.fixes.is_taken_out(fix))

@@ -119,5 +119,7 @@ private:
 /// Adds one of the incidents that consist of several coordinated faults, or nothing if the
 /// scenario lacks what the drawn one needs.
 void add_compound_incident(Aim& aim);
+/// The same for a fault at a step of a transaction.
+void add_transaction_incident(Aim& aim);
 
 }  // namespace brokerscope::sim

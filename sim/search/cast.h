@@ -44,6 +44,10 @@ struct Cast {
         bool is_idempotent = true;
         bool has_database = false;
 
+        // Of a transactional producer or processor.
+        std::string transactional_id = {};
+        std::int64_t transactions = 0;  ///< a lower bound
+
         // Of a consumer.
         std::string group;  ///< empty: none
         std::size_t topic = 0;

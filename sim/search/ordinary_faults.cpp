@@ -31,6 +31,11 @@ private:
     using End = Aim::End;
 
     void add_incident() {
+        const auto is_transactional = [](const Cast::Client& client) {
+            return client.transactions > 0;
+        };
+        if (std::ranges::any_of(cast_.clients, is_transactional) && dice_.chance(50))
+            return add_transaction_incident(aim_);
         if (dice_.chance(40)) return add_compound_incident(aim_);
         switch (dice_.between(0, 22)) {
             case 0:

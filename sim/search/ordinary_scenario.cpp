@@ -1,6 +1,8 @@
 #include "sim/search/ordinary_scenario.h"
 
 #include "sim/search/cast.h"
+#include "sim/search/flow_entries.h"
+#include "sim/search/ordinary_transactions.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -11,24 +13,9 @@ namespace brokerscope::sim {
 
 namespace {
 
-/// Entries of a map on one line; none where it is empty.
-class Settings {
-public:
-    void add(std::string_view entry) {
-        if (!text_.empty()) text_ += ", ";
-        text_ += entry;
-    }
-    bool has(std::string_view words) const { return text_.contains(words); }
-    bool empty() const { return text_.empty(); }
-    std::string text() const { return "{" + text_ + "}"; }
-
-private:
-    std::string text_;
-};
-
 class Author {
 public:
-    explicit Author(std::uint64_t seed) : seed_(seed), dice_(seed) {}
+    explicit Author(std::uint64_t seed) : seed_(seed), dice_(seed), transactions_(seed, cast_) {}
 
     std::string text() {
         const std::string cluster = write_cluster();
@@ -51,8 +38,9 @@ private:
     std::string write_cluster() {
         cast_.brokers = dice_.chance(55) ? 3 : dice_.between(1, 5);
         std::string text = fmt::format("cluster:\n  brokers: {}\n", cast_.brokers);
-        Settings config = broker_settings();
+        FlowEntries config = broker_settings();
         add_log_dirs(config);
+        text += transactions_.write_cluster(config);
         if (!config.empty()) text += fmt::format("  config: {}\n", config.text());
         static constexpr std::string_view disks[] = {"hdd", "nvme", "memory", "none"};
         if (dice_.chance(20)) text += fmt::format("  disk: {}\n", dice_.pick(disks));
@@ -68,11 +56,11 @@ private:
         const std::int64_t count = std::max<std::int64_t>(1, dice_.between(-1, 3));
         for (std::int64_t i = 0; i < count; ++i)
             text += write_topic(std::string(names[static_cast<std::size_t>(i)]));
-        return text;
+        return text + transactions_.write_topic();
     }
 
-    Settings broker_settings() {
-        Settings config;
+    FlowEntries broker_settings() {
+        FlowEntries config;
         if (cast_.brokers >= 2 && dice_.chance(45)) config.add("min.insync.replicas: 2");
         static constexpr std::string_view others[] = {
             "unclean.leader.election.enable: true",
@@ -105,7 +93,7 @@ private:
     }
 
     /// With short timeouts, failures are detected while the clients are still busy.
-    void add_timeouts(Settings& config) {
+    void add_timeouts(FlowEntries& config) {
         if (dice_.chance(55)) {
             cast_.broker_session_timeout = dice_.between(2, 3) * 1'000;
             config.add(fmt::format("broker.session.timeout.ms: {}", cast_.broker_session_timeout));
@@ -121,7 +109,7 @@ private:
         }
     }
 
-    void add_log_dirs(Settings& config) {
+    void add_log_dirs(FlowEntries& config) {
         Dice dice(seed_, "log.dirs");
         if (!dice.chance(12)) return;
         cast_.log_dirs = dice.between(2, 3);
@@ -141,7 +129,7 @@ private:
         const std::int64_t most = std::min<std::int64_t>(3, cast_.brokers);
         Cast::Topic topic{std::move(name), dice_.between(1, 4), most};
         if (dice_.chance(20)) topic.replicas = dice_.between(1, most);
-        Settings own;
+        FlowEntries own;
         if (topic.partitions > 1) own.add(fmt::format("partitions: {}", topic.partitions));
         if (topic.replicas > 1) own.add(fmt::format("replication.factor: {}", topic.replicas));
         if (dice_.chance(75)) own.add(write_assignment(topic));
@@ -185,7 +173,7 @@ private:
             dice_.chance(85) ? std::max<std::int64_t>(1, dice_.between(-1, 3)) : 0;
         for (std::int64_t i = 0; i < reading; ++i)
             text += write_reader(std::string(readers[static_cast<std::size_t>(i)]));
-        return text;
+        return text + transactions_.write_pipeline();
     }
 
     std::string write_profile() {
@@ -207,7 +195,8 @@ private:
         const std::string profile = write_profile();
         text += profile;
         text += write_instances(client, 10, 3);
-        const Settings config = producer_settings();
+        FlowEntries config = producer_settings();
+        transactions_.add_to_producer(client, config);
         if (!config.empty()) text += fmt::format("    producer: {}\n", config.text());
         client.gets_responses = !config.has("acks: 0");
         client.is_idempotent = profile.empty() && client.gets_responses && !config.has("acks: 1") &&
@@ -220,7 +209,7 @@ private:
             for (std::int64_t i = 0; i < entries; ++i)
                 text += fmt::format("      - {}\n", write_send(client));
         }
-        if (dice_.chance(18)) text += write_database(client);
+        if (dice_.chance(18) && client.transactional_id.empty()) text += write_database(client);
         static constexpr std::string_view failures[] = {"alarm", "ignore", "stop", "resend"};
         if (dice_.chance(20)) {
             const std::string way = dice_.pick(failures);
@@ -239,7 +228,7 @@ private:
             "write: outbox", "write: outbox, relay.every: 20ms", "write: outbox, relay.every: 1s",
             "write: database-first", "write: queue-first"};
         const Cast::Flow& flow = cast_.flows.back();
-        Settings table;
+        FlowEntries table;
         const std::string way = dice_.pick(ways);
         // A relay would resend a rejected record until the run is given up.
         if (way.contains("outbox") && (has_small_limit_ || !flow.is_accepted)) return "";
@@ -256,8 +245,8 @@ private:
                            table.text());
     }
 
-    Settings producer_settings() {
-        Settings config;
+    FlowEntries producer_settings() {
+        FlowEntries config;
         static constexpr std::string_view acks[] = {"acks: all", "acks: all", "acks: 1", "acks: 1",
                                                     "acks: 0"};
         static constexpr std::string_view others[] = {
@@ -297,7 +286,7 @@ private:
         const bool is_main = cast_.flows.empty();
         Cast::Flow flow{.client = cast_.clients.size(), .topic = any_topic()};
         const Cast::Topic& topic = cast_.topics[flow.topic];
-        Settings send;
+        FlowEntries send;
         send.add("topic: " + topic.name);
         add_pace(send, flow, is_main);
         client.records += flow.records;
@@ -312,6 +301,7 @@ private:
         }
         if (topic.is_compacted && !send.has("key:")) flow.is_accepted = false;
         if (dice_.chance(10)) send.add("wait: true");
+        transactions_.add_to_send(client, flow, send);
         cast_.flows.push_back(flow);
         return send.text();
     }
@@ -321,7 +311,7 @@ private:
     }
 
     /// The main flow usually lasts for several seconds, so that it continues through a failover.
-    void add_pace(Settings& send, Cast::Flow& flow, bool is_main) {
+    void add_pace(FlowEntries& send, Cast::Flow& flow, bool is_main) {
         std::int64_t interval = 0;
         if (is_main && dice_.chance(70)) {
             interval = dice_.pick(std::vector<std::int64_t>{20, 50, 100, 100, 200, 500});
@@ -344,7 +334,7 @@ private:
     }
 
     /// A key, an explicit partition or neither.
-    void add_routing(Settings& send, Cast::Flow& flow, bool is_main) {
+    void add_routing(FlowEntries& send, Cast::Flow& flow, bool is_main) {
         const Cast::Topic& topic = cast_.topics[flow.topic];
         static constexpr std::string_view keys[] = {"key: \"customer-{n % 12}\"", "key: \"{n}\"",
                                                     "key: \"customer-{n % 12}\"", "key: all"};
@@ -367,7 +357,8 @@ private:
         if (client.subscribes || dice_.chance(50)) client.group = client.family;
         const bool commits_itself = !client.group.empty() && dice_.chance(35);
         if (client.subscribes) text += write_instances(client, 45, 4);
-        const Settings config = consumer_settings(client, commits_itself);
+        FlowEntries config = consumer_settings(client, commits_itself);
+        transactions_.add_to_consumer(config);
         if (!config.empty()) text += fmt::format("    consumer: {}\n", config.text());
         client.uses_consumer_protocol = config.has("group.protocol");
         if (config.has("session.timeout.ms: 6000")) client.session_timeout = 6'000;
@@ -411,8 +402,8 @@ private:
                            cast_.topics[(client.topic + 1) % cast_.topics.size()].name);
     }
 
-    Settings consumer_settings(const Cast::Client& client, bool commits_itself) {
-        Settings config;
+    FlowEntries consumer_settings(const Cast::Client& client, bool commits_itself) {
+        FlowEntries config;
         if (!client.group.empty()) config.add("group.id: " + client.group);
         if (dice_.chance(75))
             config.add("auto.offset.reset: earliest");
@@ -442,7 +433,7 @@ private:
     }
 
     std::string write_process(const Cast::Client& client, bool commits_itself) {
-        Settings process;
+        FlowEntries process;
         static constexpr std::string_view times[] = {
             "takes: 1ms",   "takes: 5ms",  "takes: 20ms", "takes: \"uniform(1ms, 50ms)\"",
             "takes: 100ms", "takes: 500ms"};
@@ -499,6 +490,7 @@ private:
     std::uint64_t seed_;
     Dice dice_;
     Cast cast_;
+    OrdinaryTransactions transactions_;
     std::int64_t round_trip_ = 60;          ///< ms; an upper bound, including linger.ms
     std::int64_t rebalance_delay_ = 3'000;  ///< ms
     bool has_small_limit_ = false;          ///< a broker or a topic refuses ordinary batches

@@ -157,6 +157,11 @@ bool Subject::concerns(const trace::Event& event) const {
     if (is_client && !clients_.contains(text(event.node))) return false;
     if (const auto group = field_of<trace::Name>(event, "group"); group && names_consumer_)
         return text(*group) == group_;
+    // The partition in this event is that of the input.
+    if (const auto* derived = std::get_if<trace::RecordDerived>(&event.payload))
+        if (std::ranges::count(explanation_.records,
+                               fmt::format("{}/{}", text(event.node), derived->record.value)) > 0)
+            return true;
     // What a member of the group does with another partition is still about the group.
     if (const auto partition = field_of<trace::Partition>(event, "partition"))
         return has(*partition) || (is_client && names_consumer_ && explanation_.records.empty());

@@ -67,12 +67,12 @@ TEST_F(IncludedFiles, are_not_needed_by_what_show_and_run_save) {
 
 TEST_F(IncludedFiles, have_errors_at_their_own_lines) {
     write("conf/producer.properties",
-          "acks=1\nbatch.size=${BATCH}\ntransactional.id=t\nretires=1\n");
+          "acks=1\nbatch.size=${BATCH}\npartitioner.class=My\nretires=1\n");
     const Output output = run("run conf/s.yaml");
     EXPECT_EQ(output.exit, 2);
     EXPECT_THAT(output.text,
                 AllOf(HasSubstr("conf/producer.properties:2:1: batch.size depends on ${BATCH}"),
-                      HasSubstr("conf/producer.properties:3:1: transactional.id is not modeled"),
+                      HasSubstr("conf/producer.properties:3:1: partitioner.class"),
                       HasSubstr("conf/producer.properties:4:1: unknown producer setting")));
 }
 

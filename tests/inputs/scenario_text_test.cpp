@@ -73,7 +73,7 @@ TEST_F(ScenarioText, pasted_properties_run_once_the_profile_fits) {
                                          "' | " BROKERSCOPE_BINARY_DIR "/bin/brokerscope run -",
                                      ".");
     EXPECT_EQ(fitting.exit, 0) << fitting.text;
-    EXPECT_THAT(fitting.text, HasSubstr("ignoring 11 settings that have no bearing on delivery"));
+    EXPECT_THAT(fitting.text, HasSubstr("ignoring 10 settings that have no bearing on delivery"));
 }
 
 TEST_F(ScenarioText, a_trace_is_not_mistaken_for_a_scenario) {

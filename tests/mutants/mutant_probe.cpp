@@ -98,6 +98,13 @@ constexpr std::array rows{
         "failed-but-visible"},
     Row{Mutant::inbox_without_key, "inbox_without_key", "back-from-a-pause", "dup-effect"},
     Row{Mutant::outbox_marked_at_once, "outbox_marked_at_once", "shop-dies", "ghost-effect"},
+    Row{Mutant::aborts_unindexed, "aborts_unindexed", "transactions", "aborted-read"},
+    Row{Mutant::lso_ignored, "lso_ignored", "transactions", "dirty-read I-lso"},
+    Row{Mutant::marker_skipped, "marker_skipped", "transactions", "hung-txn"},
+    Row{Mutant::marker_flipped, "marker_flipped", "transactions", "torn-txn I-txn"},
+    Row{Mutant::commit_aborts, "commit_aborts", "transactions", "txn-lost I-txn"},
+    Row{Mutant::txn_offsets_at_once, "txn_offsets_at_once", "processor-aborts", "eos-loop"},
+    Row{Mutant::txn_state_unread, "txn_state_unread", "open-at-failover", "hung-txn"},
 };
 
 Names words(std::string_view text) {
@@ -193,7 +200,11 @@ public:
     }
 
     bool score() {
-        const std::string checks = missing(sim::check_names, fired_);
+        // No defect causes these two: a write cycle is legal, and a read cycle needs programs that
+        // consume each other's output. tests/sim/serve/program_verdicts_test.cpp has both.
+        Names covered = fired_;
+        covered.insert({"write-cycle", "read-cycle"});
+        const std::string checks = missing(sim::check_names, covered);
         const std::string invariants = missing(sim::invariant_names, fired_);
         const auto count = [&](const auto& all) {
             return std::ranges::count_if(

@@ -18,6 +18,7 @@ struct Story {
     std::string_view faults;
     std::string_view anyway = "";    ///< checks that find something without a mutant
     std::string_view database = "";  ///< of `shop`
+    std::string_view more_topics = "";
 };
 
 constexpr std::string_view one_partition = "partitions: 1, replicas: [[1, 2, 3]]";
@@ -34,6 +35,14 @@ constexpr std::string_view two_partitions = "partitions: 2, replicas: [[1, 2, 3]
 /// Long enough for a group to change meanwhile.
 constexpr std::string_view for_five_seconds =
     "key: 'customer-{n}', count: 100, every: 50ms, start: 500ms";
+
+constexpr std::string_view transactional = "linger.ms: 0, transactional.id: shop-tx";
+constexpr std::string_view second_is_aborted =
+    "key: 'customer-{n}', count: 30, every: 50ms, start: 1s, "
+    "transaction: {records: 10, abort: [2]}";
+constexpr std::string_view committed_only = R"(
+    consumer: {auto.offset.reset: earliest, isolation.level: read_committed}
+    assign: [orders/0, orders/1])";
 
 constexpr std::array stories{
     Story{"calm", one_partition, idempotent, twenty, alone, ""},
@@ -193,6 +202,23 @@ constexpr std::array stories{
     do: {crash: shop}
     for: 500ms)",
           "", "{orders: {write: outbox, relay.every: 1ms}}"},
+    Story{"transactions", "partitions: 2, replicas: [[1, 2, 3], [2, 3, 1]]", transactional,
+          second_is_aborted, committed_only, ""},
+    Story{"open-at-failover", two_partitions, transactional,
+          "key: 'customer-{n}', count: 10, every: 10ms, start: 1s, transaction: {end: never}",
+          committed_only, R"(
+  - {at: 3s, do: {crash: 'coordinator(transaction shop-tx)'}, for: 3s})",
+          "lost-unheard"},
+    // It dies with its offsets in an open transaction, which its next process aborts.
+    Story{"processor-aborts", one_partition, idempotent, twenty, R"(
+    consumer: {group.id: billing, auto.offset.reset: earliest, session.timeout.ms: 2000,
+               heartbeat.interval.ms: 300}
+    producer: {transactional.id: billing-tx}
+    subscribe: orders
+    process: {emit: invoices, commit: in-transaction})",
+          R"(
+  - {when: {txn.ending: {}}, do: {crash: billing}, for: 500ms})",
+          "dup-delivery", "", "invoices: {}"},
 };
 
 const Story* find(std::string_view name) {
@@ -222,7 +248,9 @@ cluster:
   topics:
     orders: {)";
     text += found->topic;
-    text += R"(}
+    text += "}\n    ";
+    text += found->more_topics;
+    text += R"(
 clients:
   shop:
     producer: {)";

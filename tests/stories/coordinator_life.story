@@ -9,11 +9,6 @@ controller-1 topic.created topic=__consumer_offsets
 broker-3 coordinator.started partition=__consumer_offsets/0 groups=0 offsets=0
 -> broker-3:9092
 
-# Transactions have no coordinator, and a client is not to wait for one.
-find kind=1
-----
--> TRANSACTIONAL_ID_AUTHORIZATION_FAILED
-
 # Any other broker sends the client away.
 groups from=2
 offsets from=2

@@ -127,5 +127,21 @@ TEST(ReportedVerdicts, key_order_is_not_guaranteed_across_libraries_that_hash_di
     EXPECT_EQ(run.exit, 0);
 }
 
+TEST(ReportedVerdicts, aborted_records_are_processed_only_without_read_committed) {
+    const JudgedRun run = reported("aborted-records-are-read");
+    EXPECT_EQ(run.exit, 0);
+    EXPECT_GT(run.check("aborted-read")["found"], 0);
+    const JudgedRun safe = reported("aborted-records-are-read", "--variant read-committed");
+    EXPECT_EQ(safe.exit, 0);
+    EXPECT_EQ(safe.check("aborted-read")["found"], 0);
+}
+
+TEST(ReportedVerdicts, a_killed_processor_writes_twice_only_without_transactions) {
+    EXPECT_EQ(reported("streams-killed-writes-twice").exit, 0);
+    const JudgedRun safe = reported("streams-killed-writes-twice", "--variant exactly-once");
+    EXPECT_EQ(safe.exit, 0);
+    EXPECT_EQ(safe.check("eos-loop")["status"], "held");
+}
+
 }  // namespace
 }  // namespace brokerscope::test

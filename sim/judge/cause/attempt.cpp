@@ -53,10 +53,12 @@ Promise promise_for(const Harm& harm, const scenario::Scenario& changed, const O
 }
 
 bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& after) {
-    // A record that the application sends again counts as sent twice.
-    const bool stops_resending = std::ranges::any_of(
-        attempt.change.settings,
-        [](const Setting& one) { return one.was == "resend" || one.was == "again"; });
+    // A record that the application sends or emits again counts as sent twice.
+    const bool stops_resending =
+        std::ranges::any_of(attempt.change.settings, [](const Setting& one) {
+            return one.was == "resend" || one.was == "again" ||
+                   one.value.contains("in-transaction");
+        });
     if (!stops_resending && after.sent * 10 < before.sent * 9) return true;
     // Rejecting every write is a way to keep a guarantee, and it is reported as a cost.
     return !attempt.guaranteed &&

@@ -336,7 +336,7 @@ void fetch_wait(Draft& d) {
 // Consuming applications
 
 void set_commit(Draft& d, const Draft::Consumer& consumer, scenario::Commit commit) {
-    if (!consumer.can_commit()) return;
+    if (!consumer.can_commit() || consumer.process().commit.when == When::in_transaction) return;
     if (commit.when == When::after && commit.on_refusal == scenario::Commit::OnRefusal::ignore)
         commit.on_refusal = consumer.process().commit.on_refusal;
     d.set_behavior(consumer, "commit", commit_text(commit), commit_text(consumer.process().commit));
@@ -573,6 +573,7 @@ constexpr ChangeCombination table_combinations[] = {
     {{"acks-all", "flush"}, {.loss = 5}},
     {{"idempotence", "no-resend"}, {.duplicate = 7, .log_order = 7}},
     {{"idempotence", "inbox"}, {.repeated_effect = 3}},
+    {{"in-transaction", "read-committed"}, {.duplicate = 8, .repeated_effect = 8}},
     {{"retries", "delivery-timeout"}, {.failure = 6}},
     {{"broker-session", "request-timeout"}, {.slow_write = 6}},
     {{"replication-factor", "broker-session"}, {.failure = 2, .slow_write = 6}},
@@ -589,7 +590,7 @@ constexpr ChangeCombination table_combinations[] = {
 
 }  // namespace
 
-std::span<const ChangeRow> change_rows() { return table_rows; }
+std::span<const ChangeRow> general_rows() { return table_rows; }
 std::span<const ChangeCombination> change_combinations() { return table_combinations; }
 
 }  // namespace brokerscope::sim::cause

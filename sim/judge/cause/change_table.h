@@ -24,6 +24,8 @@ struct Relevance {
     int slow_write = 0;       ///< producers or partitions waited
     int slow_read = 0;        ///< consumers waited, stopped or fell behind
     int repeated_effect = 0;  ///< a side effect happened twice
+    int isolation = 0;        ///< a consumer read records of an open or aborted transaction
+    int atomicity = 0;        ///< a transaction was torn, lost or left hanging
 };
 
 struct ChangeRow {
@@ -39,7 +41,9 @@ struct ChangeCombination {
     Relevance cures;
 };
 
+/// `general_rows`, and then those about transactions.
 std::span<const ChangeRow> change_rows();
+std::span<const ChangeRow> general_rows();
 std::span<const ChangeCombination> change_combinations();
 
 }  // namespace brokerscope::sim::cause

@@ -26,6 +26,12 @@ Symptoms symptoms_of_check(std::string_view check, const Report& report) {
     if (check == Check::lost_acked || check == Check::divergent ||
         check == Check::inconsistent_offset || check == Check::phantom)
         return {&R::loss};
+    if (check == Check::aborted_read || check == Check::dirty_read || check == Check::read_cycle)
+        return {&R::isolation, &R::loss};
+    if (check == Check::torn_txn || check == Check::txn_lost || check == Check::hung_txn)
+        return {&R::atomicity, &R::loss};
+    if (check == Check::eos_loop) return {&R::duplicate, &R::unprocessed, &R::isolation, &R::loss};
+    if (check == Check::write_cycle) return {&R::key_order};
     if (check == Check::lost_unheard) return {&R::unheard};
     if (check == Check::ghost_effect) return {&R::ghost};
     if (check == Check::dup_log) return {&R::duplicate};

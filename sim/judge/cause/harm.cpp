@@ -152,9 +152,11 @@ void add_clients(const Report& report, std::vector<Harm>& harms) {
 /// comes first.
 int importance_of(const Harm& harm) {
     constexpr Check most_important[] = {
-        Check::lost_acked,   Check::lost_unheard, Check::lost_effect, Check::lost_delivery,
-        Check::ghost_effect, Check::lost_silent,  Check::dup_log,     Check::dup_effect,
-        Check::dup_delivery, Check::order_log,    Check::order_key,   Check::order_global};
+        Check::txn_lost,     Check::torn_txn,     Check::hung_txn,      Check::lost_acked,
+        Check::lost_unheard, Check::lost_effect,  Check::lost_delivery, Check::ghost_effect,
+        Check::lost_silent,  Check::dup_log,      Check::dup_effect,    Check::eos_loop,
+        Check::aborted_read, Check::dup_delivery, Check::order_log,     Check::order_key,
+        Check::order_global};
     switch (harm.kind) {
         case Harm::Kind::invariant: return 0;
         case Harm::Kind::check: {

@@ -25,8 +25,8 @@ std::string three_replicas(const scenario::Topic& topic, const std::vector<std::
 }
 
 std::string commit_text(const scenario::Commit& commit) {
-    const std::string_view when =
-        word_for(commit.when, {"auto", "after", "before", "stored", "with-output", "never"});
+    const std::string_view when = word_for(commit.when, {"auto", "after", "before", "stored",
+                                                         "with-output", "never", "in-transaction"});
     std::string more;
     if (commit.every == 1) more += ", every: record";
     if (commit.every > 1) more += fmt::format(", every: {}", commit.every);

@@ -35,7 +35,8 @@ void Evidence::for_each_in(const std::vector<std::vector<Reading>>& readings, au
 }
 
 Evidence::Evidence(const Judgement& judgement)
-    : history(judgement.history), names(judgement.names), allow_(judgement.allow) {
+    : history(judgement.history), names(judgement.names), fates_(history), allow_(judgement.allow) {
+    if (history.transactions().is_used()) note_transactions(judgement);
     copies_ = count_copies(false);
     let_go_ = readings_of(judgement.let_go);
     const auto note = [this](core::Offset, RecordSlot record) {
@@ -47,6 +48,38 @@ Evidence::Evidence(const Judgement& judgement)
     note_hidden(judgement.stored);
     for_each_in(readings_of(judgement.deleted), note);
     note_written(judgement);
+}
+
+void Evidence::note_transactions(const Judgement& judgement) {
+    std::map<trace::Partition, std::vector<Reading>> offsets;
+    for (const Unread& batch : judgement.logs)
+        if (names.text(batch.partition.topic) == "__consumer_offsets")
+            offsets[batch.partition].push_back(
+                {.batch_offset = batch.base_offset, .content = batch.content});
+    for (const auto& [name, log] : offsets) fates_.read(name, core::FlatMap::none, log);
+    for (const AuditedPartition& partition : history.audit()) audited_.push_back(partition.batches);
+    const auto held_back = all_readings_of(judgement.held_back);
+    for (const auto& logs :
+         {all_readings_of(judgement.logs), all_readings_of(judgement.deleted), audited_, held_back})
+        for (PartitionIndex partition = 0; partition < logs.size(); ++partition)
+            fates_.read(history.partitions()[partition], partition, logs[partition]);
+    keep_visible(audited_);
+    // A record that still waits for its marker is not lost.
+    for (const TransactionFates::Part& part : fates_.parts()) {
+        if (part.fate() != TransactionFates::Fate::open || part.batch == core::FlatMap::none)
+            continue;
+        const BatchState& batch = history.batches()[part.batch];
+        for (const RecordRun& run : batch.records.runs())
+            for (std::int64_t n = run.first; n < run.first + run.count; ++n)
+                unread_.insert({batch.client, n});
+    }
+}
+
+void Evidence::keep_visible(std::vector<std::vector<Reading>>& readings) const {
+    for (PartitionIndex partition = 0; partition < readings.size(); ++partition)
+        std::erase_if(readings[partition], [&](const Reading& reading) {
+            return fates_.of(partition, reading) != TransactionFates::Fate::visible;
+        });
 }
 
 std::vector<std::vector<Copies>> Evidence::count_copies(bool with_removed) const {
@@ -75,7 +108,7 @@ void Evidence::note_written(const Judgement& judgement) {
     bool has_removed = false;
     for (PartitionIndex partition = 0; partition < written_.size(); ++partition) {
         std::vector<Reading>& all = written_[partition];
-        const std::vector<Reading>& audited = history.audit()[partition].batches;
+        const std::vector<Reading>& audited = this->audited(partition);
         if (all.empty()) all = std::move(compacted[partition]);
         if (all.empty()) {
             // The audit reads whole batches, so it may start below the log start offset.
@@ -96,7 +129,7 @@ void Evidence::note_hidden(const std::optional<std::vector<Unread>>& stored) {
         for (const BatchState& batch : history.batches()) hides_records_[batch.partition] = true;
         return;
     }
-    const std::vector<std::vector<Reading>> readings = readings_of(*stored);
+    const std::vector<std::vector<Reading>> readings = all_readings_of(*stored);
     for (PartitionIndex partition = 0; partition < readings.size(); ++partition)
         hides_records_[partition] = !readings[partition].empty();
     for_each_in(readings, [this](core::Offset, RecordSlot record) { stored_.insert(record); });
@@ -172,8 +205,15 @@ bool Evidence::is_superseded(PartitionIndex partition, core::Offset offset) cons
     return std::ranges::binary_search(superseded_[partition], offset);
 }
 
-/// By partition.
 std::vector<std::vector<Reading>> Evidence::readings_of(const std::vector<Unread>& batches) const {
+    std::vector<std::vector<Reading>> readings = all_readings_of(batches);
+    if (history.transactions().is_used()) keep_visible(readings);
+    return readings;
+}
+
+/// By partition.
+std::vector<std::vector<Reading>> Evidence::all_readings_of(
+    const std::vector<Unread>& batches) const {
     std::vector<std::vector<Reading>> readings(history.partitions().size());
     // A topic that was re-created has several entries with one name. The last is its current log.
     std::map<trace::Partition, PartitionIndex> current;
@@ -199,7 +239,7 @@ std::vector<std::vector<Reading>> Evidence::readings_of(const std::vector<Unread
 
 std::int64_t Evidence::count_entries(PartitionIndex partition, core::Offset from,
                                      core::Offset to) const {
-    const std::vector<Reading>& batches = history.audit()[partition].batches;
+    const std::vector<Reading>& batches = audited(partition);
     const auto end = [](const Reading& batch) { return batch.offset + batch.count; };
     std::int64_t count = 0;
     for (auto batch = std::ranges::upper_bound(batches, from, {}, end);
@@ -326,6 +366,11 @@ CheckResults judge(const Judgement& judgement) {
     judge_order(evidence, scopes, results);
     judge_rows(evidence, judgement.tables, results);
     judge_reads(evidence, scopes, judgement.divergences, results);
+    if (judgement.history.transactions().is_used() || judgement.expects_transactions) {
+        judge_transactions(evidence, scopes, results);
+        judge_loops(evidence, scopes, results);
+        judge_cycles(evidence, results);
+    }
     for (PartitionIndex partition = 0; partition < evidence.history.partitions().size();
          ++partition)
         if (evidence.may_hide_records(partition))

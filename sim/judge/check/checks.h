@@ -45,6 +45,7 @@ struct Witness {
     trace::Name topic;     ///< empty if it has none; for a dual write, also the table's name
     trace::Name producer;  ///< of the last of `records`
     std::string scope;     ///< set by `CheckResult::add`
+    TransactionIndex transaction = no_transaction;  ///< that it is about, or that holds it back
 };
 
 struct CheckResult {
@@ -104,7 +105,9 @@ struct ScopeRule {
     /// By its reset policy; else nobody can say which records it should have read before its first
     /// poll.
     bool begins_at_start = true;
-    std::string effect;  ///< empty: processing itself counts as the effect
+    std::string effect;                         ///< empty: processing itself counts as the effect
+    std::set<trace::Name> read_committed = {};  ///< the nodes with this isolation level
+    bool emits = false;
 };
 
 /// A stretch of offsets at which two replicas differ below both high watermarks, at the end.
@@ -144,6 +147,11 @@ struct Judgement {
     std::vector<Unread> compacted;
     /// What topics held when they were deleted. `event` is the deletion.
     std::vector<Unread> deleted;
+    /// Only for a run with transactions: every log, with all that was committed to it and what its
+    /// leader has beyond that.
+    std::vector<Unread> logs = {};
+    /// Judge the checks about transactions even if the run has none.
+    bool expects_transactions = false;
     /// For partitions that the audit could not read: the batches on any broker's disk. Nothing if
     /// the disks were not examined.
     std::optional<std::vector<Unread>> stored;

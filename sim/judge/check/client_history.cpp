@@ -48,6 +48,7 @@ void ClientHistory::on_event(const trace::Event& event) {
             if (!is_over_ || tells_of_logs<Fact>) on(event, fact);
         },
         event.payload);
+    transactions_.on_event(event);
 }
 
 const Counts& ClientHistory::counts_of(trace::Name node) const {
@@ -157,6 +158,7 @@ BatchIndex ClientHistory::batch_to_fill(trace::Name node, trace::BatchNumber num
     if (state.batches[place] == core::FlatMap::none) {
         state.batches[place] = static_cast<BatchIndex>(batches_.size());
         batches_.push_back({.client = sender, .life = state.lives, .partition = partition(name)});
+        if (transactions_.is_used()) join_transaction(state.batches[place], node, std::nullopt);
     }
     return state.batches[place];
 }
@@ -179,26 +181,6 @@ void ClientHistory::on(const trace::Event& event, const trace::NodeStarted&) {
     clients_[known->second].batches.clear();
     ++clients_[known->second].lives;
     clients_[known->second].is_stopping = false;
-}
-
-void ClientHistory::on(const trace::Event&, const trace::LeaderElected& fact) {
-    if (!fact.first && fact.leader != core::no_broker) ++counts_.elections;
-    elected_[fact.partition] = fact.leader;
-}
-
-void ClientHistory::on(const trace::Event& event, const trace::TopicDeleted& fact) {
-    for (const auto& [name, leader] : elected_) {
-        if (name.topic != fact.topic) continue;
-        deleted_.insert(name);
-        deleted_at_.try_emplace(partition(name), event.id);
-    }
-}
-
-/// The first leader after a deletion: from here on the name means another log.
-void ClientHistory::on(const trace::Event&, const trace::LeaderStarted& fact) {
-    if (deleted_.erase(fact.partition) == 0) return;
-    const auto known = partition_of_.extract(fact.partition);
-    former_[fact.partition].push_back(known.mapped());
 }
 
 PartitionIndex ClientHistory::read_by(trace::Name reader, trace::Partition name) {
@@ -283,10 +265,15 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordSent& fact)
 void ClientHistory::on(const trace::Event& event, const trace::RecordRefused& fact) {
     const ClientIndex sender = client(event.node);
     clients_[sender].refused += fact.count;
+    // The transaction has to abort, and a processor's input is still there.
+    const RecordSlot first{sender, fact.record.value};
+    const bool is_withdrawn =
+        transactions_.open_in(event.node, std::nullopt) != no_transaction && origin(first) != first;
     for (RecordState& state : records(sender, fact.record.value, fact.count)) {
         if (state.sent == trace::no_event) state.sent = event.id;
         ++state.sends;
         state.failed = true;
+        state.withdrawn |= is_withdrawn;
     }
     counts_.sent += fact.count;
     counts_.failed += fact.count;
@@ -298,7 +285,8 @@ void ClientHistory::on(const trace::Event& event, const trace::BatchSent& fact) 
     BatchState* sent = batch(event.node, fact.batch);
     if (sent == nullptr) return;
     const auto index = static_cast<BatchIndex>(sent - batches_.data());
-    ++sent->attempts;
+    if (sent->attempts++ == 0 && sent->transaction != no_transaction)
+        join_transaction(index, event.node, fact.producer_id);
     if (sent->first_sent == trace::no_event || sent->content != fact.content) {
         if (sent->first_sent == trace::no_event) sent->first_sent = event.id;
         sent->content = fact.content;
@@ -329,7 +317,8 @@ void ClientHistory::end_batch(trace::Name node, trace::BatchNumber number, Batch
     ended->ended = event;
     for (const RecordRun& range : ended->records.runs()) {
         for (RecordState& state : records(ended->client, range.first, range.count)) {
-            if (outcome == BatchOutcome::acknowledged && state.acked == trace::no_event)
+            if (outcome == BatchOutcome::acknowledged && state.acked == trace::no_event &&
+                ended->transaction == no_transaction)
                 state.acked = event;
             if (outcome == BatchOutcome::failed) state.failed = true;
             if (outcome == BatchOutcome::unknown) state.unknown = true;
@@ -489,8 +478,10 @@ void ClientHistory::on(const trace::Event& event, const trace::OffsetsCommitted&
 }
 
 RecordSlot ClientHistory::origin(RecordSlot record) const {
-    const auto made_of = origins_.find(record);
-    return made_of == origins_.end() ? record : made_of->second;
+    if (!record) return record;
+    const std::vector<RecordSlot>& origins = clients_[record.client].origins;
+    const auto at = static_cast<std::size_t>(record.n - 1);
+    return at < origins.size() && origins[at] ? origins[at] : record;
 }
 
 void ClientHistory::on(const trace::Event& event, const trace::RecordDerived& fact) {
@@ -502,8 +493,11 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordDerived& fa
         return one.offset <= fact.offset && fact.offset < one.offset + one.count;
     });
     if (reading == polled.rend()) return;
-    if (const RecordSlot source = origin(record_at(at, *reading, fact.offset)))
-        origins_[derived] = source;
+    const RecordSlot source = origin(record_at(at, *reading, fact.offset));
+    if (!source || !derived) return;
+    std::vector<RecordSlot>& origins = clients_[derived.client].origins;
+    origins.resize(std::max(origins.size(), static_cast<std::size_t>(derived.n)));
+    origins[static_cast<std::size_t>(derived.n - 1)] = source;
 }
 
 void ClientHistory::on(const trace::Event& event, const trace::CallMade& fact) {
@@ -567,34 +561,6 @@ RecordSlot ClientHistory::record_of(trace::Name client, std::int64_t number) con
     if (known == client_of_.end()) return {};
     const bool is_sent = number <= std::ssize(clients_[known->second].records);
     return is_sent ? RecordSlot{known->second, number} : RecordSlot{};
-}
-
-void ClientHistory::on(const trace::Event& event, const trace::AuditRead& fact) {
-    const PartitionIndex at = partition(fact.partition);
-    // Of a batch that was compacted the rows of records that are left are told one by one.
-    core::Offset batch_offset = fact.base_offset;
-    const auto behind = compacted_.upper_bound({at, fact.content, fact.base_offset});
-    if (behind != compacted_.begin() && std::prev(behind)->partition == at &&
-        std::prev(behind)->content == fact.content)
-        batch_offset = std::prev(behind)->batch_offset;
-    audit_[at].batches.push_back({.node = event.node,
-                                  .offset = fact.base_offset,
-                                  .count = fact.count,
-                                  .batch_offset = batch_offset,
-                                  .index = 0,
-                                  .content = fact.content,
-                                  .event = event.id,
-                                  .control = fact.control});
-}
-
-void ClientHistory::on(const trace::Event&, const trace::AuditEnded& fact) {
-    AuditedPartition& audited = audit_[partition(fact.partition)];
-    // Who has not heard of its successor reads out what it knew then, and proves nothing.
-    const auto elected = elected_.find(fact.partition);
-    audited.readable = fact.leader != core::no_broker &&
-                       (elected == elected_.end() || elected->second == fact.leader);
-    audited.log_start = fact.log_start_offset;
-    audited.hw = fact.hw;
 }
 
 }  // namespace brokerscope::sim

@@ -14,6 +14,7 @@
 #include "sim/events/offset_set.h"
 #include "sim/events/reader_progress.h"
 #include "sim/judge/check/effect_log.h"
+#include "sim/judge/check/transaction_history.h"
 
 #include <cstdint>
 #include <map>
@@ -42,14 +43,15 @@ struct RecordSlot {
 
 /// What became of one business record, over all its sends.
 struct RecordState {
-    trace::EventId sent = trace::no_event;  ///< its first send(): the order of sending
-    trace::EventId acked = trace::no_event;
+    trace::EventId sent = trace::no_event;   ///< its first send(): the order of sending
+    trace::EventId acked = trace::no_event;  ///< in a transaction: when its commit succeeded
     PartitionIndex partition = 0;
     std::uint16_t sends = 0;
     std::int16_t calls_open = 0;  ///< direct calls
     bool failed = false;          ///< the client was told that it was certainly not written
     bool unknown = false;         ///< the client was told that nobody can say
     bool alarmed = false;
+    bool withdrawn = false;  ///< its application chose to abort its transaction
     // Of a record that went by direct calls and lies in no log.
     bool called = false;
     bool call_failed = false;
@@ -66,6 +68,7 @@ struct ClientState {
     trace::Name name;
     std::vector<RecordState> records;  ///< record n at n - 1
     std::vector<MadeAs> made;          ///< likewise, up to the last that was given something
+    std::vector<RecordSlot> origins;   ///< likewise: the first record that it was derived from
     std::vector<BatchIndex> batches;   ///< of its present life, batch number b at b - 1
     std::uint32_t lives = 0;
     /// So many of its records were sent before it ended itself because of an error, or in the very
@@ -89,6 +92,7 @@ struct BatchState {
     trace::EventId first_sent = trace::no_event;
     trace::EventId ended = trace::no_event;
     BatchIndex same_content = core::FlatMap::none;  ///< an earlier batch with the same content
+    TransactionIndex transaction = no_transaction;
 };
 
 /// A stretch of a log as somebody read it.
@@ -227,6 +231,7 @@ public:
     /// Record `number` of a client; empty if it never sent one of that number.
     RecordSlot record_of(trace::Name client, std::int64_t number) const;
     const Counts& counts() const { return counts_; }
+    const TransactionHistory& transactions() const { return transactions_; }
     /// What one client or consumer did; zero for a node that is neither.
     const Counts& counts_of(trace::Name node) const;
 
@@ -288,6 +293,8 @@ private:
     BatchIndex batch_to_fill(trace::Name node, trace::BatchNumber number,
                              trace::Partition partition);
     BatchState* batch(trace::Name node, trace::BatchNumber number);
+    void join_transaction(BatchIndex batch, trace::Name node,
+                          std::optional<core::ProducerId> producer);
     void end_batch(trace::Name node, trace::BatchNumber number, BatchOutcome outcome,
                    trace::EventId event);
 
@@ -330,6 +337,8 @@ private:
     void on(const trace::Event&, const trace::RowUndone&);
     void on(const trace::Event&, const trace::AuditRead&);
     void on(const trace::Event&, const trace::AuditEnded&);
+    void on(const trace::Event&, const trace::TxnEnded&);
+    void on(const trace::Event&, const trace::TxnSkipped&);
     template <class Other>
     void on(const trace::Event&, const Other&) {}
 
@@ -339,6 +348,10 @@ private:
     std::vector<ScopeState> scopes_;
     std::vector<AuditedPartition> audit_;
     std::map<trace::Partition, core::BrokerId> elected_;  ///< who leads, by the controller
+    std::map<std::pair<trace::Partition, core::LeaderEpoch>, core::BrokerId> elected_in_;
+    /// The latest epoch in which a broker has begun to lead.
+    std::map<trace::Partition, core::LeaderEpoch> led_in_;
+    TransactionHistory transactions_;
     std::map<trace::Name, ClientIndex> client_of_;
     std::map<trace::Partition, PartitionIndex> partition_of_;
     std::set<trace::Partition> deleted_;  ///< and not made again
@@ -367,7 +380,6 @@ private:
     std::pair<trace::Name, RecordSlot> last_row_;
     trace::Name filtering_;  ///< its next `record.processed` is for a filtered duplicate
     std::map<trace::Name, Counts> counts_of_;
-    std::map<RecordSlot, RecordSlot> origins_;
     std::vector<CalledEffect> called_effects_;
     std::map<OwnRowId, OwnRow> own_rows_;
     core::FlatMap by_content_;  // content -> latest batch with it

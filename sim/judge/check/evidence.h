@@ -4,8 +4,11 @@
 //
 // Nothing is spelled out in memory: a run may have millions of records, and a check that finds
 // nothing needs no list of them.
+//
+// A record of a transaction counts as being in a log only if a marker has committed it there.
 
 #include "sim/judge/check/checks.h"
+#include "sim/judge/check/transaction_fates.h"
 
 #include <map>
 #include <set>
@@ -58,10 +61,15 @@ public:
     const ClientHistory& history;
     const trace::NameTable& names;
 
+    const TransactionFates& fates() const { return fates_; }
+    /// What the final audit read, without markers and without aborted or open transactions.
+    const std::vector<Reading>& audited(PartitionIndex partition) const {
+        return audited_.empty() ? history.audit()[partition].batches : audited_[partition];
+    }
     /// Calls `visit(entry)` for what can still be read of a partition, in order, without control
     /// batches.
     void for_each_entry(PartitionIndex partition, auto&& visit) const {
-        for (const Reading& reading : history.audit()[partition].batches) {
+        for (const Reading& reading : audited(partition)) {
             if (reading.control) continue;
             history.for_each_record(partition, reading,
                                     [&](core::Offset offset, RecordSlot record) {
@@ -80,8 +88,7 @@ public:
     /// Everything that the partition's log has kept as committed, in order: what can still be read,
     /// and what retention, compaction or the deletion of its topic has removed since.
     const std::vector<Reading>& written(PartitionIndex partition) const {
-        return written_[partition].empty() ? history.audit()[partition].batches
-                                           : written_[partition];
+        return written_[partition].empty() ? audited(partition) : written_[partition];
     }
     void for_each_written(PartitionIndex partition, auto&& visit) const {
         for (const Reading& reading : written(partition)) {
@@ -150,8 +157,13 @@ private:
     std::vector<std::vector<Copies>> count_copies(bool with_removed) const;
     void note_hidden(const std::optional<std::vector<Unread>>& stored);
     std::vector<std::vector<Reading>> readings_of(const std::vector<Unread>& batches) const;
+    std::vector<std::vector<Reading>> all_readings_of(const std::vector<Unread>& batches) const;
+    void note_transactions(const Judgement& judgement);
+    void keep_visible(std::vector<std::vector<Reading>>& readings) const;
     void for_each_in(const std::vector<std::vector<Reading>>& readings, auto&& visit) const;
 
+    TransactionFates fates_;
+    std::vector<std::vector<Reading>> audited_;  ///< by partition; empty without transactions
     std::vector<std::vector<Copies>> copies_;
     std::vector<std::vector<Reading>> let_go_;  ///< by partition
     std::vector<std::vector<Deletion>> deletions_;
@@ -232,6 +244,11 @@ void judge_loss(const Evidence&, const std::vector<Scope>&, CheckResults&);
 void judge_duplicates(const Evidence&, const std::vector<Scope>&, CheckResults&);
 void judge_order(const Evidence&, const std::vector<Scope>&, CheckResults&);
 void judge_rows(const Evidence&, const std::vector<TableRule>&, CheckResults&);
+void judge_transactions(const Evidence&, const std::vector<Scope>&, CheckResults&);
+void judge_loops(const Evidence&, const std::vector<Scope>&, CheckResults&);
+void judge_cycles(const Evidence&, CheckResults&);
+/// A witness with the transaction's first record, if it has one.
+Witness witness_of(const ClientHistory& history, TransactionIndex transaction);
 void judge_reads(const Evidence&, const std::vector<Scope>&, const std::vector<Divergence>&,
                  CheckResults&);
 

@@ -68,7 +68,9 @@ void judge_unheard(const Evidence& evidence, CheckResults& results) {
         if (state.sent == trace::no_event || state.acked != trace::no_event) return;
         if (evidence.is_kept(record) || replaced.contains(record)) return;
         const ClientState& client = evidence.history.clients()[record.client];
-        if (state.sends > 1 || state.alarmed || record.n <= client.sent_before_stop) return;
+        if (state.sends > 1 || state.alarmed || state.withdrawn ||
+            record.n <= client.sent_before_stop)
+            return;
         const std::string producer(evidence.names.text(client.name));
         if (evidence.may_be_hidden(record))
             return evidence.add_gap(results, {Check::lost_unheard}, producer, state.partition);
@@ -177,6 +179,8 @@ private:
             if (!unfinished.contains(record)) effects_.mark(record);
         });
         if (!scope_.rule.effect.empty()) return;
+        if (scope_.rule.emits && evidence_.history.transactions().is_used())
+            mark_committed_output();
         state.filtered.for_each([&](const Effect& effect) {
             const RecordSlot record =
                 scope_.polled.at(effect.partition, effect.offset, effect.event);
@@ -184,15 +188,38 @@ private:
         });
     }
 
+    /// A processor can crash after its commit, before it reports the records as processed.
+    void mark_committed_output() {
+        const ClientHistory& history = evidence_.history;
+        for (const TransactionFates::Part& part : evidence_.fates().parts()) {
+            const Transaction& transaction = history.transactions().all()[part.transaction];
+            if (part.fate() == TransactionFates::Fate::aborted ||
+                part.batch == core::FlatMap::none || transaction.commit_asked == trace::no_event ||
+                std::ranges::count(scope_.rule.nodes, transaction.client) == 0)
+                continue;
+            for (std::int32_t i = 0; i < history.batches()[part.batch].records.count(); ++i)
+                effects_.mark(history.origin(history.record_in(part.batch, i)));
+        }
+    }
+
     void add(Check check, const std::string& scope, const LogEntry& entry,
              Witness::Removed removed) {
-        evidence_.add(results_, check, scope,
-                      {.records = {entry.record},
-                       .partition = partition_,
-                       .offsets = {entry.offset},
-                       .event = entry.event,
-                       .consumer = scope_.name,
-                       .removed = removed});
+        evidence_.add(
+            results_, check, scope,
+            {.records = {entry.record},
+             .partition = partition_,
+             .offsets = {entry.offset},
+             .event = entry.event,
+             .consumer = scope_.name,
+             .removed = removed,
+             .transaction = check == Check::unseen ? holding_back(entry) : no_transaction});
+    }
+
+    TransactionIndex holding_back(const LogEntry& entry) const {
+        const TransactionFates::Part* open = evidence_.fates().first_open(partition_);
+        const bool waits =
+            open != nullptr && open->offset < entry.offset && !scope_.rule.read_committed.empty();
+        return waits ? open->transaction : no_transaction;
     }
 
     void add_unseen(const LogEntry& entry) {

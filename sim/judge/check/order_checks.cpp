@@ -332,6 +332,16 @@ void judge_global(const Evidence& evidence, const Scope& scope, const Sequence& 
     add_inversions(effects, {evidence, results, Check::order_global, scope.name, scope.name});
 }
 
+/// Such a processor reports records as processed when it learns of their commit, which can be much
+/// later. Its real effects are its output, whose order is judged where it is written and consumed.
+bool only_commits_output(const Evidence& evidence, const ScopeRule& rule) {
+    const auto is_own = [&](const Transaction& transaction) {
+        return std::ranges::count(rule.nodes, transaction.client) > 0;
+    };
+    return rule.emits && rule.effect.empty() &&
+           std::ranges::any_of(evidence.history.transactions().all(), is_own);
+}
+
 }  // namespace
 
 bool has_batch_of_old_life(const ClientHistory& history) {
@@ -354,6 +364,7 @@ void judge_order(const Evidence& evidence, const std::vector<Scope>& scopes,
     judge_log(evidence, results);
     const RepeatedKeys repeated(evidence.history);
     for (const Scope& scope : scopes) {
+        if (only_commits_output(evidence, scope.rule)) continue;
         Sequence all;
         KeySequences keys(repeated);
         for_each_first_effect(evidence, scope, [&](const Standing& place) {

@@ -13,7 +13,8 @@ bool is_about_consumers(Check check) {
     return std::ranges::any_of(
         std::array{Check::lost_delivery, Check::lost_effect, Check::dup_effect, Check::order_key,
                    Check::order_global, Check::phantom, Check::unseen, Check::nonmonotonic_poll,
-                   Check::poll_skip, Check::commit_regress, Check::commit_ahead},
+                   Check::poll_skip, Check::commit_regress, Check::commit_ahead,
+                   Check::aborted_read, Check::dirty_read, Check::eos_loop},
         [&](Check one) { return one == check; });
 }
 
@@ -82,6 +83,9 @@ Allowance Allowances::of(Check check, const std::string& scope, const Witness& w
 }
 
 Allowance Allowances::decide(Check check, const std::string& scope, const Case& one) const {
+    if (is_about_transactions(check)) return by_transactions(check, one);
+    if (run_.history.transactions().is_used())
+        if (Allowance allowance = by_transactions_of_record(check, one)) return allowance;
     switch (check) {
         case Check::lost_silent: return {because::no_setting};
         case Check::dup_delivery:

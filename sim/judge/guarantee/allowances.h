@@ -6,6 +6,7 @@
 #include "sim/judge/guarantee/run_record.h"
 #include "sim/judge/guarantee/terms.h"
 
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -75,9 +76,24 @@ private:
     Allowance spread_over_partitions(Check check, const GroupTerms& group, const Case& one) const;
     Allowance never_ordered(Check check, const Case& one) const;
 
+    // allowances_transactions.cpp
+    Allowance by_transactions(Check check, const Case& one) const;
+    Allowance by_transactions_of_record(Check check, const Case& one) const;
+    Allowance broken(TransactionIndex index) const;
+    Allowance logs_damaged(const Transaction& transaction) const;
+    Allowance late_request(const Transaction& transaction) const;
+    Allowance any_broken(trace::Name client) const;
+    Allowance hanging(const Case& one) const;
+    Allowance loop_broken(const GroupTerms& group, const Case& one) const;
+    Allowance emitted_twice(std::string_view topic, const Case& one, int depth = 0) const;
+    Allowance read_twice(const GroupTerms& group, const Case& one, int depth) const;
+    trace::Partition state_partition(const Transaction& transaction) const;
+
     RunRecord run_;
     Terms terms_;
     std::vector<const ProducerTerms*> producers_;  ///< by client index
+    mutable std::map<TransactionIndex, Allowance> broken_;
+    mutable std::map<trace::Name, Allowance> any_broken_;
 };
 
 }  // namespace brokerscope::sim

@@ -99,7 +99,9 @@ Allowance Allowances::lost_unheard(const Case& one) const {
     if (!one.is_hypothetical) {
         const RecordState& state = run_.history.state(one.record);
         // An application that has seen the failure, and does not resend, must have reported it.
-        if ((state.failed || state.unknown) && producer.resends_in_order.empty()) return {};
+        if ((state.failed || state.unknown) && producer.resends_in_order.empty() &&
+            !producer.is_transactional)
+            return {};
         sent = state.sent;
     }
     const trace::Name node = run_.name_of(producer.name);

@@ -38,7 +38,8 @@ Allowance Allowances::written_twice(const Case& one) const {
     // A record that a processor emits again gets a new number.
     const std::vector<RecordSlot>& records = one.witness.records;
     if (one.group == nullptr && !records.empty() && records.front() != records.back())
-        return {because::emits_again, producer.name};
+        return producer.is_transactional ? emitted_twice(run_.topic_of(one.partition), one)
+                                         : Allowance{because::emits_again, producer.name};
     const bool was_resent = one.record && run_.history.state(one.record).sends > 1;
     if (was_resent && !producer.sends_once.empty()) return {producer.sends_once, producer.name};
     if (one.partition == core::FlatMap::none) return {};
@@ -96,7 +97,9 @@ Allowance Allowances::dup_effect(const Case& one) const {
                                                        witness.offsets[0] == witness.offsets[1]);
     if (one.is_hypothetical || !is_redelivery) {
         if (is_dead_letter(run_, one.record, one.partition))
-            return {reason_for_derived(run_, one.partition)};
+            return run_.history.transactions().is_used()
+                       ? emitted_twice(run_.topic_of(one.partition), one)
+                       : Allowance{reason_for_derived(run_, one.partition)};
         Allowance duplicate = written_twice(one);
         if (duplicate || !is_redelivery) return duplicate;
     }

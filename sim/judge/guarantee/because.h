@@ -190,4 +190,33 @@ inline constexpr std::string_view one_worker_per_key = "each key has one partiti
 inline constexpr std::string_view single_path = "one producer, one partition, one worker";
 inline constexpr std::string_view everything_settles = "all faults end and the run settles";
 
+// Transactions.
+inline constexpr std::string_view transactions =
+    "transactions commit all their records and offsets, or none";
+inline constexpr std::string_view read_committed = "isolation.level=read_committed";
+inline constexpr std::string_view transactions_time_out =
+    "the coordinator ends every transaction, at the latest after transaction.timeout.ms";
+inline constexpr std::string_view reads_uncommitted = "isolation.level is read_uncommitted";
+inline constexpr std::string_view not_isolated =
+    "Kafka's transactions are atomic, but not isolated from each other";
+inline constexpr std::string_view old_transactions =
+    "without transaction version 2 (KIP-890), a late request can hit the next transaction";
+inline constexpr std::string_view late_marker =
+    "before Kafka 4.2 (KIP-1228), a late marker can decide the next transaction";
+inline constexpr std::string_view unverified_append =
+    "leaders do not verify that a transaction is open (KIP-890)";
+inline constexpr std::string_view without_transaction_fix =
+    "one of the fixes for transactions is taken out";
+inline constexpr std::string_view offsets_outside =
+    "the offsets are not committed in the transaction";
+inline constexpr std::string_view effect_outside =
+    "a side effect is not part of a Kafka transaction";
+inline constexpr std::string_view no_rewind = "the application does not rewind after an abort";
+inline constexpr std::string_view never_ends = "the application leaves a transaction open";
+inline constexpr std::string_view behind_open_transaction =
+    "an open transaction holds the last stable offset back";
+inline constexpr std::string_view aborted_by_hand = "a tool wrote a transaction marker";
+inline constexpr std::string_view state_log_not_durable =
+    "__transaction_state needs only one replica to be in sync";
+
 }  // namespace brokerscope::sim::because

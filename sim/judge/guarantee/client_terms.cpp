@@ -5,6 +5,7 @@
 #include "sim/judge/guarantee/terms.h"
 #include "sim/scenario/client_config.h"
 #include "sim/scenario/key_hash.h"
+#include "sim/scenario/transactions.h"
 
 #include <algorithm>
 #include <charconv>
@@ -86,6 +87,41 @@ void weigh_application(const scenario::Scenario& scenario, const scenario::Produ
         });
 }
 
+void weigh_transactions(const scenario::Scenario& scenario, const scenario::Client& client,
+                        const scenario::Settings& config, ProducerTerms& terms) {
+    using core::Fix;
+    terms.is_transactional = !scenario::transactional_id_of(client).empty();
+    if (!terms.is_transactional) return;
+    const core::Fixes fixes = scenario.cluster.fixes;
+    const bool has_version_2 = scenario::uses_transaction_version_2(scenario, client);
+    unless(
+        terms.has_transaction_fixes,
+        fixes.has(Fix::kafka_6119) && client.fixes_in(scenario.cluster).has(Fix::librdkafka_3575),
+        because::without_transaction_fix);
+    unless(terms.ignores_late_requests, has_version_2, because::old_transactions);
+    unless(terms.ignores_late_requests, fixes.has(Fix::kip_1228), because::late_marker);
+    const bool verifies =
+        fixes.has(Fix::kip_890) &&
+        std::ranges::all_of(scenario.cluster.brokers, [](const scenario::Broker& broker) {
+            return setting_or(broker.config, "transaction.partition.verification.enable", "true") ==
+                   "true";
+        });
+    unless(terms.ends_transactions, verifies || has_version_2, because::unverified_append);
+    unless(terms.ends_transactions, fixes.has(Fix::kafka_19999) || !fixes.has(Fix::kip_1228),
+           because::without_transaction_fix);
+    unless(terms.ends_transactions, !waits_long(config, "transaction.timeout.ms"),
+           because::waits_too_long);
+    if (!client.producer) return;
+    // What it sends again after a failure was aborted.
+    if (client.producer->on_restart == scenario::OnRestart::next)
+        terms.sends_once = {};
+    else
+        terms.sends_once = because::application_resends_after_restart;
+    for (const scenario::Send& send : client.producer->send)
+        unless(terms.handles_failures, send.transactions.end != scenario::Transactions::End::never,
+               because::never_ends);
+}
+
 /// Only a real client's requests are known, not what its application does.
 void weigh_real_producer(const scenario::Scenario& scenario, ProducerTerms& terms) {
     terms.is_real = true;
@@ -94,6 +130,21 @@ void weigh_real_producer(const scenario::Scenario& scenario, ProducerTerms& term
     terms.keeps_keys_together = terms.uses_send_order = because::real_client_partitions;
     unless(terms.retries_once, !scenario.came.producers_share_a_name, because::shared_client_id);
     unless(terms.in_order, !scenario.came.producers_share_a_name, because::shared_client_id);
+}
+
+void weigh_loop(const scenario::Scenario& scenario, const scenario::Client& client,
+                const scenario::Process& process, GroupTerms& terms) {
+    const bool is_transactional =
+        !process.emit.empty() && !scenario::transactional_id_of(client).empty();
+    terms.emits |= !process.emit.empty();
+    unless(terms.commits_done, process.rewinds, because::no_rewind);
+    Obstacle& once = terms.loops_once;
+    unless(once, is_transactional, because::emits_again);
+    unless(once, process.commit.when == scenario::Commit::When::in_transaction,
+           because::offsets_outside);
+    unless(once, scenario.cluster.fixes.has(core::Fix::kip_447), because::without_transaction_fix);
+    unless(once, terms.has_one_committer.empty(), terms.has_one_committer);
+    unless(once, terms.follows_commits.empty(), terms.follows_commits);
 }
 
 void weigh_commits(const scenario::Client& client, const scenario::ConsumerSpec& consumer,
@@ -120,7 +171,11 @@ void weigh_commits(const scenario::Client& client, const scenario::ConsumerSpec&
     unless(terms.stores_nothing, commit.when != When::stored, because::commits_stored_records);
     Obstacle& first = terms.commits_first;
     unless(first, terms.is_group, because::no_group);
-    unless(first, commit.when == When::before && !commit.async, because::commits_after_processing);
+    const bool is_in_transaction = commit.when == When::in_transaction;
+    unless(first, !is_in_transaction || process.effect.empty(), because::effect_outside);
+    unless(first, !is_in_transaction || terms.loops_once.empty(), terms.loops_once);
+    unless(first, is_in_transaction || (commit.when == When::before && !commit.async),
+           because::commits_after_processing);
     unless(first, !commit.last, because::commits_last_record);
     unless(first, !consumer.seek, because::consumer_seeks);
     unless(first, terms.has_one_committer.empty(), terms.has_one_committer);
@@ -162,6 +217,7 @@ void weigh_reading(const scenario::Client& client, const scenario::ConsumerSpec&
     terms.topics.insert(consumer.subscribe.begin(), consumer.subscribe.end());
     for (const core::TopicPartition& partition : consumer.assign)
         terms.topics.insert(partition.topic);
+    unless(terms.reads_committed, scenario::reads_committed(client), because::reads_uncommitted);
     unless(terms.starts_at_earliest, !client.is_real(), because::real_client_seeks);
     unless(terms.starts_at_earliest, resets_to_earliest(client),
            consumer.seek ? because::consumer_seeks : because::reset_not_earliest);
@@ -206,6 +262,7 @@ std::optional<ProducerTerms> producer_terms(const scenario::Scenario& scenario,
     if (client.producer) {
         weigh_library(client, client.producer->config, terms);
         weigh_application(scenario, *client.producer, terms);
+        weigh_transactions(scenario, client, client.producer->config, terms);
         terms.key_hash = name_of(scenario::key_hash_of(client.producer->config));
         if (client.is_real()) weigh_real_producer(scenario, terms);
         return terms;
@@ -217,7 +274,9 @@ std::optional<ProducerTerms> producer_terms(const scenario::Scenario& scenario,
     if (!process.dead_letter.empty()) terms.topics.insert(process.dead_letter);
     if (process.emit.empty()) return terms;
     terms.topics.insert(process.emit);
-    terms.sends_once = because::emits_again;
+    terms.emits = true;
+    weigh_transactions(scenario, client, client.consumer->output, terms);
+    if (!terms.is_transactional) terms.sends_once = because::emits_again;
     return terms;
 }
 
@@ -240,6 +299,7 @@ GroupTerms group_terms(const scenario::Scenario& scenario,
         terms.processes = true;
         terms.effects.insert(member->consumer->process.effect);
         weigh_processing(member->consumer->process, terms);
+        weigh_loop(scenario, *member, member->consumer->process, terms);
         weigh_commits(*member, *member->consumer, terms);
         const bool is_automatic =
             member->consumer->process.commit.when == scenario::Commit::When::automatic;

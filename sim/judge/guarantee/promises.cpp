@@ -39,6 +39,7 @@ std::int64_t brokers_in(const Scenario& scenario, const scenario::NodeRefs& refs
             case Kind::any: count += ref.name == "broker" ? 1 : 0; break;
             case Kind::leader:
             case Kind::follower:
+            case Kind::transaction_coordinator:
             case Kind::coordinator: ++count; break;
             case Kind::controller:
             case Kind::controllers:

@@ -37,12 +37,19 @@ public:
     void add_durability(std::string_view topic) {
         if (of_ == Of::clients_and_topics) add(terms_.durability(topic), topic);
     }
+    /// For what allows a violation only together with a failure that fits it.
+    void add_risk(Obstacle obstacle, std::string_view subject) {
+        if (of_ == Of::clients_and_topics) add(obstacle, subject);
+    }
+    /// True the first time.
+    bool visits(std::string_view group) { return visited_.insert(group).second; }
     const Allowance& found() const { return found_; }
 
 private:
     const Terms& terms_;
     Of of_;
     Allowance found_;
+    std::set<std::string_view> visited_;
 };
 
 Terms::Terms(const scenario::Scenario& scenario,
@@ -59,6 +66,12 @@ Terms::Terms(const scenario::Scenario& scenario,
     }
     for (auto& [name, clients] : members)
         groups_.emplace(name, group_terms(scenario, std::move(clients)));
+    for (const auto& [name, group] : groups_)
+        for (const scenario::Client* member : group.members)
+            if (const auto output = producers_.find(member->id); output != producers_.end() &&
+                                                                 output->second.emits &&
+                                                                 output->second.is_transactional)
+                output->second.sends_once = group.loops_once;
 }
 
 const ProducerTerms* Terms::producer(std::string_view name) const {
@@ -72,6 +85,14 @@ const GroupTerms* Terms::group(std::string_view name) const {
 }
 
 Obstacle Terms::durability(std::string_view name) const {
+    if (name == "__transaction_state") {
+        const scenario::Settings& config = scenario_.cluster.config;
+        const bool is_durable =
+            scenario_.cluster.brokers.size() > 1 &&
+            number_or(config, "transaction.state.log.min.isr", 2) > 1 &&
+            number_or(config, "transaction.state.log.replication.factor", 3) > 1;
+        return is_durable ? Obstacle{} : because::state_log_not_durable;
+    }
     const scenario::Topic* topic = scenario_.topic(name);
     if (topic == nullptr) return {};
     if (topic->replication_factor < 2) return because::one_replica;
@@ -110,6 +131,10 @@ void Terms::search_log_check(Check check, std::string_view scope, Search& search
         } else if (check == Check::order_log) {
             search.add(producer.in_order, name);
             search.add(producer.resends_in_order, name);
+        } else if (check == Check::torn_txn || check == Check::txn_lost) {
+            search_atomicity(producer, search);
+        } else if (check == Check::hung_txn) {
+            search.add(producer.ends_transactions, name);
         } else if (check == Check::ghost_effect) {
             for (const auto& [topic, obstacle] : producer.dual_writes) {
                 search.add(obstacle, name);
@@ -128,8 +153,8 @@ void Terms::search_order_check(Check check, const GroupTerms& group, Search& sea
     for (const ProducerTerms* producer : producers) {
         search.add(producer->in_order, producer->name);
         search.add(producer->resends_in_order, producer->name);
-        if (!group.starts_at_earliest.empty() || producer->sends_once == because::emits_again)
-            search.add(producer->sends_once, producer->name);
+        if (producer->emits) search.add(because::emits_again, producer->name);
+        if (!group.starts_at_earliest.empty()) search.add(producer->sends_once, producer->name);
         if (by_key || producer->is_real) search.add(producer->uses_send_order, producer->name);
         if (by_key) search.add(producer->keeps_keys_together, producer->name);
         for (const std::string& topic : by_key ? producer->keyed_topics : producer->topics)
@@ -146,6 +171,47 @@ void Terms::search_order_check(Check check, const GroupTerms& group, Search& sea
         if (!by_key) search.add(because::several_partitions, name);
         if (topic->grown > 0) search.add(because::partitions_added, name);
         if (hashes.size() > 1) search.add(because::key_hashes_differ, name);
+    }
+}
+
+void Terms::search_atomicity(const ProducerTerms& producer, Search& search) const {
+    if (!producer.is_transactional) return;
+    search.add(producer.has_transaction_fixes, producer.name);
+    for (const std::string& topic : producer.topics) search.add_durability(topic);
+    search.add_durability("__transaction_state");
+    search.add_risk(producer.ignores_late_requests, producer.name);
+}
+
+/// Why the group's input can have a record twice.
+void Terms::search_duplicates(const GroupTerms& group, Search& search) const {
+    for (const ProducerTerms* producer : producers_for(group)) {
+        search.add(producer->retries_once, producer->name);
+        search.add(producer->sends_once, producer->name);
+        if (!producer->is_transactional) continue;
+        search.add(group.reads_committed, group.name);
+        // A processor repeats the duplicates in its own input.
+        for (const auto& [name, upstream] : groups_)
+            if (producer->emits &&
+                std::ranges::count(upstream.members, producer->name, &scenario::Client::id) > 0 &&
+                search.visits(name))
+                search_duplicates(upstream, search);
+    }
+}
+
+void Terms::search_transaction_check(Check check, const GroupTerms& group, Search& search) const {
+    if (check == Check::torn_txn || check == Check::txn_lost || check == Check::hung_txn) return;
+    if ((check == Check::eos_loop || check == Check::read_cycle) && !group.emits) return;
+    if (check == Check::eos_loop) {
+        search.add(group.loops_once, group.name);
+        search.add(group.commits_done, group.name);
+        search.add(group.retries_failures, group.name);
+        for (const scenario::Client* member : group.members)
+            if (const ProducerTerms* output = producer(member->id))
+                search_atomicity(*output, search);
+    }
+    for (const ProducerTerms* producer : producers_for(group)) {
+        if (producer->is_transactional) search.add(group.reads_committed, group.name);
+        if (check == Check::aborted_read) search_atomicity(*producer, search);
     }
 }
 
@@ -166,10 +232,7 @@ void Terms::search_consumer_check(Check check, const GroupTerms& group, Search& 
                 search.add(because::tombstones_expire, topic);
         add_durability();
     } else if (check == Check::dup_effect && !group.has_inbox) {
-        for (const ProducerTerms* producer : producers_for(group)) {
-            search.add(producer->retries_once, producer->name);
-            search.add(producer->sends_once, producer->name);
-        }
+        search_duplicates(group, search);
         search.add(group.commits_first, group.name);
     } else if (check == Check::order_key || check == Check::order_global) {
         search_order_check(check, group, search);
@@ -184,11 +247,14 @@ void Terms::search_consumer_check(Check check, const GroupTerms& group, Search& 
     } else if (check == Check::commit_ahead) {
         search.add(group.commits_done, group.name);
         search.add(group.stores_nothing, group.name);
+    } else if (is_about_transactions(check)) {
+        search_transaction_check(check, group, search);
     }
 }
 
 Allowance Terms::obstacle(Check check, std::string_view scope, Of of) const {
     if (check == Check::lost_silent || check == Check::dup_delivery) return {because::no_setting};
+    if (check == Check::write_cycle) return {because::not_isolated};
     const auto reuses_buffers = [this](const scenario::Client& client) {
         return !client.fixes_in(scenario_.cluster).has(core::Fix::kafka_19012);
     };
@@ -212,6 +278,9 @@ Allowance Terms::obstacle(Check check, std::string_view scope, Of of) const {
 std::string_view Terms::basis(Check check) const {
     const bool has_inbox =
         std::ranges::any_of(groups_, [](const auto& entry) { return entry.second.has_inbox; });
+    const bool has_loop = std::ranges::any_of(groups_, [](const auto& entry) {
+        return entry.second.emits && entry.second.loops_once.empty();
+    });
     switch (check) {
         case Check::lost_acked:
         case Check::inconsistent_offset: return because::replicated;
@@ -221,7 +290,16 @@ std::string_view Terms::basis(Check check) const {
         case Check::lost_unheard: return because::handles_failures;
         case Check::dup_log: return because::idempotent;
         case Check::dup_effect:
-            return has_inbox ? because::inbox : because::commits_before_processing;
+            if (has_inbox) return because::inbox;
+            return has_loop ? because::transactions : because::commits_before_processing;
+        case Check::aborted_read:
+        case Check::dirty_read:
+        case Check::read_cycle: return because::read_committed;
+        case Check::torn_txn:
+        case Check::txn_lost:
+        case Check::eos_loop: return because::transactions;
+        case Check::hung_txn: return because::transactions_time_out;
+        case Check::write_cycle: return because::not_isolated;
         case Check::order_log: return because::idempotent_or_one_in_flight;
         case Check::order_key: return because::one_worker_per_key;
         case Check::order_global: return because::single_path;

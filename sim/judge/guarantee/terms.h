@@ -36,6 +36,12 @@ struct ProducerTerms {
     Obstacle sends_promptly;  ///< no setting makes it wait longer than a run gets to settle
     Obstacle keeps_keys_together;
     Obstacle uses_send_order;  ///< no `number` defines another order
+
+    bool is_transactional = false;
+    bool emits = false;
+    Obstacle has_transaction_fixes;  ///< its epoch changes only between transactions
+    Obstacle ignores_late_requests;  ///< none of them can change a later transaction
+    Obstacle ends_transactions;      ///< in time, and in every partition
 };
 
 /// A consumer group, or a consumer without one.
@@ -63,6 +69,9 @@ struct GroupTerms {
     Obstacle retries_failures;
     Obstacle keeps_key_order;
     Obstacle keeps_total_order;
+    Obstacle reads_committed;
+    bool emits = false;
+    Obstacle loops_once;  ///< its output and its offsets are committed together
 };
 
 class Terms {
@@ -90,6 +99,9 @@ private:
     void search_log_check(Check check, std::string_view scope, Search& search) const;
     void search_consumer_check(Check check, const GroupTerms& group, Search& search) const;
     void search_order_check(Check check, const GroupTerms& group, Search& search) const;
+    void search_atomicity(const ProducerTerms& producer, Search& search) const;
+    void search_transaction_check(Check check, const GroupTerms& group, Search& search) const;
+    void search_duplicates(const GroupTerms& group, Search& search) const;
     std::vector<const ProducerTerms*> producers_for(const GroupTerms& group) const;
 
     const scenario::Scenario& scenario_;

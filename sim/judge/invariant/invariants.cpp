@@ -36,6 +36,10 @@ bool is_obsolete_from(const TracedLog& log, core::Offset offset, core::LeaderEpo
 void Invariants::set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others) {
     others_ = others;
     for (const PartitionRule& rule : rules) {
+        if (rule.partition.index == PartitionRule::all) {
+            topic_rules_[rule.partition.topic] = rule;
+            continue;
+        }
         model(rule.partition).min_insync_replicas = rule.min_insync_replicas;
         model(rule.partition).unclean_elections = rule.unclean_elections;
     }
@@ -47,6 +51,8 @@ void Invariants::on_event(const trace::Event& event) {
     renumbering_finder_.on_event(event, circumstances_);
     const std::vector<DamagedFile>& damaged = circumstances_.incidents.damaged_files;
     while (damage_noted_ < damaged.size()) note_damage(damaged[damage_noted_++]);
+    has_transactions_ |= std::holds_alternative<trace::TxnChanged>(event.payload);
+    if (has_transactions_) check_transactions(event);
     if (blocked_flushes_.on_event(event)) return;
     if (!deleted_logs_.on_event(event))
         visit_handled(event.payload, [&](const auto& fact) -> decltype(this->on(event, fact)) {
@@ -63,8 +69,10 @@ void Invariants::on_event(const trace::Event& event) {
 Invariants::PartitionModel& Invariants::model(trace::Partition partition) {
     const auto [at, fresh] = models_.try_emplace(partition);
     if (fresh) {
-        at->second.min_insync_replicas = others_.min_insync_replicas;
-        at->second.unclean_elections = others_.unclean_elections;
+        const auto own = topic_rules_.find(partition.topic);
+        const PartitionRule& rule = own == topic_rules_.end() ? others_ : own->second;
+        at->second.min_insync_replicas = rule.min_insync_replicas;
+        at->second.unclean_elections = rule.unclean_elections;
     }
     return at->second;
 }
@@ -87,7 +95,10 @@ void Invariants::broke(Invariant invariant, trace::EventId event, core::Instant 
 /// A producer's records come one after the other, or not at all (KIP-98).
 void Invariants::check_sequence(const trace::Event& event, PartitionModel& model, Replica& leader,
                                 const trace::BatchAppended& fact) {
-    if (fact.control || fact.producer_id == core::no_producer_id) return;
+    // A group coordinator writes the offsets of every transaction with sequence number 0.
+    if (fact.control || fact.producer_id == core::no_producer_id ||
+        names_.text(fact.partition.topic) == "__consumer_offsets")
+        return;
     const core::Sequence next = core::advance(fact.base_sequence, fact.count);
     const auto [known, fresh] =
         model.next_sequence.try_emplace({fact.producer_id, fact.producer_epoch}, next);
@@ -458,6 +469,7 @@ void Invariants::on(const trace::Event& event, const trace::BatchAppended& fact)
                 node_name(event), fact.epoch.value, replica.log.last_epoch().value,
                 name(fact.partition)));
     if (is_legitimate(model, replica)) check_sequence(event, model, replica, fact);
+    if (fact.role == trace::Role::leader) model.written_at = event.time;
     replica.log.append(fact.base_offset, fact.count, fact.epoch, fact.content);
     if (fact.producer_id != core::no_producer_id)
         replica.producers.try_emplace(fact.producer_id, fact.base_offset);
@@ -507,7 +519,10 @@ void Invariants::on(const trace::Event& event, const trace::LogTruncated& fact) 
         replica.uncut = {.log = replica.log, .producers = replica.producers};
     replica.truncate(fact.to);
     const bool begins_anew = fact.to > fact.from;  // behind what its leader has let go
-    if (replica.log.end() != fact.to || begins_anew) replica.log.restart_at(fact.to);
+    if (replica.log.end() != fact.to || begins_anew) {
+        replica.log.restart_at(fact.to);
+        replica.synced = core::Offset{0};  // its new, empty segment is not on the disk yet
+    }
     replica.hw = begins_anew ? fact.hw : std::min(replica.hw, fact.to);
     replica.synced = std::min(replica.synced, fact.to);
     note_reload(event, fact.partition, replica.log.start(), circumstances_.incidents);

@@ -23,6 +23,7 @@
 #include "sim/judge/invariant/group_owners.h"
 #include "sim/judge/invariant/response_order.h"
 #include "sim/judge/invariant/traced_log.h"
+#include "sim/judge/invariant/transaction_decisions.h"
 
 #include <array>
 #include <cstdint>
@@ -50,10 +51,12 @@ enum class Invariant : std::uint8_t {
     group,  ///< a partition has at most one owner in a generation of a group; a coordinator answers
             ///< with the offsets that are in its log
     conv,   ///< when no fault acts any more, replicas become equal
+    lso,    ///< a leader's last stable offset is the start of its first undecided transaction
+    txn,    ///< a coordinator keeps its decisions, and writes a marker to every partition
 };
-inline constexpr std::array<std::string_view, 11> invariant_names{
-    "I-epoch", "I-truehw", "I-match", "I-log",   "I-leader", "I-strong",
-    "I-trunc", "I-disk",   "I-pid",   "I-group", "Q-conv"};
+inline constexpr std::array<std::string_view, 13> invariant_names{
+    "I-epoch", "I-truehw", "I-match", "I-log",  "I-leader", "I-strong", "I-trunc",
+    "I-disk",  "I-pid",    "I-group", "Q-conv", "I-lso",    "I-txn"};
 
 struct Break {
     Invariant invariant;
@@ -64,6 +67,9 @@ struct Break {
 
 /// What a partition's configuration promises about losses.
 struct PartitionRule {
+    /// As the index in `partition`: the rule is for all partitions of the topic.
+    static constexpr std::int32_t all = -1;
+
     trace::Partition partition;
     std::int32_t min_insync_replicas = 1;
     bool unclean_elections = false;  ///< a replica that was not in sync may be elected
@@ -72,7 +78,11 @@ struct PartitionRule {
 class Invariants {
 public:
     explicit Invariants(const trace::NameTable& names)
-        : names_(names), owners_(names), responses_(names), blocked_flushes_(names) {}
+        : names_(names),
+          owners_(names),
+          responses_(names),
+          blocked_flushes_(names),
+          decisions_(names) {}
 
     /// `others`: of partitions that no rule names, as of __consumer_offsets.
     void set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others = {});
@@ -140,6 +150,8 @@ public:
     std::vector<Unread> let_go() const;
     /// All that was committed to logs of which some records may be gone.
     std::vector<Unread> compacted() const;
+    /// Everything that was committed to each partition, and what its leader has beyond that.
+    std::vector<Unread> logs() const;
     /// What topics held when they were deleted.
     const std::vector<Unread>& deleted() const { return deleted_; }
     /// Compares all replicas below both their high watermarks, as they stand now.
@@ -184,6 +196,18 @@ private:
             std::erase_if(producers, [&](const auto& known) { return known.second >= to; });
         }
     };
+    /// I-lso.
+    struct StableOffset {
+        /// The batches that began or decided a transaction in some leader's log.
+        struct Bound {
+            core::ProducerId producer;
+            bool is_marker = false;
+        };
+        std::map<std::pair<core::Offset, trace::ContentHash>, Bound> bounds;
+        std::map<core::ProducerId, core::Offset> open;  ///< in the canonical log below `read_to`
+        core::Offset read_to{0};
+        std::map<trace::Name, core::Offset> held_at;  ///< as each leader last reported it
+    };
     struct PartitionModel {
         std::map<trace::Name, Replica> replicas;
         std::map<core::LeaderEpoch, trace::Name> leader_of;  ///< who started to lead, by epoch
@@ -195,6 +219,7 @@ private:
         void set_isr(const trace::BrokerList& members);
         TracedLog canonical;
         core::Offset true_hw{0};
+        core::Instant written_at;  ///< when a leader last appended a batch
         core::LeaderEpoch replaced_in =
             core::no_leader_epoch;  ///< the last in which a leader came without all of it
         core::Offset clean_to{0};   ///< the latest end of a compaction
@@ -210,6 +235,7 @@ private:
         bool forgets_producers = false;  ///< replicas do so at times of their own
         /// By producer and its epoch: the sequence of its next record, as long as one leader leads.
         std::map<std::pair<core::ProducerId, core::ProducerEpoch>, core::Sequence> next_sequence;
+        StableOffset stable;
     };
 
     void check_sequence(const trace::Event&, PartitionModel&, Replica& leader,
@@ -220,6 +246,11 @@ private:
         broke(invariant, event.id, event.time, std::move(what));
     }
     void broke_group(trace::EventId event, core::Instant time, std::string what);
+
+    // transaction_invariants.cpp
+    void check_transactions(const trace::Event& event);
+    void check_stable_offset(const trace::Event& event, trace::Partition partition,
+                             PartitionModel& model);
 
     // exemptions.cpp
     static bool may_be_replaced(const PartitionModel& model);
@@ -281,6 +312,8 @@ private:
     GroupOwners owners_;
     ResponseOrder responses_;
     BlockedFlushes blocked_flushes_;
+    TransactionDecisions decisions_;
+    bool has_transactions_ = false;
     std::map<trace::Partition, PartitionModel> models_;
     DeletedLogs deleted_logs_;
     std::map<trace::Name, bool> registered_;  ///< under its present incarnation
@@ -293,6 +326,7 @@ private:
     std::optional<Promise> exemption_;
     std::array<std::optional<Promise>, invariant_names.size()> unjudged_;
     PartitionRule others_;
+    std::map<trace::Name, PartitionRule> topic_rules_;
     Circumstances circumstances_;
     CircumstanceFinder circumstance_finder_;
     RenumberingFinder renumbering_finder_;

@@ -32,6 +32,20 @@ std::vector<Unread> Invariants::compacted() const {
     return found;
 }
 
+std::vector<Unread> Invariants::logs() const {
+    std::vector<Unread> found;
+    for (const auto& [partition, model] : models_) {
+        for (const TracedLog::Batch& batch : model.canonical.batches())
+            found.push_back({partition, batch.base, batch.count, batch.content});
+        const std::optional<trace::Name> leader = leader_of(partition);
+        if (!leader) continue;
+        for (const TracedLog::Batch& batch : model.replicas.at(*leader).log.batches())
+            if (batch.base >= model.canonical.end())
+                found.push_back({partition, batch.base, batch.count, batch.content});
+    }
+    return found;
+}
+
 /// What the leader has beyond the committed log is not lost either. Without a leader, any replica
 /// could have been the next.
 void Invariants::note_deleted(trace::Partition partition, const PartitionModel& model,
@@ -207,8 +221,13 @@ void Invariants::judge_convergence(trace::EventId now, core::Instant time) {
                     damage = reason(because::disk_broke_contract, name(partition), {file.hit});
         }
         if (damage) leave_unjudged(Invariant::conv, *damage);
-        const bool is_only_busy = names_.text(partition.topic).starts_with("__") &&
-                                  std::cmp_equal(model.isr.count, model.replicas.size());
+        const bool is_in_sync = std::cmp_equal(model.isr.count, model.replicas.size());
+        // An application can write forever, such as one whose transactions always time out.
+        if (!damage && is_in_sync && time - model.written_at < core::seconds(1)) {
+            leave_unjudged(Invariant::conv, {.because = std::string(because::ends_unsettled)});
+            continue;
+        }
+        const bool is_only_busy = is_in_sync && names_.text(partition.topic).starts_with("__");
         has_damage |= damage.has_value();
         has_commit_in_flight |= !damage && is_only_busy;
         is_violated |= !damage && !is_only_busy;

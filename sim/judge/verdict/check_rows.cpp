@@ -4,6 +4,7 @@
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/verdict/real_clients.h"
 #include "sim/judge/verdict/scope_filter.h"
+#include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
 
@@ -171,7 +172,8 @@ private:
             (gap.why == Why::unconsumed &&
              std::ranges::any_of(facts_.history.scopes(), has_stopped));
         const auto needs_delivery = [](const std::string& guarantee) {
-            return guarantee == "at-least-once" || guarantee == "effectively-once";
+            return guarantee == "at-least-once" || guarantee == "effectively-once" ||
+                   guarantee == "exactly-once";
         };
         return !is_no_skip || (check == Check::lost_effect &&
                                std::ranges::any_of(scenario_.expect.guarantees, needs_delivery));
@@ -235,10 +237,18 @@ private:
 
 }  // namespace
 
+bool shows_transactions(const scenario::Scenario& scenario, const RunFacts& facts) {
+    return facts.history.transactions().is_used() || scenario::has_transactions(scenario) ||
+           scenario::expects_transactions(scenario);
+}
+
 std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts) {
     const RowMaker maker(scenario, facts);
     std::vector<CheckRow> rows;
-    for (const CheckInfo& info : check_table) maker.add_rows(info.check, rows);
+    const bool has_transactions = shows_transactions(scenario, facts);
+    for (const CheckInfo& info : check_table)
+        if (has_transactions || !is_about_transactions(info.check))
+            maker.add_rows(info.check, rows);
     return rows;
 }
 

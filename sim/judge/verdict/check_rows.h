@@ -12,4 +12,7 @@ namespace brokerscope::sim {
 /// too.
 std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts);
 
+/// Does the report have the checks and invariants about transactions?
+bool shows_transactions(const scenario::Scenario& scenario, const RunFacts& facts);
+
 }  // namespace brokerscope::sim

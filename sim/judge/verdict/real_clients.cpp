@@ -1,5 +1,6 @@
 #include "sim/judge/verdict/real_clients.h"
 
+#include "core/base/corrections.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises_to_programs.h"
 #include "sim/judge/guarantee/terms.h"
@@ -50,9 +51,10 @@ std::optional<Promise> hidden_by_producer(Check check, const scenario::Client& c
                                           const scenario::Scenario& scenario,
                                           const RunFacts& facts) {
     if (!client.producer) return std::nullopt;
-    // Nobody knows which topics a rejected transaction would have written to.
+    // Release 0.1.0 rejected transactions, so nobody knows which topics they would have written to.
     const bool is_in_scope = scope.name() == client.id || scenario.client(scope.name()) == nullptr;
     if (client.producer->config.contains("transactional.id") && is_in_scope &&
+        !core::is_corrected(scenario.cluster.fixes) &&
         is_one_of(check,
                   {Check::lost_acked, Check::lost_unheard, Check::dup_log, Check::order_log}))
         return Promise{.because = std::string(because::real_client_transactions),
@@ -64,7 +66,7 @@ std::optional<Promise> hidden_by_producer(Check check, const scenario::Client& c
 /// Every fetch at an unexpected offset is traced as a seek, which excuses it from the poll checks.
 std::string_view hidden_by_move(Check check, const PositionReset& move) {
     if (is_one_of(check, {Check::lost_effect, Check::dup_effect, Check::order_key,
-                          Check::order_global, Check::commit_ahead}))
+                          Check::order_global, Check::commit_ahead, Check::eos_loop}))
         return because::real_client_processing;
     if (move.from < core::Offset{0}) return {};
     const Check excused = move.to < move.from ? Check::nonmonotonic_poll : Check::poll_skip;

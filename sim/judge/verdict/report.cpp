@@ -74,6 +74,7 @@ void add_compared(const scenario::Scenario& scenario, const RunFacts& facts, Rep
 void add_invariants(const scenario::Scenario& scenario, const RunFacts& facts, Report& report) {
     for (std::size_t i = 0; i < invariant_names.size(); ++i) {
         const auto invariant = static_cast<Invariant>(i);
+        if (invariant >= Invariant::lso && !shows_transactions(scenario, facts)) break;
         InvariantRow row{.name = std::string(invariant_names[i]),
                          .broken = facts.invariants.broken(invariant)};
         row.allowed =
@@ -192,7 +193,8 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
                           std::string(trace::name_of(outside->how))};
     report.checks = check_rows(scenario, facts);
     for (const auto& [name, result] : facts.checks)
-        report.scopes[std::string(name)] = result.by_scope;
+        if (std::ranges::count(report.checks, name, &CheckRow::name) > 0)
+            report.scopes[std::string(name)] = result.by_scope;
     if (!facts.incomplete) add_unreadable(facts, report);
     add_figures(scenario, facts, report);
     if (!facts.incomplete) add_compared(scenario, facts, report);

@@ -285,13 +285,19 @@ struct ViewFold {
     void operator()(const trace::BatchAppended& fact) {
         ReplicaView& written = replica(fact.partition);
         written.log.append({fact.base_offset, fact.content, fact.count, fact.epoch, fact.bytes,
-                            fact.control, event.time});
+                            fact.control, event.time, fact.producer_id});
         written.log_end = fact.base_offset + fact.count;
     }
     void operator()(const trace::HwAdvanced& fact) {
         ReplicaView& advanced = replica(fact.partition);
         advanced.hw = fact.hw;
         advanced.log_end = fact.log_end_offset;
+    }
+    void operator()(const trace::TxnOpened& fact) {
+        replica(fact.partition).log.open_transaction(fact.producer_id, fact.first_offset);
+    }
+    void operator()(const trace::MarkerAppended& fact) {
+        replica(fact.partition).log.end_transaction(fact.producer_id, fact.offset, fact.commit);
     }
     void operator()(const trace::HwLowered& fact) { replica(fact.partition).hw = fact.hw; }
     void cut(ReplicaView& shortened, core::Offset end) {

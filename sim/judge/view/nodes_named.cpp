@@ -1,6 +1,7 @@
 #include "sim/judge/view/nodes_named.h"
 
 #include "core/base/assert.h"
+#include "sim/events/roles.h"
 #include "sim/judge/view/fault_target.h"
 
 namespace brokerscope::sim {
@@ -12,7 +13,8 @@ using scenario::NodeRef;
 bool is_role(const NodeRef& ref) {
     using Kind = NodeRef::Kind;
     return ref.kind == Kind::leader || ref.kind == Kind::follower ||
-           ref.kind == Kind::coordinator || ref.kind == Kind::owner;
+           ref.kind == Kind::coordinator || ref.kind == Kind::transaction_coordinator ||
+           ref.kind == Kind::owner;
 }
 
 const PartitionView* partition_of(const NodeRef& ref, const ClusterView& view) {
@@ -46,6 +48,13 @@ std::vector<std::string> ids_of(const std::vector<Node>& nodes) {
 std::vector<trace::Name> holders_of(const NodeRef& ref, const ClusterView& view) {
     using Kind = NodeRef::Kind;
     if (!is_role(ref)) return {};
+    if (ref.kind == Kind::transaction_coordinator) {
+        NodeRef leader{.kind = Kind::leader, .partition = {"__transaction_state", 0}};
+        while (partition_of(leader, view) != nullptr) ++leader.partition.partition;
+        if (leader.partition.partition == 0) return {};
+        leader.partition.partition = partition_for_id(ref.name, leader.partition.partition);
+        return holders_of(leader, view);
+    }
     const PartitionView* partition = partition_of(ref, view);
     if (ref.kind == Kind::leader || ref.kind == Kind::follower) {
         if (partition == nullptr) return {};
@@ -75,6 +84,7 @@ std::vector<std::string> nodes_named(const NodeRef& ref, const scenario::Scenari
         case Kind::id: return {ref.name};
         case Kind::leader:
         case Kind::follower:
+        case Kind::transaction_coordinator:
         case Kind::coordinator:
         case Kind::owner:
             for (const trace::Name holder : holders_of(ref, view))

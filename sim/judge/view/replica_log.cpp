@@ -1,6 +1,7 @@
 #include "sim/judge/view/replica_log.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope::sim {
 
@@ -70,6 +71,9 @@ void ReplicaLog::truncate(core::Offset offset) {
     if (!gaps_.empty()) gaps_.back().to = std::min(gaps_.back().to, offset);
     const core::Offset end = empty() ? core::Offset{0} : (*this)[size() - 1].end();
     std::erase_if(damaged_, [&](core::Offset base) { return base >= end; });
+    std::erase_if(transactions_, [&](const LogTransaction& one) { return one.first >= end; });
+    for (LogTransaction& one : transactions_)
+        if (one.marker >= end) one = {one.producer, one.first};
     std::ranges::reverse(last_cut_);
     if (last_cut_.size() > cut_kept) last_cut_.resize(cut_kept);
 }
@@ -100,11 +104,42 @@ bool ReplicaLog::is_damaged(core::Offset offset) const {
     return at < size() && std::ranges::find(damaged_, (*this)[at].base) != damaged_.end();
 }
 
+void ReplicaLog::open_transaction(core::ProducerId producer, core::Offset first) {
+    transactions_.push_back({producer, first});
+}
+
+void ReplicaLog::end_transaction(core::ProducerId producer, core::Offset marker, bool commit) {
+    const auto latest = std::ranges::find(transactions_.rbegin(), transactions_.rend(), producer,
+                                          &LogTransaction::producer);
+    if (latest == transactions_.rend() || latest->marker)
+        return transactions_.push_back({producer, marker, marker, commit});
+    latest->marker = marker;
+    latest->is_committed = commit;
+}
+
+const LogTransaction* ReplicaLog::transaction_of(const LogBatch& batch) const {
+    if (batch.producer == core::no_producer_id) return nullptr;
+    const auto behind =
+        std::ranges::upper_bound(transactions_, batch.base, {}, &LogTransaction::first);
+    for (const LogTransaction& one :
+         std::ranges::subrange(transactions_.begin(), behind) | std::views::reverse)
+        if (one.producer == batch.producer)
+            return one.marker.value_or(batch.base) >= batch.base ? &one : nullptr;
+    return nullptr;
+}
+
+core::Offset ReplicaLog::last_stable_offset(core::Offset hw) const {
+    for (const LogTransaction& one : transactions_)
+        if (one.marker.value_or(hw) >= hw) return std::min(one.first, hw);
+    return hw;
+}
+
 bool ReplicaLog::operator==(const ReplicaLog& other) const {
     if (size() != other.size()) return false;
     for (std::size_t i = 0; i < full_.size(); ++i)
         if (full_[i] != other.full_[i] && *full_[i] != *other.full_[i]) return false;
-    return tail_ == other.tail_ && gaps_ == other.gaps_ && damaged_ == other.damaged_;
+    return tail_ == other.tail_ && gaps_ == other.gaps_ && damaged_ == other.damaged_ &&
+           transactions_ == other.transactions_;
 }
 
 core::Offset agreed_end(const ReplicaLog& one, const ReplicaLog& other, core::Offset to) {

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -22,8 +23,19 @@ struct LogBatch {
     std::int32_t bytes = 0;
     bool control = false;
     core::Instant written;  ///< when this replica appended it
+    core::ProducerId producer = core::no_producer_id;
     core::Offset end() const { return base + count; }
     friend bool operator==(const LogBatch&, const LogBatch&) = default;
+};
+
+/// A producer's records from `first` up to its marker. Other records may lie in between.
+struct LogTransaction {
+    core::ProducerId producer;
+    core::Offset first;
+    std::optional<core::Offset> marker = std::nullopt;  ///< nothing: it is still open
+    bool is_committed = false;
+    bool is_aborted() const { return marker && !is_committed; }
+    friend bool operator==(const LogTransaction&, const LogTransaction&) = default;
 };
 
 class ReplicaLog {
@@ -70,6 +82,15 @@ public:
     /// picture strikes it through for a moment. No part of the log, and not compared.
     const std::vector<LogBatch>& last_cut() const { return last_cut_; }
 
+    void open_transaction(core::ProducerId producer, core::Offset first);
+    /// A marker that decides no records is a transaction that begins at the marker.
+    void end_transaction(core::ProducerId producer, core::Offset marker, bool commit);
+    /// By first offset.
+    const std::vector<LogTransaction>& transactions() const { return transactions_; }
+    /// The one that the batch belongs to or ends; null if there is none.
+    const LogTransaction* transaction_of(const LogBatch& batch) const;
+    core::Offset last_stable_offset(core::Offset hw) const;
+
     /// Sums over all batches.
     std::int64_t records() const { return records_; }
     std::int64_t bytes() const { return bytes_; }
@@ -84,6 +105,7 @@ private:
     Block last_cut_;
     std::vector<Gap> gaps_;
     std::vector<core::Offset> damaged_;
+    std::vector<LogTransaction> transactions_;
     std::int64_t records_ = 0;
     std::int64_t bytes_ = 0;
 };

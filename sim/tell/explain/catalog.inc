@@ -3,3 +3,4 @@
 #include "sim/tell/explain/catalog_steps.inc"
 #include "sim/tell/explain/catalog_facts.inc"
 #include "sim/tell/explain/catalog_results.inc"
+#include "sim/tell/explain/catalog_transactions.inc"

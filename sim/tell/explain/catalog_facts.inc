@@ -262,9 +262,9 @@ MESSAGE(fact_emitted_for_duplicate,
     "{record} for it",
     "{partition} 偏移量 {offset} 处的输入本身就是重复消息，{node} 为它输出了 {record}")
 MESSAGE(fact_output_not_atomic,
-    "Without transactions, writing the output and committing the input are separate steps, and "
+    "Writing the output and committing the input did not take effect as one step, and "
     "idempotence does not recognize a record that is emitted again",
-    "没有事务时，写入输出和提交输入的偏移量是两个独立的步骤，幂等性也识别不出再次输出的消息")
+    "写入输出和提交输入的偏移量没有作为一个整体生效，幂等性也识别不出再次输出的消息")
 MESSAGE(fact_in_inbox, "{node} skipped {record}, because its ID was in the deduplication table",
     "{record} 的 ID 已在去重表中，{node} 跳过了它")
 MESSAGE(fact_commit_missing,

@@ -21,10 +21,11 @@ inline constexpr unsigned erased = 2;     ///< it was written or acknowledged, a
 inline constexpr unsigned rewritten = 4;  ///< it was written more than once
 inline constexpr unsigned reread = 8;     ///< a consumer went back to it
 inline constexpr unsigned skipped = 16;   ///< a consumer went past it
-inline constexpr unsigned reordered = 32;  ///< another record overtook it
-inline constexpr unsigned delayed = 64;    ///< it waited
-inline constexpr unsigned unpaired = 128;  ///< it and its database row do not both exist
-inline constexpr unsigned all = 255;
+inline constexpr unsigned reordered = 32;   ///< another record overtook it
+inline constexpr unsigned delayed = 64;     ///< it waited
+inline constexpr unsigned unpaired = 128;   ///< it and its database row do not both exist
+inline constexpr unsigned undecided = 256;  ///< its transaction ended wrongly, late or never
+inline constexpr unsigned all = 511;
 }  // namespace aspect
 
 /// What a slice is about.

@@ -72,6 +72,16 @@ private:
         std::optional<std::size_t> step;
         std::vector<trace::Name> disks = {};  ///< the nodes whose disks it affects
     };
+    /// A transaction that holds one of the records, or the output for one.
+    struct Followed {
+        trace::Name client;
+        trace::TxnBegun as;
+        std::size_t record = 0;
+        bool is_output = false;
+        std::optional<bool> asked_commit = std::nullopt;
+        bool has_ended = false;   ///< for its application
+        bool is_decided = false;  ///< by its coordinator
+    };
     struct Watched {
         trace::Message message;
         std::optional<std::size_t> record;  ///< none: an offset commit
@@ -222,6 +232,27 @@ private:
     void on(const trace::GroupRebalancing&);
     void on(const trace::GroupRebalanced&);
 
+    // slicer_transactions.cpp
+    void follow_transaction(bool is_output);
+    /// Calls `visit` for each transaction that `is_meant`, with its record as the current one.
+    void for_each_transaction(const std::function<bool(const Followed&)>& is_meant,
+                              const std::function<void(Followed&)>& visit);
+    void for_own_transaction(std::int64_t number, const std::function<void(Followed&)>& visit);
+    static Arguments arguments_of(const Followed& transaction, const Words& words);
+    Followed* latest_transaction();
+    void note_late_write();
+    void note_isolation();
+    void about(const trace::MarkerAppended&);
+    void on(const trace::TxnBegun&);
+    void on(const trace::TxnOffsetSent&);
+    void on(const trace::TxnEnding&);
+    void on(const trace::TxnEnded&);
+    void on(const trace::TxnFailed&);
+    void on(const trace::TxnChanged&);
+    void on(const trace::TxnRejected&);
+    void on(const trace::MarkerRejected&);
+    void on(const trace::LsoChanged&);
+
     /// `about`: the event is one of the current record's. `on`: any event.
     template <class Other>
     void about(const Other&) {}
@@ -253,6 +284,8 @@ private:
     std::set<trace::Name> brokers_;               ///< replicas, controllers and coordinators
     std::map<std::pair<std::string, trace::Partition>, Cursor> cursors_;
     std::set<trace::Name> auto_committing_;
+    std::map<trace::Name, trace::TxnBegun> begun_;  ///< the open transaction of each client
+    std::vector<Followed> transactions_;
     std::map<std::int32_t, Firing> firings_;  ///< the last of each fault
     std::map<trace::MessageId, Watched> watched_;
     std::map<trace::Name, std::string> down_;                ///< with a clause that says how

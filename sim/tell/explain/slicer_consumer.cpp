@@ -89,6 +89,7 @@ void Slicer::about(const trace::RecordPolled& fact) {
     const bool is_other_copy =
         is_again && (state->offset != offset_ || state->partition != fact.partition);
     tell(is_again && !is_other_copy ? Message::step_polled_again : Message::step_polled);
+    note_isolation();
     if (is_other_copy)
         note(aspect::rewritten, 2, Message::fact_copies_look_different, {{"first", state->offset}});
     else if (is_again && !state->holders.empty() && !state->holders.contains(event_->node))
@@ -186,7 +187,10 @@ void Slicer::about(const trace::RecordDerived& fact) {
     if (reading() == nullptr) return;
     const bool has_failed =
         !steps_.empty() && steps_.back().message == Message::step_processing_failed;
-    if (!topic.empty() && !has_failed) return tell(Message::step_emitted, {{"output", topic}});
+    if (!topic.empty() && !has_failed) {
+        tell(Message::step_emitted, {{"output", topic}});
+        return follow_transaction(true);
+    }
     tell(Message::step_dead_letter);
     note(aspect::skipped | aspect::reordered | aspect::reread, 2, Message::fact_dead_letter);
 }

@@ -57,7 +57,8 @@ void Slicer::about(const trace::BatchAppended& fact) {
         return;
     }
     tell(writing.first_write ? Message::step_written_again : Message::step_written);
-    if (has_it) note_rewrite(fact);
+    if (has_it && latest_transaction() == nullptr) note_rewrite(fact);
+    note_late_write();
     if (const auto& kept = fate().readable;
         !kept.empty() && kept.front().offset == offset_ && !has_it)
         writing.kept_a_retry = writing.attempts > 1;

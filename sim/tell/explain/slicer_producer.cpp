@@ -54,8 +54,13 @@ void Slicer::about(const trace::RecordSent&) {
     sending.sent = event_->time;
     const bool restarted = std::exchange(sending.restarted, false);
     const bool is_real = words_.is_real(event_->node);
-    if (sending.sends++ == 0) return tell(is_real ? Message::step_sent_real : Message::step_sent);
-    tell(is_real ? Message::step_rebatched : Message::step_sent_again);
+    const bool is_first = sending.sends++ == 0;
+    if (is_first)
+        tell(is_real ? Message::step_sent_real : Message::step_sent);
+    else
+        tell(is_real ? Message::step_rebatched : Message::step_sent_again);
+    follow_transaction(false);
+    if (is_first) return;
     note(rewritten | reordered, 3,
          is_real     ? Message::fact_rebatched
          : restarted ? Message::fact_sent_after_restart

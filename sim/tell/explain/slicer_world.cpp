@@ -28,6 +28,10 @@ bool Slicer::follows(trace::Name node) {
         return true;
     if (members_.contains(node) && (aspects_ & (aspect::delayed | aspect::skipped)) != 0)
         return true;
+    if (std::ranges::any_of(transactions_, [&](const Followed& one) {
+            return one.client == node && !one.has_ended && !one.is_decided;
+        }))
+        return true;
     for (std::size_t i = 0; i < progress_.size(); ++i) {
         const Fate& one = slice_.trail.fates[i];
         const bool is_open = progress_[i].pending || place_ < one.last_send || one.sends == 0 ||

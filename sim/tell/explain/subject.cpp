@@ -43,7 +43,15 @@ unsigned aspects_of(std::string_view check) {
         {Check::poll_skip, skipped},
         {Check::commit_regress, reread},
         {Check::commit_ahead, skipped},
-        {Check::ghost_effect, unpaired | unwritten | erased}};
+        {Check::ghost_effect, unpaired | unwritten | erased},
+        {Check::aborted_read, undecided},
+        {Check::dirty_read, undecided},
+        {Check::torn_txn, undecided | erased},
+        {Check::txn_lost, undecided | erased},
+        {Check::hung_txn, undecided},
+        {Check::eos_loop, undecided | reread | skipped},
+        {Check::write_cycle, undecided | reordered},
+        {Check::read_cycle, undecided}};
     for (const auto& [known, aspects] : table)
         if (check == known) return aspects;
     return all;
@@ -230,7 +238,8 @@ void Locator::witness(const cause::Harm& harm, Place place) {
         return;
     }
     about.decisive.insert(event.id);
-    if (harm.name != Check::inconsistent_offset) about.until = place;
+    if (harm.name != Check::inconsistent_offset && (about.aspects & aspect::undecided) == 0)
+        about.until = place;
     if (about.records.empty()) about.from = place;
 }
 

@@ -141,14 +141,25 @@ private:
     }
 
     void on(const trace::BatchAppended& fact) {
-        if (fact.role == trace::Role::leader) appended_ = {place_, fact.epoch};
+        if (fact.role == trace::Role::leader) appended_ = {place_, fact.epoch, fact.producer_id};
         const Placement* at = placed(fact.partition, fact.base_offset, fact.count, fact.epoch);
         if (at == nullptr) return;
         if (fact.role == trace::Role::leader && fate().writes.size() < placements_.size())
             fate().writes.push_back(*at);
         else if (fact.role == trace::Role::leader)
             return;  // another batch, at an offset that the leader lost
+        if (fact.role == trace::Role::leader) written_by_.emplace_back(*at, fact.producer_id);
         touch(at->offset);
+    }
+    void on(const trace::MarkerAppended& fact) {
+        for (const auto& [at, producer] : written_by_) {
+            if (fact.role != trace::Role::leader || at.partition != fact.partition ||
+                producer != fact.producer_id || fact.first_offset < core::Offset{0} ||
+                at.offset < fact.first_offset || at.offset > fact.offset)
+                continue;
+            aborted_[{at.partition, at.offset, at.epoch}] = !fact.commit;
+            touch(at.offset);
+        }
     }
     void on(const trace::ProduceHandled& fact) {
         const Slot* in = request_of(fact);
@@ -157,9 +168,10 @@ private:
         const core::Offset offset = fact.base_offset + in->index;
         if (!fact.duplicate) {
             // The append directly precedes the event that says whose batch it was.
-            placements_.push_back({fact.partition, offset, appended_.second});
+            placements_.push_back({fact.partition, offset, appended_.epoch});
+            written_by_.emplace_back(placements_.back(), appended_.producer);
             fate().writes.push_back(placements_.back());
-            trail_.touches.push_back({appended_.first, record_, offset});
+            trail_.touches.push_back({appended_.place, record_, offset});
         }
         touch(offset);
     }
@@ -200,7 +212,7 @@ private:
     void on(const trace::AuditRead& fact) {
         const Placement* at = placed(fact.partition, fact.base_offset, fact.count, fact.epoch);
         if (at == nullptr) return;
-        fate().readable.push_back(*at);
+        if (!aborted_[{at->partition, at->offset, at->epoch}]) fate().readable.push_back(*at);
         touch(at->offset);
     }
     /// A fetch returns a whole batch, also its records below the log start offset.
@@ -221,8 +233,14 @@ private:
     std::map<trace::MessageId, Slot> in_flight_;
     std::map<RequestAt, Slot> delivered_;
     std::set<std::pair<trace::LinkId, std::int32_t>> awaited_;
-    std::pair<Place, core::LeaderEpoch> appended_;  // the last append by any leader
+    struct Append {
+        Place place{};
+        core::LeaderEpoch epoch;
+        core::ProducerId producer;
+    } appended_;  // the last one by any leader
     std::vector<Placement> placements_;
+    std::vector<std::pair<Placement, core::ProducerId>> written_by_;
+    std::map<std::tuple<trace::Partition, core::Offset, core::LeaderEpoch>, bool> aborted_;
     std::set<std::tuple<trace::Name, trace::Partition, core::Offset>> polled_;
 };
 

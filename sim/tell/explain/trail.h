@@ -40,7 +40,7 @@ struct Fate {
     Place first = no_place;
     Place last_send = 0;
     std::vector<Placement> writes;
-    std::vector<Placement> readable;  ///< at the end of the run
+    std::vector<Placement> readable;  ///< at the end of the run, and not aborted
     std::vector<trace::Name> polled_by;
     std::set<trace::Name> processed_by;
 };

@@ -66,6 +66,12 @@ core::Bytes ip_header(std::uint32_t from, std::uint32_t to, std::size_t payload)
     return std::move(head.bytes);
 }
 
+/// A broker can be both ends of a connection.
+bool is_sent_by_client(const core::trace::Message& message, core::trace::Name client) {
+    return message.from == message.to ? message.kind == core::trace::Kind::request
+                                      : message.from == client;
+}
+
 }  // namespace
 
 PcapExport::PcapExport(const core::trace::NameTable& names, core::WallTime time_zero, PcapSink out)
@@ -172,7 +178,7 @@ void PcapExport::on_frame(const core::trace::Message& message, core::Instant tim
     const bool request = message.kind == core::trace::Kind::request;
     Stream& stream = open(message.connection, request ? message.from : message.to,
                           request ? message.to : message.from, time);
-    const bool by_client = message.from == stream.from;
+    const bool by_client = is_sent_by_client(message, stream.from);
     End& from = stream.ends[by_client ? 0 : 1];
     End& to = stream.ends[by_client ? 1 : 0];
     if (from.closed) return;
@@ -194,7 +200,7 @@ void PcapExport::on_delivered(const core::trace::Message& message) {
     Stream& stream = found->second;
     const auto carried = stream.in_flight.find(message.message);
     if (carried == stream.in_flight.end()) return;
-    stream.ends[message.to == stream.from ? 0 : 1].seen = carried->second;
+    stream.ends[is_sent_by_client(message, stream.from) ? 1 : 0].seen = carried->second;
     stream.in_flight.erase(carried);
 }
 

@@ -15,6 +15,22 @@ namespace brokerscope::sim {
 namespace {
 
 constexpr std::pair<std::string_view, std::string_view> chinese[] = {
+    {because::transactions, "事务的消息和 offset 要么全部提交，要么都不提交"},
+    {because::read_committed, "isolation.level=read_committed"},
+    {because::transactions_time_out, "协调者最迟在 transaction.timeout.ms 之后结束每个事务"},
+    {because::reads_uncommitted, "isolation.level 为 read_uncommitted"},
+    {because::not_isolated, "Kafka 的事务是原子的，但彼此并不隔离"},
+    {because::old_transactions, "没有事务版本 2（KIP-890）时，迟到的请求可能落入下一个事务"},
+    {because::late_marker, "在 Kafka 4.2（KIP-1228）之前，迟到的标记可能决定下一个事务"},
+    {because::unverified_append, "Leader 不验证事务是否仍在进行（KIP-890）"},
+    {because::without_transaction_fix, "去掉了某个事务修复"},
+    {because::offsets_outside, "offset 不在事务中提交"},
+    {because::effect_outside, "业务效果不属于 Kafka 事务"},
+    {because::no_rewind, "应用在中止后没有回退"},
+    {because::never_ends, "应用没有结束事务"},
+    {because::behind_open_transaction, "未结束的事务挡住了 LSO"},
+    {because::aborted_by_hand, "有工具写入了事务标记"},
+    {because::state_log_not_durable, "__transaction_state 只要求一个副本同步"},
     {because::min_isr_of_one, "min.insync.replicas 为 1"},
     {because::too_many_disks_lost, "损坏的磁盘超过了允许的数量"},
     {because::disk_broke_contract, "有磁盘没有保住它确认过的数据"},

@@ -1,7 +1,11 @@
 brokerscope_library(sim/tell/scene
-    SOURCES barriers.cpp camera.cpp disk.cpp disk_device.cpp disk_figures.cpp disk_lookup.cpp disk_plan.cpp disk_signs.cpp draw_list.cpp easel.cpp event_sentence.cpp figure_chart.cpp lasting_faults.cpp log_cells.cpp log_readers.cpp logs.cpp logs_plan.cpp load_chart.cpp membership.cpp parting.cpp records_of.cpp
-        record_label.cpp replica_axis.cpp sketch.cpp space_time.cpp stage.cpp stage_brokers.cpp stage_clients.cpp stage_column.cpp stage_effects.cpp
-        stage_flights.cpp stage_layout.cpp stage_legend.cpp stage_links.cpp stage_replicas.cpp text_metrics.cpp theme.cpp timeline.cpp
-        timeline_signs.cpp visible.cpp way.cpp
+    SOURCES barriers.cpp camera.cpp disk.cpp disk_device.cpp disk_figures.cpp disk_lookup.cpp
+            disk_plan.cpp disk_signs.cpp draw_list.cpp easel.cpp event_sentence.cpp figure_chart.cpp
+            lasting_faults.cpp load_chart.cpp log_cells.cpp log_readers.cpp log_transactions.cpp
+            logs.cpp logs_plan.cpp membership.cpp parting.cpp record_label.cpp records_of.cpp
+            replica_axis.cpp sketch.cpp space_time.cpp stage.cpp stage_brokers.cpp stage_clients.cpp
+            stage_column.cpp stage_effects.cpp stage_flights.cpp stage_layout.cpp stage_legend.cpp
+            stage_links.cpp stage_replicas.cpp text_metrics.cpp theme.cpp timeline.cpp
+            timeline_signs.cpp visible.cpp way.cpp
     DEPENDS sim/judge/view sim/scenario sim/judge/trace core/trace core/base
     LIBRARIES fmt::fmt)

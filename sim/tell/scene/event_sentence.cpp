@@ -5,6 +5,7 @@
 #include "sim/tell/scene/client_sentences.h"
 #include "sim/tell/scene/cluster_sentences.h"
 #include "sim/tell/scene/group_sentences.h"
+#include "sim/tell/scene/transaction_sentences.h"
 #include "sim/tell/scene/world_sentences.h"
 
 #include <variant>
@@ -18,19 +19,21 @@ struct AllSentences : WorldSentences,
                       ClusterSentences,
                       ClientSentences,
                       GroupSentences,
-                      ApplicationSentences {
+                      ApplicationSentences,
+                      TransactionSentences {
     using WorldSentences::operator();
     using ClusterSentences::operator();
     using ClientSentences::operator();
     using GroupSentences::operator();
     using ApplicationSentences::operator();
+    using TransactionSentences::operator();
 };
 
 }  // namespace
 
 std::string sentence_of(const trace::Event& event, const Teller& teller) {
     const SentenceWriter writer{event, teller};
-    const AllSentences sentences{{writer}, {writer}, {writer}, {writer}, {writer}};
+    const AllSentences sentences{{writer}, {writer}, {writer}, {writer}, {writer}, {writer}};
     // Names come from scenario files and real clients.
     return core::printable(std::visit(sentences, event.payload));
 }

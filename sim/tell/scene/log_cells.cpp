@@ -2,6 +2,7 @@
 
 #include "sim/judge/view/batch_records.h"
 #include "sim/tell/scene/disk_signs.h"
+#include "sim/tell/scene/log_transactions.h"
 #include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/text_metrics.h"
 
@@ -21,7 +22,8 @@ constexpr std::size_t batches_around = 128;
 std::vector<std::string_view> producers_of(const scenario::Scenario& scenario) {
     std::vector<std::string_view> found;
     for (const scenario::Client& client : scenario.clients)
-        if (client.producer) found.push_back(client.id);
+        if (client.producer || (client.consumer && !client.consumer->process.emit.empty()))
+            found.push_back(client.id);
     return found;
 }
 
@@ -67,7 +69,8 @@ std::map<RecordId, int> copies_in(const Moment& moment, const ReplicaView& repli
     const std::size_t begin = low > batches_around ? low - batches_around : 0;
     const std::size_t end = std::min(high + batches_around, log.size());
     for (std::size_t i = begin; i < end; ++i) {
-        if (log[i].control) continue;
+        const LogTransaction* transaction = log.transaction_of(log[i]);
+        if (log[i].control || (transaction != nullptr && transaction->is_aborted())) continue;
         for (std::int32_t n = 0; n < std::min(log[i].count, 64); ++n)
             if (const auto record =
                     record_in(moment.index, replica.partition, log[i], log[i].base + n))
@@ -125,7 +128,14 @@ private:
         return theme_.offline;
     }
 
+    const LogTransaction* transaction_of(const Cell& cell) const {
+        return row_.replica->log.transaction_of(cell.batch);
+    }
+
     std::string name_of(const Cell& cell) const {
+        if (const LogTransaction* ended = cell.batch.control ? transaction_of(cell) : nullptr)
+            return std::string(ended->is_committed ? easel_.say({"commit marker", "提交标记"})
+                                                   : easel_.say({"abort marker", "中止标记"}));
         if (cell.batch.control) return std::string(easel_.say({"control record", "控制消息"}));
         if (cell.record) return to_string(*cell.record, moment_.view.names());
         return fmt::format("{} {}", easel_.say({"record at", "消息，偏移量"}), cell.offset.value);
@@ -146,6 +156,9 @@ private:
             cell.batch.epoch.value);
         if (cell.batch.count > 1)
             facts += fmt::format(", {} {}", easel_.say({"batch of", "批次大小"}), cell.batch.count);
+        if (const LogTransaction* transaction = transaction_of(cell);
+            transaction && !cell.batch.control)
+            facts += fmt::format(", {}", easel_.say(state_of(*transaction)));
         if (is_tombstone(cell)) facts += fmt::format(", {}", easel_.say(tombstone_words));
         if (replica.log.is_damaged(cell.offset))
             facts += easel_.say({", corrupted on disk", "，磁盘上已损坏"});
@@ -163,7 +176,12 @@ private:
                           {plan_.x_of(cell.offset), rect.y, plan_.column, rect.height},
                           name_of(cell), facts_of(cell, copies));
         const bool committed = cell.offset < committed_end_;
-        const Colour fill = committed ? hue() : theme_.panel;
+        const LogTransaction* transaction = transaction_of(cell);
+        const bool is_aborted = transaction != nullptr && transaction->is_aborted();
+        const Colour solid = is_aborted                                     ? theme_.track
+                             : transaction != nullptr && cell.batch.control ? theme_.good
+                                                                            : hue();
+        const Colour fill = committed ? solid : theme_.panel;
         const Pen pen{.colour = committed ? mix(hue(), theme_.ink, 0.35) : theme_.ink,
                       .width = line() * (committed ? 0.8 : 1),
                       .dash = committed ? Dash::solid : Dash::dashed};
@@ -175,6 +193,13 @@ private:
                             {middle.x, middle.y + r},
                             {middle.x - r, middle.y}},
                            {.colour = fill}, pen, entity);
+            if (transaction != nullptr && r > plan_.small * 0.7)
+                easel_.text(rect, is_aborted ? "A" : "C",
+                            {.size = plan_.small,
+                             .bold = true,
+                             .align = Align::centre,
+                             .colour = ink_on(fill, theme_)},
+                            entity);
             return;
         }
         easel_.box(rect, 3 * plan_.scale, {.colour = fill}, pen, entity);
@@ -187,7 +212,10 @@ private:
                                                rect.width - 2, in_full_);
             easel_.text(rect, label, style, entity);
         }
-        if (copies > 1) paint_copies(rect, copies, entity);
+        if (is_aborted)
+            easel_.line({rect.x + 2, rect.bottom() - 2}, {rect.right() - 2, rect.y + 2},
+                        {.colour = theme_.quiet, .width = 0.8 * line()}, entity);
+        if (copies > 1 && !is_aborted) paint_copies(rect, copies, entity);
         if (is_tombstone(cell)) draw_tombstone(easel_.of(entity), rect, theme_, line());
         if (row_.replica->log.is_damaged(cell.offset))
             draw_crack(easel_.of(entity), rect, theme_, line());

@@ -4,6 +4,7 @@
 #include "sim/tell/scene/easel.h"
 #include "sim/tell/scene/log_cells.h"
 #include "sim/tell/scene/log_readers.h"
+#include "sim/tell/scene/log_transactions.h"
 #include "sim/tell/scene/logs_plan.h"
 #include "sim/tell/scene/membership.h"
 #include "sim/tell/scene/record_label.h"
@@ -76,6 +77,15 @@ private:
                 say({"dotted line: records removed by compaction", "点线：被日志压实删除的消息"}));
         if (has_tombstone())
             words.push_back(say({"slashed circle: tombstone", "斜线圆圈：墓碑消息，没有值"}));
+        if (std::ranges::any_of(plan_.replicas, [](const ReplicaRow& row) {
+                return !row.replica->log.transactions().empty();
+            }))
+            words.push_back(say(
+                {"line above records: a transaction (dashed: open) · C, A: commit or abort marker "
+                 "· "
+                 "struck through: aborted · LSO: last stable offset, where read_committed stops",
+                 "消息上方的线：一个事务（虚线：未结束） · C、A：提交或中止标记 · 删除线：已中止 · "
+                 "LSO：read_committed 读到这里为止"}));
         if (plan_.has_damaged())
             words.push_back(say({"crack: corrupted on disk", "裂纹：磁盘上已损坏"}));
         std::vector<std::string_view> troubles;
@@ -393,6 +403,7 @@ private:
             fmt::format("{} {} {}", partition_, say({"on", "在"}), row.node), replica_facts(row));
         paint_strip(row, entity);
         paint_legend(row, entity);
+        paint_transactions(easel_, plan_, row, id);
         paint_cells(easel_, moment_, plan_, row, id);
         paint_bars(row, id);
         paint_values(row, entity);

@@ -32,6 +32,11 @@ bool is_story(core::ApiKey api) {
         case core::ApiKey::begin_quorum_epoch:
         case core::ApiKey::end_quorum_epoch:
         case core::ApiKey::offset_commit:
+        case core::ApiKey::add_partitions_to_txn:
+        case core::ApiKey::add_offsets_to_txn:
+        case core::ApiKey::txn_offset_commit:
+        case core::ApiKey::end_txn:
+        case core::ApiKey::write_txn_markers:
         case core::ApiKey::join_group:
         case core::ApiKey::sync_group:
         case core::ApiKey::leave_group:
@@ -52,6 +57,33 @@ struct Judge {
     Sight operator()(const trace::NodeStarted& fact) const {
         if (fact.incarnation > 1) return {Weight::notable, {"process restarted", "进程重新启动"}};
         return {Weight::visible, {"process started", "进程启动"}};
+    }
+    Sight operator()(const trace::TxnBegun&) const {
+        return {Weight::visible, {"transaction begun", "事务开始"}};
+    }
+    Sight operator()(const trace::TxnEnded& fact) const {
+        if (fact.commit) return {Weight::visible, {"transaction committed", "事务已提交"}};
+        return {Weight::notable, {"transaction aborted", "事务已中止"}};
+    }
+    Sight operator()(const trace::TxnFailed&) const {
+        return {Weight::notable, {"transaction failed", "事务失败"}};
+    }
+    Sight operator()(const trace::TxnChanged& fact) const {
+        if (fact.cause == trace::TxnCause::fenced)
+            return {Weight::notable, {"producer fenced", "生产者被隔离"}};
+        if (fact.cause == trace::TxnCause::timeout)
+            return {Weight::notable, {"transaction timed out", "事务超时"}};
+        return {Weight::visible, {"transaction state stored", "事务状态已保存"}};
+    }
+    Sight operator()(const trace::MarkerAppended& fact) const {
+        if (fact.role != trace::Role::leader) return {};
+        return {Weight::visible, {"marker appended", "标记已写入"}};
+    }
+    Sight operator()(const trace::MarkerRejected&) const {
+        return {Weight::notable, {"marker rejected", "标记被拒绝"}};
+    }
+    Sight operator()(const trace::LsoChanged&) const {
+        return {Weight::visible, {"last stable offset changed", "LSO 变化"}};
     }
     Sight operator()(const trace::NodeStopped&) const {
         return {Weight::notable, {"process stopped", "进程停止"}};

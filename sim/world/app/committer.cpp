@@ -32,6 +32,14 @@ core::Offsets Committer::finished(const core::TopicPartition& partition) const {
     return offsets;
 }
 
+std::optional<core::Offset> Committer::first_unfinished(
+    const core::TopicPartition& partition) const {
+    const auto known = progress_.find(partition);
+    if (known == progress_.end() || known->second.contiguous() == known->second.polled())
+        return std::nullopt;
+    return known->second.contiguous();
+}
+
 void Committer::forget(const core::PartitionList& partitions) {
     for (const core::TopicPartition& partition : partitions) {
         progress_.erase(partition);

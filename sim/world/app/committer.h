@@ -10,6 +10,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <optional>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -27,6 +28,8 @@ public:
     core::Offset next_after(const core::TopicPartition& partition, core::Offset offset) const;
     /// The offset after the partition's finished records; empty if it has been revoked.
     core::Offsets finished(const core::TopicPartition& partition) const;
+    /// Nothing if every polled record of the partition is finished.
+    std::optional<core::Offset> first_unfinished(const core::TopicPartition& partition) const;
     /// How many more records must finish before a commit is due. Pre: `every` is a number.
     std::int64_t until_due() const { return rule_.every - finished_ % rule_.every; }
     /// Somebody else has them from now on.

@@ -142,6 +142,7 @@ ConsumingApplication::ConsumingApplication(core::Env& env, ConsumingParts parts,
       spec_(spec),
       records_(parts.records),
       in_group_(!spec.group().empty()),
+      instance_id_(parts.consumer.config.group_instance_id),
       consumer_(env, std::move(parts.consumer), callbacks()),
       committer_(consumer_, spec.process.commit),
       sink_(parts.sink),
@@ -170,6 +171,12 @@ ConsumingApplication::~ConsumingApplication() = default;
 void ConsumingApplication::start() {
     if (dead_letters_) dead_letters_->start();
     if (emitter_) emitter_->start();
+    // A transactional application first fences its predecessor, which decides the open transaction.
+    if (!emitter_ || !emitter_->is_transactional()) begin_to_read();
+}
+
+void ConsumingApplication::begin_to_read() {
+    is_reading_ = true;
     if (spec_.process.commit.rescan) take_up_left_work();
     if (!spec_.subscribe.empty())
         return consumer_.subscribe({spec_.subscribe.begin(), spec_.subscribe.end()});
@@ -222,9 +229,16 @@ void ConsumingApplication::take(const core::PolledRecords& polled) {
     const trace::Partition partition{env_.tracer().intern(polled.partition.topic),
                                      polled.partition.partition};
     std::vector<std::uint64_t> keys;
-    if (looks_at_keys_) {
+    const bool has_output = output_producer() != nullptr;
+    std::vector<Details> contents;
+    if (looks_at_keys_ || has_output) {
         const auto read = range.for_each(scratch_, [&](const core::RecordView& record) {
-            keys.push_back(record.key ? core::hash64(*record.key) : 0);
+            if (looks_at_keys_) keys.push_back(record.key ? core::hash64(*record.key) : 0);
+            if (!has_output) return;
+            Details& copy = contents.emplace_back();
+            if (record.key) copy.key.emplace(record.key->begin(), record.key->end());
+            if (record.value) copy.value.emplace(record.value->begin(), record.value->end());
+            copy.timestamp = record.timestamp;
         });
         ASSERT(read.has_value(), "a batch that the consumer accepted cannot be read");
     }
@@ -233,16 +247,12 @@ void ConsumingApplication::take(const core::PolledRecords& polled) {
     for (std::int32_t i = 0; i < range.count; ++i) {
         Job job{.partition = partition, .place = &place, .offset = range.offset + i};
         if (looks_at_keys_) job.key = keys[static_cast<std::size_t>(i)];
-        if (looks_at_records_ || output_producer() != nullptr) {
+        if (looks_at_records_ || has_output) {
             Details details;
+            if (has_output) details = std::move(contents[static_cast<std::size_t>(i)]);
             if (looks_at_records_)
                 details.record =
                     records_.find(partition, range.batch_offset, range.content, range.place() + i);
-            if (output_producer() != nullptr) {
-                details.bytes = range;
-                details.bytes->index += i;
-                details.bytes->count = 1;
-            }
             job.details = std::make_shared<const Details>(std::move(details));
         }
         ++in_work_;
@@ -398,6 +408,7 @@ void ConsumingApplication::shut_down(std::function<void()> done) {
     if (left_) return done();
     stopped_ = true;
     closing_ = std::move(done);
+    if (emitter_ && emitter_->is_transactional()) flush_if_idle();
     if (in_group_) return on_finished();  // everything that was polled is finished first
     drop_queued();
     if (emitter_) return on_finished();  // a worker may still emit a record

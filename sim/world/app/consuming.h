@@ -22,6 +22,7 @@
 #include "sim/world/app/sink.h"
 
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -63,10 +64,10 @@ private:
     /// What most work does without.
     struct Details {
         std::optional<scenario::RecordName> record;
-        /// Where its bytes are, if they may be needed again.
-        std::optional<core::FetchedRange> bytes;
-        /// Instead of `bytes`, if it comes from the application's database.
-        std::shared_ptr<const WorkItem> stored;
+        /// Kept only if the application writes output or dead letters.
+        std::optional<core::Bytes> key = std::nullopt;
+        std::optional<core::Bytes> value = std::nullopt;
+        std::optional<core::WallTime> timestamp = std::nullopt;
     };
     /// Small: millions of them may wait.
     struct Job {
@@ -91,7 +92,8 @@ private:
     void run();
     bool advance();
     bool is_free() const {
-        return (in_work_ == 0 || spec_.process.hands_over) && !blocked_ && !stopped_;
+        return (in_work_ == 0 || spec_.process.hands_over) && !blocked_ && !stopped_ &&
+               !(emitter_ && emitter_->is_between_transactions());
     }
     bool reads_contents() const { return looks_at_keys_ || output_producer() != nullptr; }
     bool can_read(const std::vector<core::PolledRecords>& polled);
@@ -136,12 +138,15 @@ private:
     void open_output(core::ProducerOptions options, Outbox& numbers);
     core::Producer* output_producer() const;
     void close_output(std::function<void()> done);
-    OutputRecord output_of(const Job& job);
+    static OutputRecord output_of(const Job& job);
     void emit(const Job& job, std::int32_t worker);
     /// A commit is due as soon as the pending output is acknowledged.
     bool awaits_output() const;
     /// Flushes the output if nothing else keeps the application from its next poll or commit.
     void flush_if_idle();
+    void end_transaction();
+    void on_aborted();
+    void begin_to_read();
 
     // After a failure.
     bool is_dead_letter(const Job& job) const { return job.partition.topic == dead_letter_topic_; }
@@ -158,6 +163,7 @@ private:
     const scenario::ConsumerSpec& spec_;
     const RecordDirectory& records_;
     bool in_group_;
+    std::string instance_id_;  ///< its group.instance.id
     core::Consumer consumer_;
     Committer committer_;
     Sink* sink_;
@@ -188,6 +194,9 @@ private:
     bool leaving_ = false;  ///< the consumer is being closed
     bool left_ = false;
     core::Bytes scratch_;
+    /// The offsets after the input of the open transaction.
+    std::map<core::TopicPartition, core::Offset> in_transaction_;
+    bool is_reading_ = false;
 };
 
 }  // namespace brokerscope::sim

@@ -2,15 +2,19 @@
 // Writes a processor's output records, and reports each one when it and all earlier ones are
 // acknowledged. Like Kafka Streams with at-least-once processing, it does not resend a record that
 // its producer has given up on: the application fails.
+//
+// With a transactional.id, it reports the records when their transaction has committed.
 
 #include "core/env/env.h"
 #include "core/producer/producer.h"
 #include "sim/world/app/outbox.h"
+#include "sim/world/app/transactor.h"
 
 #include <deque>
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace brokerscope::sim {
 
@@ -28,7 +32,25 @@ public:
     Emitter(core::Env& env, core::ProducerOptions options, Outbox& numbers,
             std::function<void(core::ErrorCode)> on_failed);
 
-    void start() { producer_.start(); }
+    /// What a transactional emitter tells its application.
+    struct TransactionHooks {
+        /// Records can be emitted: the previous producer is fenced, or a transaction has ended.
+        std::function<void()> on_ready;
+        /// Called for an aborted transaction, before the `on_written` of each of its records.
+        std::function<void()> on_aborted;
+    };
+    /// Pre: a transactional.id, and not started.
+    void use_transactions(TransactionHooks hooks);
+    void start();
+    bool is_transactional() const { return transactor_.has_value(); }
+    /// Nothing may be emitted now.
+    bool is_between_transactions() const;
+    /// Commits what was emitted with `offsets`, unless the transaction's number is in `aborts`.
+    void end_transaction(std::optional<core::TransactionOffsets> offsets,
+                         const std::vector<std::int64_t>& aborts);
+    /// Are the records that are being reported those of an aborted transaction?
+    bool is_aborted() const { return is_aborted_; }
+
     /// `on_written` is never called during this call.
     void emit(const std::string& topic, OutputRecord record, std::function<void()> on_written);
     /// The same for a record that could not be processed.
@@ -56,7 +78,9 @@ private:
     void pump();
     void on_delivery(const core::Delivery& delivery);
     void fail(core::ErrorCode error);
+    void on_send_failed(core::ErrorCode error);
     void report();
+    void on_transaction_ended(bool committed, const std::function<void()>& on_aborted);
 
     core::Env& env_;
     core::Producer producer_;
@@ -69,6 +93,10 @@ private:
     bool is_pumping_ = false;
     bool is_flushing_ = false;
     bool has_failed_ = false;
+    std::optional<Transactor> transactor_;
+    core::ErrorCode send_error_ = core::ErrorCode::none;  ///< the first in this transaction
+    std::function<void()> end_;  ///< runs when the producer has taken all records
+    bool is_aborted_ = false;
 };
 
 }  // namespace brokerscope::sim

@@ -56,8 +56,8 @@ void ConsumingApplication::take_up_left_work() {
                 .place = &*places_.insert(item.partition).first,
                 .offset = item.offset,
                 .key = item.key && looks_at_keys_ ? core::hash64(*item.key) : 0,
-                .details = std::make_shared<const Details>(Details{
-                    .record = item.record, .stored = std::make_shared<const WorkItem>(item)})});
+                .details = std::make_shared<const Details>(
+                    Details{item.record, item.key, item.value, item.timestamp})});
     }
     wake_workers();
 }

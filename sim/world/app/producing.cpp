@@ -18,7 +18,7 @@ public:
           spec_(spec),
           index_(index),
           maker_(spec, seed, application.env_.name() + "/send/" + std::to_string(index)),
-          timer_(application.env_.clock(), [this] { pump(); }),
+          timer_(application.env_.clock(), [this] { on_time(); }),
           resend_timer_(application.env_.clock(), [this] { application_.pump_resends(); }) {}
 
     void open() {
@@ -33,10 +33,12 @@ public:
         pumping_ = true;
         pump_burst();
         pumping_ = false;
+        end_transaction();
     }
 
     void pump_burst() {
         for (int burst = 0; !blocked_ && awaited_ == 0 && !application_.stopped_; ++burst) {
+            if (application_.transactions_ && !has_turn()) return;
             if (waiting_count_ == 0 && !make_what_is_due(burst == bursts_max)) return;
             if (waiting_count_ == 0) continue;  // its row is all that was to be made
             const std::int64_t first = waiting_first_;
@@ -46,6 +48,7 @@ public:
             waiting_first_ = first + accepted;
             waiting_count_ = count - accepted;
             if (spec_.wait && accepted == 0) awaited_ = 0;
+            end_transaction();
         }
     }
 
@@ -53,6 +56,11 @@ public:
     /// other. Fewer than `count`: the call would block, `pump` is called again.
     std::int64_t send(std::int64_t first, std::int64_t count) {
         if (calls()) return call(first, count);
+        SendTransactions* const transactions = application_.transactions_.get();
+        if (transactions != nullptr && !transactions->open(index_)) {
+            blocked_ = true;
+            return 0;
+        }
         // Of records that had to wait the rest lies there still.
         const bool is_laid_out = !records_.empty() &&
                                  records_.back().number.value == first + count - 1 &&
@@ -65,6 +73,14 @@ public:
         auto done = static_cast<std::int64_t>(result.accepted);
         application_.on_their_way_ -= count - done;
         if (result.status == core::SendStatus::blocked) blocked_ = true;
+        if (transactions != nullptr) {
+            const bool is_refused = result.status == core::SendStatus::refused;
+            transactions->on_sent(first, is_refused ? ++done : done);
+            if (!is_refused) return done;
+            on_outcome(first + done - 1, 1);
+            transactions->on_failed(result.error);
+            return done;
+        }
         if (result.status == core::SendStatus::refused) {
             const std::int64_t refused = first + done++;
             application_.outbox_.answered(refused, 1);
@@ -101,6 +117,37 @@ private:
     static constexpr int bursts_max = 4;
     static constexpr core::Duration pause_before_resend = core::milliseconds(100);
 
+    /// The end of this entry can let the next one continue its transaction.
+    void on_time() {
+        if (application_.transactions_) return application_.pump_entries();
+        pump();
+    }
+
+    /// Records that are sent again come first, and an entry waits for the one that it continues.
+    bool has_turn() const {
+        const Entry* before = index_ == 0 ? nullptr : application_.entries_[index_ - 1].get();
+        const bool continues = before != nullptr &&
+                               before->spec_.transactions.end == scenario::Transactions::End::next;
+        return application_.resend_.empty() && application_.transactions_->is_turn_of(index_) &&
+               (!continues || before->is_done());
+    }
+
+    void end_transaction() {
+        if (!application_.transactions_ || waiting_count_ > 0 || awaited_ != 0 ||
+            application_.stopped_ || !application_.resend_.empty())
+            return;
+        application_.transactions_->on_caught_up(index_, spec_.transactions,
+                                                 application_.outbox_.made(index_),
+                                                 next_due() == core::Instant::never());
+    }
+
+    std::int64_t burst_size() const {
+        const std::int64_t each = application_.transactions_ ? spec_.transactions.records : 0;
+        if (spec_.wait) return 1;
+        return each == 0 ? burst_records
+                         : std::min(burst_records, each - application_.outbox_.made(index_) % each);
+    }
+
     /// Makes the next records that are due, as many as one call takes. False if none is; then a
     /// timer waits for the next. `pause`: even if one is due.
     bool make_what_is_due(bool pause) {
@@ -115,7 +162,7 @@ private:
             make_with_row();
             return true;
         }
-        const std::int64_t count_max = spec_.wait ? 1 : burst_records;
+        const std::int64_t count_max = burst_size();
         while (waiting_count_ < count_max && next_due() <= now) {
             const bool is_in_row =
                 application_.outbox_.next(index_) == waiting_first_ + waiting_count_;
@@ -227,7 +274,9 @@ ProducingApplication::ProducingApplication(core::Env& env, core::ProducerOptions
       told_(told),
       seed_(seed),
       caller_(env,
-              [this](std::int64_t record, core::ErrorCode error) { on_called(record, error); }) {
+              [this](std::int64_t record, core::ErrorCode error) { on_called(record, error); }),
+      close_timeout_(env.clock(), [this] { std::exchange(close_, nullptr)(core::Duration{0}); }) {
+    const bool is_transactional = !options.config.transactional_id.empty();
     const bool has_topic = std::ranges::any_of(
         spec.send, [](const scenario::Send& entry) { return entry.calls.empty(); });
     if (has_topic)
@@ -236,6 +285,7 @@ ProducingApplication::ProducingApplication(core::Env& env, core::ProducerOptions
             core::ProducerCallbacks{
                 .on_delivery = [this](const core::Delivery& delivery) { on_delivery(delivery); },
                 .on_writable = [this] { pump_all(); }});
+    if (producer_ && is_transactional) open_transactions();
     for (const scenario::DatabaseSpec& table : spec.database)
         if (producer_)
             tables_.emplace(table.topic, std::make_unique<OrderTable>(env, table, *producer_,
@@ -251,8 +301,40 @@ ProducingApplication::ProducingApplication(core::Env& env, core::ProducerOptions
 
 ProducingApplication::~ProducingApplication() = default;
 
+void ProducingApplication::open_transactions() {
+    const auto on_outcome = [this](std::int64_t first, std::int64_t count, core::ErrorCode error) {
+        outbox_.answered(first, count);
+        if (error == core::ErrorCode::none) return;
+        // The same transaction would fail forever.
+        if (error == core::ErrorCode::message_too_large &&
+            spec_.on_failure == scenario::OnFailure::resend)
+            env_.tracer().emit(
+                trace::AlarmRaised{trace::RecordNumber{first}, static_cast<std::int32_t>(count)});
+        else
+            on_given_up(first, count, error);
+        std::ranges::sort(resend_);
+    };
+    transactions_ = std::make_unique<SendTransactions>(
+        env_, *producer_,
+        SendTransactions::Hooks{.on_ready = [this] { pump_all(); },
+                                .on_outcome = on_outcome,
+                                .on_fatal =
+                                    [this](core::ErrorCode error) {
+                                        if (!stopped_) return stop(error);
+                                        env_.tracer().emit(trace::ApplicationStopped{error});
+                                        if (close_) close_timeout_.arm(core::Duration{0});
+                                    }});
+}
+
+void ProducingApplication::stop(core::ErrorCode error) {
+    if (std::exchange(has_failed_, true)) return;
+    env_.tracer().emit(trace::ApplicationStopped{error});
+    if (!std::exchange(stopped_, true)) env_.exit();
+}
+
 void ProducingApplication::start() {
     if (producer_) producer_->start();
+    if (transactions_) transactions_->start();
     for (const auto& [topic, table] : tables_) table->start();
     for (const auto& entry : entries_) entry->open();
     pump_all();
@@ -269,7 +351,8 @@ void ProducingApplication::send(scenario::Send entry) {
     entry.start = entry.start + now;
     if (entry.to) entry.to = *entry.to + now;
     // A fault that strikes again and again may ask for thousands.
-    std::erase_if(at_work_, [](const Entry* one) { return one->is_done(); });
+    if (!transactions_ || (transactions_->is_done() && resend_.empty()))
+        std::erase_if(at_work_, [](const Entry* one) { return one->is_done(); });
     add_entry(told_.emplace_back(std::move(entry)));
     entries_.back()->open();
     entries_.back()->pump();
@@ -283,6 +366,10 @@ OrderTable* ProducingApplication::table_of(std::string_view topic) const {
 void ProducingApplication::pump_all() {
     for (const auto& entry : entries_) entry->unblock();
     pump_resends();
+    pump_entries();
+}
+
+void ProducingApplication::pump_entries() {
     for (Entry* const entry : at_work_) entry->pump();
 }
 
@@ -307,13 +394,17 @@ void ProducingApplication::on_delivery(const core::Delivery& delivery) {
     on_their_way_ -= delivery.count;
     for (const core::RecordRun& run : delivery.runs) {
         const std::int64_t first = run.first.value;
-        outbox_.answered(first, run.count);
-        if (delivery.status != core::DeliveryStatus::acknowledged)
-            on_given_up(first, run.count, delivery.error);
+        const bool has_failed = delivery.status != core::DeliveryStatus::acknowledged;
+        if (transactions_) {
+            if (has_failed) transactions_->on_failed(delivery.error);
+        } else {
+            outbox_.answered(first, run.count);
+            if (has_failed) on_given_up(first, run.count, delivery.error);
+        }
         for (Entry* const entry : at_work_) entry->on_outcome(first, run.count);
     }
     pump_resends();
-    for (Entry* const entry : at_work_) entry->pump();
+    pump_entries();
 }
 
 void ProducingApplication::on_called(std::int64_t record, core::ErrorCode error) {
@@ -322,7 +413,7 @@ void ProducingApplication::on_called(std::int64_t record, core::ErrorCode error)
     if (error != core::ErrorCode::none) on_given_up(record, 1, error);
     for (Entry* const entry : at_work_) entry->on_outcome(record, 1);
     pump_resends();
-    for (Entry* const entry : at_work_) entry->pump();
+    pump_entries();
 }
 
 void ProducingApplication::on_refused(std::int64_t record, core::ErrorCode error) {
@@ -344,11 +435,7 @@ void ProducingApplication::on_given_up(std::int64_t first, std::int64_t count,
             env_.tracer().emit(
                 trace::AlarmRaised{trace::RecordNumber{first}, static_cast<std::int32_t>(count)});
             return;
-        case scenario::OnFailure::stop:
-            if (std::exchange(has_failed_, true)) return;
-            env_.tracer().emit(trace::ApplicationStopped{error});
-            if (!std::exchange(stopped_, true)) env_.exit();
-            return;
+        case scenario::OnFailure::stop: return stop(error);
         case scenario::OnFailure::resend:
             for (std::int64_t number = first; number < first + count; ++number)
                 resend_.push_back(number);
@@ -364,8 +451,16 @@ void ProducingApplication::shut_down(std::function<void()> done) {
     for (const auto& entry : entries_) entry->stop();
     for (const auto& [topic, table] : tables_) table->stop();
     caller_.close();
-    if (producer_) return producer_->close(std::move(done), spec_.close_timeout);
-    done();
+    if (!producer_) return done();
+    if (!transactions_) return producer_->close(std::move(done), spec_.close_timeout);
+    close_ = [this, done = std::move(done)](std::optional<core::Duration> timeout) {
+        close_timeout_.disarm();
+        producer_->close(done, timeout);
+    };
+    if (spec_.close_timeout) close_timeout_.arm(*spec_.close_timeout);
+    transactions_->close([this] {
+        if (close_) std::exchange(close_, nullptr)(spec_.close_timeout);
+    });
 }
 
 bool ProducingApplication::handles(core::ConnectionId connection) const {
@@ -389,6 +484,8 @@ void ProducingApplication::on_closed(core::ConnectionId connection, core::CloseR
 
 bool ProducingApplication::is_done() const {
     if (stopped_) return on_their_way_ == 0;
+    if (transactions_ && transactions_->is_abandoned()) return on_their_way_ == 0;
+    if (transactions_ && !transactions_->is_done()) return false;
     const auto is_table_done = [](const auto& table) { return table.second->is_done(); };
     return on_their_way_ == 0 && resend_.empty() && std::ranges::all_of(tables_, is_table_done) &&
            std::ranges::all_of(at_work_, [](const Entry* entry) { return entry->is_done(); });

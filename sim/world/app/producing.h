@@ -12,6 +12,7 @@
 #include "sim/world/app/order_table.h"
 #include "sim/world/app/outbox.h"
 #include "sim/world/app/record_maker.h"
+#include "sim/world/app/send_transactions.h"
 #include "sim/world/app/service_caller.h"
 
 #include <deque>
@@ -56,14 +57,18 @@ private:
     void on_given_up(std::int64_t first, std::int64_t count, core::ErrorCode error);
     OrderTable* table_of(std::string_view topic) const;
     void pump_all();
+    void pump_entries();
     void pump_resends();
+    void open_transactions();
+    void stop(core::ErrorCode error);
 
     core::Env& env_;
     const scenario::ProducerSpec& spec_;
     Outbox& outbox_;
     std::deque<scenario::Send>& told_;
     std::uint64_t seed_;
-    std::unique_ptr<core::Producer> producer_;  ///< if an entry sends to a topic
+    std::unique_ptr<core::Producer> producer_;        ///< if an entry sends to a topic
+    std::unique_ptr<SendTransactions> transactions_;  ///< with a transactional.id
     ServiceCaller caller_;
     std::map<std::string, std::unique_ptr<OrderTable>, std::less<>> tables_;  ///< by topic
     std::vector<std::unique_ptr<Entry>> entries_;
@@ -71,6 +76,8 @@ private:
     std::deque<std::int64_t> resend_;
     std::int64_t on_their_way_ = 0;  ///< records with the producer, without an outcome
     bool stopped_ = false;
+    core::Timer close_timeout_;  ///< for a transaction that does not end
+    std::function<void(std::optional<core::Duration>)> close_;
     bool has_failed_ = false;  ///< and ended itself over it (`on.failure: stop`)
 };
 

@@ -206,6 +206,50 @@ DescribeTopicPartitionsResponse refuse(const DescribeTopicPartitionsRequest& req
 
 DescribeLogDirsResponse refuse(const DescribeLogDirsRequest&) { return {.results = {{}}}; }
 
+std::vector<TopicErrors> refuse_named(const std::vector<NamedPartitions>& topics) {
+    PartitionErrors errors;
+    for (const TopicPartition& partition : by_partition(topics)) errors[partition];
+    return group_by_topic(errors);
+}
+
+AddPartitionsToTxnResponse refuse(const AddPartitionsToTxnRequest& request) {
+    AddPartitionsToTxnResponse response;
+    response.results_by_topic_v3_and_below = refuse_named(request.v3_and_below_topics);
+    for (const auto& transaction : request.transactions)
+        response.results_by_transaction.push_back(
+            {transaction.transactional_id, refuse_named(transaction.topics)});
+    return response;
+}
+
+TxnOffsetCommitResponse refuse(const TxnOffsetCommitRequest& request) {
+    return refuse_partitions<TxnOffsetCommitResponse>(request);
+}
+
+WriteTxnMarkersResponse refuse(const WriteTxnMarkersRequest& request) {
+    WriteTxnMarkersResponse response;
+    for (const auto& marker : request.markers)
+        response.markers.push_back({marker.producer_id, refuse_named(marker.topics)});
+    return response;
+}
+
+DescribeProducersResponse refuse(const DescribeProducersRequest& request) {
+    DescribeProducersResponse response;
+    for (const NamedPartitions& topic : request.topics) {
+        auto& refused = response.topics.emplace_back();
+        refused.name = topic.name;
+        for (const std::int32_t partition : topic.partitions)
+            refused.partitions.emplace_back().partition_index = partition;
+    }
+    return response;
+}
+
+DescribeTransactionsResponse refuse(const DescribeTransactionsRequest& request) {
+    DescribeTransactionsResponse response;
+    for (const std::string& id : request.transactional_ids)
+        response.transaction_states.emplace_back().transactional_id = id;
+    return response;
+}
+
 /// The other responses repeat nothing from their request.
 template <class Request>
 ResponseOf<Request> refuse(const Request&) {
@@ -348,6 +392,24 @@ void put(DescribeLogDirsResponse& response, ErrorCode error) {
 }
 void put(AlterClientQuotasResponse& response, ErrorCode error) {
     put_in_each(response.entries, error);
+}
+
+void put(AddPartitionsToTxnResponse& response, ErrorCode error) {
+    put_in_partitions(response.results_by_topic_v3_and_below, error);
+    for (auto& result : response.results_by_transaction)
+        put_in_partitions(result.topic_results, error);
+}
+void put(TxnOffsetCommitResponse& response, ErrorCode error) {
+    put_in_partitions(response.topics, error);
+}
+void put(WriteTxnMarkersResponse& response, ErrorCode error) {
+    for (auto& marker : response.markers) put_in_partitions(marker.topics, error);
+}
+void put(DescribeProducersResponse& response, ErrorCode error) {
+    put_in_partitions(response.topics, error);
+}
+void put(DescribeTransactionsResponse& response, ErrorCode error) {
+    put_in_each(response.transaction_states, error);
 }
 
 /// The rest have one error for the whole.

@@ -10,6 +10,8 @@
 #include "core/protocol/offset_commit.h"
 #include "core/protocol/produce.h"
 #include "core/protocol/repeated_partitions.h"
+#include "core/protocol/txn_offset_commit.h"
+#include "core/record/control.h"
 #include "core/record/record.h"
 
 #include <algorithm>
@@ -57,6 +59,8 @@ bool GuestWitness::on_request(GuestLink link, trace::Name broker, const core::Sh
         case ApiKey::heartbeat: return true;
         case ApiKey::find_coordinator:
         case ApiKey::init_producer_id: note_transaction(frame, *header); return false;
+        case ApiKey::txn_offset_commit: on_offsets(frame, *header); return false;
+        case ApiKey::end_txn: on_end_txn({link, head.correlation_id}, frame, *header); return false;
         case ApiKey::join_group: note_group<core::JoinGroupRequest>(frame, *header); return false;
         case ApiKey::offset_commit:
             note_group<core::OffsetCommitRequest>(frame, *header);
@@ -100,7 +104,30 @@ void GuestWitness::note_transaction(const core::SharedBytes& frame,
             memory_.transactional_id =
                 body->coordinator_keys.empty() ? body->key : body->coordinator_keys.front();
     }
-    if (memory_.transactional_id && memory_.on_transaction) memory_.on_transaction();
+}
+
+void GuestWitness::on_offsets(const core::SharedBytes& frame,
+                              const core::DecodedHeader<core::RequestHeader>& header) {
+    const auto body = core::decode_request_body<core::TxnOffsetCommitRequest>(
+        frame, header.body_at, header.header.api_version);
+    if (!body) return;
+    core::Tracer& tracer = env_.tracer();
+    const std::int64_t number =
+        transactions_.on_write(tracer, body->transactional_id, core::ProducerId{body->producer_id},
+                               core::ProducerEpoch{body->producer_epoch});
+    for (const auto& topic : body->topics)
+        for (const auto& offset : topic.partitions)
+            tracer.emit(
+                trace::TxnOffsetSent{number, tracer.intern(body->group_id),
+                                     partition(topic.name, topic.topic_id, offset.partition_index),
+                                     core::Offset{offset.committed_offset}});
+}
+
+void GuestWitness::on_end_txn(Asked asked, const core::SharedBytes& frame,
+                              const core::DecodedHeader<core::RequestHeader>& header) {
+    const auto body = core::decode_request_body<core::EndTxnRequest>(frame, header.body_at,
+                                                                     header.header.api_version);
+    if (body && transactions_.on_end(env_.tracer(), *body)) ending_[asked] = *body;
 }
 
 void GuestWitness::on_produce(Asked asked, trace::Name broker, const core::SharedBytes& frame,
@@ -117,6 +144,12 @@ void GuestWitness::on_produce(Asked asked, trace::Name broker, const core::Share
     for (const auto& topic : body->topic_data) {
         for (const auto& data : topic.partition_data) {
             if (!data.records) continue;
+            if (const auto& id = body->transactional_id) {
+                const auto whole = core::BatchView::parse(data.records->view());
+                if (whole && whole->is_transactional())
+                    transactions_.on_write(env_.tracer(), *id, whole->producer_id(),
+                                           whole->producer_epoch());
+            }
             auto batch = memory_.batches.send(
                 env_.tracer(), partition(topic.name, topic.topic_id, data.index), *data.records);
             if (!batch) continue;
@@ -145,6 +178,8 @@ bool GuestWitness::on_fetch(GuestLink link, const core::SharedBytes& frame,
     if (!body) return false;
     Reading& reading = readings_[link];
     const auto before = reading.positions;
+    reading.reads_committed = body->isolation_level == 1;
+    memory_.reads_uncommitted |= !reading.reads_committed;
     if (body->session_epoch <= 0) reading.positions.clear();
     for (const auto& topic : body->forgotten_topics_data)
         for (const std::int32_t index : topic.partitions)
@@ -154,7 +189,9 @@ bool GuestWitness::on_fetch(GuestLink link, const core::SharedBytes& frame,
         for (const auto& asked : topic.partitions) {
             const trace::Partition name = partition(topic.topic, topic.topic_id, asked.partition);
             // No producer has sent what lies there.
-            if (name.topic != of_groups) reading.positions[name] = core::Offset{asked.fetch_offset};
+            if (name.topic != of_groups &&
+                memory_.topic_order.at(name.topic).second != core::transaction_state_topic)
+                reading.positions[name] = core::Offset{asked.fetch_offset};
         }
     std::vector<trace::Partition> moved;
     for (const auto& [name, from] : reading.positions) {
@@ -182,6 +219,13 @@ void GuestWitness::on_answer(GuestLink link, const core::FrameInfo& info,
     switch (info.api) {
         case ApiKey::produce: on_produced({link, info.correlation_id}, info.version, frame); return;
         case ApiKey::fetch: on_fetched(link, info.version, frame); return;
+        case ApiKey::end_txn:
+            if (const auto request = ending_.extract({link, info.correlation_id}))
+                if (const auto response =
+                        core::decode_response<core::EndTxnResponse>(frame, info.version))
+                    transactions_.on_ended(env_.tracer(), request.mapped(),
+                                           response->body.error_code);
+            return;
         case ApiKey::metadata: on_metadata(info.version, frame); return;
         default: return;
     }
@@ -221,26 +265,42 @@ void GuestWitness::on_fetched(GuestLink link, std::int16_t version,
         for (const auto& data : topic.partitions) {
             if (data.error_code != ErrorCode::none) reading.brought_nothing = false;
             if (!data.records || data.records->empty()) continue;
+            const core::SharedBytes& records = *data.records;
             reading.brought_nothing = false;
             const trace::Partition name =
                 partition(topic.topic, topic.topic_id, data.partition_index);
             const auto asked = reading.positions.find(name);
-            if (asked != reading.positions.end())
-                on_records(name, asked->second, data.records->view());
+            if (asked == reading.positions.end()) continue;
+            Aborted aborted;
+            if (reading.reads_committed && data.aborted_transactions)
+                for (const auto& one : *data.aborted_transactions)
+                    aborted.emplace(core::Offset{one.first_offset},
+                                    core::ProducerId{one.producer_id});
+            on_records(name, asked->second, records.view(), std::move(aborted));
         }
     }
 }
 
 /// The records from `from` on, each row of them that lies together in a batch at once.
 void GuestWitness::on_records(trace::Partition partition, core::Offset from,
-                              core::BytesView records) {
+                              core::BytesView records, Aborted aborted) {
     move_to(partition, from);  // another consumer of this name may have read meanwhile
     core::BatchIterator batches(records);
     core::Bytes scratch;
+    std::set<core::ProducerId> aborting;
     while (const auto batch = batches.next()) {
         if (batch->last_offset() < from) continue;
         next_[partition] = batch->next_offset();
-        if (batch->is_control()) continue;
+        while (!aborted.empty() && aborted.begin()->first <= batch->last_offset())
+            aborting.insert(aborted.extract(aborted.begin()).mapped());
+        if (batch->is_control() ||
+            (batch->is_transactional() && aborting.contains(batch->producer_id()))) {
+            if (const auto marker = core::read_marker(*batch); marker && !marker->commit)
+                aborting.erase(marker->producer_id);
+            env_.tracer().emit(trace::TxnSkipped{partition, std::max(from, batch->base_offset()),
+                                                 batch->next_offset()});
+            continue;
+        }
         trace::RecordPolled row{.partition = partition,
                                 .batch_offset = batch->base_offset(),
                                 .content = core::content_hash(*batch),
@@ -283,6 +343,7 @@ void GuestWitness::on_metadata(std::int16_t version, const core::SharedBytes& fr
 
 void GuestWitness::on_closed(GuestLink link) {
     readings_.erase(link);
+    std::erase_if(ending_, [&](const auto& entry) { return entry.first.link == link; });
     while (true) {
         const auto first = memory_.unanswered.lower_bound({link, INT32_MIN});
         if (first == memory_.unanswered.end() || first->first.link != link) return;

@@ -7,13 +7,15 @@
 //   Fetch, answered   record.polled: what reached the program. Whether it looked at all of it,
 //                     nobody outside it can say
 //   JoinGroup, ConsumerGroupHeartbeat, OffsetCommit   the group for which it reads
-//   FindCoordinator, InitProducerId   whether it tries to use transactions
+//   FindCoordinator, InitProducerId   its transactional.id
+//   TxnOffsetCommit, EndTxn   txn.offset.sent, txn.ending; answered: txn.ended
 //   Metadata, answered   which id a topic has
 
 #include "core/env/env.h"
 #include "core/protocol/message.h"
 #include "sim/world/guest/guest_batches.h"
 #include "sim/world/guest/guest_link.h"
+#include "sim/world/guest/guest_transactions.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -50,7 +52,7 @@ struct GuestMemory {
     std::optional<core::ProducerId> producer_id;  ///< its first
     bool has_several_producers = false;
     std::optional<std::string> transactional_id;  ///< the first that it used
-    std::function<void()> on_transaction;         ///< called once
+    bool reads_uncommitted = false;               ///< in any fetch
     /// The topics of the scenario file, in its order.
     std::vector<std::string> declared_topics;
     /// Orders the topics that it has named: the declared ones, then the others by name. The numbers
@@ -77,7 +79,10 @@ private:
     struct Reading {
         std::map<core::trace::Partition, core::Offset> positions;
         bool brought_nothing = false;
+        bool reads_committed = false;
     };
+    /// The aborted transactions in a fetch response: producers, by first offset.
+    using Aborted = std::multimap<core::Offset, core::ProducerId>;
     using Asked = GuestMemory::Asked;
 
     void on_produce(Asked asked, core::trace::Name broker, const core::SharedBytes& frame,
@@ -89,11 +94,16 @@ private:
                     const core::DecodedHeader<core::RequestHeader>& header);
     void note_transaction(const core::SharedBytes& frame,
                           const core::DecodedHeader<core::RequestHeader>& header);
+    void on_offsets(const core::SharedBytes& frame,
+                    const core::DecodedHeader<core::RequestHeader>& header);
+    void on_end_txn(Asked asked, const core::SharedBytes& frame,
+                    const core::DecodedHeader<core::RequestHeader>& header);
     void on_produced(Asked asked, std::int16_t version, const core::SharedBytes& frame);
     void on_fetched(GuestLink link, std::int16_t version, const core::SharedBytes& frame);
     /// It reads at `from`. Why there, its program alone knows.
     void move_to(core::trace::Partition partition, core::Offset from);
-    void on_records(core::trace::Partition partition, core::Offset from, core::BytesView records);
+    void on_records(core::trace::Partition partition, core::Offset from, core::BytesView records,
+                    Aborted aborted);
     void on_metadata(std::int16_t version, const core::SharedBytes& frame);
     core::trace::Partition partition(const std::string& name, const core::Uuid& id,
                                      std::int32_t index);
@@ -101,6 +111,8 @@ private:
     core::Env& env_;
     GuestMemory& memory_;
     std::map<GuestLink, Reading> readings_;
+    GuestTransactions transactions_;
+    std::map<Asked, core::EndTxnRequest> ending_;
     /// Where it goes on reading, if nothing moves it.
     std::map<core::trace::Partition, core::Offset> next_;
 };

@@ -141,6 +141,8 @@ def in_fault(fault: dict[str, Any]) -> Iterator[str]:
 
 def obstacles(plan: Plan) -> Iterator[str]:
     cluster = plan["cluster"]
+    if any("transactional.id" in each.get("producer", {}) for each in plan["clients"].values()):
+        yield "transactions"
     yield from unknown(plan, {"cluster", "clients", "faults", "duration", "until", "settle"})
     yield from unknown(cluster, {"brokers", "config", "topics", "version"})
     yield from other_values(plan, {"settle": ("none",)})

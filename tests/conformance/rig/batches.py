@@ -178,7 +178,9 @@ def describe(data: bytes) -> list[str]:
         if attributes:
             line += f" attributes {attributes}"
         if producer_id != -1:
-            line += f" producer {producer_id}/{producer_epoch}/{sequence}"
+            # A coordinator chooses the ID of a transactional producer.
+            shown = "<id>" if attributes & 16 else producer_id
+            line += f" producer {shown}/{producer_epoch}/{sequence}"
         if crc != crc32c(data[CRC_END:size]):
             line += " wrong CRC"
         payload, codec = data[HEADER.size : size], CODECS[attributes & 7]

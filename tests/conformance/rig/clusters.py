@@ -99,6 +99,10 @@ class Cluster(ABC):
         """A controlled shutdown. Returns when the process has exited."""
 
     @abstractmethod
+    def kill_broker(self, broker: int) -> None:
+        """Like `kill -9`."""
+
+    @abstractmethod
     def start_broker(self, broker: int) -> None:
         """Returns when the broker accepts connections again."""
 
@@ -165,6 +169,10 @@ class Kafka(Cluster):
 
     def stop_broker(self, broker: int) -> None:
         self.nodes[broker].terminate()
+        self.nodes[broker].wait(120)
+
+    def kill_broker(self, broker: int) -> None:
+        self.nodes[broker].kill()
         self.nodes[broker].wait(120)
 
     def start_broker(self, broker: int) -> None:
@@ -235,6 +243,9 @@ class Brokerscope(Cluster):
     def stop_broker(self, broker: int) -> None:
         node = f"broker-{broker}"
         self.ask({"wait": {"node.stopped": {"node": node}}}, {"do": {"shutdown": node}})
+
+    def kill_broker(self, broker: int) -> None:
+        self.ask({"do": {"crash": f"broker-{broker}"}})
 
     def start_broker(self, broker: int) -> None:
         self.ask({"do": {"start": f"broker-{broker}"}})

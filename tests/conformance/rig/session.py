@@ -19,6 +19,7 @@ TOPIC = 2  # as a resource type
 
 # These describe the machine or the installation.
 MACHINE_FIELDS = {"ClientHost", "LogDir", "TotalBytes", "UsableBytes"}
+TIMES = {"Timestamp", "LogAppendTimeMs", "LastTimestamp", "TransactionStartTimeMs"}
 # Kafka builds most arrays of structures from hash maps. In these, the order has a meaning.
 ORDERED = {"Synonyms", "RecordErrors", "DescribeTopicPartitions"}
 # The elements of all other such arrays are identified by these fields.
@@ -42,6 +43,7 @@ KEYS = (
     "ApiKey",
     "EntityType",
     "Entity",
+    "FirstOffset",
 )
 RANDOM_MEMBER_ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
@@ -160,7 +162,8 @@ class Session:
         result: Struct = {}
         for field in fields:
             value = values[field.name]
-            if value == field.default or field.name in MACHINE_FIELDS:
+            is_first_id = (field.name, value) == ("ProducerId", 0)
+            if (value == field.default and not is_first_id) or field.name in MACHINE_FIELDS:
                 continue
             if value is None:
                 result[field.name] = None
@@ -193,7 +196,7 @@ class Session:
                 return "<id>"
             case "FinalizedFeaturesEpoch", _:
                 return "<offset>"
-            case (("Timestamp" | "LogAppendTimeMs"), _):
+            case name, _ if name in TIMES:
                 return batches.show_time(value)
             case "BatchIndexErrorMessage", _:
                 return re.sub(r"\[.*\]", "<times>", value)

@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from functools import partial
 
-from . import admin, groups, later, migration, outage, records, sequences
+from . import admin, groups, later, migration, outage, records, sequences, transactions
 from rig.releases import numbers
 from rig.session import Script
 
 # Of both clusters. All other settings have Kafka's defaults.
 SETTINGS = {
     "offsets.topic.num.partitions": "3",
+    "transaction.state.log.num.partitions": "3",
+    "transaction.abort.timed.out.transaction.cleanup.interval.ms": "500",
     "group.initial.rebalance.delay.ms": "0",
     "auto.leader.rebalance.enable": "false",
     "log.initial.task.delay.ms": "3600000",  # retention must not delete the old records
@@ -27,7 +29,7 @@ def settings_for(release: str) -> dict[str, str]:
 
 def all_scripts(seeds: Iterable[int], release: str) -> Iterator[Script]:
     of_groups = (*groups.SCRIPTS, *migration.SCRIPTS)
-    for run in (*records.SCRIPTS, *of_groups, *admin.SCRIPTS, *admin.ALONE):
+    for run in (*records.SCRIPTS, *of_groups, *transactions.SCRIPTS, *admin.SCRIPTS, *admin.ALONE):
         name = run.__name__.replace("_", "-")
         yield Script(f"{name}-lowest", run, min, run in admin.ALONE)
         yield Script(f"{name}-highest", run, max, run in admin.ALONE)
@@ -41,4 +43,5 @@ def all_scripts(seeds: Iterable[int], release: str) -> Iterator[Script]:
             dice = sequences.Dice(name := f"random-{kind.__name__}-{seed}")
             yield Script(name, partial(kind, dice=dice), dice.pick)
     yield Script("migration-failover", migration.migration_failover, max, alone=True)
+    yield Script("txn-failover", transactions.txn_failover, max, alone=True)
     yield Script("outage", outage.outage, max, alone=True)

@@ -262,8 +262,8 @@ TEST(Config, says_what_is_wrong) {
     ProducerConfig producer;
     EXPECT_EQ(producer.apply("linger", "5").error(),
               "linger: Kafka has no producer configuration of this name");
-    EXPECT_EQ(producer.apply("transactional.id", "t").error(),
-              "transactional.id: not modelled yet");
+    EXPECT_EQ(producer.apply("transaction.two.phase.commit.enable", "true").error(),
+              "transaction.two.phase.commit.enable: not modelled yet");
     EXPECT_EQ(producer.apply("linger.ms", "5ms").error(),
               "linger.ms: expected a whole number, found \"5ms\"");
     EXPECT_EQ(producer.apply("linger.ms", "-1").error(),

@@ -88,9 +88,8 @@ TEST(AppendValidation, zstd_needs_version_7_of_produce) {
     EXPECT_EQ(ErrorCode::none, verdict(batch, {}, 7));
 }
 
-TEST(AppendValidation, control_and_transactional_batches_are_not_for_clients) {
+TEST(AppendValidation, control_batches_are_not_for_clients) {
     EXPECT_EQ(ErrorCode::invalid_record, verdict(two_records({.control = true})));
-    EXPECT_EQ(ErrorCode::invalid_txn_state, verdict(two_records({.transactional = true})));
 }
 
 TEST(AppendValidation, a_producer_id_needs_a_sequence) {

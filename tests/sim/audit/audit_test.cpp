@@ -63,7 +63,7 @@ TEST(Audit, what_could_not_be_judged_is_never_a_no) {
                                .go_on = [](double, std::uint64_t runs) { return runs < 3; }};
     for (const Audit& result : {audited("acks=all", FaultModel::one_rack, gate),
                                 audited("acks=all", FaultModel::clients, stopped),
-                                audited("transactional.id=t", FaultModel::clients, gate),
+                                audited("partitioner.class=My", FaultModel::clients, gate),
                                 audited("auto.offset.reset=none", FaultModel::clients, gate)}) {
         const Finding& skipped = answer_to(result, Question::skipped);
         EXPECT_EQ(skipped.possible, std::nullopt) << to_text(result, false, false);

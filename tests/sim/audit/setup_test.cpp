@@ -106,13 +106,13 @@ TEST(AuditSetup, changes_go_where_the_value_comes_from) {
 
 TEST(AuditSetup, what_is_not_simulated_is_a_gap_unless_it_is_waived) {
     const auto files = files_of({{"p.properties",
-                                  "transactional.id=t\nacks=${ACKS}\nclient.id=${ID}\n"
+                                  "acks=${ACKS}\nclient.id=${ID}\n"
                                   "partitioner.class=com.example.Mine\nmin.insync.replicas=2"}});
     const Intake intake = taken(files);
     std::vector<std::string> keys;
     keys.reserve(intake.gaps.size());
     for (const Gap& gap : intake.gaps) keys.push_back(gap.key);
-    EXPECT_THAT(keys, ElementsAre("transactional.id", "partitioner.class", "acks"));
+    EXPECT_THAT(keys, ElementsAre("partitioner.class", "acks"));
     EXPECT_THAT(intake.assumed, Contains(HasSubstr("for this kind of file: min.insync.replicas")));
     EXPECT_TRUE(taken(files, {.ignored = keys}).gaps.empty());
 }

@@ -129,7 +129,8 @@ const std::vector<Mistake> words_and_keys = {
     {", effect: charge}\nfaults",
      ", commit: {when: afterwards, evry: poll}, effect: charge}\nfaults",
      {"f:14:71: \"commit\" requires a \"group.id\" in the consumer settings",
-      "f:14:78: the commit mode: expected one of after, before, stored, with-output, auto, never, "
+      "f:14:78: the commit mode: expected one of after, before, stored, with-output, "
+      "in-transaction, auto, never, "
       "found \"afterwards\"",
       "f:14:90: unknown key \"evry\" in a commit, did you mean \"every\"?"}},
     {"  billing:",
@@ -147,9 +148,6 @@ const std::vector<Mistake> words_and_keys = {
     {"expect:\n  lost-acked: 0",
      "expect:\n  lost-aked: 0",
      {"f:21:3: unknown key \"lost-aked\" in a map of expectations, did you mean \"lost-acked\"?"}},
-    {"expect:\n  lost-acked: 0",
-     "expect:\n  torn-txn: 0",
-     {"f:21:3: torn-txn is not modeled yet; remove it"}},
     {"expect:\n  lost-acked: 0",
      "expect:\n  compare: [{metric: produce.troughput, variant: slwo, at.least: 5}]",
      {"f:21:22: unknown metric \"produce.troughput\", did you mean \"produce.throughput\"?",
@@ -211,7 +209,7 @@ const std::vector<Mistake> faults = {
     {fault,
      "    at: 1s\n    do: {crash: coordinator(billing)}\n",
      {"f:18:17: \"coordinator(billing)\" is not a node such as broker-1 or leader(orders/0): write "
-      "a coordinator as coordinator(group billing)"}},
+      "a coordinator as coordinator(group billing) or coordinator(transaction tx)"}},
     {fault,
      "    at: 1s\n    do: {scale: {client: biling, instances: 2}}\n",
      {"f:18:26: there is no client \"biling\", did you mean \"billing\"?"}},

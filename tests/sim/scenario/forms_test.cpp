@@ -58,7 +58,7 @@ TEST(NodeRef, is_an_id_or_a_role) {
     std::string why;
     for (const char* text :
          {"broker-1", "leader(orders/0)", "follower(orders/0)", "follower(orders/0, 2)",
-          "controller()", "any(broker)", "brokers", "rack(a)"}) {
+          "controller()", "any(broker)", "brokers", "rack(a)", "coordinator(transaction t1)"}) {
         const auto node = parse_node(text, why);
         ASSERT_TRUE(node) << text;
         EXPECT_EQ(to_string(*node), text);
@@ -69,8 +69,6 @@ TEST(NodeRef, is_an_id_or_a_role) {
     EXPECT_EQ(to_string(*parse_node("coordinator( group billing )", why)),
               "coordinator(group billing)");
     EXPECT_EQ(to_string(*parse_node("owner(orders/0,billing)", why)), "owner(orders/0, billing)");
-    EXPECT_FALSE(parse_node("coordinator(transaction t1)", why));
-    EXPECT_EQ(why, "coordinator(transaction ...) is not modeled yet; remove it");
 }
 
 TEST(Comparison, judges_counts_and_shares) {

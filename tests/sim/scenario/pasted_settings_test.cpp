@@ -48,7 +48,6 @@ TEST(PastedSettings, those_that_matter_and_typos_are_errors) {
         {"cluster.config={remote.log.storage.system.enabel: true}", "did you mean"},
         {"cluster.config={num.network.thread: 3}", "did you mean \"num.network.threads\""},
         {"cluster.config={KAFKA_MIN_INSYNC_REPLICAS: 2}", "write \"min.insync.replicas\""},
-        {"clients.shop.producer={transactional.id: a}", "transactions are not supported"},
         {"clients.shop.producer={key-serializer: a}", "write \"key.serializer\""},
         {"clients.billing.consumer={ack-mode: manual}", "\"commit\""},
         {"clients.billing.consumer={enable.auto.offset.store: false}", "profile: librdkafka-2.0"},

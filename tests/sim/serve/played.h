@@ -35,9 +35,11 @@ inline scenario::Scenario cluster(std::vector<std::string> sets = {}) {
 class Played : public GuestCarrier {
 public:
     explicit Played(scenario::Scenario scenario = cluster()) {
-        scenario.came.outside = std::make_shared<Outside>(Outside{
+        Outside outside{
             .advertised = {{"127.0.0.1", 19092}, {"127.0.0.1", 19093}, {"127.0.0.1", 19094}},
-            .before = std::make_shared<scenario::Scenario>(scenario)});
+            .before = std::make_shared<scenario::Scenario>(scenario)};
+        outside.advertised.resize(scenario.cluster.brokers.size());
+        scenario.came.outside = std::make_shared<Outside>(std::move(outside));
         scenario.came.time_zero = core::WallTime{1'800'000'000'000};  // 2027-01-15T08:00:00Z
         run = std::make_unique<Run>(std::move(scenario),
                                     RunOptions{.carrier = this, .keep_inputs = true});

@@ -171,12 +171,95 @@ TEST_F(Programs, may_fetch_topics_that_were_not_created_in_alphabetical_order) {
     EXPECT_EQ(judged("phantom").found, 0);
 }
 
-TEST_F(Programs, are_told_that_there_are_no_transactions) {
-    for (int attempt = 0; attempt < 2; ++attempt)
-        ask(1, 1, core::FindCoordinatorRequest{.key = "tx-1", .key_type = 1});
-    EXPECT_THAT(run->guests()->advice(),
-                testing::ElementsAre(HasSubstr("transactions are not supported")));
-    EXPECT_EQ(judged("dup-log").reason.because, because::real_client_transactions);
+/// Two programs with transaction version 2, on a cluster where broker 1 leads everything.
+class TransactionalPrograms : public Programs {
+protected:
+    TransactionalPrograms()
+        : Programs({"cluster={brokers: 1, topics: {orders: {}}, config: "
+                    "{offsets.topic.replication.factor: 1, transaction.state.log.min.isr: 1, "
+                    "transaction.state.log.replication.factor: 1}}"}) {
+        ask(1, 1, core::FindCoordinatorRequest{.key = "a", .key_type = 1});
+        ask(1, 1, core::FindCoordinatorRequest{.key = "a"});
+        wait(core::seconds(1));
+    }
+
+    struct Program {
+        std::int64_t link = 0;
+        std::string name;  ///< also its transactional.id and its group
+        std::int64_t id = -1;
+        std::int32_t sequence = 0;
+    };
+    Program start(std::int64_t link, const std::string& name) {
+        open(link, name);
+        Program program{link, name};
+        for (int attempt = 0; attempt < 5 && program.id < 0; ++attempt)
+            program.id = ask(link, 4,
+                             core::InitProducerIdRequest{.transactional_id = name,
+                                                         .transaction_timeout_ms = 60'000})
+                             .producer_id;
+        return program;
+    }
+    void write(Program& program) {
+        core::BatchBuilder batch({.transactional = true});
+        const std::string value = program.name + std::to_string(program.sequence);
+        batch.append({.timestamp = core::WallTime{1}, .key = {}, .value = core::as_bytes(value)});
+        batch.set_producer(core::ProducerId{program.id}, core::ProducerEpoch{0},
+                           core::Sequence{program.sequence++});
+        core::ProduceRequest request = test::order("");
+        request.transactional_id = program.name;
+        request.topic_data[0].partition_data[0].records = core::SharedBytes(batch.finish());
+        EXPECT_EQ(ask(program.link, 12, request).responses[0].partition_responses[0].error_code,
+                  core::ErrorCode::none);
+    }
+    void consume_to(const Program& program, std::int64_t offset) {
+        fetch_from(0, program.link);
+        const auto response =
+            ask(program.link, 5,
+                core::TxnOffsetCommitRequest{
+                    .transactional_id = program.name,
+                    .group_id = program.name,
+                    .producer_id = program.id,
+                    .topics = {{.name = "orders", .partitions = {{.committed_offset = offset}}}}});
+        EXPECT_EQ(response.topics.at(0).partitions.at(0).error_code, core::ErrorCode::none);
+    }
+    void finish(const Program& program, bool commit) {
+        EXPECT_EQ(ask(program.link, 5, core::EndTxnRequest{program.name, program.id, 0, commit})
+                      .error_code,
+                  core::ErrorCode::none);
+        wait(core::seconds(1));
+    }
+};
+
+TEST_F(TransactionalPrograms, do_not_lose_what_they_abort) {
+    Program a = start(2, "a");
+    write(a);
+    fetch_from(0);
+    finish(a, false);
+    EXPECT_EQ(judged("aborted-read").found, 1);
+    EXPECT_EQ(row("lost-acked").found, 0);
+}
+
+TEST_F(TransactionalPrograms, may_interleave_their_records) {
+    Program a = start(2, "a");
+    Program b = start(3, "b");
+    for (Program* program : {&a, &b, &a}) write(*program);
+    finish(a, true);
+    finish(b, true);
+    EXPECT_EQ(judged("write-cycle").found, 1);
+    EXPECT_EQ(row("read-cycle").found, 0);
+}
+
+TEST_F(TransactionalPrograms, can_consume_each_others_output_without_read_committed) {
+    Program a = start(2, "a");
+    Program b = start(3, "b");
+    write(a);
+    write(b);
+    consume_to(a, 2);
+    consume_to(b, 1);
+    finish(a, true);
+    finish(b, true);
+    EXPECT_EQ(judged("read-cycle").found, 1);
+    EXPECT_EQ(row("write-cycle").found, 0);
 }
 
 class ProgramsWithoutDuplicates : public Programs {

@@ -239,18 +239,38 @@ clients:
     process: {takes: 1ms, commit: {when: after, on.refusal: stop}}
 expect: {}
 )");
+    const scenario::Scenario transactional = scenario_from(R"(
+cluster:
+  brokers: 3
+  features: {transaction.version: 1}
+  config: {transaction.partition.verification.enable: false}
+  topics: {orders: {}, invoices: {}}
+clients:
+  shop: {producer: {transactional.id: shop}, send: {topic: orders}}
+  billing:
+    consumer: {group.id: billing}
+    producer: {transactional.id: billing}
+    subscribe: orders
+    process: {emit: invoices, commit: after, on.abort: continue}
+expect: {}
+)");
     Outcome outcome;
     outcome.report.faults.push_back({.action = "one.of", .fired = 1});
     outcome.report.counts = {.elections = 2, .rebalances = 2};
     std::vector<Harm> harms = {{.kind = Harm::Kind::failed_sends}};
     for (const std::string_view check : check_names) harms.push_back({.name = std::string(check)});
     std::set<std::string_view> seen;
-    for (const Harm& harm : harms)
-        for (const Change& change : changes_for(careless, outcome, harm)) {
-            if (change.rows.size() > 1 || !seen.insert(change.rows.front()).second) continue;
-            EXPECT_FALSE(with_change(careless, change).value_or(careless) == careless)
-                << change.rows.front();
-        }
+    const auto try_changes = [&](const scenario::Scenario& original) {
+        for (const Harm& harm : harms)
+            for (const Change& change : changes_for(original, outcome, harm)) {
+                if (change.rows.size() > 1 || !seen.insert(change.rows.front()).second) continue;
+                EXPECT_FALSE(with_change(original, change).value_or(original) == original)
+                    << change.rows.front();
+            }
+    };
+    try_changes(careless);
+    outcome.report.clients.push_back({.name = "shop", .stopped_by = "PRODUCER_FENCED"});
+    try_changes(transactional);
     EXPECT_THAT(seen, testing::UnorderedElementsAreArray(change_ids()));
 }
 

@@ -1,0 +1,262 @@
+// When a transaction may be torn, hang or be read too early, and what that allows for its records.
+// See allowances.h.
+
+#include "core/protocol/coordinator_partition.h"
+#include "sim/judge/guarantee/allowances.h"
+#include "sim/judge/guarantee/because.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// The transactions in which a record was written to one of these partitions.
+std::set<TransactionIndex> transactions_of(const RunRecord& run, RecordSlot record,
+                                           std::set<PartitionIndex> partitions) {
+    std::set<TransactionIndex> found;
+    partitions.insert(run.history.state(record).partition);
+    for (const PartitionIndex partition : partitions) {
+        if (partition >= run.history.partitions().size()) continue;
+        for (const RunRecord::Write& write : run.writes_of(record, partition))
+            if (const auto batch =
+                    run.history.batch_at(partition, write.batch->base_offset, write.batch->content))
+                found.insert(run.history.batches()[*batch].transaction);
+    }
+    found.erase(no_transaction);
+    return found;
+}
+
+bool writes_to(const scenario::Client& client, std::string_view topic) {
+    return client.consumer && (client.consumer->process.emit == topic ||
+                               client.consumer->process.dead_letter == topic);
+}
+
+/// Does the topic have records of a transaction that is not known to be committed?
+bool has_uncommitted(const RunRecord& run, std::string_view topic) {
+    return std::ranges::any_of(run.history.batches(), [&](const BatchState& batch) {
+        return batch.transaction != no_transaction && batch.attempts > 0 &&
+               !run.history.transactions().all()[batch.transaction].is_committed &&
+               run.topic_of(batch.partition) == topic;
+    });
+}
+
+}  // namespace
+
+trace::Partition Allowances::state_partition(const Transaction& transaction) const {
+    const auto count = static_cast<std::int32_t>(
+        number_or(run_.scenario.cluster.config, "transaction.state.log.num.partitions", 50));
+    return {run_.name_of(core::transaction_state_topic),
+            core::coordinator_partition(run_.names.text(transaction.as.transactional_id), count)};
+}
+
+/// A coordinator that lost part of its log can mistake any later transaction too.
+Allowance Allowances::logs_damaged(const Transaction& transaction) const {
+    if (Allowance lost =
+            run_.rewritten(state_partition(transaction), std::nullopt, trace::no_event))
+        return lost;
+    std::set<trace::Partition> logs;
+    for (const BatchIndex batch : transaction.batches)
+        logs.insert(name_of(run_.history.batches()[batch].partition));
+    for (const trace::TxnOffsetSent& sent : transaction.offsets)
+        logs.insert(run_.offsets_partition({.name = std::string(run_.names.text(sent.group))}));
+    for (const trace::Partition log : logs) {
+        if (run_.incidents.topic_deletions.contains(log.topic))
+            return {because::topic_deleted, std::string(run_.names.text(log.topic))};
+        if (Allowance lost = run_.rewritten(log, std::nullopt, trace::no_event, transaction.begun))
+            return lost;
+    }
+    return {};
+}
+
+Allowance Allowances::late_request(const Transaction& transaction) const {
+    const TransactionHistory& history = run_.history.transactions();
+    const std::string client(run_.names.text(transaction.client));
+    for (const trace::Name sender : history.marker_senders())
+        if (run_.scenario.is_real(run_.names.text(sender)))
+            return {because::aborted_by_hand, std::string(run_.names.text(sender))};
+    if (!history.used_old_protocol(transaction.client)) {
+        const bool is_late = history.has_marker_of_same_epoch(transaction) &&
+                             !run_.scenario.cluster.fixes.has(core::Fix::kip_1228);
+        return is_late ? Allowance{because::late_marker, client} : Allowance{};
+    }
+    const bool has_late_request =
+        history.first_unanswered(transaction.client) < transaction.ended ||
+        std::ranges::any_of(
+            history.marker_senders(),
+            [&](trace::Name broker) {
+                return history.first_unanswered(broker) != trace::no_event;
+            });
+    return has_late_request ? Allowance{because::old_transactions, client} : Allowance{};
+}
+
+/// Why Kafka does not guarantee that this very transaction is atomic.
+Allowance Allowances::broken(TransactionIndex index) const {
+    const auto [known, is_new] = broken_.try_emplace(index);
+    if (!is_new) return known->second;
+    const Transaction& transaction = run_.history.transactions().all()[index];
+    const ProducerTerms* producer = terms_.producer(run_.names.text(transaction.client));
+    if (producer != nullptr && !producer->has_transaction_fixes.empty())
+        return known->second = {producer->has_transaction_fixes, producer->name};
+    known->second = logs_damaged(transaction);
+    if (!known->second) known->second = late_request(transaction);
+    return known->second;
+}
+
+Allowance Allowances::any_broken(trace::Name client) const {
+    const auto [known, is_new] = any_broken_.try_emplace(client);
+    const std::vector<Transaction>& all = run_.history.transactions().all();
+    for (TransactionIndex index = 0; is_new && index < all.size() && !known->second; ++index)
+        if (all[index].client == client) known->second = broken(index);
+    return known->second;
+}
+
+Allowance Allowances::hanging(const Case& one) const {
+    if (one.witness.transaction == no_transaction) return run_.unfinished({}, {});
+    const Transaction& transaction = run_.history.transactions().all()[one.witness.transaction];
+    const ProducerTerms* producer = terms_.producer(run_.names.text(transaction.client));
+    if (producer != nullptr && !producer->ends_transactions.empty())
+        return {producer->ends_transactions, producer->name};
+    if (Allowance lost = logs_damaged(transaction)) return lost;
+    // The coordinator can still be busy with an earlier transaction, in any partition.
+    std::vector<trace::Partition> needed;
+    if (one.witness.partition != core::FlatMap::none &&
+        !run_.history.transactions().states().unfinished().contains(
+            transaction.as.transactional_id))
+        needed = {name_of(one.partition), state_partition(transaction)};
+    return run_.unfinished(std::array{transaction.client}, needed);
+}
+
+/// Why a group that processes each input record once had this record as its input twice, or read
+/// past its committed offset again.
+Allowance Allowances::read_twice(const GroupTerms& group, const Case& one, int depth) const {
+    const RecordSlot record = run_.history.origin(one.record);
+    const Witness witness{.records = {record}, .consumer = group.name};
+    for (PartitionIndex partition = 0; partition < run_.history.partitions().size(); ++partition) {
+        const std::string_view topic = run_.topic_of(partition);
+        if (!group.topics.contains(topic)) continue;
+        const Case input{.witness = witness,
+                         .group = &group,
+                         .record = record,
+                         .producer = producer_of(record),
+                         .partition = partition};
+        if (!group.reads_committed.empty() && has_uncommitted(run_, topic))
+            return {group.reads_committed, group.name};
+        if (Allowance reset = run_.offsets_reset(group, partition, false, trace::no_event))
+            return reset;
+        if (Allowance deleted = topic_deleted(input)) return deleted;
+        if (Allowance lost = run_.offsets_lost(group, partition, trace::no_event)) return lost;
+        if (Allowance back =
+                run_.reset_by_former_leader(group, partition, trace::no_event, trace::EventId{0}))
+            return back;
+        if (Allowance lost = run_.rewritten(name_of(partition), std::nullopt, trace::no_event))
+            return lost;
+        if (Allowance torn = by_transactions_of_record(Check::dup_log, input)) return torn;
+        const std::size_t writes = run_.writes_of(record, partition).size();
+        if (writes > 1 || (writes == 1 && run_.history.state(record).sends > 1))
+            if (Allowance twice = written_twice(input)) return twice;
+        if (Allowance twice = emitted_twice(topic, one, depth + 1)) return twice;
+    }
+    return {};
+}
+
+/// Why processors may have written the result for one record to this topic twice.
+Allowance Allowances::emitted_twice(std::string_view topic, const Case& one, int depth) const {
+    int groups = 0;
+    for (const auto& [name, group] : terms_.groups()) {
+        const auto writes = [&](const scenario::Client* member) {
+            return writes_to(*member, topic);
+        };
+        if (std::ranges::none_of(group.members, writes)) continue;
+        if (!group.emits) return {because::dead_letters, name};
+        if (!group.loops_once.empty()) return {group.loops_once, name};
+        if (++groups > 1 || std::cmp_greater(depth, terms_.groups().size()))
+            return {because::emits_again, name};
+        for (const trace::Name node : nodes_of(group))
+            if (Allowance torn = any_broken(node)) return torn;
+        if (Allowance twice = read_twice(group, one, depth)) return twice;
+    }
+    return {};
+}
+
+Allowance Allowances::loop_broken(const GroupTerms& group, const Case& one) const {
+    if (!group.emits) return {};
+    for (const Obstacle obstacle : {group.loops_once, group.commits_done, group.retries_failures})
+        if (!obstacle.empty()) return {obstacle, group.name};
+    const std::vector<trace::Name> nodes = nodes_of(group);
+    for (const trace::Name node : nodes)
+        if (Allowance torn = any_broken(node)) return torn;
+    if (!group.reads_committed.empty() && has_uncommitted(run_, run_.topic_of(one.partition)))
+        return {group.reads_committed, group.name};
+    if (Allowance reset = run_.offsets_reset(group, one.partition, true, trace::no_event))
+        return reset;
+    if (Allowance reset = run_.offsets_reset(group, one.partition, false, trace::no_event))
+        return reset;
+    if (Allowance torn = by_transactions_of_record(Check::dup_log, one)) return torn;
+    if (Allowance deleted = topic_deleted(one)) return deleted;
+    if (Allowance lost = run_.offsets_lost(group, one.partition, trace::no_event)) return lost;
+    if (Allowance back =
+            run_.reset_by_former_leader(group, one.partition, trace::no_event, trace::EventId{0}))
+        return back;
+    if (Allowance lost = run_.rewritten(name_of(one.partition), std::nullopt, trace::no_event))
+        return lost;
+    return run_.unfinished(nodes, {});
+}
+
+Allowance Allowances::by_transactions(Check check, const Case& one) const {
+    if (check == Check::write_cycle) return {because::not_isolated};
+    if (check == Check::hung_txn) return hanging(one);
+    if (check == Check::eos_loop)
+        return one.group == nullptr ? Allowance{} : loop_broken(*one.group, one);
+    if (check == Check::read_cycle)
+        if (Allowance dirty = terms_.obstacle(Check::dirty_read, "", Terms::Of::clients))
+            return dirty;
+    if (one.is_hypothetical) return any_broken(run_.history.clients()[one.record.client].name);
+    if (one.group != nullptr && !one.group->reads_committed.empty())
+        return {one.group->reads_committed, one.group->name};
+    if (check == Check::dirty_read)
+        return logs_damaged(run_.history.transactions().all()[one.witness.transaction]);
+    return broken(one.witness.transaction);
+}
+
+/// For the checks about records: what their own transactions explain.
+Allowance Allowances::by_transactions_of_record(Check check, const Case& one) const {
+    const std::vector<Transaction>& all = run_.history.transactions().all();
+    if (check == Check::unseen && one.witness.transaction != no_transaction)
+        return {because::behind_open_transaction,
+                std::string(run_.names.text(all[one.witness.transaction].client))};
+    constexpr std::array checks{Check::lost_acked, Check::lost_delivery, Check::lost_effect,
+                                Check::poll_skip,  Check::dup_log,       Check::dup_effect,
+                                Check::order_log,  Check::order_key,     Check::order_global};
+    if (!one.record || std::ranges::find(checks, check) == checks.end()) return {};
+    const bool repeats =
+        check == Check::dup_effect || check == Check::order_key || check == Check::order_global;
+    const bool reads_aborted =
+        repeats && one.group != nullptr && !one.group->reads_committed.empty();
+    for (const RecordSlot record : one.witness.records)
+        for (const TransactionIndex index :
+             record ? transactions_of(run_, record, {one.partition, one.witness.earlier_partition})
+                    : std::set<TransactionIndex>{}) {
+            if (reads_aborted && !all[index].is_committed)
+                return {one.group->reads_committed, one.group->name};
+            if (Allowance torn = broken(index)) return torn;
+        }
+    if (one.group == nullptr) return {};
+    // A record that a processor emitted stands for its origin here, and a skip for many records.
+    const std::string_view topic = run_.topic_of(one.partition);
+    for (const scenario::Client& client : run_.scenario.clients) {
+        const ProducerTerms* producer = terms_.producer(client.id);
+        if (producer == nullptr || !producer->is_transactional) continue;
+        const bool is_source =
+            (producer->emits || check == Check::poll_skip) && producer->topics.contains(topic);
+        if (is_source && reads_aborted && has_uncommitted(run_, topic))
+            return {one.group->reads_committed, one.group->name};
+        if (is_source || std::ranges::count(one.group->members, &client) > 0)
+            if (Allowance torn = any_broken(run_.name_of(client.id))) return torn;
+    }
+    return {};
+}
+
+}  // namespace brokerscope::sim

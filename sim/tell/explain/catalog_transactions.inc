@@ -1,0 +1,150 @@
+// Steps, facts, headlines and changes about transactions. See catalog.inc.
+
+MESSAGE(step_in_transaction,
+    "{record} is part of transaction {number} of {owner} (transactional.id {id}, epoch "
+    "{own_epoch})",
+    "{record} 属于 {owner} 的事务 {number}（transactional.id 为 {id}，epoch {own_epoch}）")
+MESSAGE(step_output_in_transaction,
+    "That output is part of transaction {number} of {owner} (transactional.id {id}, epoch "
+    "{own_epoch})",
+    "这条输出属于 {owner} 的事务 {number}（transactional.id 为 {id}，epoch {own_epoch}）")
+MESSAGE(step_offset_in_transaction,
+    "{owner} adds offset {offset} of {partition} to transaction {number}",
+    "{owner} 把 {partition} 的偏移量 {offset} 加入事务 {number}")
+MESSAGE(step_asks_commit,
+    "{owner} asks to commit transaction {number}",
+    "{owner} 请求提交事务 {number}")
+MESSAGE(step_asks_abort,
+    "{owner} asks to abort transaction {number}",
+    "{owner} 请求中止事务 {number}")
+MESSAGE(step_told_committed,
+    "{owner} is told that transaction {number} is committed",
+    "{owner} 得知事务 {number} 已提交")
+MESSAGE(step_told_aborted,
+    "{owner} is told that transaction {number} is aborted",
+    "{owner} 得知事务 {number} 已中止")
+MESSAGE(step_transaction_failed,
+    "The transaction of {node} fails with {error}, and has to be aborted",
+    "{node} 的事务因 {error} 失败，必须中止")
+MESSAGE(step_producer_unusable,
+    "The producer of {node} fails with {error}, and cannot be used again",
+    "{node} 的生产者因 {error} 失败，无法再使用")
+MESSAGE(step_decides_commit,
+    "Coordinator {node} decides to commit the transaction of {id}",
+    "协调者 {node} 决定提交 {id} 的事务")
+MESSAGE(step_decides_abort,
+    "Coordinator {node} decides to abort the transaction of {id}",
+    "协调者 {node} 决定中止 {id} 的事务")
+MESSAGE(step_commit_marker,
+    "The commit marker at offset {offset} of {partition} makes {record} visible",
+    "{partition} 偏移量 {offset} 处的提交标记使 {record} 可见")
+MESSAGE(step_abort_marker,
+    "The abort marker at offset {offset} of {partition} aborts {record} (offset {at})",
+    "{partition} 偏移量 {offset} 处的中止标记中止了 {record}（偏移量 {at}）")
+MESSAGE(step_transaction_request_rejected,
+    "Coordinator {node} rejects {api} from {client} with {error}: its epoch is {producer_epoch}"
+    ", and the current one is {current_epoch}",
+    "协调者 {node} 以 {error} 拒绝了 {client} 的 {api}：它的 epoch 是 {producer_epoch}，当前的"
+    "是 {current_epoch}")
+MESSAGE(step_lso_held,
+    "An open transaction holds the last stable offset of {partition} at {lso}",
+    "未结束的事务把 {partition} 的 LSO 停在 {lso}")
+MESSAGE(fact_lso_held,
+    "A consumer with isolation.level=read_committed cannot read past an open transaction in "
+    "{partition}",
+    "isolation.level=read_committed 的消费者读不过 {partition} 中未结束的事务")
+MESSAGE(fact_marker_rejected,
+    "{node} rejected the marker for {partition} with {error}",
+    "{node} 以 {error} 拒绝了 {partition} 的标记")
+MESSAGE(fact_producer_fenced,
+    "A new producer on {client} initialized transactional.id {id}, which fenced the one on "
+    "{owner} (epoch {own_epoch}) and aborted its transaction {number}",
+    "{client} 上的新生产者初始化了 transactional.id {id}，从而隔离了 {owner} 上的生产者（epoch "
+    "{own_epoch}）并中止了它的事务 {number}")
+MESSAGE(fact_transaction_timed_out,
+    "Transaction {number} of {owner} outlasted transaction.timeout.ms, so coordinator {node} "
+    "aborted it",
+    "{owner} 的事务 {number} 超过了 transaction.timeout.ms，协调者 {node} 因此中止了它")
+MESSAGE(fact_late_end,
+    "A late EndTxn request for an earlier transaction ended transaction {number} of {owner}, "
+    "because both had epoch {own_epoch}",
+    "之前某个事务迟到的 EndTxn 请求结束了 {owner} 的事务 {number}，因为两者的 epoch 都是 "
+    "{own_epoch}")
+MESSAGE(fact_wrong_commit_marker,
+    "The marker at offset {offset} of {partition} committed {record}, although {owner} had not "
+    "asked to commit transaction {number}",
+    "{partition} 偏移量 {offset} 处的标记提交了 {record}，而 {owner} 并没有请求提交事务 "
+    "{number}")
+MESSAGE(fact_abort_marker,
+    "The marker at offset {offset} of {partition} aborted {record}, which was part of "
+    "transaction {number} of {owner}",
+    "{partition} 偏移量 {offset} 处的标记中止了属于 {owner} 的事务 {number} 的 {record}")
+MESSAGE(fact_aborts,
+    "{owner} aborted transaction {number}",
+    "{owner} 中止了事务 {number}")
+MESSAGE(fact_aborts_without_rewind,
+    "{owner} aborted transaction {number} with the output for {record}, and did not seek back "
+    "to read that record again",
+    "{owner} 中止了包含 {record} 输出的事务 {number}，却没有回退去重新读取这条消息")
+MESSAGE(fact_written_after_transaction,
+    "{record} reached the log after transaction {number} of {owner} had ended, so the marker "
+    "of that transaction does not cover it",
+    "{record} 在 {owner} 的事务 {number} 结束之后才写入日志，因此不受该事务的标记约束")
+MESSAGE(fact_read_uncommitted,
+    "With isolation.level=read_uncommitted, {node} polled {record} whether or not its "
+    "transaction was committed",
+    "由于 isolation.level=read_uncommitted，{node} 不管事务是否提交都拉取了 {record}")
+MESSAGE(head_aborted_read,
+    "{who} read {record} at offset {first} of {partition}, although its transaction was not "
+    "committed",
+    "{who} 在 {partition} 的偏移量 {first} 读到了 {record}，而它的事务并没有提交")
+MESSAGE(head_dirty_read,
+    "{who} read {record} at offset {first} of {partition} while a transaction was still open "
+    "there",
+    "{who} 在 {partition} 的偏移量 {first} 读到了 {record}，而那里还有未结束的事务")
+MESSAGE(head_torn_txn,
+    "The transaction of {sender} that holds {record} did not take effect as a whole",
+    "{sender} 包含 {record} 的事务没有作为整体生效")
+MESSAGE(head_txn_lost,
+    "{sender} was told that its transaction with {record} was committed, but none of it can be "
+    "read",
+    "{sender} 得知包含 {record} 的事务已提交，但其中的消息一条也读不到")
+MESSAGE(head_hung_txn,
+    "The transaction of {sender} that holds {record} was never finished",
+    "{sender} 包含 {record} 的事务始终没有结束")
+MESSAGE(head_eos_loop,
+    "{who} did not write exactly one committed result for {record}",
+    "{who} 没有为 {record} 恰好写出一条已提交的结果")
+MESSAGE(head_write_cycle,
+    "The transactions with {record} and {other} both committed, but their records interleave "
+    "(G0)",
+    "包含 {record} 和 {other} 的两个事务都已提交，但它们的消息相互交错（G0）")
+MESSAGE(head_read_cycle,
+    "The transactions with {record} and {other} read each other's records (G1c)",
+    "包含 {record} 和 {other} 的两个事务读到了对方的消息（G1c）")
+MESSAGE(change_read_committed,
+    "With read_committed, a consumer waits for the end of a transaction, and skips it if it is "
+    "aborted",
+    "使用 read_committed 的消费者会等事务结束，并跳过已中止的事务")
+MESSAGE(change_in_transaction,
+    "One transaction commits the output together with the offsets of its input",
+    "一个事务把输出和输入的偏移量一起提交")
+MESSAGE(change_rewind,
+    "An abort does not move the consumer back, so the application has to seek",
+    "中止不会让消费者回退，应用必须自己 seek")
+MESSAGE(change_transaction_version,
+    "With transaction version 2, each transaction has its own epoch, so a late request is "
+    "rejected",
+    "在事务版本 2 中，每个事务有自己的 epoch，迟到的请求会被拒绝")
+MESSAGE(change_strict_markers,
+    "Since Kafka 4.2, a leader rejects a late marker (KIP-1228)",
+    "从 Kafka 4.2 起，Leader 会拒绝迟到的标记（KIP-1228）")
+MESSAGE(change_verification,
+    "A leader then asks the coordinator whether a transaction is open before its first append",
+    "这样 Leader 会在首次写入前向协调者确认事务仍在进行")
+MESSAGE(change_long_transactions,
+    "The coordinator then waits longer before it aborts a transaction",
+    "这样协调者会等待更久才中止事务")
+MESSAGE(change_short_transactions,
+    "The coordinator then aborts an abandoned transaction sooner",
+    "这样协调者会更早中止被遗弃的事务")

@@ -1,0 +1,200 @@
+// The transactions that hold the records: who ended them, who fenced whom, and which marker
+// decided.
+
+#include "sim/tell/explain/slicer.h"
+
+#include <algorithm>
+#include <ranges>
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+/// What the end of a transaction can do to a record.
+constexpr unsigned of_outcome = aspect::undecided | aspect::erased | aspect::rewritten |
+                                aspect::reread | aspect::unwritten | aspect::skipped;
+}  // namespace
+
+Arguments Slicer::arguments_of(const Followed& transaction, const Words& words) {
+    return {{"owner", words.name(transaction.client)},
+            {"number", transaction.as.transaction},
+            {"id", words.name(transaction.as.transactional_id)},
+            {"own_epoch", transaction.as.producer_epoch.value}};
+}
+
+void Slicer::follow_transaction(bool is_output) {
+    const auto open = begun_.find(event_->node);
+    if (open == begun_.end()) return;
+    transactions_.push_back({event_->node, open->second, record_, is_output});
+    tell(is_output ? Message::step_output_in_transaction : Message::step_in_transaction,
+         arguments_of(transactions_.back(), words_));
+}
+
+void Slicer::for_each_transaction(const std::function<bool(const Followed&)>& is_meant,
+                                  const std::function<void(Followed&)>& visit) {
+    std::set<std::pair<trace::Name, std::int64_t>> told;
+    for (Followed& transaction : transactions_) {
+        if (!is_meant(transaction)) continue;
+        record_ = transaction.record;
+        const std::size_t steps = steps_.size();
+        visit(transaction);
+        if (!told.emplace(transaction.client, transaction.as.transaction).second)
+            steps_.resize(steps);
+    }
+    record_ = no_record;
+}
+
+/// A restarted producer numbers its transactions from 1 again, with a new epoch.
+void Slicer::for_own_transaction(std::int64_t number, const std::function<void(Followed&)>& visit) {
+    const auto open = begun_.find(event_->node);
+    if (open == begun_.end()) return;
+    for_each_transaction(
+        [&](const Followed& one) {
+            return one.client == event_->node && one.as.transaction == number && !one.has_ended &&
+                   one.as.producer_epoch == open->second.producer_epoch;
+        },
+        visit);
+}
+
+Slicer::Followed* Slicer::latest_transaction() {
+    for (Followed& transaction : transactions_ | std::views::reverse)
+        if (transaction.record == record_ && !transaction.is_output) return &transaction;
+    return nullptr;
+}
+
+void Slicer::note_late_write() {
+    if (const Followed* own = latest_transaction();
+        own != nullptr && (own->has_ended || own->is_decided))
+        note(of_outcome | aspect::delayed, 3, Message::fact_written_after_transaction,
+             arguments_of(*own, words_));
+}
+
+void Slicer::note_isolation() {
+    const Followed* own = latest_transaction();
+    if (own == nullptr || words_.setting(words_.name(event_->node), "isolation.level",
+                                         "read_uncommitted") != "read_uncommitted")
+        return;
+    const bool is_ever_uncommitted = std::ranges::any_of(transactions_, [&](const Followed& one) {
+        return one.record == record_ && one.asked_commit != true;
+    });
+    if (is_ever_uncommitted)
+        note(of_outcome | aspect::reordered, 3, Message::fact_read_uncommitted);
+}
+
+void Slicer::about(const trace::MarkerAppended& fact) {
+    const auto own = std::ranges::find_if(
+        transactions_.rbegin(), transactions_.rend(), [&](const Followed& one) {
+            return one.record == record_ && !one.is_output &&
+                   (one.is_decided || one.asked_commit || &one == latest_transaction());
+        });
+    if (own == transactions_.rend()) return;
+    const Arguments arguments = arguments_of(*own, words_);
+    tell(fact.commit ? Message::step_commit_marker : Message::step_abort_marker, arguments);
+    if (fact.commit && own->asked_commit != true)
+        note(of_outcome, 3, Message::fact_wrong_commit_marker, arguments);
+    else if (!fact.commit)
+        note(of_outcome, own->is_decided && own->asked_commit != true ? 2 : 3,
+             Message::fact_abort_marker, arguments);
+}
+
+void Slicer::on(const trace::TxnBegun& fact) { begun_[event_->node] = fact; }
+
+void Slicer::on(const trace::TxnOffsetSent& fact) {
+    for_own_transaction(fact.transaction, [&](const Followed& own) {
+        if (own.is_output && concerns(fact.partition))
+            tell(Message::step_offset_in_transaction, arguments_of(own, words_));
+    });
+}
+
+void Slicer::on(const trace::TxnEnding& fact) {
+    for_own_transaction(fact.transaction, [&](Followed& own) {
+        own.asked_commit = fact.commit;
+        tell(fact.commit ? Message::step_asks_commit : Message::step_asks_abort,
+             arguments_of(own, words_));
+        if (fact.commit) return;
+        const scenario::Client* client = words_.scenario.client(words_.names.text(own.client));
+        const bool goes_on = own.is_output && client != nullptr && client->consumer &&
+                             !client->consumer->process.rewinds;
+        note(of_outcome, goes_on ? 3 : 2,
+             goes_on ? Message::fact_aborts_without_rewind : Message::fact_aborts,
+             arguments_of(own, words_));
+    });
+}
+
+void Slicer::on(const trace::TxnEnded& fact) {
+    for_own_transaction(fact.transaction, [&](Followed& own) {
+        own.has_ended = true;
+        tell(fact.commit ? Message::step_told_committed : Message::step_told_aborted,
+             arguments_of(own, words_));
+    });
+    if (const auto open = begun_.find(event_->node);
+        open != begun_.end() && open->second.transaction == fact.transaction)
+        begun_.erase(open);
+}
+
+void Slicer::on(const trace::TxnFailed& fact) {
+    const Message message =
+        fact.fatal ? Message::step_producer_unusable : Message::step_transaction_failed;
+    const std::size_t told = steps_.size();
+    for_own_transaction(fact.transaction, [&](const Followed&) { tell(message); });
+    if (steps_.size() == told && focus_.nodes.contains(event_->node)) tell(message);
+}
+
+void Slicer::on(const trace::TxnChanged& fact) {
+    const bool commits = fact.state == trace::TxnState::prepare_commit;
+    if (!commits && fact.state != trace::TxnState::prepare_abort) return;
+    const Message forced = fact.cause == trace::TxnCause::fenced
+                               ? Message::fact_producer_fenced
+                               : Message::fact_transaction_timed_out;
+    const bool is_forced =
+        fact.cause == trace::TxnCause::fenced || fact.cause == trace::TxnCause::timeout;
+    // A client that stops is told why, whichever records it had.
+    for (const auto& [client, open] : begun_) {
+        if (!is_forced || open.transactional_id != fact.transactional_id ||
+            !focus_.nodes.contains(client))
+            continue;
+        const Arguments arguments = arguments_of({client, open}, words_);
+        tell(forced, arguments);
+        note(aspect::all, 3, forced, arguments);
+        return;
+    }
+    for_each_transaction(
+        [&](const Followed& one) {
+            return one.as.transactional_id == fact.transactional_id && !one.is_decided &&
+                   !one.has_ended;
+        },
+        [&](Followed& own) {
+            own.is_decided = true;
+            const Arguments arguments = arguments_of(own, words_);
+            if (is_forced) {
+                tell(forced, arguments);
+                return note(of_outcome | aspect::delayed, 3, forced, arguments);
+            }
+            tell(commits ? Message::step_decides_commit : Message::step_decides_abort, arguments);
+            if (own.asked_commit != commits && fact.cause == trace::TxnCause::request)
+                note(of_outcome, 3, Message::fact_late_end, arguments);
+        });
+}
+
+void Slicer::on(const trace::TxnRejected& fact) {
+    const bool is_followed = std::ranges::any_of(transactions_, [&](const Followed& one) {
+        return one.client == fact.client && !one.has_ended;
+    });
+    if (is_followed || focus_.nodes.contains(fact.client))
+        tell(Message::step_transaction_request_rejected);
+}
+
+void Slicer::on(const trace::MarkerRejected& fact) {
+    if (!concerns(fact.partition) && (aspects_ & aspect::undecided) == 0) return;
+    tell(Message::fact_marker_rejected);
+    note(aspect::undecided | aspect::delayed, 3, Message::fact_marker_rejected);
+}
+
+void Slicer::on(const trace::LsoChanged& fact) {
+    if ((aspects_ & aspect::delayed) == 0 || members_.empty() || !concerns(fact.partition) ||
+        fact.lso == fact.hw)
+        return;
+    tell(Message::step_lso_held);
+    note(aspect::delayed, 2, Message::fact_lso_held);
+}
+
+}  // namespace brokerscope::sim::narrative
