@@ -10,6 +10,7 @@ by lines of JSON. Each is called as `PROGRAM BOOTSTRAP CLIENT_ID`, and first say
 | send TOPIC HOW RECORD…    | HOW: a codec, `+idempotent`, `+singly`: each waits for the one    |
 |                           | before. "sent": offsets; -1: written, it says not where; below:   |
 |                           | failed                                                            |
+| transact TOPIC END RECORD | a new producer's transaction. END: `commit`, `abort` or `never`   |
 | offset TOPIC PARTITION MS | "offset" of the first record of that time or later                |
 | join GROUP TOPIC          | reads for a group                                                 |
 | commit                    | commits what was told; `leave` closes the consumer in good order  |
@@ -20,7 +21,7 @@ The answer is {"done": COMMAND, …} or {"failed": COMMAND, "why": …}. Who rea
 
 "lacks" names what a client cannot do: `create` and delete topics; choose a `timestamp`; tell
 `empty` from none; send a `null-header`; write with `idempotence`; fetch only `once` what it hands
-out once.
+out once. Only a peer that says "transacts" has that command.
 """
 
 from __future__ import annotations

@@ -323,9 +323,31 @@ def crashed_billing(stage: Stage) -> None:
     must_be_dated(stage.server)
 
 
+def transactions(stage: Stage) -> None:
+    """Each producer fences the previous one. The consumer gets only the committed records."""
+    shop = stage.peer("shop")
+    if not shop.about.get("transacts"):
+        return
+    make_topic(stage.server, shop, "orders", 1)
+    ends = ("commit", "abort", "never", "commit")
+    orders = [text_record(0, number, end) for number, end in enumerate(ends)]
+    for end, order in zip(ends, orders, strict=True):
+        shop.ask("transact", "orders", end, order)
+    billing = stage.peer("billing")
+    billing.ask("join", "billing", "orders")
+    wait_until("the last order is read", lambda: orders[3] in (one.record for one in billing.reads))
+    must_be_same("the orders", (one.record for one in billing.reads), [orders[0], orders[3]])
+    billing.ask("leave")
+    report = stage.server.end()
+    must_be_sound(report)
+    if wrong := [name for name in ("aborted-read", "lost-acked") if found_by(report, name)]:
+        raise AssertionError(f"the server finds {wrong}")
+
+
 STORIES: dict[str, Callable[[Stage], None]] = {
     "lost-answer": partial(lost_answer, idempotent=False),
     "lost-answer-idempotent": partial(lost_answer, idempotent=True),
     "crashed-billing": crashed_billing,
+    "transactions": transactions,
     **{name.replace(" ", "-"): partial(in_weather, name) for name in WEATHERS},
 }

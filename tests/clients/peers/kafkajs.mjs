@@ -43,6 +43,16 @@ async function send(topic, how, ...records) {
   return { sent }
 }
 
+async function transact(topic, end, record) {
+  const producer = kafka.producer({ transactionalId: clientId, maxInFlightRequests: 1, retry })
+  await producer.connect()
+  const transaction = await producer.transaction()
+  const one = readRecord(record)
+  await transaction.send({ topic, messages: [{ ...one, headers: headersOf(one) }] })
+  if (end !== 'never') await transaction[end]()
+  await producer.disconnect()
+}
+
 const headersOf = record => Object.fromEntries(record.headers)
 
 async function join(group, topic) {
@@ -69,7 +79,7 @@ async function join(group, topic) {
 const { version } = require('kafkajs/package.json')
 
 await serve(
-  { library: `kafkajs ${version}`, lacks: ['null-header'], codecs: ['none', 'gzip'] },
+  { library: `kafkajs ${version}`, lacks: ['null-header'], codecs: ['none', 'gzip'], transacts: true },
   {
     create: (topic, partitions) => withAdmin(async admin => {
       const topics = [{ topic, numPartitions: Number(partitions), replicationFactor: 3 }]
@@ -82,6 +92,7 @@ await serve(
       return { offset: Number(all.find(one => one.partition === Number(partition)).offset) }
     }),
     send,
+    transact,
     join,
     commit: () => consumer.commitOffsets([...positions.values()]),
     leave: () => consumer.disconnect()

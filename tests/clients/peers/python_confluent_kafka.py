@@ -50,6 +50,20 @@ def send(topic: str, how: str, *records: str) -> dict[str, Any]:
     return {"sent": sent}
 
 
+def transact(topic: str, end: str, record: str) -> None:
+    producer = Producer({**common, "transactional.id": common["client.id"]})
+    producer.init_transactions(20)
+    producer.begin_transaction()
+    one = Record.parse(record)
+    producer.produce(topic, one.value, one.key, one.partition, timestamp=one.timestamp,
+                     headers=one.headers)
+    producer.flush(20)
+    if end == "commit":
+        producer.commit_transaction(20)
+    elif end == "abort":
+        producer.abort_transaction(20)
+
+
 def offset(topic: str, partition: str, time: str) -> dict[str, Any]:
     asking = Consumer({**common, "group.id": "nobody"})
     place = TopicPartition(topic, int(partition), int(time))
@@ -95,9 +109,9 @@ def poll() -> bool:
     return True
 
 
-tell(library=f"confluent-kafka {confluent_kafka.version()}", lacks=[],
+tell(library=f"confluent-kafka {confluent_kafka.version()}", lacks=[], transacts=True,
      codecs=["none", "gzip", "snappy", "lz4", "zstd"])
 serve({"create": create, "delete": delete, "topics": topics, "send": send, "offset": offset,
-       "join": join, "commit": commit, "leave": leave}, poll)
+       "join": join, "commit": commit, "leave": leave, "transact": transact}, poll)
 if consumer is not None:
     leave()

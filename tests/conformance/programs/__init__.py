@@ -9,7 +9,7 @@ import sys
 from collections.abc import Mapping, Sequence
 from fnmatch import fnmatchcase
 
-from . import java_suites
+from . import dump_log, java_suites
 from .isolated import BROKERSCOPE, KAFKA, NO_CLUSTER, SUITES, Job, log_of, run_isolated
 from .suite import HERE, PASS, ROOT, Suite
 
@@ -143,11 +143,13 @@ def names_of(suite: str) -> list[str]:
 
 
 def names(_: argparse.Namespace) -> list[str]:
-    return [DEFINITIONS, *(name for suite in SUITES for name in names_of(suite))]
+    return [DEFINITIONS, dump_log.NAME, *(name for suite in SUITES for name in names_of(suite))]
 
 
 def check(options: argparse.Namespace) -> list[str]:
     problems = check_definitions(options) if fnmatchcase(DEFINITIONS, options.only) else []
+    if fnmatchcase(dump_log.NAME, options.only) and not options.stored:
+        problems += dump_log.check(options.brokerscope, options.jars)
     for suite in SUITES.values():
         if any(fnmatchcase(name, options.only) for name in names_of(suite.name)):
             problems += check_suite(suite, options)

@@ -16,11 +16,14 @@ from contextlib import ExitStack
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from . import go_suites, java_suites
+from . import go_suites, java_suites, transaction_suites
 from .suite import HERE, PASS, ROOT, Suite
 from rig.clusters import Brokerscope, Cluster, ClusterError, Kafka
 
-SUITES: dict[str, Suite] = {suite.name: suite for suite in (*go_suites.SUITES, *java_suites.SUITES)}
+SUITES: dict[str, Suite] = {
+    suite.name: suite
+    for suite in (*go_suites.SUITES, *java_suites.SUITES, *transaction_suites.SUITES)
+}
 LOGS = ROOT / "build/conformance-logs"
 KAFKA, BROKERSCOPE, NO_CLUSTER = "kafka", "brokerscope", "no-cluster"
 SECONDS = {KAFKA: 180, BROKERSCOPE: 180, NO_CLUSTER: 8}  # for each test
@@ -55,18 +58,12 @@ def cluster_for(job: Job) -> Cluster:
         "offsets.topic.num.partitions": "3",
         "offsets.topic.replication.factor": replicas,
         "group.initial.rebalance.delay.ms": "0",
-        **layout.settings,
-    }
-    transactions = {
         "transaction.state.log.num.partitions": "3",
         "transaction.state.log.replication.factor": replicas,
         "transaction.state.log.min.isr": "1",
+        **layout.settings,
     }
-    cluster = (
-        Kafka(Path(job.path), settings | transactions)
-        if job.side == KAFKA
-        else Brokerscope(Path(job.path), settings)
-    )
+    cluster = (Kafka if job.side == KAFKA else Brokerscope)(Path(job.path), settings)
     cluster.ports = {n + 1: layout.first_port + n for n in range(layout.brokers)}
     cluster.host = "localhost"
     return cluster
@@ -102,6 +99,7 @@ def work(job: Job) -> Done:
 
     with ExitStack() as stack:
         cluster = stack.enter_context(cluster_for(job)) if job.side != NO_CLUSTER else None
+        suite.cluster = cluster
         pool = ThreadPoolExecutor(suite.workers if cluster else 12)
         stack.callback(pool.shutdown, wait=False, cancel_futures=True)
         list(pool.map(run, job.tests))

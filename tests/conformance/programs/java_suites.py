@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from .suite import FAIL, HERE, PASS, ROOT, TOOLS, Result, Suite, output_of, run_for
+from rig.clusters import Cluster
 
 JARS = TOOLS / "kafka-programs"
 JAVA = (
@@ -66,15 +67,17 @@ class Shell:
     deadline: float
     name: str
     log: str = ""
+    cluster: Cluster | None = None
 
-    def java(self, main: str | Path, words: str, *expected: str, stdin: str = "") -> None:
-        """The output must match every regular expression in `expected`."""
+    def command(self, main: str | Path, words: str) -> list[str | Path]:
         words = words.replace("SERVER", self.server).replace("FOLDER", str(self.folder))
-        command = [*JAVA, f"-Djava.io.tmpdir={self.folder}", "-cp", f"{JARS}/*"]
+        java = [*JAVA, f"-Djava.io.tmpdir={self.folder}", "-cp", f"{JARS}/*"]
+        return [*java, main, *words.replace("NAME", self.name).split()]
+
+    def java(self, main: str | Path, words: str, *expected: str, stdin: str = "") -> str:
+        """The output must match every regular expression in `expected`."""
         succeeded, output = run_for(
-            self.deadline - time.monotonic(),
-            [*command, main, *words.replace("NAME", self.name).split()],
-            stdin,
+            self.deadline - time.monotonic(), self.command(main, words), stdin
         )
         self.log += f"$ {main} {words}\n{output}\n"
         if not succeeded:
@@ -82,12 +85,13 @@ class Shell:
         for pattern in expected:
             if not re.search(pattern.replace("NAME", self.name), output, re.MULTILINE):
                 raise UnexpectedOutputError(f"the output does not match {pattern}")
+        return output
 
-    def tool(self, command: str, *expected: str, stdin: str = "") -> None:
+    def tool(self, command: str, *expected: str, stdin: str = "") -> str:
         """`topics --list` is `kafka-topics.sh --bootstrap-server SERVER --list`."""
         name, _, words = command.partition(" ")
         main = MAIN_CLASSES[name]
-        self.java(
+        return self.java(
             main if main.startswith("kafka.") else f"org.apache.kafka.tools.{main}",
             words if "SERVER" in words else f"--bootstrap-server SERVER {words}",
             *expected,
@@ -249,6 +253,7 @@ class JavaSuite(Suite):
         with tempfile.TemporaryDirectory() as folder:
             name = f"t{uuid.uuid4().hex[:12]}"
             shell = Shell(self.bootstrap(), Path(folder), time.monotonic() + seconds, name)
+            shell.cluster = self.cluster
             try:
                 self.functions[test](shell)
             except UnexpectedOutputError as error:

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Kafka's command-line tools and Kafka Streams. Maven only downloads them. -->
+<!-- Kafka's command-line tools, Kafka Streams and Spring. Maven only downloads them. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>brokerscope</groupId>
@@ -7,6 +7,11 @@
   <version>1</version>
   <packaging>pom</packaging>
   <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>4.1.2</version>
+    </dependency>
     <dependency>
       <!-- For kafka-configs.sh. -->
       <groupId>org.apache.kafka</groupId>
@@ -27,6 +32,16 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <version>1.7.36</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>3.5.16</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka</artifactId>
+      <version>3.3.10</version>
     </dependency>
   </dependencies>
 </project>

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from rig.clusters import ClusterError
+from rig.clusters import Cluster, ClusterError
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
@@ -36,6 +36,7 @@ class Suite(ABC):
     layout = Layout()
     workers = 1  # how many tests can share the cluster
     has_offline_tests = False
+    cluster: Cluster | None = None  # while its tests run
 
     @abstractmethod
     def install(self) -> None:
