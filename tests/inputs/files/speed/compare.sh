@@ -40,6 +40,8 @@ measure default-week "$here/default-week.yaml"
 measure plain-records "$here/plain-records.yaml"
 measure many-records "$here/../many-records.yaml" --set clients.shop.send.count=1000000
 measure many-members "$here/many-members.yaml"
+measure pipeline "$here/pipeline.yaml" --variant plain
+measure transactions "$here/pipeline.yaml"
 for count in 1000 10000; do
     topics "$count" >"$work/topics.yaml"
     measure "$count-topics" "$work/topics.yaml"
