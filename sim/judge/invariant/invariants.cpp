@@ -23,6 +23,13 @@ void note_reload(const trace::Event& event, trace::Partition partition, core::Of
         {.kind = SequenceBreak::Kind::producer_deleted, .event = event.id, .log_start = log_start});
 }
 
+void note_overtaken(trace::Partition partition, core::ProducerId producer, trace::EventId appended,
+                    Circumstances& circumstances) {
+    circumstances.first_batch_overtaken = true;
+    circumstances.incidents.sequence_breaks[partition].push_back(
+        {SequenceBreak::Kind::first_batch_overtaken, producer, appended});
+}
+
 /// Does `log` continue at `offset` with a batch from before `epoch` that was never committed?
 bool is_obsolete_from(const TracedLog& log, core::Offset offset, core::LeaderEpoch epoch,
                       const TracedLog& committed) {
@@ -106,11 +113,8 @@ void Invariants::check_sequence(const trace::Event& event, PartitionModel& model
     // From a producer that is not in its log a leader takes any batch as the first: one that was
     // refused before, or went to a leader whose end is forgotten, comes behind it
     // (ProducerAppendInfo.checkSequence).
-    if (!leader.producers.contains(fact.producer_id) && fact.base_sequence != core::Sequence{0}) {
-        circumstances_.first_batch_overtaken = true;
-        circumstances_.incidents.sequence_breaks[fact.partition].push_back(
-            {SequenceBreak::Kind::first_batch_overtaken, fact.producer_id, event.id});
-    }
+    if (!leader.producers.contains(fact.producer_id) && fact.base_sequence != core::Sequence{0})
+        note_overtaken(fact.partition, fact.producer_id, event.id, circumstances_);
     if (fresh || expected == fact.base_sequence) return;
     broke(Invariant::pid, event,
           fmt::format("{} appended sequence number {} from producer {} to {}, but the previous "
@@ -408,6 +412,11 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
     replica.hw = fact.hw;
     model.next_sequence.clear();
     if (!is_legitimate(model, replica)) return;
+    for (const auto& [first, appended] : model.overtaken_on_deposed) {
+        const auto kept = replica.producers.find(first.first);
+        if (kept != replica.producers.end() && kept->second == first.second)
+            note_overtaken(fact.partition, first.first, appended, circumstances_);
+    }
     const bool complete =
         replica.log.end() >= model.true_hw && is_canonical(model, replica.log, model.true_hw);
     const bool is_allowed = complete || may_lead_incomplete(model, replica);
@@ -468,7 +477,11 @@ void Invariants::on(const trace::Event& event, const trace::BatchAppended& fact)
                 "{} appended a batch with leader epoch {} after a batch with leader epoch {} in {}",
                 node_name(event), fact.epoch.value, replica.log.last_epoch().value,
                 name(fact.partition)));
-    if (is_legitimate(model, replica)) check_sequence(event, model, replica, fact);
+    if (is_legitimate(model, replica))
+        check_sequence(event, model, replica, fact);
+    else if (fact.role == trace::Role::leader && fact.base_sequence > core::Sequence{0} &&
+             !replica.producers.contains(fact.producer_id))
+        model.overtaken_on_deposed[{fact.producer_id, fact.base_offset}] = event.id;
     if (fact.role == trace::Role::leader) model.written_at = event.time;
     replica.log.append(fact.base_offset, fact.count, fact.epoch, fact.content);
     if (fact.producer_id != core::no_producer_id)

@@ -235,6 +235,9 @@ private:
         bool forgets_producers = false;  ///< replicas do so at times of their own
         /// By producer and its epoch: the sequence of its next record, as long as one leader leads.
         std::map<std::pair<core::ProducerId, core::ProducerEpoch>, core::Sequence> next_sequence;
+        /// Batches that a deposed leader took as their producer's first, although they were not.
+        /// They matter if a later leader has them.
+        std::map<std::pair<core::ProducerId, core::Offset>, trace::EventId> overtaken_on_deposed;
         StableOffset stable;
     };
 
