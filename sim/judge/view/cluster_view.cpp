@@ -479,6 +479,7 @@ struct ViewFold {
     void operator()(const trace::PositionReset& fact) {
         consumed(fact.partition).position = fact.to;
     }
+    void operator()(const trace::TxnSkipped& fact) { consumed(fact.partition).position = fact.to; }
     void operator()(const trace::RecordPolled& fact) {
         ConsumedView& read = consumed(fact.partition);
         read.position = fact.offset + fact.count;

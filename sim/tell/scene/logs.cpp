@@ -124,15 +124,18 @@ private:
         // Of the leader's own log: what another one has behind it will be cut off.
         core::Offset end;
         core::Offset hw;
+        core::Offset lso;
         for (const ReplicaView& one : moment_.view.replicas()) {
             if (one.partition != partition) continue;
             const NodeView* node = moment_.view.node(one.node);
             if (leader >= 0 && (node == nullptr || node->broker.value != leader)) continue;
             end = std::max(end, one.log_end);
             hw = std::max(hw, one.hw);
+            lso = std::max({lso, one.log_start, one.log.last_stable_offset(one.hw)});
         }
         if (leader < 0)
             return fmt::format("{} · LEO {}", say({"no leader", "无 Leader"}), end.value);
+        if (lso < hw) return fmt::format("LSO {} · HW {} · LEO {}", lso.value, hw.value, end.value);
         // A single partition has room for the names behind the short forms.
         const Bilingual full{"leader {} · high watermark (HW) {} · log end (LEO) {}",
                              "Leader {} · 高水位（HW） {} · 日志末端（LEO） {}"};
