@@ -516,4 +516,14 @@ bool Broker::is_serving() const { return impl_->is_serving(); }
 const MetadataImage& Broker::image() const { return impl_->observer_.image(); }
 void Broker::emit_digests() { impl_->replicas_.emit_digests(); }
 
+bool Broker::expire_members(const std::string& group, const std::string& member) {
+    return is_serving() && impl_->groups_.expire(group, member) > 0;
+}
+
+bool Broker::expire_transaction(const std::string& transactional_id) {
+    if (!is_serving()) return false;
+    const auto shard = impl_->transactions_.shard_of(transactional_id);
+    return shard && (*shard)->expire(transactional_id);
+}
+
 }  // namespace brokerscope::core

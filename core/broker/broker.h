@@ -63,6 +63,11 @@ public:
 
     /// Reports a state.digest for each replica now. Call it inside an input of this node.
     void emit_digests();
+    /// These two let a timeout elapse now, and return false if this broker coordinates no such
+    /// member or open transaction. `member` is a member ID or a client.id; empty means all. Call
+    /// them inside an input of this node.
+    bool expire_members(const std::string& group, const std::string& member);
+    bool expire_transaction(const std::string& transactional_id);
     /// Does it accept connections?
     bool is_serving() const;
     /// The cluster metadata, as far as this broker has fetched it.

@@ -101,6 +101,9 @@ public:
     void on_written(const GroupWrite& write, ErrorCode error, GroupTurn& turn);
     /// Pre: `due` has come.
     void on_time(GroupTurn& turn);
+    /// Moves the end of some members' sessions to `now`, and says how many. `who` is a member ID or
+    /// a client.id; empty means all. A member that waits for a response has no session to end.
+    std::int32_t expire(std::string_view who, Instant now);
     /// Starts a rebalance that `client` has caused. Pre: the group is stable.
     void rebalance(trace::Rebalance why, const std::string& client, GroupTurn& turn) {
         prepare_rebalance({why, client}, turn);

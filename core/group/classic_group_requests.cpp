@@ -200,6 +200,17 @@ void ClassicGroup::on_sync_due(GroupTurn& turn) {
     prepare_rebalance({trace::Rebalance::left, client}, turn);
 }
 
+std::int32_t ClassicGroup::expire(std::string_view who, Instant now) {
+    std::int32_t count = 0;
+    for (auto& [id, member] : members_) {
+        if (!who.empty() && who != id && who != member.client()) continue;
+        if (!member.is_new && (member.joining || member.syncing)) continue;
+        keep(member, {}, now);
+        ++count;
+    }
+    return count;
+}
+
 void ClassicGroup::end_sessions(GroupTurn& turn) {
     Instant next = Instant::never();
     std::vector<std::string> ended;

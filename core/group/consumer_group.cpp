@@ -327,6 +327,16 @@ Instant ConsumerGroup::due() const {
     return next;
 }
 
+std::int32_t ConsumerGroup::expire(std::string_view who, Instant now) {
+    std::int32_t count = 0;
+    for (const auto& [id, member] : state_.members) {
+        if (!who.empty() && who != id && who != member.metadata.client_id) continue;
+        deadlines_[id].session = now;
+        ++count;
+    }
+    return count;
+}
+
 ConsumerGroup::Turn ConsumerGroup::on_time(Instant now) {
     std::erase_if(deadlines_,
                   [this](const auto& member) { return !state_.members.contains(member.first); });

@@ -118,6 +118,8 @@ public:
     /// Removes whoever was silent for a session, or did not give partitions back in time. What is
     /// not stored is tried again.
     Turn on_time(Instant now);
+    /// As `ClassicGroup::expire`.
+    std::int32_t expire(std::string_view who, Instant now);
 
     /// All records that forget the group. Pre: it has no members.
     std::vector<GroupRecord> forget() const;

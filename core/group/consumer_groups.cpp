@@ -144,6 +144,11 @@ Instant ConsumerGroups::due() const {
     return next;
 }
 
+std::int32_t ConsumerGroups::expire(std::string_view group, std::string_view who) {
+    const auto found = groups_.find(group);
+    return found == groups_.end() ? 0 : found->second.expire(who, context_.env.clock().now());
+}
+
 void ConsumerGroups::on_time() {
     const Instant now = context_.env.clock().now();
     for (auto next = groups_.begin(); next != groups_.end();) {

@@ -55,6 +55,8 @@ public:
     /// When a group needs an input next.
     Instant due() const;
     void on_time();
+    /// As `ClassicGroup::expire`.
+    std::int32_t expire(std::string_view group, std::string_view who);
 
     /// What was written below `hw` is committed, and true.
     void commit_up_to(Offset hw);

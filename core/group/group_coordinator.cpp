@@ -84,6 +84,11 @@ void GroupCoordinator::commit(const OffsetCommitRequest& request, const Caller& 
         reply(GroupShard::refuse_commit(request, shard.error()));
 }
 
+std::int32_t GroupCoordinator::expire(std::string_view group, std::string_view who) {
+    const auto shard = shard_of(group);
+    return shard ? (*shard)->expire(group, who) : 0;
+}
+
 void GroupCoordinator::commit_in(const CommitTransaction& transaction,
                                  const OffsetCommitRequest& request, const Caller& caller,
                                  const Reply<OffsetCommitResponse>& reply) {

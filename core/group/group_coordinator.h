@@ -51,6 +51,8 @@ public:
                Reply<OffsetFetchResponse::OffsetFetchResponseGroup> reply);
     void forget_offsets(const OffsetDeleteRequest& request, Reply<OffsetDeleteResponse> reply);
     void remove(const std::string& group, Reply<DeleteGroupsResponse::DeletableGroupResult> reply);
+    /// As `ClassicGroup::expire`; 0 if the group has another coordinator.
+    std::int32_t expire(std::string_view group, std::string_view who);
     /// All groups that we coordinate; an error if some are still being read.
     ListGroupsResponse list(const ListGroupsRequest& request) const;
     DescribeGroupsResponse::DescribedGroup describe(const std::string& group,

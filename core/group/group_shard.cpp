@@ -141,6 +141,15 @@ void GroupShard::arm(Instant due) {
     if (due < group_timer_.due()) group_timer_.arm_at(due);
 }
 
+std::int32_t GroupShard::expire(std::string_view group, std::string_view who) {
+    const Instant now = context_.env.clock().now();
+    const auto classic = groups_.find(group);
+    const std::int32_t count = classic != groups_.end() ? classic->second.group.expire(who, now)
+                                                        : consumer_groups_.expire(group, who);
+    if (count > 0) arm(now);
+    return count;
+}
+
 void GroupShard::on_time() {
     const Instant now = context_.env.clock().now();
     Instant next = Instant::never();

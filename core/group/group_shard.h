@@ -69,6 +69,8 @@ public:
     void fetch(const OffsetFetchRequest::OffsetFetchRequestGroup& request, bool require_stable,
                Reply<OffsetFetchResponse::OffsetFetchResponseGroup> reply);
     void forget_offsets(const OffsetDeleteRequest& request, Reply<OffsetDeleteResponse> reply);
+    /// As `ClassicGroup::expire`.
+    std::int32_t expire(std::string_view group, std::string_view who);
     /// The offsets of all groups in a topic that was deleted.
     void forget_topic(std::string_view topic);
 

@@ -295,6 +295,16 @@ void TransactionShard::arm_timeouts() {
         expiry_timer_.arm_at(next_scan(context_, context_.config.remove_expired_interval));
 }
 
+bool TransactionShard::expire(const std::string& id) {
+    const auto known = entries_.find(id);
+    if (known == entries_.end() || known->second.is_pending ||
+        known->second.metadata.state != TxnState::ongoing)
+        return false;
+    fence(id, TxnCause::timeout, {}, [](ErrorCode) {});
+    finish();
+    return true;
+}
+
 void TransactionShard::abort_timed_out() {
     const WallTime now = context_.env.clock().wall();
     for (const auto& [id, entry] : entries_) {

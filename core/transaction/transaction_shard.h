@@ -43,6 +43,9 @@ public:
     void end(const TxnCaller& caller, TxnProducer producer, bool commit,
              std::int16_t client_version, const TxnReply& reply);
 
+    /// Aborts the open transaction as its timeout would. False if there is none.
+    bool expire(const std::string& id);
+
     DescribeTransactionsResponse::Transaction describe(const std::string& id) const;
     void for_each(
         const std::function<void(const std::string&, const TransactionMetadata&)>& visit) const;

@@ -1,6 +1,7 @@
 #include "sim/run/acts_from_outside.h"
 
 #include "sim/run/guests.h"
+#include "sim/run/run.h"
 #include "sim/scenario/load.h"
 
 #include <fmt/format.h>
@@ -47,6 +48,24 @@ std::expected<scenario::Fault, std::string> read_act(scenario::Scenario whole,
     auto fault = scenario::load_fault(entry, whole);
     if (!fault) return std::unexpected(sentences(fault.error(), whole));
     return *std::move(fault);
+}
+
+std::expected<scenario::Fault, std::string> read_act_for(const Run& run, std::string_view entry) {
+    scenario::Scenario whole = run.judged_scenario();
+    std::erase_if(whole.cluster.topics, [&](const scenario::Topic& topic) {
+        return run.guests()->topics().is_deleted(topic.name);
+    });
+    return read_act(std::move(whole), entry);
+}
+
+std::expected<std::size_t, std::string> perform_act(Run& run, const std::string& entry) {
+    auto fault = read_act_for(run, entry);
+    if (!fault) return std::unexpected(fault.error());
+    const std::size_t number = run.faults().size();
+    run.receive({.kind = GuestInput::Kind::act,
+                 .text = entry,
+                 .fault = std::make_shared<const scenario::Fault>(*std::move(fault))});
+    return number;
 }
 
 std::expected<scenario::Fault, std::string> read_past_act(scenario::Scenario whole,

@@ -10,6 +10,8 @@
 
 namespace brokerscope::sim {
 
+class Run;
+
 /// With the faults that were asked for while it ran, numbered as reports number them.
 scenario::Scenario with_acts(scenario::Scenario scenario);
 
@@ -17,6 +19,10 @@ scenario::Scenario with_acts(scenario::Scenario scenario);
 /// Error: sentences that say what is wrong.
 std::expected<scenario::Fault, std::string> read_act(scenario::Scenario whole,
                                                      std::string_view entry);
+/// The same for a run as it is now.
+std::expected<scenario::Fault, std::string> read_act_for(const Run& run, std::string_view entry);
+/// Reads the act and lets `run` receive it. Returns the number of its fault.
+std::expected<std::size_t, std::string> perform_act(Run& run, const std::string& entry);
 /// The same for an act of a recording: `whole` is the scenario as it was in the end.
 std::expected<scenario::Fault, std::string> read_past_act(scenario::Scenario whole,
                                                           std::string_view entry);

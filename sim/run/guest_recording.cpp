@@ -8,7 +8,9 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <array>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -24,6 +26,7 @@ constexpr std::int64_t time_zero_max = 4'102'444'800'000;
 constexpr std::string_view client_key = "guest";
 constexpr std::string_view topic_key = "guest_topic";
 constexpr std::string_view shared_name_key = "producers_share_a_name";
+constexpr std::string_view nobody_key = "no_client_connected";
 
 void put(core::Bytes& out, std::uint64_t number) { core::append_unsigned_varint(out, number); }
 void put(core::Bytes& out, core::BytesView bytes) {
@@ -101,11 +104,13 @@ std::optional<core::Endpoint> endpoint_from(std::string_view text) {
 
 }  // namespace
 
-core::Bytes encode(const std::vector<StampedGuestInput>& inputs) {
+core::Bytes encode(const std::vector<StampedGuestInput>& inputs) { return encode_from(inputs, 0); }
+
+core::Bytes encode_from(const std::vector<StampedGuestInput>& inputs, std::size_t from) {
     core::Bytes out;
-    std::int64_t time = 0;
-    std::int64_t step = 0;
-    for (const auto& [at, input] : inputs) {
+    std::int64_t time = from == 0 ? 0 : inputs[from - 1].at.at.ns;
+    std::int64_t step = from == 0 ? 0 : inputs[from - 1].at.step.value_or(0);
+    for (const auto& [at, input] : std::span(inputs).subspan(from)) {
         put(out, static_cast<std::uint64_t>(at.at.ns - std::exchange(time, at.at.ns)));
         put(out, static_cast<std::uint64_t>(*at.step - std::exchange(step, *at.step)));
         put(out, static_cast<std::uint64_t>(input.kind));
@@ -150,6 +155,15 @@ void describe_guests(const Outside& outside, const scenario::Scenario& whole, Tr
         header.more.emplace_back(topic_key, text(json));
     }
     if (whole.came.producers_share_a_name) header.more.emplace_back(shared_name_key, "true");
+    if (whole.came.nobody_connected) header.more.emplace_back(nobody_key, "true");
+}
+
+void forget_guests(TraceHeader& header) {
+    constexpr std::array keys{advertised_key, time_zero_key,   client_key,
+                              topic_key,      shared_name_key, nobody_key};
+    std::erase_if(header.more, [&](const auto& entry) {
+        return std::ranges::find(keys, entry.first) != keys.end();
+    });
 }
 
 std::expected<std::shared_ptr<Outside>, std::string> outside_of(const LoadedTrace& trace) {
@@ -224,6 +238,7 @@ void add_guests(const TraceHeader& header, scenario::Scenario& scenario) {
     }
     for (const auto& [key, value] : header.more) {
         if (key == shared_name_key) scenario.came.producers_share_a_name = true;
+        if (key == nobody_key) scenario.came.nobody_connected = true;
         if (key != time_zero_key) continue;
         const std::int64_t milliseconds = scenario::parse_integer(value).value_or(0);
         scenario.came.time_zero =

@@ -20,10 +20,15 @@
 namespace brokerscope::sim {
 
 core::Bytes encode(const std::vector<StampedGuestInput>& inputs);
+/// What follows the encoding of the first `from` inputs.
+core::Bytes encode_from(const std::vector<StampedGuestInput>& inputs, std::size_t from);
 
 /// Puts into a trace's header what `outside` is and who came, as `whole` (Run::whole_scenario)
 /// knows them.
 void describe_guests(const Outside& outside, const scenario::Scenario& whole, TraceHeader& header);
+
+/// Removes what `describe_guests` has added.
+void forget_guests(TraceHeader& header);
 
 /// What a trace tells of them; null if nobody could come. What acts mean is left to whoever knows
 /// the scenario. Error: a sentence.

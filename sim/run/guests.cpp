@@ -1,9 +1,9 @@
 #include "sim/run/guests.h"
 
 #include "core/broker/broker.h"
-#include "core/metadata/metadata_image.h"
 #include "sim/judge/guarantee/promises_to_programs.h"
 #include "sim/run/process_of.h"
+#include "sim/run/topic_ids.h"
 #include "sim/scenario/forms.h"
 #include "sim/world/guest/guest.h"
 
@@ -72,16 +72,6 @@ Guests::Program& Guests::program(const std::string& client_id) {
     return fresh;
 }
 
-/// A broker that serves a request by topic ID has that ID in its metadata.
-std::string Guests::look_up_topic(const core::Uuid& id) const {
-    for (const auto& node : scenario_.cluster.brokers) {
-        const auto* broker = process_of<core::Broker>(world_, world_.node(node.id));
-        if (broker == nullptr) continue;
-        if (const auto* topic = broker->image().find_topic(id)) return topic->name;
-    }
-    return {};
-}
-
 bool Guests::is_listening(std::size_t broker) const {
     const NodeId node = world_.node(scenario_.cluster.brokers.at(broker).id);
     const auto* process = process_of<core::Broker>(world_, node);
@@ -89,7 +79,9 @@ bool Guests::is_listening(std::size_t broker) const {
 }
 
 void Guests::add_node(Program& fresh) {
-    fresh.memory.look_up_topic = [this](const core::Uuid& id) { return look_up_topic(id); };
+    fresh.memory.look_up_topic = [this](const core::Uuid& id) {
+        return topic_with_id(world_, scenario_.cluster, id);
+    };
     fresh.memory.on_group = [this, &fresh](const std::string& group) {
         on_reader_(world_.names().intern(fresh.name), group);
     };
@@ -127,6 +119,7 @@ void Guests::receive(const GuestInput& input) {
 
 void Guests::open(const GuestInput& input) {
     Program& who = program(input.program);
+    has_had_client_ |= input.program != own_client_id;
     if (has_ended_ || who.is_down || input.broker >= scenario_.cluster.brokers.size()) {
         carrier_.on_gone(input.link);
         return;
@@ -194,6 +187,7 @@ std::string Guests::possible_retries(const Program& who) const {
 
 void Guests::add_to(scenario::Scenario& scenario) const {
     topics_.add_to(scenario);
+    scenario.came.nobody_connected = scenario_.came.outside && !has_had_client_;
     for (const auto& [client_id, who] : programs_) {
         scenario::Client& client = part_of_program(scenario, who->name);
         scenario.came.producers_share_a_name |= who->memory.has_several_producers;
@@ -219,6 +213,11 @@ void Guests::add_to(scenario::Scenario& scenario) const {
                     client.consumer->subscribe.emplace_back(world_.names().text(topic));
         }
     }
+}
+
+std::string Guests::name_at(GuestLink link) const {
+    const auto at = links_.find(link);
+    return at == links_.end() ? "" : at->second->name;
 }
 
 std::vector<std::string> Guests::present() const {

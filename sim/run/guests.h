@@ -56,6 +56,9 @@ struct Outside {
 /// On which port of its node a broker listens for programs from outside.
 inline constexpr std::int32_t outside_port = 9094;
 
+/// The client.id of the requests that a server makes itself, such as those of `write`.
+inline constexpr std::string_view own_client_id = "brokerscope";
+
 /// A client.id as it is shown: a program may call itself anything.
 std::string program_name(std::string_view client_id);
 /// The client of this name; one that nobody had foreseen is added.
@@ -83,6 +86,8 @@ public:
     const std::vector<std::string>& advice() const { return advice_; }
     /// Does the broker at this position in the scenario accept connections?
     bool is_listening(std::size_t broker) const;
+    /// The node of this connection; empty if it is closed.
+    std::string name_at(GuestLink link) const;
     /// Names of those that are there.
     std::vector<std::string> present() const;
 
@@ -99,7 +104,6 @@ private:
 
     Program& program(const std::string& client_id);
     void add_node(Program& program);
-    std::string look_up_topic(const core::Uuid& id) const;
     std::string possible_retries(const Program& program) const;
     void open(const GuestInput& input);
     void close(GuestLink link);
@@ -116,6 +120,7 @@ private:
     std::vector<std::string> advice_;
     std::vector<core::trace::ContentHash> written_;  ///< every batch that a leader has appended
     bool has_ended_ = false;
+    bool has_had_client_ = false;
 };
 
 }  // namespace brokerscope::sim

@@ -1,5 +1,6 @@
 #include "sim/run/operator.h"
 
+#include "core/broker/broker.h"
 #include "sim/run/builder.h"
 #include "sim/run/process_of.h"
 #include "sim/world/app/application.h"
@@ -20,8 +21,25 @@ core::ErrorCode Operator::elect(core::Handler& controller, const core::TopicPart
     return own.elect(partition, leader, unclean);
 }
 
+/// Only the coordinator finds something to expire.
+void Operator::expire(const scenario::Expire& what, core::trace::EventId cause,
+                      const std::function<void()>& done) {
+    if (cluster_ == nullptr) return;
+    const auto ask = [what, done](core::Handler& handler) {
+        auto& broker = as<core::Broker>(handler);
+        if (what.group.empty() ? broker.expire_transaction(what.transaction)
+                               : broker.expire_members(what.group, what.member))
+            done();
+    };
+    for (const scenario::Broker& broker : cluster_->brokers)
+        if (const NodeId node = world_.node(broker.id); world_.has_process(node))
+            world_.call(node, ask, cause);
+}
+
 void Operator::carry_out(const scenario::Action& action, core::trace::EventId cause,
                          std::function<void()> done) {
+    if (const auto* what = std::get_if<scenario::Expire>(&action.what))
+        return expire(*what, cause, done);
     if (const auto* more = std::get_if<scenario::SendMore>(&action.what)) {
         const NodeId client = world_.node(more->client);
         if (!world_.has_process(client)) return;

@@ -16,6 +16,9 @@ class Operator {
 public:
     /// Both outlive it.
     Operator(World& world, AdminTasks& tasks) : world_(world), tasks_(tasks) {}
+    /// Only this one knows the brokers, and can carry out `expire`.
+    Operator(World& world, AdminTasks& tasks, const scenario::Cluster& cluster)
+        : world_(world), tasks_(tasks), cluster_(&cluster) {}
 
     /// Sees to it that `action` is done; `cause` is the fault that asks. Calls `done` when it has
     /// come true, maybe never. Pre: it is one of those above.
@@ -31,8 +34,12 @@ public:
                                  core::BrokerId leader, bool unclean);
 
 private:
+    void expire(const scenario::Expire& what, core::trace::EventId cause,
+                const std::function<void()>& done);
+
     World& world_;
     AdminTasks& tasks_;
+    const scenario::Cluster* cluster_ = nullptr;
 };
 
 }  // namespace brokerscope::sim

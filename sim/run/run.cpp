@@ -6,6 +6,7 @@
 #include "sim/run/convergence.h"
 #include "sim/run/disk_audit.h"
 #include "sim/run/process_of.h"
+#include "sim/run/topic_ids.h"
 #include "sim/world/app/auditor.h"
 
 #include <algorithm>
@@ -51,7 +52,7 @@ Run::Run(scenario::Scenario scenario, RunOptions options)
                                   .run_checks = options_.run_checks}),
       disks_(world_, scenario_),
       directory_(records_, world_.names()),
-      operator_(world_, admin_tasks_),
+      operator_(world_, admin_tasks_, scenario_.cluster),
       boot_(scenario_, world_.names()),
       kinds_seen_(trace::kind_count, false) {
     for (const scenario::Fault& edit : options_.edits) add_growth(scenario_, edit.action);
@@ -86,6 +87,7 @@ Run::Run(scenario::Scenario scenario, RunOptions options)
         [this](const scenario::Action& action, trace::EventId cause, std::function<void()> done) {
             operator_.carry_out(action, cause, std::move(done));
         });
+    injector_->set_topic_namer([this](const core::Uuid& id) { return topic_name({}, id); });
     rest_ = std::make_unique<Rest>(world_, scenario_, admin_tasks_, *injector_);
     edits_ = std::make_unique<Edits>(world_, outer_acts());
     begin_boot();
@@ -123,6 +125,10 @@ bool Run::expects_programs() const {
     return std::ranges::any_of(scenario_.clients, [](const scenario::Client& client) {
         return client.profile == scenario::Client::outside;
     });
+}
+
+std::string Run::topic_name(const std::string& name, const core::Uuid& id) const {
+    return name.empty() ? topic_with_id(world_, scenario_.cluster, id) : name;
 }
 
 scenario::Scenario Run::whole_scenario() const {

@@ -91,6 +91,10 @@ public:
     bool matches(const scenario::EventMatch& match, const trace::Event& event) {
         return injector_->matches(match, event);
     }
+    /// `name`, or else that of the topic with this ID: a request has one or the other.
+    std::string topic_name(const std::string& name, const core::Uuid& id) const;
+    /// The scenario's own clients have no work left, and all that they wrote is replicated.
+    bool is_at_rest() { return rest_->is_story_over(); }
     /// Null: nobody comes from there.
     const Guests* guests() const { return guests_.get(); }
     /// The scenario with whoever came from outside, and the topics that they made.

@@ -100,6 +100,12 @@ std::vector<EventKind> describe_all() {
     }(std::make_index_sequence<trace::kind_count>{});
     // `idle` stands in stored traces only: nothing can wait for it.
     std::erase_if(kinds, [](const EventKind& kind) { return kind.name == "idle"; });
+    // No fields of the event: the injector reads them from the message itself.
+    for (EventKind& kind : kinds) {
+        if (kind.name != "message.sent" && kind.name != "message.delivered") continue;
+        kind.fields.push_back({"topic", FieldType::text, kind.fields.size(), {}});
+        kind.fields.push_back({"partition", FieldType::partition, kind.fields.size(), {}});
+    }
     const auto appended = std::ranges::find(kinds, "batch.appended", &EventKind::name);
     EventKind record_appended = *appended;
     record_appended.name = "record.appended";

@@ -193,11 +193,18 @@ const Shape reset_to_shape{.what = "earliest, latest, an offset or a time",
                            .scalar = Form::choice,
                            .words = reset_to_words};
 constexpr Key reset_offsets_keys[] = {
-    {"group", &id_shape, {}, "the consumer group, which must have no members", true},
+    {"group", &words_shape, {}, "the consumer group, which must have no members", true},
     {"topic", &topic_name_shape, {}, "the topic whose offsets are reset", true},
     {"to", &reset_to_shape, {}, "the new position: earliest, latest, an offset or a time", true},
 };
 const Shape reset_offsets_shape{.what = "an offset reset", .keys = reset_offsets_keys};
+
+constexpr Key expire_keys[] = {
+    {"group", &words_shape, {}, "the consumer group whose members expire"},
+    {"member", &words_shape, {}, "a client.id or member ID; by default all members"},
+    {"transaction", &words_shape, {}, "the transactional.id whose open transaction times out"},
+};
+const Shape expire_shape{.what = "an expiry", .keys = expire_keys};
 
 extern const Shape action_shape;
 extern const Shape actions_shape;
@@ -243,6 +250,7 @@ constexpr Key action_keys[] = {
      &reset_offsets_shape,
      {},
      "reset the committed offsets of a group that has no members"},
+    {"expire", &expire_shape, {}, "let group members or a transaction time out now"},
     {"set-quota", &set_quota_shape, {}, "set or remove a client quota"},
     {"send", &send_more_shape, {}, "send more records from a client"},
     {"one.of", &actions_shape, {}, "pick one of these actions at random, based on the seed"},

@@ -279,6 +279,14 @@ struct ResetOffsets {
     core::Instant time;   ///< of `To::time`: the first record that is not older
     friend bool operator==(const ResetOffsets&, const ResetOffsets&) = default;
 };
+/// Group members reach their session timeout now, or an open transaction reaches its timeout.
+struct Expire {
+    static constexpr std::string_view word = "expire";
+    std::string group;
+    std::string member;       ///< a member ID or a client.id; empty: all members
+    std::string transaction;  ///< a transactional.id, instead of a group
+    friend bool operator==(const Expire&, const Expire&) = default;
+};
 /// How much of each broker a client may have; what is not said stays as it is.
 struct Quota {
     static constexpr std::int64_t none = 0;          ///< as much as it likes
@@ -316,7 +324,7 @@ inline constexpr bool is_done_at_once =
     std::is_same_v<What, DeleteTopic> || std::is_same_v<What, AddPartitions> ||
     std::is_same_v<What, DeleteRecords> || std::is_same_v<What, ResetOffsets> ||
     std::is_same_v<What, SetQuota> || std::is_same_v<What, SendMore> ||
-    std::is_same_v<What, ClockForward>;
+    std::is_same_v<What, ClockForward> || std::is_same_v<What, Expire>;
 
 /// Copied, compared and destroyed in fault_spec.cpp, so that not every reader of a scenario
 /// compiles that anew for all alternatives; the same holds for `Fault` and `Scenario`.
@@ -335,7 +343,7 @@ struct Action {
                  PowerLoss, Pause, Shutdown, Start, Elect, DiskFlush, DiskFull, Wipe, Heal, Scale,
                  CpuSlow, DiskSlow, DiskError, DiskStall, DiskLoseWrite, DiskMisdirect, DiskCorrupt,
                  CrashAt, ClockSkew, ClockDrift, CreateTopic, DeleteTopic, AddPartitions,
-                 DeleteRecords, ResetOffsets, SetQuota, SendMore, OneOf, ClockForward>
+                 DeleteRecords, ResetOffsets, SetQuota, SendMore, OneOf, ClockForward, Expire>
         what;
     friend bool operator==(const Action&, const Action&);
 };

@@ -45,6 +45,7 @@ public:
     bool check_transactional_id(std::string_view id, Place place) const;
     /// A node's id, or `rack-NAME`.
     bool check_link_end(std::string_view end, Place place) const;
+    void reject(Place place, std::string why) const { diagnostics_.add(place, std::move(why)); }
 
 private:
     bool dangling(std::string_view kind, std::string_view name,

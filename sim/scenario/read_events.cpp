@@ -3,6 +3,7 @@
 #include "core/base/api_key.h"
 #include "core/base/error_code.h"
 #include "sim/scenario/event_fields.h"
+#include "sim/scenario/message_contents.h"
 #include "sim/scenario/readers.h"
 
 #include <fmt/format.h>
@@ -87,6 +88,8 @@ std::vector<FieldCondition> read_conditions(const ShapedValue& view, const Event
     for (const Entry& entry : view.node()->entries) {
         const EventField* field = kind.field(entry.key);
         if (field == nullptr || std::ranges::find(beside, entry.key) != beside.end()) continue;
+        if (kind.name.starts_with("message.") && entry.key == "topic")
+            names.check_topic(entry.value.scalar, entry.value.place);
         if (auto value = ConditionReader(names).value(*field, entry.value))
             conditions.push_back({field->index, std::string(field->name), std::move(*value)});
     }
@@ -94,7 +97,7 @@ std::vector<FieldCondition> read_conditions(const ShapedValue& view, const Event
     return conditions;
 }
 
-EventMatch read_event(const ShapedValue& view, const DeclaredNames& names) {
+EventMatch read_trigger_event(const ShapedValue& view, const DeclaredNames& names) {
     EventMatch match;
     if (!view.is_map()) return match;
     for (const Entry& entry : view.node()->entries) {
@@ -116,6 +119,15 @@ EventMatch read_event(const ShapedValue& view, const DeclaredNames& names) {
             match.offset = parse_integer(offset->scalar);
         break;
     }
+    return match;
+}
+
+EventMatch read_event(const ShapedValue& view, const DeclaredNames& names) {
+    EventMatch match = read_trigger_event(view, names);
+    if (looks_into_messages(match))
+        names.reject(view.place(),
+                     R"(a message's "topic" and "partition" can be used only in "when" and in the )"
+                     "filter of an action; remove them here");
     return match;
 }
 

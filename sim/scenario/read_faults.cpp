@@ -300,6 +300,21 @@ private:
         return reset;
     }
 
+    Expire read(Kind<Expire>, const ShapedValue& view) {
+        Expire expire{view["group"].string(), view["member"].string(),
+                      view["transaction"].string()};
+        if (!view.is_map()) return expire;
+        if (expire.group.empty() == expire.transaction.empty())
+            add(view.place(), R"("expire" needs exactly one of "group" and "transaction")");
+        else if (!expire.group.empty())
+            names_.check_group(expire.group, view["group"].place());
+        else if (!expire.member.empty())
+            add(view["member"].place(), R"(a transaction has no "member"; remove it)");
+        else
+            names_.check_transactional_id(expire.transaction, view["transaction"].place());
+        return expire;
+    }
+
     SetQuota read(Kind<SetQuota>, const ShapedValue& view) {
         SetQuota set{.client = view["client"].string(), .quota = read_quota(view)};
         if (view.is_map() && set.quota == Quota{})
@@ -394,7 +409,7 @@ private:
             add(view["step"].place(), "\"step\" needs a fixed time in \"at\"; remove \"step\"");
         if (view["when"].in_file())
             return OnEvent{
-                read_event(view["when"], names_), read_nth(view["when"]["nth"]), {}, false};
+                read_trigger_event(view["when"], names_), read_nth(view["when"]["nth"]), {}, false};
         if (view["after"].in_file())
             return OnEvent{read_event(view["after"], names_), read_nth(view["after"]["nth"]),
                            view["after"]["by"].duration(), true};

@@ -62,6 +62,8 @@ std::vector<Fault> read_faults(const ShapedValue& view, const DeclaredNames& nam
                                Diagnostics& diagnostics, std::vector<Fault> earlier = {});
 /// The one event in the map of `view`; its `nth` and `by` are not looked at.
 EventMatch read_event(const ShapedValue& view, const DeclaredNames& names);
+/// The event of `when`. Only there can a message be chosen by its topic or partition.
+EventMatch read_trigger_event(const ShapedValue& view, const DeclaredNames& names);
 /// `nth` of an event; without it the first match.
 Nth read_nth(const ShapedValue& view);
 /// The conditions of `view`'s map on fields of `kind`; names in `beside` are no fields here.

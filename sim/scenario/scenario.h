@@ -301,6 +301,7 @@ struct Came {
     /// By topic: the settings on which promises rest, at the weakest that they ever were.
     std::map<std::string, Settings, std::less<>> topic_settings;
     bool producers_share_a_name = false;  ///< one client.id has had several producer ids
+    bool nobody_connected = false;        ///< the cluster served, but no real client came
     friend bool operator==(const Came&, const Came&) { return true; }
 };
 

@@ -229,6 +229,13 @@ struct ActionWriter {
         map.add("group", yaml_scalar(reset.group)).add("topic", yaml_scalar(reset.topic));
         return FlowMap{}.add("reset-offsets", map.add("to", to()).text()).text();
     }
+    std::string operator()(const Expire& expire) const {
+        FlowMap map;
+        if (!expire.group.empty()) map.add("group", yaml_scalar(expire.group));
+        if (!expire.member.empty()) map.add("member", yaml_scalar(expire.member));
+        if (!expire.transaction.empty()) map.add("transaction", yaml_scalar(expire.transaction));
+        return FlowMap{}.add("expire", map.text()).text();
+    }
     std::string operator()(const SetQuota& set) const {
         return FlowMap{}.add("set-quota", write_quota(set.quota, set.client)).text();
     }

@@ -1,3 +1,4 @@
+# vacuous
 scenario: first-batch-overtaken-on-a-deposed-leader
 title: A deposed leader accepts a later batch as the first, and is elected again
 # The producer bumps its epoch, and resends that batch after the earlier ones.

@@ -55,6 +55,10 @@ std::string target_of(const scenario::DeleteRecords& deletion) {
 std::string target_of(const scenario::ResetOffsets& reset) {
     return fmt::format("{}, {}", reset.group, reset.topic);
 }
+std::string target_of(const scenario::Expire& expire) {
+    if (expire.group.empty()) return expire.transaction;
+    return expire.member.empty() ? expire.group : expire.member;
+}
 std::string target_of(const scenario::SetQuota& set) {
     return set.client.empty() ? "all clients" : set.client;
 }
@@ -194,6 +198,10 @@ Verdict Injector::Impl::act(const scenario::DeleteRecords&, const Doing& doing) 
     return administer(doing);
 }
 Verdict Injector::Impl::act(const scenario::ResetOffsets&, const Doing& doing) {
+    return administer(doing);
+}
+Verdict Injector::Impl::act(const scenario::Expire& expire, const Doing& doing) {
+    if (!expire.group.empty()) await_heartbeats();
     return administer(doing);
 }
 Verdict Injector::Impl::act(const scenario::SetQuota&, const Doing& doing) {

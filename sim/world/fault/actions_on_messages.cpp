@@ -60,7 +60,7 @@ Verdict Injector::Impl::act(const scenario::Answer& answer, const Doing& doing) 
 bool Injector::Impl::act_on_flying(trace::MessageId message, const scenario::MessageFilter& filter,
                                    const Doing& doing) {
     const auto flying = world_.network().flying(message);
-    if (!flying || !matcher_.matches(filter, flying->message)) return false;
+    if (!flying || !matches(filter, {flying->message, flying->sent, flying->bytes})) return false;
     const bool keeps = std::holds_alternative<scenario::Delay>(doing.action.what) ||
                        std::holds_alternative<scenario::Hold>(doing.action.what);
     if (keeps && flying->held) return true;  // there is nothing to do, and the ledger says so

@@ -10,6 +10,7 @@ Injector::Injector(World& world, const scenario::Scenario& scenario, RecordIndex
                                    std::move(administer))) {}
 Injector::~Injector() = default;
 
+void Injector::set_topic_namer(TopicNamer topic_of) { impl_->set_topic_namer(std::move(topic_of)); }
 void Injector::begin_story() { impl_->begin_story(); }
 void Injector::act(const scenario::Fault& edit) { impl_->act(edit); }
 void Injector::settle(scenario::Settle how) { impl_->settle(how); }

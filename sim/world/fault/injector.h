@@ -11,6 +11,7 @@
 #include "sim/events/impairments.h"
 #include "sim/events/record_index.h"
 #include "sim/scenario/scenario.h"
+#include "sim/world/fault/message_partitions.h"
 #include "sim/world/node/world.h"
 
 #include <functional>
@@ -41,6 +42,8 @@ public:
     Injector(const Injector&) = delete;
     Injector& operator=(const Injector&) = delete;
 
+    /// Newer requests name a topic only by its ID.
+    void set_topic_namer(TopicNamer topic_of);
     /// Time 0 is reached: faults may act from here on (`nth` counts matches from here).
     void begin_story();
     /// An edit acts here and now, or waits from now on for what triggers it. Its ledger row comes

@@ -26,6 +26,7 @@ public:
          Administrator administer);
     ~Impl() override;
 
+    void set_topic_namer(TopicNamer topic_of) { topic_of_ = std::move(topic_of); }
     void begin_story();
     void act(const scenario::Fault& edit);
     void settle(scenario::Settle how);
@@ -64,13 +65,16 @@ private:
                          core::BytesView bytes) override;
     Armed& arm(const scenario::Fault& fault);
     void start_trigger(Armed& armed);
-    bool counts(Armed& armed, const core::trace::Event& event);
+    bool counts(Armed& armed, const core::trace::Event& event, const Hand* hand = nullptr);
+    bool matches(const scenario::MessageFilter& filter, const Hand& hand) const;
     void judge_ends(const core::trace::Event& event);
     void plan(core::Instant at, Work work);
     void run_due();
     void on_input_ended(NodeId node);
     void track_connections(const core::trace::Event& event);
     void note_lost_offsets(const core::trace::Event& event);
+    /// Keeps the run going until every group member has talked to its coordinator.
+    void await_heartbeats();
     Verdict judge(const Hand& hand, const core::trace::Event& event);
     bool watches_messages(core::trace::KindIndex kind) const;
 
@@ -165,6 +169,7 @@ private:
     Verdict act(const scenario::AddPartitions& growth, const Doing& doing);
     Verdict act(const scenario::DeleteRecords& deletion, const Doing& doing);
     Verdict act(const scenario::ResetOffsets& reset, const Doing& doing);
+    Verdict act(const scenario::Expire& expire, const Doing& doing);
     Verdict act(const scenario::SetQuota& set, const Doing& doing);
     Verdict act(const scenario::SendMore& more, const Doing& doing);
     Verdict act(const scenario::OneOf& one_of, const Doing& doing);
@@ -198,6 +203,7 @@ private:
     World& world_;
     const scenario::Scenario& scenario_;
     Elector elect_;
+    TopicNamer topic_of_;
     Administrator administer_;
     Roles roles_;
     RecordIndex& records_;

@@ -113,6 +113,11 @@ bool Injector::Impl::matches(const scenario::EventMatch& match, const trace::Eve
     return matcher_.matches(match, event);
 }
 
+bool Injector::Impl::matches(const scenario::MessageFilter& filter, const Hand& hand) const {
+    return matcher_.matches(filter, hand.message) &&
+           has_contents(filter.fields, hand.message, hand.bytes, topic_of_);
+}
+
 void Injector::Impl::track_connections(const trace::Event& event) {
     if (const auto* opened = std::get_if<trace::ConnectionOpened>(&event.payload))
         connections_[opened->connection] = {opened->from, opened->to};
@@ -142,8 +147,12 @@ void Injector::Impl::note_lost_offsets(const trace::Event& event) {
     } else if (const auto* leader = std::get_if<trace::LeaderStarted>(&event.payload)) {
         if (is_offsets(leader->partition) &&
             leader->log_end_offset < offsets_committed_[leader->partition.index])
-            plan(world_.now() + heartbeat_wait, {.kind = Work::Kind::wait});
+            await_heartbeats();
     }
+}
+
+void Injector::Impl::await_heartbeats() {
+    plan(world_.now() + heartbeat_wait, {.kind = Work::Kind::wait});
 }
 
 /// Not while an event is told: what is touched is an event, too.
@@ -207,10 +216,12 @@ void Injector::Impl::match_triggers(const trace::Event& event) {
 }
 
 /// Is `event` one of the matches at which the fault acts?
-bool Injector::Impl::counts(Armed& armed, const trace::Event& event) {
+bool Injector::Impl::counts(Armed& armed, const trace::Event& event, const Hand* hand) {
     if (armed.disarmed) return false;
     const auto& on = std::get<scenario::OnEvent>(armed.fault.trigger);
     if (!matcher_.matches(on.event, event)) return false;
+    if (hand != nullptr && !has_contents(on.event.fields, hand->message, hand->bytes, topic_of_))
+        return false;
     ++armed.matches;
     if (on.nth.all) return true;
     if (armed.matches == on.nth.matches.back()) armed.disarmed = true;
@@ -319,7 +330,7 @@ Verdict Injector::Impl::on_sent(const trace::Message& message, trace::EventId ev
             consequences_.seed(effect->fault, event);
         }
         if (verdict.kind != Verdict::Kind::pass || !effect->filter ||
-            !matcher_.matches(*effect->filter, message))
+            !matches(*effect->filter, hand))
             continue;
         Armed& armed = armed_[static_cast<std::size_t>(effect->fault)];
         verdict = treat({effect->on_message, armed, *effect, &hand}, hand);
@@ -341,7 +352,7 @@ Verdict Injector::Impl::judge(const Hand& hand, const trace::Event& event) {
     for (const std::size_t index : by_kind_[event.payload.index()]) {
         Armed& armed = armed_[index];
         if (!is_judged_by_network(std::get<scenario::OnEvent>(armed.fault.trigger)) ||
-            !counts(armed, event))
+            !counts(armed, event, &hand))
             continue;
         Verdict verdict = fire(armed, hand.event, &hand);
         if (decided.kind == Verdict::Kind::pass) decided = std::move(verdict);
