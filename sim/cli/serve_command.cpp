@@ -1,10 +1,12 @@
 // serve: a simulated cluster on loopback ports, for real clients.
 
 #include "core/base/printable.h"
+#include "sim/cli/output_files.h"
 #include "sim/cli/verdict.h"
 #include "sim/judge/trace/whole_file.h"
 #include "sim/scenario/forms.h"
 #include "sim/serve/server.h"
+#include "sim/session/journal.h"
 #include "sim/session/served_run.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/version.h"
@@ -13,10 +15,12 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include <poll.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
@@ -36,6 +40,7 @@ struct ServeFlags {
     std::string last;
     std::string ready_file;
     std::string control;
+    bool ends_with_input = false;
 };
 
 /// Healthy brokers that create topics automatically: what most people test against. The replication
@@ -180,6 +185,22 @@ bool keep_recording(Server& server, const ServeFlags& options, const LoadedScena
     return saved.has_value();
 }
 
+/// Until the recording is saved, its file holds a journal, which survives SIGKILL.
+void keep_journal(Server& server, const ServeFlags& options, const LoadedScenario& loaded) {
+    if (options.record.empty() || !is_ordinary_file(options.record)) return;
+    auto journal =
+        Journal::begin(options.record, trace_header(loaded, options.choice), server.run());
+    // Saving the recording will report the error.
+    if (!journal) return;
+    server.on_inputs([kept = std::make_shared<Journal>(*std::move(journal))] { kept->append(); });
+}
+
+bool is_input_closed() {
+    pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+    std::array<char, 4096> ignored{};
+    return ::poll(&input, 1, 0) > 0 && ::read(STDIN_FILENO, ignored.data(), ignored.size()) <= 0;
+}
+
 bool open_control(Server& server, const ServeFlags& options) {
     const nlohmann::ordered_json greeting{{"brokerscope", product_version()},
                                           {"control", control_version},
@@ -190,7 +211,7 @@ bool open_control(Server& server, const ServeFlags& options) {
         complain_of(socket.error());
         return false;
     }
-    server.set_control(std::make_unique<Control>(*std::move(socket), server.run()));
+    server.set_control(std::make_unique<Control>(*std::move(socket), server));
     return true;
 }
 
@@ -258,6 +279,7 @@ int serve(const Common& common, const ServeFlags& options) {
         print(fmt::format("bootstrap.servers={}\n", core::printable(server.bootstrap_servers())));
     if (!flush_output()) return exit_not_as_expected;
     if (!options.control.empty() && !open_control(server, options)) return exit_bad_input;
+    keep_journal(server, options, *loaded);
     {
         ReadyFile ready_file;
         if (!options.ready_file.empty() && !ready_file.write(options, server))
@@ -265,7 +287,8 @@ int serve(const Common& common, const ServeFlags& options) {
         Status status(common);
         server.serve([&] {
             status.show(server);
-            return !was_interrupted() && server.run().now() < last;
+            return !was_interrupted() && server.run().now() < last &&
+                   !(options.ends_with_input && is_input_closed());
         });
     }
     // Ctrl-C is how it ends: from here on a second one is an interruption.
@@ -300,10 +323,12 @@ void add_serve(CLI::App& app, const Common& common, int& exit) {
     command->add_option("--speed", options->speed, "Simulated seconds per real second (default: 1)")
         ->check(CLI::Range(0.001, 1000.0));
     command->add_option("--for", options->last, "Stop after this much simulated time, such as 30s");
+    command->add_flag("--until-eof", options->ends_with_input,
+                      "Stop when standard input ends, as it does when the parent process dies");
     command->add_option("--record", options->record,
-                        "Save the run to this trace file on exit, for replay, explain and the GUI");
+                        "Save the run to this trace file, for replay, explain and the GUI");
     command->add_option("--control", options->control,
-                        "Accept control commands on this Unix socket (see docs/real-clients.md)");
+                        "Accept control commands on this Unix socket (see docs/control-socket.md)");
     command->add_option("--ready-file", options->ready_file,
                         "Write bootstrap.servers to this JSON file once clients can connect");
     command->callback([&common, &exit, options] { exit = serve(common, *options); });

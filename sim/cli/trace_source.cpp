@@ -1,6 +1,7 @@
 #include "sim/cli/trace_source.h"
 
 #include "core/base/printable.h"
+#include "sim/session/journal.h"
 
 #include <fmt/format.h>
 
@@ -95,7 +96,7 @@ std::expected<StoredRun, Exit> read_intact_trace(const std::string& path) {
         return std::move(*stored);
     }
     // A recording of real clients fails to open if the cut went through their inputs.
-    const auto trace = load_trace(path);
+    const auto trace = load_trace_or_journal(path);
     if (trace && !is_intact(path, *trace)) return std::unexpected(exit_not_as_expected);
     // Only errors in the stored scenario take several lines.
     complain(trace ? stored.error() : core::printable(stored.error()));
@@ -107,7 +108,7 @@ std::optional<TraceSource> TraceSource::open(const ScenarioChoice& choice) {
     const auto is_trace = names_trace(choice);
     if (!is_trace) return std::nullopt;
     if (*is_trace) {
-        auto loaded = load_trace(choice.name);
+        auto loaded = load_trace_or_journal(choice.name);
         if (!loaded) {
             complain(core::printable(fmt::format("{}: {}", choice.name, loaded.error())));
             return std::nullopt;

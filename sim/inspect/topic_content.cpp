@@ -1,10 +1,12 @@
 #include "sim/inspect/topic_content.h"
 
+#include "core/record/control.h"
 #include "core/record/record.h"
 #include "sim/run/disk_audit.h"
 #include "sim/run/run.h"
 
 #include <algorithm>
+#include <set>
 
 namespace brokerscope::sim {
 
@@ -17,78 +19,110 @@ std::optional<std::string> text_of(const std::optional<core::BytesView>& bytes) 
     return std::string(core::as_text(*bytes));
 }
 
-/// Takes the records of a segment from `begin` on, below `end`, until there are `most`.
-class SegmentReader {
-public:
-    SegmentReader(std::int32_t partition, core::Offset begin, core::Offset end, std::size_t most,
-                  std::vector<StoredRecord>& out)
-        : partition_(partition), begin_(begin), end_(end), most_(most), out_(out) {}
-
-    void read(const core::StoredFile& file) {
+/// Calls `visit` for each batch in the segments, as long as it returns true.
+void for_each_batch(const std::vector<core::StoredFile>& segments, const auto& visit) {
+    for (const core::StoredFile& file : segments) {
         std::int64_t wanted = piece;
-        for (std::int64_t at = 0; at < file.size && out_.size() < most_;) {
+        for (std::int64_t at = 0; at < file.size;) {
             const core::Bytes bytes = file.read(at, std::min(wanted, file.size - at));
             core::BatchIterator batches(bytes);
-            while (const auto batch = batches.next()) take(*batch);
+            while (const auto batch = batches.next())
+                if (!visit(*batch)) return;
             at += static_cast<std::int64_t>(batches.position());
             if (batches.position() > 0) {
                 wanted = piece;
             } else {
                 // A batch that is larger than a piece, or no batch at all.
-                if (wanted >= file.size - at) return;
+                if (wanted >= file.size - at) break;
                 wanted *= 2;
             }
         }
     }
+}
 
-private:
-    void take(const core::BatchView& batch) {
-        if (batch.is_control() || !batch.check()) return;
-        core::Bytes scratch;
-        (void)core::for_each_record(batch, scratch, [&](const core::RecordView& record) {
-            if (record.offset < begin_ || record.offset >= end_ || out_.size() >= most_) return;
-            StoredRecord& stored = out_.emplace_back(StoredRecord{partition_,
-                                                                  record.offset,
-                                                                  record.timestamp,
-                                                                  text_of(record.key),
-                                                                  text_of(record.value),
-                                                                  {}});
-            record.headers.for_each([&](const core::RecordHeader& header) {
-                stored.headers.emplace_back(header.key, text_of(header.value));
-            });
+/// The base offsets of the aborted batches. Lowers `end` to the last stable offset.
+std::set<core::Offset> aborted_in(const std::vector<core::StoredFile>& segments,
+                                  core::Offset& end) {
+    std::set<core::Offset> aborted;
+    std::map<core::ProducerId, std::vector<core::Offset>> open;
+    for_each_batch(segments, [&](const core::BatchView& batch) {
+        if (batch.base_offset() >= end) return false;
+        if (!batch.is_transactional()) return true;
+        if (!batch.is_control()) {
+            open[batch.producer_id()].push_back(batch.base_offset());
+        } else if (const auto marker = core::read_marker(batch)) {
+            const auto ended = open.extract(batch.producer_id());
+            if (ended && !marker->commit)
+                aborted.insert(ended.mapped().begin(), ended.mapped().end());
+        }
+        return true;
+    });
+    for (const auto& [producer, batches] : open) end = std::min(end, batches.front());
+    return aborted;
+}
+
+void read_partition(Run& run, const core::TopicPartition& partition, core::Offset begin,
+                    const ContentChoice& choice, std::vector<StoredRecord>& out) {
+    const trace::NameTable& names = run.world().names();
+    const trace::Name* name = names.find(partition.topic);
+    if (name == nullptr) return;
+    const trace::Partition traced{*name, partition.partition};
+    const auto leader = run.invariants().leader_of(traced);
+    const auto left = leader ? run.invariants().storage_of(traced, *leader) : std::nullopt;
+    if (!leader || !left) return;
+    begin = std::max(begin, left->log.start());
+    core::Offset end = run.invariants().high_watermark(traced);
+    if (begin >= end) return;
+    auto segments = stored_files(run.world(), run.world().node(names.text(*leader)), partition);
+    std::erase_if(segments, [](const auto& file) { return !file.name.ends_with(".log"); });
+    std::ranges::sort(segments, {}, &core::StoredFile::name);
+    const std::set<core::Offset> aborted =
+        choice.reads_committed ? aborted_in(segments, end) : std::set<core::Offset>{};
+
+    const auto take = [&](const core::RecordView& record) {
+        if (record.offset < begin || record.offset >= end || out.size() >= choice.records_max)
+            return;
+        StoredRecord& stored = out.emplace_back(StoredRecord{partition.partition,
+                                                             record.offset,
+                                                             record.timestamp,
+                                                             text_of(record.key),
+                                                             text_of(record.value),
+                                                             {}});
+        record.headers.for_each([&](const core::RecordHeader& header) {
+            stored.headers.emplace_back(header.key, text_of(header.value));
         });
-    }
-
-    std::int32_t partition_;
-    core::Offset begin_;
-    core::Offset end_;
-    std::size_t most_;
-    std::vector<StoredRecord>& out_;
-};
+    };
+    core::Bytes scratch;
+    for_each_batch(segments, [&](const core::BatchView& batch) {
+        if (batch.next_offset() > begin && !batch.is_control() &&
+            !aborted.contains(batch.base_offset()) && batch.check())
+            (void)core::for_each_record(batch, scratch, take);
+        return out.size() < choice.records_max;
+    });
+}
 
 }  // namespace
 
 std::vector<StoredRecord> content_of(Run& run, const scenario::Topic& topic,
                                      std::size_t records_max) {
+    return content_of(run, topic, ContentChoice{.records_max = records_max});
+}
+
+std::vector<StoredRecord> content_of(Run& run, const scenario::Topic& topic,
+                                     const ContentChoice& choice) {
     std::vector<StoredRecord> records;
-    const trace::NameTable& names = run.world().names();
-    const trace::Name* name = names.find(topic.name);
-    if (name == nullptr) return records;
-    for (std::int32_t i = 0; i < topic.partitions_max(); ++i) {
-        const trace::Partition partition{*name, i};
-        const auto leader = run.invariants().leader_of(partition);
-        if (!leader) continue;
-        const auto left = run.invariants().storage_of(partition, *leader);
-        if (!left) continue;
-        SegmentReader reader(i, left->log.start(), run.invariants().high_watermark(partition),
-                             records_max, records);
-        auto files =
-            stored_files(run.world(), run.world().node(names.text(*leader)), {topic.name, i});
-        std::ranges::sort(files, {}, &core::StoredFile::name);
-        for (const core::StoredFile& file : files)
-            if (file.name.ends_with(".log")) reader.read(file);
-    }
+    if (choice.from.empty())
+        for (std::int32_t i = 0; i < topic.partitions_max(); ++i)
+            read_partition(run, {topic.name, i}, core::Offset{0}, choice, records);
+    for (const auto& [index, offset] : choice.from)
+        read_partition(run, {topic.name, index}, offset, choice, records);
     return records;
+}
+
+core::Offset high_watermark_of(Run& run, const core::TopicPartition& partition) {
+    const trace::Name* name = run.world().names().find(partition.topic);
+    if (name == nullptr) return core::Offset{0};
+    return std::max(core::Offset{0}, run.invariants().high_watermark({*name, partition.partition}));
 }
 
 }  // namespace brokerscope::sim

@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -29,5 +30,18 @@ struct StoredRecord {
 /// At most `records_max` of them, partition by partition, below each high watermark.
 std::vector<StoredRecord> content_of(Run& run, const scenario::Topic& topic,
                                      std::size_t records_max);
+
+struct ContentChoice {
+    std::size_t records_max = SIZE_MAX;
+    /// The partitions to read, each from this offset on; empty: all from their beginning.
+    std::map<std::int32_t, core::Offset> from = {};
+    /// Omits aborted transactions, and stops at the first open one.
+    bool reads_committed = false;
+};
+std::vector<StoredRecord> content_of(Run& run, const scenario::Topic& topic,
+                                     const ContentChoice& choice);
+
+/// 0 if the run does not know the partition.
+core::Offset high_watermark_of(Run& run, const core::TopicPartition& partition);
 
 }  // namespace brokerscope::sim

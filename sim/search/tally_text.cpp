@@ -1,6 +1,7 @@
 #include "sim/search/tally.h"
 
 #include "core/base/printable.h"
+#include "sim/tell/report/junit_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -44,25 +45,6 @@ std::vector<const std::pair<const std::string, Finding>*> by_weight(const Scenar
                std::pair(other->second.fate, other->second.runs);
     });
     return list;
-}
-
-std::string escaped(std::string_view text) {
-    std::string valid = core::printable_lines(text);
-    // U+FFFE and U+FFFF are valid UTF-8, but XML forbids them.
-    for (const std::string_view forbidden : {"\xef\xbf\xbe", "\xef\xbf\xbf"})
-        for (std::size_t at = 0; (at = valid.find(forbidden, at)) != std::string::npos;)
-            valid.replace(at, forbidden.size(), "\xef\xbf\xbd");
-    std::string escaped;
-    for (const char c : valid) {
-        switch (c) {
-            case '&': escaped += "&amp;"; break;
-            case '<': escaped += "&lt;"; break;
-            case '>': escaped += "&gt;"; break;
-            case '"': escaped += "&quot;"; break;
-            default: escaped += c;
-        }
-    }
-    return escaped;
 }
 
 std::string explain(const ScenarioTally& tally, SweepWords say) {
@@ -261,7 +243,7 @@ std::string to_junit(const Tally& tally) {
         const SweepVerdict verdict = scenario.verdict();
         const std::string head =
             fmt::format("  <testcase classname=\"brokerscope.sweep\" name=\"{}\"",
-                        escaped(core::printable(scenario.name)));
+                        junit_text(core::printable(scenario.name)));
         const bool lacks_shards = tally.lacks_shards(scenario);
         if (verdict == SweepVerdict::as_expected && !lacks_shards) {
             cases += head + "/>\n";
@@ -276,7 +258,7 @@ std::string to_junit(const Tally& tally) {
             "{}>\n    <failure type=\"{}\" message=\"{} of {}\">{}</failure>\n  "
             "</testcase>\n",
             head, verdict_name(verdict, lacks_shards), scenario.failures(),
-            SweepWords{}.runs(scenario.seeds.count()), escaped(details));
+            SweepWords{}.runs(scenario.seeds.count()), junit_text(details));
     }
     return fmt::format(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"

@@ -1,36 +1,35 @@
 #pragma once
 // What programs that steer a server may ask for: one JSON object a line, each answered by one line.
-// docs/real-clients.md shows them all.
-//
-//   {"do": …}            acts now; or later, with "when", "after" … of a scenario's faults
-//   {"wait": {EVENT: {…}}, "nth": 2, "within": "10s"}    answered when it happens
-//   {"checks": true}     the report so far
-//   {"read": "orders"}   what lies in a topic
-//   {"end": true}        ends the server; answered with the last report
+// docs/control-socket.md describes the commands.
 
-#include "core/trace/event_sink.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/run/run.h"
 #include "sim/serve/control_socket.h"
 
 #include <nlohmann/json_fwd.hpp>
 
-#include <deque>
+#include <cstdint>
+#include <expected>
 #include <memory>
 #include <string>
-#include <utility>
+#include <string_view>
 #include <vector>
 
 namespace brokerscope::sim {
 
+class ControlWaits;
+class GroupWatch;
+class Server;
+
 /// The version of this language, in the greeting.
 inline constexpr int control_version = 1;
 
-class Control final : private core::trace::EventSink {
+class Control final {
 public:
-    /// `run` outlives it.
+    /// `run` outlives it. Without a server, `write` is refused.
     Control(std::unique_ptr<ControlSocket> socket, Run& run);
-    ~Control() override;
+    Control(std::unique_ptr<ControlSocket> socket, Server& server);
+    ~Control();
 
     /// Does what was asked since the last call.
     void serve();
@@ -40,33 +39,24 @@ public:
     /// Answers whoever asked for the end, and whoever still waits.
     void finish(const Report& report);
 
-private:
     struct Question {
         std::int64_t from = 0;
-        std::string id;       ///< as it was written; empty: none
-        std::string warning;  ///< added to the response; empty: none
+        std::string id = {};  ///< as it was written; empty: none
     };
-    struct Wait {
-        Question question;
-        scenario::EventMatch match;
-        std::int64_t left = 1;
-        core::Instant until;
-        std::string found;  ///< the event, as JSON
-    };
+    /// The fields of a response, as JSON without the braces; or why the command failed.
+    using Result = std::expected<std::string, std::string>;
 
-    void on_event(const trace::Event& event) override;
+private:
     void take(const ControlLine& line);
-    void act(const Question& question, const nlohmann::ordered_json& asked);
-    void wait(const Question& question, const nlohmann::ordered_json& asked);
-    void read(const Question& question, const nlohmann::ordered_json& asked);
-    std::expected<scenario::Fault, std::string> fault_of(const nlohmann::ordered_json& entry) const;
-    static std::string id_of(const Question& question);
-    void answer(const Question& question, const std::string& fields);
-    void refuse(const Question& question, const std::string& why);
+    Result act(const nlohmann::ordered_json& asked);
+    Result offsets(const nlohmann::ordered_json& asked) const;
+    void respond(const Question& question, const Result& result);
 
     std::unique_ptr<ControlSocket> socket_;
     Run& run_;
-    std::deque<Wait> waits_;
+    Server* server_ = nullptr;
+    std::unique_ptr<GroupWatch> groups_;
+    std::unique_ptr<ControlWaits> waits_;
     std::vector<Question> enders_;
 };
 

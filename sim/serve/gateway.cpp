@@ -72,6 +72,7 @@ public:
     void note_closed(const std::string& peer, std::string_view reason);
     std::vector<std::string> notes_;
     std::size_t connection_count() const { return connections_.size(); }
+    std::pair<std::uint16_t, std::uint16_t> ports_of(GuestLink link) const;
 
 private:
     struct Connection {
@@ -399,6 +400,14 @@ void Gateway::Impl::close(Connection& connection, std::string_view reason) {
     const Pointer last = connections_.extract(&connection).mapped();
 }
 
+std::pair<std::uint16_t, std::uint16_t> Gateway::Impl::ports_of(GuestLink link) const {
+    const auto found = links_.find(link);
+    if (found == links_.end()) return {};
+    error_code ignored;
+    return {found->second->socket.remote_endpoint(ignored).port(),
+            bound_[found->second->broker].port()};
+}
+
 void Gateway::Impl::look_for_idle() {
     idle_.expires_after(std::max(options_.idle_max / 4, std::chrono::milliseconds(10)));
     idle_.async_wait([this](const error_code& error) {
@@ -445,6 +454,9 @@ std::expected<std::unique_ptr<Gateway>, std::string> Gateway::open(const Gateway
 const std::vector<core::Endpoint>& Gateway::endpoints() const { return impl_->endpoints_; }
 std::size_t Gateway::connections() const { return impl_->connection_count(); }
 std::vector<GuestInput> Gateway::take(Clock::time_point until) { return impl_->take(until); }
+std::pair<std::uint16_t, std::uint16_t> Gateway::ports_of(GuestLink link) const {
+    return impl_->ports_of(link);
+}
 void Gateway::wake() { impl_->wake(); }
 
 void Gateway::on_answer(GuestLink link, const core::SharedBytes& frame) {

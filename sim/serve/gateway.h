@@ -16,6 +16,7 @@
 #include <expected>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -55,6 +56,8 @@ public:
     void note_closed(const std::string& who, const std::string& why);
     /// Lines for whoever runs the server: connections that were refused or cut off, and why.
     std::vector<std::string> notes();
+    /// The client's port and the broker's; zeros if the connection is closed.
+    std::pair<std::uint16_t, std::uint16_t> ports_of(GuestLink link) const;
     std::size_t connections() const;
     /// Ends a wait of `take` from any thread.
     void wake();

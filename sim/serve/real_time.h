@@ -1,5 +1,6 @@
 #pragma once
-// Virtual time that follows the real one, `speed` times as fast, and is never ahead of it.
+// Virtual time that follows the real one, `speed` times as fast, and is ahead of it only by
+// what was skipped.
 
 #include "core/base/time.h"
 
@@ -19,6 +20,10 @@ public:
     core::Instant now() const {
         const std::chrono::duration<double, std::nano> passed = Clock::now() - began_;
         return core::Instant{static_cast<std::int64_t>(passed.count() * speed_)};
+    }
+    void skip(core::Duration time) {
+        began_ -= std::chrono::nanoseconds(
+            static_cast<std::int64_t>(static_cast<double>(time.ns) / speed_));
     }
     /// When it will be `then`, or in `at_most` if that is sooner.
     Clock::time_point when(core::Instant then, std::chrono::milliseconds at_most) const {

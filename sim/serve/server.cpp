@@ -15,6 +15,7 @@ namespace {
 constexpr core::Duration slice = core::milliseconds(10);
 constexpr std::chrono::milliseconds work_max{10};
 constexpr std::chrono::milliseconds ask_every{50};
+constexpr std::chrono::seconds exchange_limit{10};
 
 core::WallTime wall_clock() {
     using namespace std::chrono;
@@ -39,8 +40,9 @@ std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scen
         std::make_unique<Run>(std::move(scenario), RunOptions{.record = options.records,
                                                               .store_trace = options.records,
                                                               .listener = server.get(),
-                                                              .carrier = server->gateway_.get(),
+                                                              .carrier = &server->switchboard_,
                                                               .keep_inputs = options.records});
+    server->switchboard_.connect(*server->run_);
     server->run_->run_until(core::Instant{0});
     if (!server->run_->boot_error().empty())
         return std::unexpected("the cluster was not up by time 0: " +
@@ -92,18 +94,46 @@ bool Server::catch_up() {
     return run_->now() >= now;
 }
 
+std::vector<GuestInput> Server::take(std::chrono::milliseconds at_most) {
+    const auto until =
+        catch_up() ? time_.when(run_->world().next_time(), at_most) : RealTime::Clock::time_point{};
+    std::vector<GuestInput> inputs = gateway_->take(until);
+    // What has come is of now, not of when the wait began: else its latency would be over.
+    catch_up();
+    return inputs;
+}
+
+void Server::deliver(const GuestInput& input) {
+    switchboard_.deliver(input);
+    tell_inputs();
+    gateway_->flush();
+}
+
+void Server::tell_inputs() const {
+    if (on_inputs_) on_inputs_();
+}
+
+void Server::skip(core::Duration time) {
+    time_.skip(time);
+    const core::Instant until = time_.now();
+    while (run_->now() < until && !run_->has_ended()) catch_up();
+}
+
+std::optional<core::SharedBytes> Server::exchange(std::size_t broker, core::Bytes request) {
+    const GuestLink link = switchboard_.send_own(broker, std::move(request));
+    const auto deadline = RealTime::Clock::now() + exchange_limit;
+    while (switchboard_.awaits_response(link) && !run_->has_ended() &&
+           RealTime::Clock::now() < deadline)
+        for (const GuestInput& input : take(std::chrono::milliseconds(1))) deliver(input);
+    auto response = switchboard_.close_own(link);
+    tell_inputs();
+    return response;
+}
+
 void Server::serve(const std::function<bool()>& go_on) {
     RealTime::Clock::time_point next_ask{};
     while (!run_->has_ended()) {
-        const auto until = catch_up() ? time_.when(run_->world().next_time(), ask_every)
-                                      : RealTime::Clock::time_point{};
-        const std::vector<GuestInput> inputs = gateway_->take(until);
-        // What has come is of now, not of when the wait began: else its latency would be over.
-        catch_up();
-        for (const GuestInput& input : inputs) {
-            run_->receive(input);
-            gateway_->flush();
-        }
+        for (const GuestInput& input : take(ask_every)) deliver(input);
         if (control_) {
             control_->serve();
             if (control_->wants_end()) return;

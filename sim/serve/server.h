@@ -1,16 +1,19 @@
 #pragma once
 // A simulated cluster on loopback ports, for programs that know nothing of it.
 //
-//   sockets ──▶ Gateway ──▶ inputs, stamped ──▶ Run ──▶ answers ──▶ Gateway ──▶ sockets
+//   sockets ◀──▶ Gateway ◀──▶ Switchboard ◀──▶ Run
 
 #include "sim/run/run.h"
 #include "sim/serve/control.h"
 #include "sim/serve/gateway.h"
 #include "sim/serve/real_time.h"
+#include "sim/serve/switchboard.h"
 
+#include <chrono>
 #include <expected>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace brokerscope::sim {
@@ -34,6 +37,19 @@ public:
     std::string bootstrap_servers() const;
     /// Serves until `go_on`, which is asked several times a second, says no.
     void serve(const std::function<bool()>& go_on);
+    /// One round of `serve`, for a caller that decides what becomes of each input: `take` lets the
+    /// cluster work until a client sends something or `at_most` is over, and `deliver` passes it
+    /// on.
+    std::vector<GuestInput> take(std::chrono::milliseconds at_most);
+    void deliver(const GuestInput& input);
+    /// Runs ahead of real time. No client is heard meanwhile, so sessions may expire.
+    void skip(core::Duration time);
+    /// Sends a request of the server itself to the broker at this position in the scenario, and
+    /// serves clients until the response comes. Returns nothing if it does not come in ten seconds.
+    std::optional<core::SharedBytes> exchange(std::size_t broker, core::Bytes request);
+    /// `listener` is called after inputs, before any client hears of their effects.
+    void on_inputs(std::function<void()> listener) { on_inputs_ = std::move(listener); }
+    void tell_inputs() const;
     /// Sends everybody away and brings the run to its end; `go_on` may stop that.
     void end(const std::function<bool()>& go_on);
 
@@ -43,6 +59,7 @@ public:
 
     Run& run() { return *run_; }
     Gateway& gateway() { return *gateway_; }
+    Switchboard& switchboard() { return switchboard_; }
     /// Lines for whoever runs it, since the last call: about connections, and about programs.
     std::vector<std::string> notes();
     /// How far virtual time is behind the real one.
@@ -50,15 +67,17 @@ public:
 
 private:
     Server(std::unique_ptr<Gateway> gateway, double speed)
-        : gateway_(std::move(gateway)), time_(speed) {}
+        : gateway_(std::move(gateway)), switchboard_(*gateway_), time_(speed) {}
     void on_event(const core::trace::Event& event) override;
     /// Lets the world work up to the real time, and its answers leave. False: it is still behind.
     bool catch_up();
 
     std::unique_ptr<Gateway> gateway_;
+    Switchboard switchboard_;
     std::unique_ptr<Run> run_;
     std::unique_ptr<Control> control_;
     RealTime time_;
+    std::function<void()> on_inputs_;
     std::size_t advice_told_ = 0;
 };
 

@@ -1,6 +1,6 @@
 brokerscope_library(sim/session
-    SOURCES confirmed.cpp library.cpp recording.cpp replay.cpp served_run.cpp session.cpp
-            stored_ending.cpp stored_ledger.cpp stored_run.cpp trial.cpp version.cpp
+    SOURCES confirmed.cpp journal.cpp library.cpp recording.cpp replay.cpp served_run.cpp
+            session.cpp stored_ending.cpp stored_ledger.cpp stored_run.cpp trial.cpp version.cpp
     DEPENDS sim/judge/guarantee
             sim/run sim/tell/report sim/judge/view sim/judge/trace sim/world/fault
             sim/world/database sim/scenario core/record sim/judge/cause

@@ -7,6 +7,7 @@
 #include "sim/run/convergence.h"
 #include "sim/run/guest_recording.h"
 #include "sim/run/run.h"
+#include "sim/session/journal.h"
 #include "sim/session/release_0_1_0.h"
 #include "sim/session/stored_ending.h"
 #include "sim/session/stored_ledger.h"
@@ -269,7 +270,7 @@ std::expected<scenario::Scenario, scenario::Diagnostics> scenario_of(
 }
 
 std::expected<StoredRun, std::string> open_run(const std::string& path) {
-    auto trace = load_trace(path);
+    auto trace = load_trace_or_journal(path);
     if (!trace) return std::unexpected(fmt::format("{}: {}", path, trace.error()));
     auto scenario = scenario_of(trace->header, path);
     if (!scenario)

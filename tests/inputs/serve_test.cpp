@@ -93,13 +93,12 @@ TEST_F(Serve, rejects_deeply_nested_json) {
 
 TEST_F(Serve, names_the_keys_that_it_does_not_know) {
     const Output output = with_server(
-        R"($B control c '{"read": "orders", "from": 5}' '{"read": "orders", "id": 1}' '{"red": 1}')",
+        R"($B control c '{"read": "orders", "form": 5}' '{"read": "orders", "id": 1}' '{"red": 1}')",
         "dup-lost-response");
     ASSERT_EQ(output.lines.size(), 4u) << output.text;
-    EXPECT_THAT(output.lines[0], testing::StartsWith(R"({"ok": true)"));
-    EXPECT_THAT(output.lines[0],
-                has(R"("warning": "ignored keys that \"read\" does not use: \"from)"));
-    EXPECT_THAT(output.lines[1], testing::Not(has("warning")));
+    EXPECT_THAT(output.lines[0], testing::StartsWith(R"({"ok": false)"));
+    EXPECT_THAT(output.lines[0], has(R"(\"read\" has no key \"form\")"));
+    EXPECT_THAT(output.lines[1], testing::StartsWith(R"({"ok": true)"));
     EXPECT_THAT(output.lines[2], has(R"(this one has \"red\")"));
 }
 

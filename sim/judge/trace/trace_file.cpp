@@ -423,6 +423,15 @@ bool write_trace(const TraceHeader& described, const TraceStore& store, const By
     return put(footer_block(store.hash(), offsets));
 }
 
+core::Bytes trace_beginning(const TraceHeader& described) {
+    core::Bytes bytes = header_block(described);
+    const core::BytesView first = core::as_bytes(magic);
+    bytes.insert(bytes.begin(), first.begin(), first.end());
+    return bytes;
+}
+
+core::Bytes inputs_block(core::BytesView came) { return block_of(inputs, came); }
+
 std::expected<LoadedTrace, std::string> read_trace(core::BytesView file) {
     return FileReader(file).read();
 }

@@ -74,6 +74,9 @@ using ByteSink = std::function<bool(core::BytesView)>;
 /// Writes all that `store` holds (a recorder must have finished). False if `out` failed.
 [[nodiscard]] bool write_trace(const TraceHeader& header, const TraceStore& store,
                                const ByteSink& out, core::BytesView inputs = {});
+/// For a file that grows while its run lasts: how it begins, and what is appended for more inputs.
+core::Bytes trace_beginning(const TraceHeader& header);
+core::Bytes inputs_block(core::BytesView inputs);
 /// Nothing good at the beginning: not a trace, or of a format that this product cannot read.
 std::expected<LoadedTrace, std::string> read_trace(core::BytesView file);
 

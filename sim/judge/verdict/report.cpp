@@ -203,6 +203,7 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
         if (kind >= facts.kinds_seen.size() || !facts.kinds_seen[kind])
             report.not_reached.emplace_back(trace::kind_names[kind]);
     add_clients(scenario, facts, report);
+    report.nobody_connected = scenario.came.nobody_connected;
     report.verdict = verdict_of(report, facts.incomplete);
     return report;
 }

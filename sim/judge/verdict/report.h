@@ -164,6 +164,7 @@ struct Report {
     /// Partitions to which records were sent, and which the final audit could not read.
     std::vector<std::string> unreadable;
     core::Release kafka = core::default_release;  ///< `cluster.version`
+    bool nobody_connected = false;                ///< the cluster served, but no real client came
 };
 
 /// A count by its name in `expect`.

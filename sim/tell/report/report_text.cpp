@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/figure_words.h"
+#include "sim/tell/report/speech.h"
 #include "sim/tell/report/thousandths.h"
 
 #include <fmt/format.h>
@@ -51,29 +52,6 @@ private:
 };
 
 std::string seconds_text(std::int64_t ns) { return thousandths_text(ns / 1'000'000) + " s"; }
-
-/// Says things in the reader's language.
-class Speech {
-public:
-    explicit Speech(std::string_view language) : language_(language) {}
-    std::string_view operator()(std::string_view english, std::string_view chinese) const {
-        return language_ == "zh" ? chinese : english;
-    }
-    template <class... Values>
-    std::string fill(fmt::format_string<const Values&...> english,
-                     fmt::format_string<const Values&...> chinese, const Values&... values) const {
-        return language_ == "zh" ? fmt::format(chinese, values...)
-                                 : fmt::format(english, values...);
-    }
-    /// `1 time`, `2 times`.
-    std::string times(std::int64_t count) const {
-        return fmt::format("{} {}", count, (*this)(count == 1 ? "time" : "times", "次"));
-    }
-    std::string reason(const Promise& promise) const { return in_words(promise, language_); }
-
-private:
-    std::string_view language_;
-};
 
 std::string_view in_chinese(RunVerdict verdict) {
     switch (verdict) {
@@ -324,6 +302,11 @@ void add_metrics(const Report& report, const Speech& say, ReportPage& page) {
 }
 
 void add_verdict(const Report& report, const Speech& say, ReportPage& page) {
+    if (report.nobody_connected) {
+        page.line();
+        page.line(say("No real client connected, so this run says nothing about your program.",
+                      "没有真实客户端连接，所以这次运行不能说明你的程序是否正确。"));
+    }
     if (!report.unreadable.empty()) {
         page.line();
         page.line(say.fill("Not readable at the end of the run: {}.", "运行结束时无法读取：{}。",

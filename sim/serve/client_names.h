@@ -1,0 +1,68 @@
+#pragma once
+// Decides which node of the run a connection belongs to, because many programs share a client.id
+// such as `rdkafka`.
+//
+// Connections with the same client.id are one node, unless they come from processes that run at the
+// same time, or read for different groups. Further nodes are called `ID-2`, `ID-3` and so on. A
+// restarted process takes over the node that it has left.
+//
+// A connection shows its group only after its first requests, so it can change its node once.
+
+#include "core/base/bytes.h"
+#include "core/base/types.h"
+#include "sim/world/guest/guest_link.h"
+
+#include <sys/types.h>
+
+#include <cstddef>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace brokerscope::sim {
+
+class ClientNames {
+public:
+    struct Lookups {
+        /// 0: unknown.
+        std::function<pid_t(GuestLink)> process_of;
+        std::function<std::string(const std::string& name, const core::Uuid& id)> topic_name;
+    };
+    explicit ClientNames(Lookups lookups) : lookups_(std::move(lookups)) {}
+
+    /// Returns the name of the connection's node.
+    const std::string& open(GuestLink link, const std::string& client_id, std::size_t broker);
+    /// Returns a name if the request shows that the connection belongs to another node.
+    std::optional<std::string> on_request(GuestLink link, const core::SharedBytes& frame);
+    void close(GuestLink link);
+
+private:
+    struct Node {
+        std::string name;
+        std::string group = {};
+        std::set<std::string> topics = {};  ///< for which it has fetched its group's offsets
+        std::set<GuestLink> links = {};
+    };
+    struct Link {
+        std::string client_id;
+        std::size_t broker = 0;
+        Node* node = nullptr;
+        bool is_settled = false;
+        bool fetches = false;
+    };
+
+    Node& add_node(const std::string& client_id);
+    bool is_same_process(GuestLink link, const Node& node) const;
+    Node& node_for_group(GuestLink link, const std::string& group);
+    Node& node_for_fetch(GuestLink link, const std::set<std::string>& topics);
+
+    Lookups lookups_;
+    std::map<std::string, std::deque<Node>> nodes_;  ///< by client.id
+    std::set<std::string> names_;
+    std::map<GuestLink, Link> links_;
+};
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,44 @@
+#pragma once
+// The recording of a server that may be killed before it can write one.
+//
+// A journal is the beginning of a trace file: a header, followed by the clients' inputs as they
+// arrive. It has no events. Whoever opens it runs those inputs again, which gives the same events.
+
+#include "sim/judge/trace/trace_file.h"
+
+#include <cstddef>
+#include <cstdio>
+#include <expected>
+#include <memory>
+#include <string>
+
+namespace brokerscope::sim {
+
+class Run;
+
+class Journal {
+public:
+    /// Replaces the file at `path`. `header` has the scenario, and `run` outlives this. Pre: `run`
+    /// is open to real clients and keeps their inputs. The error names the file.
+    static std::expected<Journal, std::string> begin(const std::string& path, TraceHeader header,
+                                                     const Run& run);
+
+    /// Appends the inputs since the last call. After a write error the journal stays as it is.
+    void append();
+
+private:
+    struct Close {
+        void operator()(std::FILE* file) const { (void)std::fclose(file); }
+    };
+    Journal(std::FILE* file, const Run& run) : file_(file), run_(&run) {}
+
+    std::unique_ptr<std::FILE, Close> file_;
+    const Run* run_;
+    std::size_t written_ = 0;
+};
+
+/// Like `load_trace`, but turns a journal into the recording of a server that was stopped right
+/// after the last input.
+std::expected<LoadedTrace, std::string> load_trace_or_journal(const std::string& path);
+
+}  // namespace brokerscope::sim
