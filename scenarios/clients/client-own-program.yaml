@@ -88,8 +88,8 @@ lesson:
         en: "Once. The same code, another library: what a cluster promises depends on the program that talks to it."
         zh: 一条。代码一样，库不同：集群能保证什么，取决于和它对话的程序。
     - say:
-        en: "And your program? After this lesson open the scenario, choose “Your own program” and press Ctrl+K: it takes this part."
-        zh: 那你的程序呢？下课后打开这个场景，选“你自己的程序”，按 Ctrl+K，让它来扮演 my-app。
+        en: "And your program? `brokerscope crash-test` runs it, and tries a lost response, a crash and more at each step."
+        zh: 那你的程序呢？`brokerscope crash-test` 会运行它，并在每一步尝试丢失响应、宕机等故障。
       focus: [my-app]
   takeaway:
     en: "A guarantee belongs to the whole chain, your own code and its library's defaults included. Try it, do not trust it."
@@ -104,5 +104,5 @@ lesson:
     en: "my-app is played by a model of the library. A real one takes its part with `brokerscope serve client-own-program --variant yours`."
     zh: 这里的 my-app 由客户端库的模型扮演。运行 `brokerscope serve client-own-program --variant yours`，就能换上真正的程序。
   notes:
-    en: "For the class: let two groups point their own programs at one cluster each, and lose the third answer of both. Who has the duplicate? docs/real-clients.md shows the first steps in Python, Node, Java and C."
-    zh: 课堂活动：让两组学生各用自己的程序连接一个集群，都丢掉第三个响应。谁的日志里有重复？docs/real-clients.md 给出了 Python、Node、Java 和 C 的第一步。
+    en: "For the class: run `brokerscope crash-test client-orders --exactly-once topic:invoices -- PROGRAM` on a student's program that turns orders into invoices. Which fault breaks it first? docs/exercises.md has three exercises that this command grades."
+    zh: 课堂活动：对学生写的“订单转发票”程序运行 `brokerscope crash-test client-orders --exactly-once topic:invoices -- PROGRAM`。哪个故障最先让它出错？docs/exercises.md 里有三道用这条命令评分的练习。

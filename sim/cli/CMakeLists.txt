@@ -1,11 +1,11 @@
 brokerscope_library(sim/cli
-    SOURCES audit_command.cpp
-            bench_command.cpp command.cpp command_line.cpp compared_runs.cpp control_command.cpp disk_command.cpp dump_command.cpp explain_command.cpp
-            early_exit.cpp output_files.cpp
-            export_command.cpp export_picture.cpp gui_command.cpp lesson_commands.cpp library_commands.cpp manual_command.cpp
-            run_command.cpp serve_command.cpp shrink_command.cpp sweep_command.cpp trace_commands.cpp trace_source.cpp verdict.cpp
-            sweep_scenarios.cpp
-    DEPENDS sim/audit
+    SOURCES audit_command.cpp bench_command.cpp command.cpp command_line.cpp compared_runs.cpp
+            control_command.cpp crash_test_command.cpp disk_command.cpp dump_command.cpp
+            early_exit.cpp explain_command.cpp export_command.cpp export_picture.cpp gui_command.cpp
+            lesson_commands.cpp library_commands.cpp manual_command.cpp output_files.cpp
+            run_command.cpp serve_command.cpp shrink_command.cpp sweep_command.cpp
+            sweep_scenarios.cpp trace_commands.cpp trace_source.cpp verdict.cpp
+    DEPENDS sim/audit sim/crash_test
             sim/lesson/model sim/lesson/play sim/lesson/publish sim/lesson/lint sim/run sim/inspect
             sim/judge/verdict sim/tell/report sim/tell/explain sim/bench sim/tell/export
             sim/tell/scene sim/session sim/serve sim/search sim/fault_search sim/scenario sim/judge/trace core/base

@@ -123,6 +123,9 @@ void add_bench(CLI::App& app, const Common& common, int& exit);
 void add_manual(CLI::App& app, const Common& common, int& exit);
 void add_control(CLI::App& app, const Common& common, int& exit);
 void add_serve(CLI::App& app, const Common& common, int& exit);
+/// `program` has the words after `--`, which the parser must not see.
+void add_crash_test(CLI::App& app, const Common& common, int& exit,
+                    std::vector<std::string> program);
 void add_gui(CLI::App& app, const Common& common, int& exit);
 
 /// Replaces this process by `brokerscope-gui`, which lies beside it; comes back only if it cannot,

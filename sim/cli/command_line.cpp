@@ -47,6 +47,19 @@ std::optional<std::vector<std::string>> words_for_window(int argc, char** argv) 
     return std::nullopt;
 }
 
+/// Takes the program of `crash-test` and its arguments off the command line. CLI11 would split a
+/// word such as `[a,b]`, and take `run` for a subcommand.
+std::vector<std::string> take_program(int& argc, char** argv) {
+    const auto is = [](std::string_view word) {
+        return [word](const char* one) { return word == one; };
+    };
+    char** const end = argv + argc;
+    char** const separator = std::find_if(argv + 1, end, is("--"));
+    if (separator == end || std::none_of(argv + 1, separator, is("crash-test"))) return {};
+    argc = static_cast<int>(separator - argv);
+    return {separator + 1, end};
+}
+
 /// Narrower than CLI11's layout, so that every line fits a terminal.
 std::string top_level_help(const CLI::App* app, const std::string&, CLI::AppFormatMode) {
     std::string help = fmt::format("{}\nUsage: {} [OPTIONS] SUBCOMMAND\n\nOptions:\n",
@@ -56,7 +69,7 @@ std::string top_level_help(const CLI::App* app, const std::string&, CLI::AppForm
             fmt::format("  {:<13} {}\n", option->get_name(false, true), option->get_description());
     help += "\nSubcommands:\n";
     for (const CLI::App* command : app->get_subcommands([](const CLI::App*) { return true; }))
-        help += fmt::format("  {:<8} {}\n", command->get_name(), command->get_description());
+        help += fmt::format("  {:<10} {}\n", command->get_name(), command->get_description());
     return help;
 }
 
@@ -95,10 +108,12 @@ int run_command_line(int argc, char** argv) {
 
     int exit = exit_ok;
     for (const auto add :
-         {add_list,  add_show,   add_schema,  add_lesson, add_run,     add_audit,  add_sweep,
-          add_merge, add_shrink, add_explain, add_trace,  add_dump,    add_replay, add_export,
-          add_disk,  add_bench,  add_manual,  add_serve,  add_control, add_gui})
+         {add_list, add_show, add_schema, add_lesson, add_run, add_audit, add_sweep, add_merge,
+          add_shrink, add_explain, add_trace, add_dump, add_replay, add_export, add_disk, add_bench,
+          add_manual, add_serve, add_control})
         add(app, common, exit);
+    add_crash_test(app, common, exit, take_program(argc, argv));
+    add_gui(app, common, exit);
     // Set last: subcommands would inherit it.
     app.formatter_fn(top_level_help);
     // Runs before the subcommand does.

@@ -177,7 +177,7 @@ const std::vector<Ban>& bans() {
 /// Rooms that talk to people and machines, not to the simulated world.
 bool may_see_the_real_world(const std::string& room) {
     return room == "core/posix" || room == "sim/serve" || room == "sim/cli" ||
-           room == "sim/search" || room.starts_with("gui");
+           room == "sim/search" || room == "sim/crash_test" || room.starts_with("gui");
 }
 
 /// A picture decides nothing and prints tenths of a pixel: it may round. Who only listens to a run

@@ -1,0 +1,23 @@
+# `brokerscope crash-test` on real programs.
+if(NOT DEBIAN_PYTHON)
+    return()
+endif()
+
+set(services ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/services.py $<TARGET_FILE:brokerscope>)
+foreach(part results problems processes exercises)
+    add_test(NAME crash_test.${part}
+        COMMAND ${DEBIAN_PYTHON} -B -m pytest -q -p no:cacheprovider
+                ${CMAKE_CURRENT_SOURCE_DIR}/${part}_test.py)
+    set_tests_properties(crash_test.${part} PROPERTIES
+        LABELS compat TIMEOUT 600 FIXTURES_REQUIRED clients
+        ENVIRONMENT BROKERSCOPE_EXECUTABLE=$<TARGET_FILE:brokerscope>)
+endforeach()
+# The time limit is checked only by the long tests, which have the machine to themselves.
+add_test(NAME crash_test.services COMMAND ${services} python --budget 15s --limit 600)
+set_tests_properties(crash_test.services PROPERTIES LABELS compat TIMEOUT 900 FIXTURES_REQUIRED clients)
+
+foreach(language python node java spring go)
+    add_test(NAME crash_test.services.${language} COMMAND ${services} ${language})
+    set_tests_properties(crash_test.services.${language} PROPERTIES
+                         LABELS sweep TIMEOUT 1800 RUN_SERIAL ON)
+endforeach()

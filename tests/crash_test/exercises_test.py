@@ -1,0 +1,41 @@
+"""The graders fail each skeleton and pass a solution, and the README's example works."""
+
+import re
+
+import pytest
+
+COMMIT = "    consumer.commit(message=message, asynchronous=False)\n"
+SHIP = '    ship(message.value() or b"")\n'
+SOLUTIONS = {
+    "lose_nothing.py": (COMMIT + SHIP, SHIP + COMMIT),
+    "outbox_relay.py": (
+        'invoice)\n    mark_sent(invoice)\n',
+        "invoice, on_delivery=lambda error, _: error or mark_sent(invoice))\n",
+    ),
+}
+
+
+@pytest.mark.parametrize("name", SOLUTIONS)
+def test_the_grader(command, name):
+    page = (command.root / "docs/exercises.md").read_text()
+    grader = re.search(rf"^    (brokerscope .* {name})$", page, re.M)[1]
+    grader = grader.replace(" -- ", " --budget 15s -- ")
+    skeleton = (command.root / "docs/exercises" / name).read_text()
+    (command.folder / name).write_text(skeleton)
+    done = command.run("sh", "-c", grader)
+    assert (done.returncode, " lost in " in done.stdout) == (1, True), done.stdout + done.stderr
+
+    (command.folder / name).write_text(skeleton.replace(*SOLUTIONS[name]))
+    done = command.run("sh", "-c", grader)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_the_readme_solves_the_second_one(command):
+    readme = (command.root / "README.md").read_text()
+    lines = re.search(r"```text\n(\$ cp docs/exercises.*?)```", readme, re.S)[1].splitlines()
+    assert len(lines) <= 10
+    (command.folder / "docs").symlink_to(command.root / "docs")
+    done = command.run("sh", "-c", "\n".join(one[2:] for one in lines if one.startswith("$ ")))
+    shown = [one for one in lines if not one.startswith("$ ")]
+    pattern = ".*".join(re.escape(one).replace("…", ".*") for one in shown)
+    assert re.search(pattern, done.stdout, re.S), done.stdout + done.stderr
