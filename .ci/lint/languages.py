@@ -49,10 +49,10 @@ def java(paths: list[str]) -> Iterator[Command]:
     checkstyle = "com.puppycrawl.tools.checkstyle.Main"
     yield ["java", "-cp", jars, checkstyle, "-c", HERE / "checkstyle.xml", *paths]
     if sources := without_tests(paths):
-        clients = install("java", ROOT / "tests/clients/pom.xml", "clients/java") / "*"
+        libraries = install("java", ROOT / "sim/fixtures/junit/pom.xml", "junit") / "*"
         with tempfile.TemporaryDirectory() as classes:
             strict = ["-Xlint:all,-classfile,-path", "-Werror", "-proc:none"]
-            yield ["javac", *strict, "-cp", clients, "-d", classes, *sources]
+            yield ["javac", *strict, "-cp", libraries, "-d", classes, *sources]
 
 
 def javascript(paths: list[str]) -> Iterator[Command]:

@@ -34,6 +34,11 @@ add_test(NAME compat.clients.page
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/page.py $<TARGET_FILE:brokerscope>
             ${PROJECT_SOURCE_DIR}/docs/real-clients.md)
 set_tests_properties(compat.clients.page PROPERTIES LABELS compat TIMEOUT 300 SKIP_RETURN_CODE 77)
+add_test(NAME compat.clients.control_page
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/page.py $<TARGET_FILE:brokerscope>
+            ${PROJECT_SOURCE_DIR}/docs/control-socket.md)
+set_tests_properties(compat.clients.control_page PROPERTIES
+                     LABELS compat TIMEOUT 300 SKIP_RETURN_CODE 77)
 
 # `ctest -L sweep`: ten minutes of programs that come and go. `ctest -L bench`: against librdkafka's mock.
 add_test(NAME compat.clients.soak

@@ -20,7 +20,7 @@ import tempfile
 from pathlib import Path
 
 EXIT_LEFT_OUT = 77
-NEEDS = {"node": "Node, 18 or newer", "java": "Java, 16 or newer", "cc": "a C compiler"}
+NEEDS = {"node": "Node, 18 or newer", "cc": "a C compiler"}
 
 
 def blocks(page: str) -> list[tuple[str, str]]:
@@ -58,6 +58,11 @@ def main(brokerscope: str, page: str) -> int:
     # Debian's packages belong to Debian's Python, whatever else is called python3.
     os.symlink("/usr/bin/python3", "python3")
     environment = {**os.environ, "PATH": f"{folder}:{os.environ['PATH']}"}
+    # As if the wheel were installed.
+    environment["PYTHONPATH"] = str(Path(page).parents[1] / "sim/fixtures/python")
+    environment["PYTEST_PLUGINS"] = "brokerscope.pytest_plugin"
+    environment["PYTHONDONTWRITEBYTECODE"] = "1"
+    environment["BROKERSCOPE_EXECUTABLE"] = brokerscope
     behind: list[subprocess.Popen[bytes]] = []
     is_right, left_out = True, set()
     if subprocess.run(["./python3", "-c", "import kafka"], capture_output=True).returncode != 0:
