@@ -70,7 +70,8 @@ struct Outcome {
     std::string detail;  ///< on the ending, in the user's language
     bool is_injected = false;
     bool has_committed_all = false;
-    bool has_exited = false;               ///< by itself, at least once
+    bool has_exited = false;      ///< by itself, at least once
+    bool needed_restart = false;  ///< it stopped working after a fatal error of its client library
     std::map<std::string, Items> results;  ///< by `ResultCheck::what`
     std::set<std::string> written_topics;
     std::set<std::string> groups;

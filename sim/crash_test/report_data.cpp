@@ -43,6 +43,7 @@ Json json_of(const TrialResult& trial, const ReportContext& context) {
               {"nth", step.nth},
               {"description", describe(trial.fault, say)},
               {"runs", trial.runs},
+              {"needed_restart", trial.outcome.needed_restart},
               {"seconds", rounded(trial.duration)}};
     if (trial.status != TrialStatus::failed && trial.status != TrialStatus::unconfirmed)
         return json;

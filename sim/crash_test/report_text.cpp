@@ -87,6 +87,11 @@ std::string trials_of(const SearchResult& result, const ReportContext& context, 
             if (has_failed) lines += fmt::format("  {}\n", describe_harm(trial, say).front());
         }
     }
+    for (const TrialResult& trial : result.trials)
+        if (trial.status == TrialStatus::passed && trial.outcome.needed_restart)
+            lines +=
+                say.fill("note: when {}, the program stops working until it is restarted\n",
+                         "注意：{} 时，程序会停止工作，直到被重启\n", describe(trial.fault, say));
     return lines.empty() ? full : full + "\n" + lines;
 }
 

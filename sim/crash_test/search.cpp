@@ -138,6 +138,7 @@ private:
         }
         remove_folder(finished.folder);
         if (known == suspects_.end()) {
+            trial.outcome.needed_restart = finished.outcome.needed_restart;
             trial.status = is_injected ? TrialStatus::passed : TrialStatus::not_reached;
             return add(index, std::move(trial));
         }

@@ -41,7 +41,7 @@ struct TrialResult {
     TrialStatus status = TrialStatus::passed;
     int runs = 0;
     Seconds duration = 0;
-    // Of the last run that failed.
+    // Of the last run that failed, but for `outcome.needed_restart`.
     Outcome outcome = {};
     std::vector<Difference> differences = {};
     std::string output = {};  ///< the program's last lines

@@ -120,6 +120,7 @@ private:
     void complete_baseline();
     void skip_rebalance_delay();
     void skip_leftovers();
+    bool restart_after_fatal_error();
 
     // Faults (trial_faults.cpp).
     void inject(const Fault& fault, Instance& instance);

@@ -29,8 +29,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Baseline, inputs, commits, is_job, writes_con
                                    is_always_busy, shows_processing, startup, commit_delay,
                                    working_gap, settling_gap, duration)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, ending, detail, is_injected, has_committed_all,
-                                   has_exited, results, written_topics, groups, steps, baseline,
-                                   timeline, lost_acked, duplicated_by_retry, duration)
+                                   has_exited, needed_restart, results, written_topics, groups,
+                                   steps, baseline, timeline, lost_acked, duplicated_by_retry,
+                                   duration)
 
 namespace {
 

@@ -130,6 +130,9 @@ std::optional<Ending> Trial::ending_of_trial() {
     const bool has_read = has_read_all();
     const bool has_committed = has_committed_all();
     if (is_up && has_read && has_committed && quiet > settle) return Ending::caught_up;
+    if (!(has_read && has_committed) && quiet > heartbeat_wait + baseline_.working_gap &&
+        restart_after_fatal_error())
+        return std::nullopt;
     // A commit that has failed need not be repeated, and a consumer with nothing to do need not
     // fetch.
     const Seconds last_wait =
@@ -200,6 +203,18 @@ void Trial::skip_rebalance_delay() {
         server_.skip(core::milliseconds(500));
     for (const GuestLink link : waiting)
         if (waits(link)) links_[link].joining_since = clock_now();
+}
+
+/// A program can handle a failed send or commit. After other fatal errors, client libraries may
+/// give up for good, and somebody has to restart the process. Returns true if that was done now.
+bool Trial::restart_after_fatal_error() {
+    if (!plan_.fault || plan_.fault->kind != FaultKind::fatal_error || !outcome_.is_injected ||
+        plan_.fault->step.name == "Produce" || plan_.fault->step.name == "OffsetCommit" ||
+        std::exchange(outcome_.needed_restart, true))
+        return false;
+    for (Instance& instance : instances_) kill(instance);
+    clock_.restart();
+    return true;
 }
 
 /// The program may wait for the timeout of a member or a transaction that no process has anymore.

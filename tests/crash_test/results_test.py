@@ -74,6 +74,15 @@ def test_a_program_that_hangs_after_its_restart_never_catches_up(command):
     assert "waiting for the lock" in report["trials"][0]["output"]
 
 
+def test_a_client_library_that_gives_up_is_restarted(command):
+    skeleton = (command.root / "docs/exercises/charge_once.py").read_text()
+    patient = skeleton.replace("raise KafkaException(message.error())", "continue")
+    (command.folder / "billing.py").write_text(patient)
+    words = ["--at-least-once", 'cmd:sqlite3 billing.db "select id from charges"']
+    code, report = command.only("fatal-error", "OffsetFetch", *words, "--", "python", "billing.py")
+    assert (code, report["trials"][0]["needed_restart"]) == (0, True)
+
+
 def test_a_step_that_never_comes_is_no_pass(command):
     code, report = command.only("kill-after", "EndTxn", "--", *command.billing, "correct")
     assert (code, report["verdict"]) == (1, "inconclusive")
