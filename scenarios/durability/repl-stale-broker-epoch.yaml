@@ -1,13 +1,13 @@
 scenario: repl-stale-broker-epoch
 title:
-  en: A good word for someone who is no more
+  en: "A delayed request adds an empty broker to the ISR"
   zh: 为已经不在的人作保
 summary:
   en: >-
     Can a broker with a new, empty disk become the leader? broker-3 has caught up, and the leader asks the controller
-    to count it as in sync. The request is late. Meanwhile broker-3 was given a new, empty disk. Before KIP-903 the
-    controller could not tell its two lives apart: it let the empty one in, and made it the leader when the other two
-    died.
+    to add it to the ISR. The request is delayed, and meanwhile broker-3 restarts with an empty disk. Before KIP-903,
+    the controller could not tell that the request predated the restart. It added the empty replica to the ISR and
+    elected it leader when the other two brokers crashed.
   zh: 换了空磁盘的 Broker，会当上 Leader 吗？broker-3 追上了进度，Leader 请控制器把它算作同步副本，可这个请求晚到了。其间 broker-3 换了一块空磁盘。KIP-903 之前，控制器分不清它的前世今生：空的也被放了进来，另外两个宕机后，还让它当了 Leader。
 group: durability
 teaches: [isr, controller, fencing, truncation]
@@ -52,44 +52,44 @@ variants:
     expect: {acked: 11, lost-acked: 0, inconsistent-offset: 0}
 lesson:
   id: a-good-word
-  title: {en: "A broker with a new, empty disk", zh: 换了空磁盘的 Broker}
+  title: {en: "Disk replacement and broker epochs", zh: "更换磁盘与 broker epoch"}
   minutes: 3
   needs: [who-is-in-sync]
   terms: [isr, controller, fencing, truncation]
   show: {views: [stage, logs], nodes: [broker-1, broker-2, broker-3, controller-1], metrics: [lost-acked]}
   steps:
     - say:
-        en: "The leader has asked to count broker-3 as in sync; the request is on its way. Since then broker-3 has got a new, empty disk."
+        en: "The leader has asked the controller to add broker-3 to the ISR. While the request is in flight, broker-3 gets a new, empty disk."
         zh: Leader 请控制器把 broker-3 算作同步副本，请求还在路上。而 broker-3 刚刚换了一块空磁盘。
       until: {disk.lost: {node: broker-3}}
       focus: [broker-3, controller-1]
       pace: express
     - ask:
-        en: "The request arrives. Does the [[controller]] count the empty broker-3 as in sync?"
-        zh: 请求到了。[[controller]]会把空的 broker-3 算作同步副本吗？
+        en: "The request arrives. This cluster predates KIP-903. Does the [[controller]] add the empty broker-3 to the ISR?"
+        zh: "请求到了。这个集群早于 KIP-903。[[controller]]会把空的 broker-3 算作同步副本吗？"
       answers:
-        - text: {en: "Yes: the leader says so", zh: 会：Leader 是这么说的}
+        - text: {en: "Yes: the leader asked it to", zh: 会：Leader 是这么说的}
           right: {isr.expanded: {partition: orders/0}}
-        - text: {en: "No: it has started anew since", zh: 不会：它后来重新启动过}
+        - text: {en: "No: broker-3 has restarted since then", zh: 不会：它后来重新启动过}
           right: {lost-acked: 0}
-          why: {en: "The request would have to say which start of broker-3 it means.", zh: 那样请求里得写明，说的是 broker-3 的哪一次启动。}
+          why: {en: "The controller can't tell that the request was sent before the restart.", zh: "控制器看不出这个请求是重启之前发出的。"}
       hints:
-        - {en: "What does the request name: a broker, or one start of it?", zh: 请求里写的是哪个 Broker，还是它的哪一次启动？}
+        - {en: "Does the request identify only the broker, or also which run of that broker?", zh: 请求里写的是哪个 Broker，还是它的哪一次启动？}
       until: {node.crashed: {node: broker-1}}
       focus: [orders/0, controller-1]
       pace: express
       reveal:
-        en: "Yes. And now the two that have the orders die. Since KIP-903 the request names the start that is meant, by its broker epoch."
+        en: "Yes, and now both brokers that have the orders crash. Since KIP-903, the request carries a broker epoch, so a stale one is rejected."
         zh: 会。偏偏这时存有订单的两个宕机了。KIP-903 之后，请求会用 broker epoch 写明是哪一次启动。
     - say:
-        en: "{leader(orders/0)} leads, and the others cut their logs to match: {count(lost-acked)} acknowledged orders are gone."
+        en: "{leader(orders/0)} becomes leader, and the others truncate their logs to match. {count(lost-acked)} acknowledged orders are lost."
         zh: '{leader(orders/0)} 当了 Leader，其余的跟着截断：{count(lost-acked)} 笔已确认的订单没了。'
       until: end
       pace: express
   takeaway:
-    en: "A request about a broker must say which start of that broker it means."
-    zh: 提到某个节点时，必须说清是它的哪一次启动。
+    en: "A broker gets a new epoch each time it restarts. The controller uses the epoch to reject ISR changes requested before the restart."
+    zh: "Broker 每次重启都会得到新的 epoch，控制器据此拒绝重启之前发出的同步副本变更请求。"
   practice:
     settings: [min.insync.replicas]
-    signs: {en: "A broker that was replaced leads a partition whose log begins at 0.", zh: 刚换过磁盘的 Broker 当上 Leader，分区日志从 0 开始。}
-  notes: {en: "Ask: where else do names outlive those who bear them? (Producer epochs, generations.)", zh: 可以追问：还有哪里名字比本人活得久？（生产者 epoch、消费者组世代。）}
+    signs: {en: "A broker whose disk was just replaced becomes leader, and the partition's offsets start over at 0.", zh: 刚换过磁盘的 Broker 当上 Leader，分区日志从 0 开始。}
+  notes: {en: "Ask: where else does an ID outlive the process that used it? (See producer epochs and group generations.)", zh: 可以追问：还有哪里名字比本人活得久？（生产者 epoch、消费者组世代。）}
