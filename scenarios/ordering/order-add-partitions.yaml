@@ -1,12 +1,13 @@
 scenario: order-add-partitions
 title:
-  en: The topic grew, and the key moved
+  en: "Adding partitions moves a key"
   zh: 分区变多了，键也搬了家
 summary:
   en: >-
-    Does the order hold when partitions are added? All orders of customer 2 lie in partition 0, and one of them takes
-    long. Then the topic gets a third partition. A key's place is its hash, divided by the number of partitions: the
-    customer's next orders go to the new one, whose owner has time. They are done before those that came first.
+    Is ordering preserved when partitions are added? All of customer 2's orders are in partition 0, and one of them is
+    slow to process. Then the topic gets a third partition. A key's partition is its hash modulo the partition count,
+    so the customer's next orders go to the new partition. Its consumer is idle and processes them before the earlier
+    orders.
   zh: 增加分区之后，还能保证顺序吗？顾客 2 的订单都在分区 0，其中一笔处理得很慢。这时主题增加到三个分区。键的位置由“哈希对分区数取余”决定：这位顾客之后的订单去了新分区，那边的消费者正闲着，于是后来的订单反而先做完。
 group: ordering
 teaches: [partition, key, partitioner]
@@ -32,55 +33,55 @@ faults:
 expect: {acked: 6, lost-effect: 0, dup-effect: 0, order-log: 0, order-key: 6}
 variants:
   - name: drained
-    title: {en: "First everything is done, then it grows", zh: 先全部处理完，再增加分区}
+    title: {en: "Drain the topic, then add the partition", zh: 先全部处理完，再增加分区}
     set: {'clients.shop.send.1.start': 40s}
     faults:
       - {at: 35s, do: {add-partitions: {topic: orders, to: 3}}}
     expect: {acked: 6, lost-effect: 0, order-key: 0}
   - name: fixed-buckets
-    title: {en: The shop chooses the partition itself, zh: 由 shop 自己决定分区}
+    title: {en: "The shop chooses the partition explicitly", zh: 由 shop 自己决定分区}
     set: {'clients.shop.send.1.partition': 0}
     expect: {acked: 6, lost-effect: 0, order-key: 0}
 lesson:
   id: the-topic-grew
-  title: {en: The topic gets more partitions, zh: 分区变多了}
+  title: {en: "Adding partitions and key ordering", zh: "增加分区与按键有序"}
   minutes: 3
   needs: [order-by-key]
   terms: [partition, key, partitioner]
   show: {views: [stage, logs], nodes: [shop, billing-1, billing-2, billing-3], metrics: [order-key]}
   steps:
     - say:
-        en: "Customer 2's first three orders lie in one [[partition]] of two, and order 2 takes long. Now a third partition is added."
+        en: "Customer 2's first three orders are in one of two [[partition|partitions]], and order 2 is slow to process. Now a third partition is added."
         zh: 顾客 2 的前三笔订单都在同一个[[partition]]里，订单 2 处理得很慢。这时增加了第三个分区。
       until: {leader.started: {partition: orders/2}}
       focus: [orders/0, orders/2]
       pace: express
     - ask:
-        en: "The shop sends three more orders of customer 2. Where do they go?"
+        en: "The shop sends three more orders for customer 2. Where do they go?"
         zh: shop 又发出顾客 2 的三笔订单。它们会去哪里？
       answers:
-        - text: {en: "Where the others are: same key, same partition", zh: 和前三笔在一起：同键同分区}
+        - text: {en: "To the same partition: the key is the same", zh: 和前三笔在一起：同键同分区}
           right: {record.appended: {record: shop/4, partition: orders/0}}
-          why: {en: "That holds as long as the number of partitions does.", zh: 只有分区数不变时才成立。}
-        - text: {en: "Into the new partition", zh: 去新分区}
+          why: {en: "That holds only while the partition count stays the same.", zh: 只有分区数不变时才成立。}
+        - text: {en: "To the new partition", zh: 去新分区}
           right: {record.appended: {record: shop/4, partition: orders/2}}
       hints:
-        - {en: "How does a producer make a partition out of a key?", zh: 生产者怎样由键算出分区？}
+        - {en: "How does a producer map a key to a partition?", zh: 生产者怎样由键算出分区？}
       until: {record.processed: {record: shop/6}}
       focus: [shop, orders/2]
       pace: express
       reveal:
-        en: "Into the new one: the hash is taken modulo 3 now, and no longer modulo 2. Its owner had time, and is done with them already."
+        en: "To the new partition: the key's hash is now taken modulo 3, not 2. That partition's consumer was idle and has already processed them."
         zh: 去了新分区：哈希现在对 3 取余，不再是 2。它的消费者正闲着，已经做完了。
     - say:
-        en: "Only then come orders 2 and 3. {count(order-key)} pairs of this customer's orders were done in the wrong order."
+        en: "Orders 2 and 3 finish only now. {count(order-key)} pairs of this customer's orders were processed out of order."
         zh: 订单 2 和 3 这时才做完。这位顾客有 {count(order-key)} 对订单的顺序颠倒了。
       until: end
       pace: express
   takeaway:
-    en: "A key stays in its partition only while the number of partitions stays."
+    en: "A key is guaranteed to map to the same partition only while the partition count stays the same."
     zh: 只有分区数不变，键才会一直待在同一个分区。
   practice:
     settings: [metadata.max.age.ms, partitioner.class]
-    signs: {en: "Old and new states of one customer mixed, right after a topic was enlarged.", zh: 扩分区之后，同一顾客的新旧状态混在一起。}
-  notes: {en: "Ask: how many partitions would you begin with, knowing this?", zh: 可以追问：知道这一点后，一开始该建几个分区？}
+    signs: {en: "Right after partitions are added, a customer's older updates are applied after newer ones.", zh: 扩分区之后，同一顾客的新旧状态混在一起。}
+  notes: {en: "Ask: knowing this, how many partitions would you start with?", zh: 可以追问：知道这一点后，一开始该建几个分区？}
