@@ -1,12 +1,12 @@
 scenario: client-autostore
 title:
-  en: Automatic does not mean the same everywhere
+  en: Auto-commit in librdkafka and the Java client
   zh: 都叫“自动提交”，含义却不同
 summary:
   en: >-
-    Can one rely on automatic commits? Billing leaves commits to its client library and takes a second for each order.
-    librdkafka notes an order as done when it hands it out, and tells the group half a second later. Then billing dies
-    in the middle of its work. With Java's client the same crash repeats an order at most.
+    Can you rely on auto-commit? Billing uses auto-commit and takes one second per order. librdkafka stores an order's
+    offset when it returns the order to the application, and commits it within half a second. Billing then crashes
+    while processing that order. With the Java client, the same crash causes at most one duplicate.
   zh: 自动提交可靠吗？billing 把提交交给客户端库，每笔订单要处理一秒。librdkafka 在把订单交出去时就算它完成，半秒后就提交了。随后 billing 处理到一半宕机。换成 Java 客户端，同样的宕机最多只会重复一笔。
 group: clients
 teaches: [committed-offset, commit, effect]
@@ -38,65 +38,65 @@ faults:
 expect: {acked: 5, lost-effect: {charge: 1}, dup-effect: 0}
 variants:
   - name: java
-    title: {en: "The same with Java's client", zh: 换成 Java 客户端}
+    title: {en: "With the Java client", zh: 换成 Java 客户端}
     set: {clients.billing.profile: java-4.1}
     expect: {acked: 5, lost-effect: 0, dup-effect: {charge: "<= 1"}}
   - name: by-hand
-    title: {en: The application commits when it is done, zh: 由应用自己在处理完后提交}
+    title: {en: Manual commit after processing, zh: 由应用自己在处理完后提交}
     set: {clients.billing.process.commit: after}
     expect: {acked: 5, lost-effect: 0, dup-effect: 0}
 lesson:
   id: who-says-done
-  title: {en: "Can one rely on auto-commit?", zh: 自动提交可靠吗}
+  title: {en: "Can you rely on auto-commit?", zh: 自动提交可靠吗}
   minutes: 3
   needs: [commit-first]
   terms: [commit, committed-offset, effect, at-most-once]
   show: {views: [stage], nodes: [billing-1, billing-2], metrics: [lost-effect]}
   steps:
     - say:
-        en: "Billing needs a second for each order. It leaves every [[commit]] to its client library, librdkafka, and has begun order 3."
+        en: "Billing takes one second per order and leaves every [[commit]] to its client library, librdkafka. It has just started on order 3."
         zh: billing 每笔订单要处理一秒，[[commit|提交偏移量]]的事全交给客户端库 librdkafka。现在它开始处理订单 3。
       until: {record.taken: {record: shop/3}}
       pace: express
     - ask:
-        en: "It crashes in the middle of order 3, and the other program takes over. What becomes of order 3?"
+        en: "The consumer crashes while processing order 3, and the other consumer takes over. What happens to order 3?"
         zh: 订单 3 处理到一半，程序宕机，另一个程序接手。订单 3 会怎样？
       answers:
         - text: {en: "It is never charged", zh: 永远不会扣款}
           right: {lost-effect: {charge: ">= 1"}}
-        - text: {en: "It is charged by the other program", zh: 由另一个程序扣款}
+        - text: {en: "The other consumer charges it", zh: 由另一个程序扣款}
           right: {lost-effect: {charge: 0}, dup-effect: {charge: 0}}
-          why: {en: "The library had told the group already that order 3 was done.", zh: 客户端库早就告诉组：订单 3 做完了。}
+          why: {en: "The library had already committed the offset after order 3.", zh: 客户端库早就告诉组：订单 3 做完了。}
         - text: {en: "It is charged twice", zh: 扣了两次款}
           right: {dup-effect: {charge: ">= 1"}}
           why: {en: "The first charge never happened.", zh: 第一次扣款根本没发生。}
       hints:
-        - {en: "When does a library think that an order is done? It cannot see the charge.", zh: 客户端库看不到扣款，它凭什么认为一笔做完了？}
+        - {en: "The library can't see the charge. When does it consider an order processed?", zh: 客户端库看不到扣款，它凭什么认为一笔做完了？}
       until: {record.effect: {record: shop/5}}
       pace: express
       reveal:
-        en: "Never. For this library an order is done when it has handed it out; the next automatic commit says so."
+        en: "It is never charged. librdkafka stores the offset as soon as it returns a record, and the next auto-commit commits that offset."
         zh: 永远不会。这个库把订单交出去就算做完，下一次自动提交就报上去了。
     - compare: java
       pace: express
       look: [processed, lost-effect, dup-effect]
       ask:
-        en: "The same program with Java's client, also with automatic commits. What does the same crash do to order 3?"
+        en: "Now billing uses the Java client, also with auto-commit. What happens to order 3 after the same crash?"
         zh: 同样的程序换成 Java 客户端，也是自动提交。同样宕机，订单 3 会怎样？
       answers:
-        - text: {en: "It is charged after all", zh: 最终会扣款}
+        - text: {en: "It is charged", zh: 最终会扣款}
           right: {lost-effect: {charge: 0}}
-        - text: {en: "It is lost there, too", zh: 一样丢了}
+        - text: {en: "It is lost again", zh: 一样丢了}
           right: {lost-effect: {charge: ">= 1"}}
-          why: {en: "Java's client commits an order only after the program has come back for more.", zh: Java 客户端要等程序回来取下一批，才提交上一批。}
+          why: {en: "The Java client commits a record's offset only after the application calls poll() again.", zh: Java 客户端要等程序回来取下一批，才提交上一批。}
       reveal:
-        en: "It is charged. There “done” means: the program has come back for the next one. The same word, another promise."
+        en: "It is charged. The Java client auto-commits a record's offset only when the application polls again, so the guarantee is different."
         zh: 会扣款。在 Java 客户端里，“做完”指程序已经回来取下一笔。同一个词，承诺不同。
   takeaway:
-    en: "“Automatic” is a rule of your library, and libraries differ. Know the rule, or commit yourself when the work is done."
+    en: "Auto-commit behaves differently in different client libraries. Learn how yours works, or commit manually after processing."
     zh: “自动提交”怎么算，各个客户端库不一样。要么弄清它的规则，要么做完之后自己提交。
   practice:
     settings: [enable.auto.commit, enable.auto.offset.store, auto.commit.interval.ms]
-    signs: {en: "One record is missing after each crash of a slow consumer, while lag is zero.", zh: 慢消费者每宕机一次就少一条消息，而积压始终为零。}
-  simplified: {en: "One order a poll. With larger ones more can be missing, or done again.", zh: 这里每次只取一笔；一次取得多，漏掉或重做的也多。}
-  notes: {en: "With librdkafka: set enable.auto.offset.store to false, and store the offset yourself after the work. Ask: which clients do your teams use, and who knows their rule?", zh: 用 librdkafka 时，把 enable.auto.offset.store 设为 false，处理完再自己记下偏移量。可以追问：你们各个团队用的是哪些客户端，谁清楚它们的规则？}
+    signs: {en: "One record goes missing each time a slow consumer crashes, although lag is zero.", zh: 慢消费者每宕机一次就少一条消息，而积压始终为零。}
+  simplified: {en: "Each poll returns one order here. With more records per poll, more can be lost or reprocessed.", zh: 这里每次只取一笔；一次取得多，漏掉或重做的也多。}
+  notes: {en: "With librdkafka, set enable.auto.offset.store=false and store each offset after processing. Ask: which clients do your teams use, and do they know how auto-commit works in each?", zh: 用 librdkafka 时，把 enable.auto.offset.store 设为 false，处理完再自己记下偏移量。可以追问：你们各个团队用的是哪些客户端，谁清楚它们的规则？}
