@@ -1,11 +1,12 @@
 scenario: disk-dir-entry
 title:
-  en: A synced file that nobody finds
+  en: "A segment is lost because its directory was not synced"
   zh: 刷过盘却找不到的文件
 summary:
   en: >-
-    Is everything safe that was synced? The broker syncs every order before it answers. But a file's name lies in its
-    directory, which has to be synced, too. Before Kafka 3.0 it was not, and a power loss could take a whole new segment.
+    Is data always safe after fsync? This broker calls fsync for every order before it responds. But a file's name is
+    stored in its directory, which must also be synced. Kafka didn't do that before 3.0, so a power loss could destroy
+    an entire new segment.
   zh: 刷过盘就一定安全吗？Broker 每笔订单都先刷盘再响应。可文件名存在目录里，目录也得刷盘。Kafka 3.0 之前没有这样做，一次断电就可能带走整个新日志段。
 group: disk
 teaches: [fsync, log-segment]
@@ -26,35 +27,35 @@ faults:
 expect: {acked: 8, lost-acked: 3, broken: [I-disk]}
 variants:
   - name: today
-    title: {en: "Kafka today: the directory is synced, too", zh: 现在的 Kafka：目录也刷盘}
+    title: {en: "Kafka 3.0 and later: the directory is synced too", zh: Kafka 3.0 起：目录也刷盘}
     set: {cluster.without: []}
     expect: {acked: 8, lost-acked: 0}
 lesson:
   id: the-new-file
-  title: {en: The new file, zh: 新文件}
+  title: {en: "fsync and new log segments", zh: 刷盘与新日志段}
   minutes: 3
   needs: [pull-the-plug]
   terms: [fsync, log-segment]
   show: {views: [disk], nodes: [broker-1]}
   steps:
     - say:
-        en: "This broker [[fsync|syncs]] each order before it answers. Five filled one [[log-segment|segment]]; three more lie in a new file."
+        en: "This broker calls [[fsync|fsync]] for each order before it responds. Five orders filled one [[log-segment|segment]], and three more are in a new file."
         zh: 这个 Broker 每笔订单都先[[fsync|刷盘]]再响应。五笔写满一个[[log-segment]]，另外三笔在新文件里。
       until: {log.flushed: {partition: orders/0, offset: 8}}
       focus: [broker-1]
       pace: express
     - ask:
-        en: "It is Kafka 2.8, which syncs files and never their directory. The power fails. How many of the eight orders are left?"
+        en: "This is Kafka 2.8, which syncs files but not their directory. The power fails. How many of the eight orders survive?"
         zh: 这是 Kafka 2.8：只给文件刷盘，不给目录刷盘。断电之后，八笔订单还剩几笔？
       kind: number
       answer: leo(orders/0)
       hints:
-        - {en: "A file is found by its name. Where is the name kept?", zh: 文件靠名字才找得到。名字存在哪里？}
+        - {en: "The broker finds a file by its name. Where is the name stored?", zh: 文件靠名字才找得到。名字存在哪里？}
       until: end
       focus: [broker-1]
       pace: express
       reveal:
-        en: "The new file is gone. Its bytes were on the disk, but its name, which lies in the directory, was only in memory."
+        en: "The new file is gone. Its data was on disk, but the directory entry with its name was only in memory."
         zh: 新文件没了。字节都在盘上，可它的名字存在目录里，而目录的改动还只在内存中。
     - compare: today
       show: {views: [stage]}
@@ -62,31 +63,31 @@ lesson:
       look: [lost-acked]
       pace: express
       ask:
-        en: "Since 3.0 Kafka syncs the directory, too. What does the same power loss take?"
+        en: "Since 3.0, Kafka also syncs the directory. What is lost in the same power failure?"
         zh: 从 3.0 起，Kafka 也给目录刷盘。同样的断电会带走什么？
       answers:
         - text: {en: "The last order", zh: 最后一笔订单}
           right: {lost-acked: 1}
           why: {en: "It was synced before it was acknowledged.", zh: 它在确认之前就刷过盘了。}
-        - text: {en: "The same three", zh: 还是那三笔}
+        - text: {en: "The same three orders", zh: 还是那三笔}
           right: {lost-acked: 3}
-          why: {en: "Their file is found now.", zh: 现在找得到它们的文件了。}
+          why: {en: "Their file's directory entry is now on disk.", zh: 现在找得到它们的文件了。}
         - text: {en: "Nothing", zh: 什么也带不走}
           right: {lost-acked: 0}
       hints:
-        - {en: "Is anything left that is only in memory?", zh: 还有什么只在内存里吗？}
+        - {en: "Is anything still only in memory?", zh: 还有什么只在内存里吗？}
       reveal:
-        en: "Nothing: bytes and name are both on the disk before the shop hears of success."
+        en: "Nothing. Both the data and the directory entry are on disk before the shop gets its acknowledgment."
         zh: 什么也没丢：shop 收到成功之前，字节和名字都已落盘。
   takeaway:
-    en: "A new file is safe when both are synced: the file, and the directory that names it."
+    en: "A new file survives a power loss for certain only after both the file and its directory are synced."
     zh: 新文件要安全，两样都得刷盘：文件本身，和记着它名字的目录。
   practice:
     settings: [flush.messages, segment.bytes]
-    signs: {en: "After a power loss a log ends exactly where a segment ended.", zh: 断电之后，日志恰好结束在某个日志段的末尾。}
+    signs: {en: "After a power loss, a log ends exactly at a segment boundary.", zh: 断电之后，日志恰好结束在某个日志段的末尾。}
   simplified:
-    en: "This file system does no more than POSIX asks. ext4 saves new names with any sync, and so hides the mistake."
+    en: "This file system guarantees only what POSIX requires. ext4 saves new directory entries on any fsync, which hides the bug."
     zh: 这里的文件系统只做 POSIX 要求的事。ext4 每次刷盘都顺带保存新的文件名，掩盖了这个错误。
   notes:
-    en: "Ask: a program writes a file, syncs it and renames it. Which call is missing?"
+    en: "Ask: an application writes a file, syncs it and renames it. Which call is missing?"
     zh: 可以追问：程序写文件、刷盘、再改名，还缺哪一步？

@@ -1,12 +1,12 @@
 scenario: disk-power-all
 title:
-  en: The page cache is not a disk
-  zh: 页缓存不是磁盘
+  en: "Power loss on every replica"
+  zh: 所有副本都断电
 summary:
   en: >-
-    Do three copies survive a power loss? Ten orders are acknowledged by three brokers. Then the power fails in the
-    whole room. What the operating systems had written back is there; the rest was only in memory, three times over.
-    Killing the three processes instead loses nothing.
+    Do three replicas survive a power loss? Ten orders are replicated to three brokers and acknowledged. Then the whole
+    data center loses power. Orders that the operating system had written to disk survive. The rest were only in the
+    page cache on all three brokers, and are lost. Killing the three broker processes instead loses nothing.
   zh: 三份副本扛得住断电吗？十笔订单得到了三个 Broker 的确认，随后整个机房断电。操作系统已写回磁盘的还在；其余的虽有三份，却都只在内存里，全没了。如果只是杀掉三个进程，则一笔不丢。
 group: disk
 teaches: [page-cache, fsync, acks]
@@ -28,9 +28,9 @@ faults:
 expect: {acked: 10, lost-acked: 5, lost-silent: 5}
 variants:
   - name: power
-    title: {en: The power fails in the whole room, zh: 整个机房断电}
+    title: {en: "The whole data center loses power", zh: 整个机房断电}
   - name: killed
-    title: {en: Only the processes die, zh: 只是进程被杀}
+    title: {en: "Only the broker processes crash", zh: 只是进程被杀}
     faults:
       - {at: 900ms, do: {disk.flush: brokers}}
       - {at: 2s, do: {crash: brokers}, for: 10s}
@@ -42,20 +42,20 @@ variants:
       - {at: 2s, do: {power-loss: {node: [broker-1, broker-2], keep: none}}, for: 20s}
     expect: {acked: 10, lost-acked: 0}
   - name: flushed
-    title: {en: Every record is flushed at once, zh: 每条消息立即刷盘}
+    title: {en: "fsync after every record", zh: 每条消息立即刷盘}
     set: {'cluster.config."log.flush.interval.messages"': 1}
     faults:
       - {at: 2s, do: {power-loss: {node: brokers, keep: none}}, for: 10s}
     expect: {acked: 10, lost-acked: 0}
   - name: undisturbed
-    title: {en: Nothing fails by itself, zh: 什么故障也没有}
+    title: {en: "No failures", zh: 什么故障也没有}
     faults:
       - {at: 900ms, do: {disk.flush: brokers}}
     expect: {acked: 10, lost-acked: 0}
 lesson:
   id: pull-the-plug
-  title: {en: Pull the plug, zh: 三份副本，扛得住断电吗}
-  question: {en: "Do three copies survive a power loss?", zh: 三份副本扛得住断电吗？}
+  title: {en: "Crashes, power loss and the page cache", zh: 宕机、断电与页缓存}
+  question: {en: "Do three replicas survive a power loss?", zh: 三份副本扛得住断电吗？}
   variant: killed
   minutes: 6
   needs: [who-is-in-sync]
@@ -63,113 +63,113 @@ lesson:
   show: {views: [stage], nodes: [shop, broker-1, broker-2, broker-3], metrics: [lost-acked]}
   steps:
     - say:
-        en: "Ten orders, acknowledged, on three brokers. A line below an order says that it is on the disk; the others are in the [[page-cache]]."
+        en: "Three brokers have ten acknowledged orders. Underlined orders are on disk. The others are only in the [[page-cache|page cache]]."
         zh: 十笔订单都已确认，三个 Broker 上都有。下面有横线的已写入磁盘，其余的还在[[page-cache]]里。
       until: {hw.advanced: {partition: orders/0, hw: 10}, nth: 3}
       focus: [broker-1, broker-2, broker-3]
       pace: express
     - ask:
-        en: "Somebody ends all three brokers at once, with kill -9, and starts them again. How many of the ten are left?"
+        en: "An operator kills all three brokers at the same time with kill -9, then restarts them. How many of the ten orders survive?"
         zh: 有人用 kill -9 同时杀掉三个 Broker，再启动它们。十笔还剩几笔？
       answers:
         - text: {en: "Ten", zh: 十笔}
           right: {lost-acked: 0}
-        - text: {en: "Five: those with a line", zh: 五笔：有横线的}
+        - text: {en: "Five: the underlined ones", zh: 五笔：有横线的}
           right: {lost-acked: 5}
-          why: {en: "The others were in memory, but not in that of the brokers.", zh: 其余的虽在内存里，却不在 Broker 进程的内存里。}
-        - text: {en: "None: nobody could save anything", zh: 没有：谁都来不及保存}
+          why: {en: "The others were in memory, but not in the broker process's memory.", zh: 其余的虽在内存里，却不在 Broker 进程的内存里。}
+        - text: {en: "None: the brokers had no time to save them", zh: 没有：谁都来不及保存}
           right: {lost-acked: 10}
-          why: {en: "They had been written long before, at the latest when they were acknowledged.", zh: 早就写好了：最迟在确认之前。}
+          why: {en: "Each order was written to the log before it was acknowledged.", zh: 早就写好了：最迟在确认之前。}
       hints:
-        - {en: "Whose memory is the page cache: the program's, or the operating system's?", zh: 页缓存是谁的内存：程序的，还是操作系统的？}
+        - {en: "Does the page cache belong to the broker process or to the operating system?", zh: 页缓存是谁的内存：程序的，还是操作系统的？}
       until: {isr.expanded: {partition: orders/0}, nth: 2}
       focus: [broker-1, broker-2, broker-3]
       pace: express
       reveal:
-        en: "Ten. The page cache belongs to the operating system, and that went on."
+        en: "All ten. The page cache belongs to the operating system, which kept running."
         zh: 十笔。页缓存属于操作系统，而操作系统一直在运行。
     - compare: power
       pace: express
       look: [acked, lost-acked]
       ask:
-        en: "Once more, but now the power fails, for all three machines at once. How many are left when it is back?"
+        en: "This time, all three machines lose power at the same moment. How many orders survive?"
         zh: 再来一遍，这次是断电，三台机器同时断。来电之后还剩几笔？
       answers:
-        - text: {en: "Ten: three copies are three copies", zh: 十笔：毕竟有三份副本}
+        - text: {en: "Ten: there are three replicas", zh: 十笔：毕竟有三份副本}
           right: {lost-acked: 0}
-          why: {en: "Three copies in memory, and one power line.", zh: 三份都在内存里，却共用一路电。}
+          why: {en: "All three replicas have the newest orders only in memory, and they share one power supply.", zh: 三份都在内存里，却共用一路电。}
         - text: {en: "Five", zh: 五笔}
           right: {lost-acked: 5}
         - text: {en: "None", zh: 没有}
           right: {lost-acked: 10}
-          why: {en: "Some have a line: they are on the disk.", zh: 有横线的已经在磁盘上了。}
+          why: {en: "The underlined orders are on disk.", zh: 有横线的已经在磁盘上了。}
       hints:
-        - {en: "Which orders are on a disk at the moment before it?", zh: 断电前一刻，哪几笔在磁盘上？}
+        - {en: "Which orders are on disk just before the power fails?", zh: 断电前一刻，哪几笔在磁盘上？}
       until: {isr.expanded: {partition: orders/0}, nth: 2}
       reveal:
-        en: "Five, and the other five had been acknowledged. Kafka answers when the copies have an order, not when a disk has it."
+        en: "Five. The five lost orders had been acknowledged: acks=all waits for the in-sync replicas to have a record, not for their disks."
         zh: 五笔，而丢掉的五笔都确认过。Kafka 等的是副本收到，不是磁盘写完。
     - compare: [power, flushed]
       pace: express
       look: [lost-acked, produce.latency.p50]
       ask:
-        en: "The same power loss, but this time each order is forced onto the disk before it is answered. What comes of it?"
+        en: "The power fails again, but this time the brokers [[fsync|fsync]] each order before they respond. What happens?"
         zh: 同样断电，但这次每笔订单都先[[fsync|刷盘]]再回复。结果怎样？
       answers:
-        - text: {en: "Nothing is lost, and answers take longer", zh: 一笔不丢，但响应更慢}
+        - text: {en: "Nothing is lost, but responses take longer", zh: 一笔不丢，但响应更慢}
           right: {lost-acked: 0}
-        - text: {en: "Nothing changes: a power loss takes what it wants", zh: 没区别：断电该丢的还是丢}
+        - text: {en: "No change: the same orders are lost", zh: 没区别：断电该丢的还是丢}
           right: {lost-acked: 5}
-          why: {en: "What is on the disk is there when the power is back.", zh: 写到磁盘上的，来电之后还在。}
+          why: {en: "Data that is on disk survives a power loss.", zh: 写到磁盘上的，来电之后还在。}
         - text: {en: "Only the last order is lost", zh: 只丢最后一笔}
           right: {lost-acked: 1}
-          why: {en: "It had been acknowledged, so it was on the disk.", zh: 它确认过，所以已经在磁盘上了。}
+          why: {en: "It was acknowledged, so it was already on disk.", zh: 它确认过，所以已经在磁盘上了。}
       hints:
-        - {en: "Look at the lines below the orders, left and right.", zh: 对比左右两边订单下面的横线。}
+        - {en: "Compare the underlined orders on the left and on the right.", zh: 对比左右两边订单下面的横线。}
       until: {isr.expanded: {partition: orders/0}, nth: 2}
       reveal:
-        en: "Nothing is lost. But every order waits for a disk: that is why it is off by default."
+        en: "Nothing is lost, but every order now waits for a disk. That is why Kafka doesn't do this by default."
         zh: 一笔不丢。但每笔订单都要等磁盘，所以默认不这样做。
     - try:
-        en: "Your turn, without flushing: cut the power of one broker, so that an acknowledged order is lost."
+        en: "Your turn: the brokers don't fsync. Try to lose an acknowledged order by cutting power to one broker."
         zh: 轮到你了，不刷盘：切断一个 Broker 的电源，让已确认的订单丢失。
       in: undisturbed
       goal: {lost-acked: ">= 1"}
       acts: {allow: [power-loss], at.most: 1}
       hints:
-        - {en: "Who else has the order at that moment?", zh: 那一刻还有谁存着这笔订单？}
-        - {en: "You may also find that it cannot be done.", zh: 也有可能根本做不到。}
+        - {en: "Which other brokers have the order at that moment?", zh: 那一刻还有谁存着这笔订单？}
+        - {en: "It may not be possible.", zh: 也有可能根本做不到。}
       impossible:
-        en: "It cannot be done: when an order is acknowledged, another broker has it, and still has its power."
-        zh: 做不到：订单确认时，另一个 Broker 也有它，而且还有电。
+        en: "It can't be done here. Once an order is acknowledged, another broker has it, and that broker still has power."
+        zh: 在这里做不到：订单确认时，另一个 Broker 也有它，而且还有电。
     - try:
-        en: "And now with as many power cuts as there are brokers."
+        en: "Now you can cut power up to three times. Lose an acknowledged order."
         zh: 再来：有几个 Broker，就可以断几次电。
       in: undisturbed
       goal: {lost-acked: ">= 1"}
       acts: {allow: [power-loss], at.most: 3}
       hints:
-        - {en: "Wait until there are orders without a line, and stop there.", zh: 等出现没有横线的订单时停下。}
-        - {en: "Nobody who has them may keep the power: cut it for all three at the same moment.", zh: 有这些订单的都不能有电：在同一刻切断三个。}
-        - {en: "Chance may bring a page to a disk in time. In the menu, choose “lose all unsynced pages”.", zh: 有的页可能碰巧已落盘。请在菜单里选“未同步的页全部丢失”。}
+        - {en: "Pause when some orders are not yet underlined.", zh: 等出现没有横线的订单时停下。}
+        - {en: "Every broker that has those orders must lose power before it writes them to disk. Cut power to all three.", zh: 存有这些订单的 Broker，都得在落盘之前断电：三个都切断。}
+        - {en: "Some pages may reach the disk by chance. In the menu, choose “lose all unsynced pages.”", zh: 有的页可能碰巧已落盘。请在菜单里选“未同步的页全部丢失”。}
       solution:
         - {at: 1500ms, do: {power-loss: broker-1}}
         - {at: 1500ms, do: {power-loss: broker-2}}
         - {at: 1500ms, do: {power-loss: broker-3}}
       debrief:
-        en: "All at once, or it is no use. So spread the copies: other racks, other power lines, other buildings."
-        zh: 必须同时断才行。所以要把副本分开：不同机架、不同电路、不同机房。
+        en: "A record is lost if every replica loses power before writeback, even seconds apart. Spread replicas across racks and power supplies."
+        zh: 只要每个副本都在落盘前断电，消息就会丢，不必同时。所以要把副本分开：不同机架、不同电路、不同机房。
   takeaway:
-    en: "A killed broker still has all that it wrote. A power loss takes what no disk has; copies help, unless it hits all of them."
-    zh: 被杀的 Broker，写过的都还在；断电会丢掉没落盘的。副本能兜底，除非全都断电。
+    en: "A process crash leaves the page cache intact. A power loss erases it, so unsynced records survive only if another replica still has them."
+    zh: 进程被杀，页缓存还在；断电则会清空它。没落盘的消息，只能靠别的副本保住。
   practice:
     settings: [log.flush.interval.messages, flush.messages, broker.rack, min.insync.replicas]
     signs:
-      en: "After a power loss of a whole site the newest acknowledged records are missing, and consumers are told that their committed offsets are out of range."
+      en: "After a site-wide power loss, the newest acknowledged records are missing, and consumers find that their committed offsets are out of range."
       zh: 整个机房断电后，最新的已确认消息不见了，消费者发现自己已提交的偏移量超出了范围。
   simplified:
-    en: "The first five were written to the disks by hand. By itself Linux writes what is older than half a minute, so a power loss takes the last half minute."
+    en: "The scenario flushes the first five orders to disk explicitly. By default, Linux writes back dirty pages after about 30 seconds, so a power loss can lose about the last 30 seconds of writes."
     zh: 这里前五笔是手动写回磁盘的。Linux 自己会写回超过半分钟的内容，所以断电丢的是最近半分钟。
   notes:
-    en: "Usual wrong ideas: acknowledged means on a disk; kill -9 loses data; three copies are safe against everything. On the board: three machines, each with a box “memory” and a box “disk”, and one plug for all. Ask: which of your brokers share a power line, a switch, an air conditioning?"
-    zh: 常见误解：确认了就是落盘了；kill -9 会丢数据；三份副本什么都不怕。板书：画三台机器，各有“内存”和“磁盘”两个格子，共用一个插头。可以追问：你们哪些 Broker 共用电源、交换机或空调？
+    en: "Common misconceptions: acknowledged means on disk; kill -9 loses data; three replicas protect against everything. Before KIP-966, even one power loss could lose acknowledged records, if it hit the last in-sync replica (see the lesson the-last-one). On the board: draw three machines, each with a “memory” box and a “disk” box, all sharing one plug. Ask: which of your brokers share a power supply, a switch or a cooling system?"
+    zh: 常见误解：确认了就是落盘了；kill -9 会丢数据；三份副本什么都不怕。KIP-966 之前，只要断电的是最后一个同步副本，一次断电就可能丢掉已确认的消息（见课程 the-last-one）。板书：画三台机器，各有“内存”和“磁盘”两个格子，共用一个插头。可以追问：你们哪些 Broker 共用电源、交换机或空调？

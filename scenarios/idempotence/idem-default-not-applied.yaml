@@ -1,13 +1,13 @@
 scenario: idem-default-not-applied
 title:
-  en: The default that was none
+  en: "The idempotence default in Kafka 3.0.0"
   zh: 没有生效的默认值
 summary:
   en: >-
-    Is a producer idempotent by default? The documentation of 3.0 says that producers are idempotent unless told
-    otherwise. They were not: the default was written down and not applied. A lost answer makes a duplicate, as it
-    always did.
-  zh: 生产者默认就是幂等的吗？3.0 的文档说生产者默认就是幂等的。其实不是：默认值写进了文档，却没有生效。响应一丢，照样重复。
+    Is a producer idempotent by default? The Kafka 3.0 documentation says so, but a bug in the Java client kept the new
+    default from taking effect in 3.0.0 and 3.1.0. A lost response still causes a duplicate, as it did in earlier
+    versions.
+  zh: 生产者默认就是幂等的吗？3.0 的文档说是。但 Java 客户端有个缺陷，新的默认值在 3.0.0 和 3.1.0 里没有生效。响应一丢，照样重复。
 group: idempotence
 teaches: [idempotent-producer, retry]
 source: [KAFKA-13598, KIP-679]
@@ -31,11 +31,11 @@ faults:
 expect: {acked: 5, lost-acked: 0, dup-log: ">= 1"}
 variants:
   - name: said-so
-    title: {en: Somebody says it explicitly, zh: 显式写明}
+    title: {en: "Idempotence is enabled explicitly", zh: 显式写明}
     set: {'clients.shop.producer."enable.idempotence"': true}
     expect: {acked: 5, lost-acked: 0, dup-log: 0}
   - name: later-client
-    title: {en: A later client, zh: 换用新版客户端}
+    title: {en: "A newer client", zh: 换用新版客户端}
     set: {clients.shop.profile: java-4.1}
     expect: {acked: 5, lost-acked: 0, dup-log: 0}
 lesson:
@@ -47,48 +47,48 @@ lesson:
   show: {views: [stage, logs], nodes: [shop, broker-1], metrics: [dup-log]}
   steps:
     - say:
-        en: "A shop with a client of version 3.0. Its documentation says: idempotent by default. The answer for order 3 leaves the broker."
-        zh: shop 用的是 3.0 版客户端，文档说：默认就是幂等的。订单 3 的响应正离开 Broker。
+        en: "The shop uses the Java 3.0.0 client, which is documented as idempotent by default. The broker sends its response for order 3."
+        zh: shop 用的是 3.0.0 版 Java 客户端，文档说：默认就是幂等的。订单 3 的响应正离开 Broker。
       until: {message.sent: {api: Produce, kind: response, to: shop}, nth: 3}
       focus: [shop, broker-1]
       pace: express
     - ask:
-        en: "The answer is lost, and the shop sends order 3 again. How many copies will be in the log?"
+        en: "The response is lost, and the shop resends order 3. How many copies of it will be in the log?"
         zh: 响应丢了，shop 重发订单 3。日志里会有几份？
       answers:
         - text: {en: "One, as documented", zh: 一份，和文档说的一样}
           right: {dup-log: 0}
-          why: {en: "The default was written down, and not applied.", zh: 默认值写进了文档，却没有生效。}
+          why: {en: "The default was documented but never applied.", zh: 默认值写进了文档，却没有生效。}
         - text: {en: Two, zh: 两份}
           right: {dup-log: ">= 1"}
       hints:
-        - {en: "Click a batch of the shop: has it a producer id?", zh: 点开 shop 的一个批次：它有生产者 ID 吗？}
+        - {en: "Click one of the shop's batches. Does it have a producer ID?", zh: 点开 shop 的一个批次：它有生产者 ID 吗？}
       until: {record.appended: {record: shop/3, node: broker-1}, nth: 2}
       focus: [orders/0]
       pace: express
       reveal:
-        en: "Two. In 3.0 the new default stood in the documentation, and a slip in the code kept it from taking effect."
+        en: "Two. The 3.0 documentation had the new default, but a bug kept it from taking effect."
         zh: 两份。3.0 的文档写了新的默认值，但代码有个疏漏，它并没有生效。
     - compare: said-so
       pace: express
       look: [retries, dup-log]
       ask:
-        en: "The same client, but enable.idempotence=true stands in its settings. And now?"
+        en: "The client is the same, but now it sets enable.idempotence=true explicitly. How many copies will be in the log?"
         zh: 同一个客户端，但配置里明确写了 enable.idempotence=true。现在呢？
       answers:
         - text: {en: "One copy", zh: 一份}
           right: {dup-log: 0}
         - text: {en: "Still two: the client is broken", zh: 还是两份：客户端有问题}
           right: {dup-log: ">= 1"}
-          why: {en: "Only the default was missing, not the feature.", zh: 缺的只是默认值，功能是好的。}
+          why: {en: "The feature worked. Only the default was broken.", zh: 缺的只是默认值，功能是好的。}
       reveal:
-        en: "One. What you rely on, write down: a default can change, or fail to."
+        en: "One. Explicitly set any value that you depend on. A default can change, or fail to take effect."
         zh: 一份。依赖什么就明确写出来：默认值会变，也可能根本没生效。
   takeaway:
-    en: "A default is a promise of somebody else. Set what your design needs, and test that it works."
-    zh: 默认值是别人的承诺。设计离不开的配置要自己写明，还要测一测它真的有效。
+    en: "Defaults depend on the client and its version. Set the values that your design needs, and test that they work."
+    zh: 默认值因客户端和版本而异。设计离不开的配置要自己写明，还要测一测它真的有效。
   practice:
     settings: [enable.idempotence, acks, max.in.flight.requests.per.connection]
-    signs: {en: "At its start a producer logs all its settings as they are: read them there, not in the documentation.", zh: 生产者启动时会在日志里打印全部生效的配置：以那里为准，而不是文档。}
-  simplified: {en: "Only the defaults of 3.0 are modelled, with today's protocol.", zh: 这里只模拟 3.0 的默认值，协议用现在的。}
-  notes: {en: "Repaired in 3.0.1 and 3.1.1. Ask: how many clients of which version are there in your company?", zh: 3.0.1 和 3.1.1 已修复。可以追问：你们公司有多少个客户端，各是什么版本？}
+    signs: {en: "If idempotence is really on, the Java producer logs “Instantiated an idempotent producer” at startup. Check for that line instead of relying on the documentation.", zh: 幂等真正生效时，Java 生产者启动时会打印“Instantiated an idempotent producer”：以这行日志为准，而不是文档。}
+  simplified: {en: "Only the 3.0.0 defaults are modeled. The protocol is the current one.", zh: 这里只模拟 3.0.0 的默认值，协议用现在的。}
+  notes: {en: "Idempotence has existed since 0.11. The default works from 3.0.1, 3.1.1 and 3.2.0. Ask: which client versions does your company run, and how many of each?", zh: 幂等从 0.11 起就有；默认值从 3.0.1、3.1.1 和 3.2.0 起才生效。可以追问：你们公司有多少个客户端，各是什么版本？}
