@@ -1,12 +1,12 @@
 scenario: dup-crash-before-commit
 title:
-  en: Processed, but not yet committed
+  en: "Consumer crash before the offset commit"
   zh: 处理完了，还没来得及提交
 summary:
   en: >-
-    Why is a record processed again after a crash? Billing takes five orders at once, charges for them one by one, and
-    tells its group when all five are done. It dies after the third. The group only knows that nothing was finished,
-    so the next member charges all five: three customers pay twice.
+    Why is a record processed again after a crash? Billing polls five orders, charges them one at a time and commits
+    the offset when all five are done. It crashes after the third charge. No offset was committed, so the next group
+    member charges all five orders, and three customers pay twice.
   zh: 为什么会重复消费？重复消费怎么办？billing 一次取走五笔订单，逐笔扣款，五笔都做完才向消费者组提交。做完第三笔时它宕机了。消费者组只知道一笔都没完成，于是接手的成员把五笔全部重做：三位顾客被扣了两次款。
 group: duplicates
 teaches: [committed-offset, commit, effect, at-least-once]
@@ -32,103 +32,103 @@ faults:
 expect: {acked: 5, dup-effect: {charge: 3}, dup-delivery: 5, lost-effect: 0, reaches: [member.left]}
 variants:
   - name: every-record
-    title: {en: It commits after every record, zh: 每处理一条就提交}
+    title: {en: "Commit after every record", zh: 每处理一条就提交}
     set: {clients.billing.process.commit: {when: after, every: record}}
     expect: {acked: 5, dup-effect: {charge: 1}, lost-effect: 0}
   - name: tell-first
-    title: {en: It commits first and works then, zh: 先提交，再处理}
+    title: {en: "Commit first, then process", zh: 先提交，再处理}
     set: {clients.billing.process.commit: before}
     expect: {acked: 5, dup-effect: 0, lost-effect: {charge: 2}}
   - name: inbox
-    title: {en: "An inbox, in the charge's own transaction", zh: 去重表与扣款在同一个事务里}
+    title: {en: "A deduplication table in the same transaction as the charge", zh: 去重表与扣款在同一个事务里}
     set: {clients.billing.process.sink: {sqlite: payments, inbox: insert-first}}
     expect: {acked: 5, dup-delivery: 5, dup-effect: {charge: 0}, lost-effect: 0, reaches: [record.recognised]}
 lesson:
   id: crash-before-commit
-  title: {en: "A consumer crashes at work", zh: 消费者处理到一半宕机}
+  title: {en: "A consumer crash during processing", zh: 消费者处理到一半宕机}
   minutes: 6
   needs: [life-of-a-record]
   terms: [consumer-group, committed-offset, rebalance, effect, at-least-once, inbox]
   show: {views: [stage, logs], nodes: [shop, billing-1, billing-2]}
   steps:
     - say:
-        en: "Two billing programs are in one [[consumer-group]]. There is one [[partition]], so only one of them has work."
+        en: "Two billing consumers are in the same [[consumer-group|consumer group]]. The topic has one [[partition]], so one of them is idle."
         zh: 两个 billing 程序在同一个[[consumer-group]]里。只有一个[[partition]]，所以只有一个在干活。
       until: {partition.acquired: {group: billing, partition: orders/0}}
       focus: [billing-1, billing-2]
       pace: express
     - say:
-        en: "Five orders are polled at once. Each customer is charged in turn; billing commits when all five are done."
+        en: "One poll returns five orders. Billing charges them one at a time and commits the offset when all five are done."
         zh: 五笔订单一次取走，逐笔扣款；五笔都做完，才向组提交。
       until: {record.processed: {record: shop/2}}
       focus: ["owner(orders/0, billing)"]
       pace: express
     - ask:
-        en: "The third customer is charged, and the program crashes. What does the group know of the three?"
+        en: "The consumer crashes right after the third charge. What does the group know about those three orders?"
         zh: 第三位顾客刚扣完款，程序就宕机了。组知道这三笔吗？
       answers:
         - text: {en: "Nothing: no offset is committed", zh: 不知道：还没有提交偏移量}
           right: true
-        - text: {en: "That three are done", zh: 知道，三笔已完成}
-          why: {en: "Who would have told it? A charge is an affair between billing and the bank.", zh: 谁告诉它呢？扣款是 billing 和银行之间的事。}
+        - text: {en: "That all three are done", zh: 知道，三笔已完成}
+          why: {en: "The group never sees charges. They involve only billing and the bank.", zh: 谁告诉它呢？扣款是 billing 和银行之间的事。}
         - text: {en: "That something went wrong with order 3", zh: 知道订单 3 出了问题}
-          why: {en: "It only notices, later, that a member is silent.", zh: 它只会在一段时间后发现这个成员没有声音了。}
+          why: {en: "The group coordinator only notices, later, that the member's heartbeats have stopped.", zh: 它只会在一段时间后发现这个成员没有声音了。}
       hints:
-        - {en: "When does this program commit?", zh: 这个程序什么时候提交？}
+        - {en: "When does this consumer commit?", zh: 这个程序什么时候提交？}
       until: {node.crashed: {}}
       reveal:
-        en: "Nothing. The [[committed-offset]] is the only thing that survives a consumer, and there is none yet."
+        en: "Nothing. The [[committed-offset|committed offset]] is the group's only record of a consumer's progress, and there isn't one yet."
         zh: 什么都不知道。消费者留下的只有[[committed-offset]]，而现在一个也没有。
     - ask:
-        en: "The other program takes over. Without a committed offset it begins at the earliest. How many customers pay twice in the end?"
+        en: "The other consumer takes over. With no committed offset, it starts at the earliest record. How many customers end up paying twice?"
         zh: 另一个程序接手。没有已提交的偏移量，它就从最早的开始。最后有几位顾客被扣两次款？
       kind: number
       answer: count(dup-effect, charge)
       hints:
-        - {en: "At which offset does it begin, if none is committed? This group asks for auto.offset.reset=earliest.", zh: 没有提交过偏移量，它从哪里开始？这个组的 auto.offset.reset 是 earliest。}
+        - {en: "This group uses auto.offset.reset=earliest. Where does a consumer start if no offset is committed?", zh: 没有提交过偏移量，它从哪里开始？这个组的 auto.offset.reset 是 earliest。}
       until: {record.processed: {record: shop/5}}
       pace: express
       reveal:
-        en: "The group did not know of the three. What is done and not committed is done again: [[at-least-once|at least once]]."
+        en: "Those three charges came before any offset commit, so the new consumer repeats them. This is [[at-least-once|at-least-once]] delivery."
         zh: 组不知道那三笔。做完却没提交的都会重做，这叫“[[at-least-once]]”。
     - compare: every-record
       pace: express
       look: [processed, dup-effect, lost-effect]
       ask:
-        en: "Another billing commits after every order. It crashes at the same moment: customer 3 is charged. How many pay twice?"
+        en: "Now billing commits after every order. It crashes at the same point, right after the third charge. How many customers pay twice?"
         zh: 另一个 billing 每做完一笔就提交，也在刚给第三位扣完款时宕机。有几位被扣两次？
       answers:
-        - text: {en: Nobody, zh: 没有}
+        - text: {en: "None", zh: 没有}
           right: {dup-effect: {charge: 0}}
-          why: {en: "There is still a moment between the charge and its commit.", zh: 扣款和提交之间仍有一个空档。}
+          why: {en: "There is still a gap between a charge and its commit.", zh: 扣款和提交之间仍有一个空档。}
         - text: {en: One, zh: 一位}
           right: {dup-effect: {charge: 1}}
         - text: {en: Three, zh: 三位}
           right: {dup-effect: {charge: 3}}
-          why: {en: "Two of them are committed by now.", zh: 其中两笔已经提交了。}
+          why: {en: "The offsets of the first two orders are already committed.", zh: 其中两笔已经提交了。}
       reveal:
-        en: "One. Committing more often makes the gap small, and never closes it."
+        en: "One. Committing more often narrows the gap but never closes it."
         zh: 一位。提交得越勤，空档越小，但永远不会消失。
     - compare: tell-first
       pace: express
       look: [processed, dup-effect, lost-effect]
       ask:
-        en: "And if the program commits first, charges then, and crashes as before?"
+        en: "What if the consumer commits first, then charges, and crashes at the same point?"
         zh: 如果先提交、再扣款，又在同一刻宕机呢？
       answers:
-        - text: {en: "All is well: everybody pays once", zh: 皆大欢喜：每人付一次}
+        - text: {en: "Every customer pays once", zh: 皆大欢喜：每人付一次}
           right: {dup-effect: {charge: 0}, lost-effect: {charge: 0}}
-          why: {en: "The group believes that all five are done.", zh: 组以为五笔都做完了。}
+          why: {en: "The committed offset is already past all five orders.", zh: 组以为五笔都做完了。}
         - text: {en: Some pay twice, zh: 有人付了两次}
           right: {dup-effect: {charge: ">= 1"}}
-          why: {en: "Nobody goes back behind a committed offset.", zh: 没有人会回到已提交的偏移量之前。}
+          why: {en: "The next consumer doesn't reread records before the committed offset.", zh: 没有人会回到已提交的偏移量之前。}
         - text: {en: Some never pay, zh: 有人一次也没付}
           right: {lost-effect: {charge: ">= 1"}}
       reveal:
-        en: "Some are never charged: at most once. The two designs are one line of code apart."
+        en: "Some are never charged. This is at-most-once delivery. The only difference is where the commit is in the code."
         zh: 有人从未被扣款：这叫“至多一次”。两种设计只差一行代码的位置。
     - try:
-        en: "Your turn. The program still commits once a poll, and still crashes. At most one customer may pay twice: change one setting."
+        en: "Your turn. Billing still commits once per poll and still crashes. Change one setting so that at most one customer pays twice."
         zh: 轮到你了。程序仍是每批提交一次，照样宕机。最多只能有一位顾客被扣两次款：只改一项配置。
       goal: {dup-effect: {charge: "<= 1"}, lost-effect: {charge: 0}}
       acts:
@@ -138,54 +138,54 @@ lesson:
           'clients.billing.consumer."fetch.min.bytes"': ["1", "1000"]
         at.most: 1
       hints:
-        - {en: "Look at billing: how many orders does it charge between two commits?", zh: 看 billing：两次提交之间，它扣了几笔款？}
-        - {en: "After a crash all of them are charged again. So it should take fewer at a time.", zh: 宕机之后，这些都会再扣一次。所以一次要少取几笔。}
-        - {en: "max.poll.records says how many it may take: make it 1.", zh: max.poll.records 决定一次最多取几笔：改成 1。}
+        - {en: "How many orders does billing charge between two commits?", zh: 看 billing：两次提交之间，它扣了几笔款？}
+        - {en: "After a crash, all of those orders are charged again. Make each poll return fewer orders.", zh: 宕机之后，这些都会再扣一次。所以一次要少取几笔。}
+        - {en: "max.poll.records limits the records per poll. Set it to 1.", zh: max.poll.records 决定一次最多取几笔：改成 1。}
       solution.set: {'clients.billing.consumer."max.poll.records"': "1"}
       debrief:
-        en: "Less in hand, less to repeat. The price is a commit for each order."
+        en: "A smaller poll leaves fewer orders to reprocess. The cost is one commit per order."
         zh: 手里拿得少，重做的就少。代价是每笔订单都要提交一次。
     - try:
-        en: "With an inbox, which stores each order's number together with its charge: let anybody pay twice."
+        en: "Now a deduplication table stores each order ID in the same transaction as the charge. Make any customer pay twice."
         zh: 换成去重表，订单号和扣款一起记下：让任意一位顾客被扣两次款。
       in: inbox
       goal: {dup-effect: {charge: ">= 1"}}
       acts: {allow: [crash, pause], at.most: 1}
       hints:
-        - {en: "Crash a program between charge and commit, and watch the database when the order comes again.", zh: 在扣款和提交之间让程序宕机，看订单再来时数据库怎么做。}
-        - {en: "Number and charge are stored together: can one of them be there without the other?", zh: 订单号和扣款一起记下：会不会只有其中一个？}
-        - {en: "You may also find that it cannot be done.", zh: 也有可能根本做不到。}
+        - {en: "Crash a consumer between the charge and the offset commit. Watch the database when the order is redelivered.", zh: 在扣款和提交之间让程序宕机，看订单再来时数据库怎么做。}
+        - {en: "One transaction stores the order ID and the charge. Can one exist without the other?", zh: 订单号和扣款一起记下：会不会只有其中一个？}
+        - {en: "It may be impossible.", zh: 也有可能根本做不到。}
       impossible:
-        en: "It cannot be done: the order comes again, its charge does not. The database knows the number."
+        en: "It can't be done. The order is redelivered, but the database already has its ID and rejects the second charge."
         zh: 做不到：订单会再来，扣款不会再有。数据库认得这个号。
     - try:
-        en: "Without an inbox, five at a time: with one act more, let a customer pay three times."
+        en: "Back to five orders per poll, with no deduplication table. Make a customer pay three times with one more action."
         zh: 回到一次取五笔：再操作一次，让一位顾客被扣三次款。
       goal: {dup-effect: {charge: ">= 4"}}
       acts: {allow: [crash, pause], at.most: 1}
       hints:
-        - {en: "Look at the second program after it took over: when does it commit?", zh: 看接手之后的第二个程序：它什么时候提交？}
-        - {en: "Until then the group knows nothing: whoever comes next begins at order 1 again.", zh: 在那之前，组什么都不知道：下一个接手的又从订单 1 开始。}
-        - {en: "Play until billing-2 has charged some orders, after some 50 s, and crash it before it commits.", zh: 播放到 50 秒之后，等 billing-2 扣了几笔、还没提交时，让它宕机。}
+        - {en: "When does the second consumer commit after it takes over?", zh: 看接手之后的第二个程序：它什么时候提交？}
+        - {en: "Until then, the group has no committed offset, so the next consumer starts at order 1 again.", zh: 在那之前，组什么都不知道：下一个接手的又从订单 1 开始。}
+        - {en: "Play to about 50 s, when billing-2 has charged some orders. Crash it before it commits.", zh: 播放到 50 秒之后，等 billing-2 扣了几笔、还没提交时，让它宕机。}
       solution:
         - when: {record.effect: {record: shop/1}, nth: 2}
           do: {crash: "owner(orders/0, billing)"}
           for: 1s
       debrief:
-        en: "At least once has no upper end: each crash may add another charge."
+        en: "At-least-once delivery has no upper limit: each crash can add another charge."
         zh: “至少一次”没有上限：每宕机一次，都可能多扣一次。
   takeaway:
-    en: "What is done and not committed is done again. Make the effect harmless to repeat, or store “done” together with the effect."
+    en: "After a crash, records after the last commit are processed again. Make the side effect idempotent, or store the ID in the same transaction."
     zh: 做完却没提交的，会再做一遍。要么让重复无害，要么把“已做”和业务效果一起记下。
   practice:
     settings: [enable.auto.commit, max.poll.records, session.timeout.ms, max.poll.interval.ms]
     signs:
-      en: "Repeated business ids right after a rebalance or a restart of a consumer."
+      en: "Duplicate business IDs right after a rebalance or a consumer restart."
       zh: 重平衡或消费者重启之后，紧接着出现重复的业务 ID。
     says: [CommitFailedException, REBALANCE_IN_PROGRESS]
   simplified:
-    en: "Five orders in one poll and a fixed time for each; a real program has more threads, and more gaps."
+    en: "One poll returns five orders, and each takes the same time to process. A real application has more threads, and more points at which a crash can interrupt it."
     zh: 一次取五笔，每笔用时固定；真实程序线程更多，空档也更多。
   notes:
-    en: "Usual wrong idea: a record that was read is off the queue. On the board: a line with the two moments, charged and committed; a crash between them repeats, a crash in the other order loses. Ask: where does a database transaction put the two into one moment?"
+    en: "Common misconception: reading a record removes it from the queue. On the board: draw a timeline with two events, the charge and the offset commit. A crash between them causes a duplicate. If you swap them, it causes a loss. Ask: how can a database transaction make the two atomic?"
     zh: 常见误解：读过的消息就不在队列里了。板书：画出“已扣款”和“已提交”两个时刻；先扣款后提交，中间宕机会重复；反过来就会丢。可以追问：数据库事务怎样把两个时刻合成一个？

@@ -1,11 +1,11 @@
 scenario: loss-acks0
 title:
-  en: Fire and forget
+  en: "Fire and forget with acks=0"
   zh: 发完就忘
 summary:
   en: >-
-    What may get lost with acks=0? With acks=0 the producer calls a record sent when it has left. The leader dies just
-    before the third request arrives; the third, fourth and fifth record are gone and nobody is told.
+    What can be lost with acks=0? The producer treats a record as delivered as soon as it is sent. The leader crashes
+    just before the third request arrives. Records 3, 4 and 5 are lost, and the application gets no error.
   zh: acks=0 会丢消息吗？acks=0 时，请求一离开生产者就算成功。第三个请求快到时 Leader 宕机；第三、四、五条消息都没了，而没有任何人知道。
 group: loss
 teaches: [acks, producer, leader]
@@ -47,54 +47,54 @@ variants:
     expect: {sent: 5, acked: 5, failed: 0, lost-acked: 0, dup-log: 0, processed: 5, reaches: [leader.elected, batch.retried]}
 lesson:
   id: no-answer-wanted
-  title: {en: "acks=0: no answer wanted", zh: acks=0：不等响应}
+  title: {en: "acks=0: sending without acknowledgments", zh: acks=0：不等响应}
   minutes: 3
   needs: [when-is-it-safe]
   terms: [acks, producer, leader, at-most-once]
   show: {views: [stage, logs], nodes: [shop, broker-1, billing], metrics: [lost-acked]}
   steps:
     - say:
-        en: "With [[acks]]=0 the shop counts an order as done when it has left. All five are done already."
+        en: "With [[acks|acks]]=0, the shop treats an order as delivered as soon as it is sent. It already counts all five as delivered."
         zh: 使用 [[acks]]=0 时，订单一发出就算完成。五笔都已经“完成”了。
       until: {batch.acknowledged: {record: shop/5}}
       focus: [shop]
       pace: express
     - ask:
-        en: "The leader dies just before the third request arrives. How many of the five orders will ever be read?"
+        en: "The leader crashes just before the third request arrives. How many of the five orders will billing ever read?"
         zh: 第三个请求快到时，Leader 宕机了。这五笔订单最终有几笔能被读到？
       kind: number
       answer: leo(orders/0)
       hints:
-        - {en: "Who sends again what nobody missed?", zh: 没人发现缺了，又有谁会重发呢？}
+        - {en: "Can the shop retry an order if it doesn't know that the order was lost?", zh: 没人发现缺了，又有谁会重发呢？}
       until: {leader.started: {partition: orders/0, node: broker-2}}
       focus: [orders/0, billing]
       pace: express
       reveal:
-        en: "The others died with the connection; the shop asked for no answer and misses none."
+        en: "The other orders were lost with the connection. The shop expects no response, so it never retries them."
         zh: 其余的随连接一起没了；shop 没要响应，也就什么都没发现。
     - compare: acks-all
       pace: express
       look: [acked, retries, lost-acked, processed]
       ask:
-        en: "With [[acks]]=all, one request at a time, the leader dies at the same place. How many are read in the end?"
+        en: "Now the shop uses [[acks|acks]]=all, with one request in flight. The leader crashes at the same point. How many orders are read?"
         zh: 换成 [[acks]]=all，每次一个请求，Leader 在同一处宕机。最后读到几笔？
       answers:
         - text: {en: "All five", zh: 五笔全部}
           right: {processed: 5}
         - text: {en: "Two, as before", zh: 还是两笔}
           right: {processed: 2}
-          why: {en: "This time the shop waits for answers, and misses one.", zh: 这次 shop 在等响应，少了一个就会发现。}
+          why: {en: "This time the shop waits for responses and notices that one is missing.", zh: 这次 shop 在等响应，少了一个就会发现。}
         - text: {en: "Four: the third is lost", zh: 四笔：第三笔丢了}
           right: {processed: 4}
-          why: {en: "What has no answer is sent again.", zh: 没得到响应的会重发。}
+          why: {en: "The producer retries a request that gets no response.", zh: 没得到响应的会重发。}
       reveal:
-        en: "All: the third had no answer, so it was sent again, to the new leader."
+        en: "All five. The third request got no response, so the shop resent it to the new leader."
         zh: 全部：第三笔没有响应，于是重新发给了新 Leader。
   takeaway:
-    en: "acks=0 is for what may be missing: nobody will tell you that it is."
+    en: "Use acks=0 only for data you can afford to lose. The producer cannot tell whether a record was written."
     zh: acks=0 只适合丢了也无妨的数据：丢了也不会有人告诉你。
   practice:
     settings: [acks, enable.idempotence]
-    signs: {en: "Gaps in metrics or logs around broker restarts, and no error at the sender.", zh: Broker 重启前后数据出现缺口，而发送方没有任何错误。}
-  simplified: {en: "Five orders within half a millisecond; the third request is held back a little, so that the crash comes just before it.", zh: 五笔订单在半毫秒内发出；第三个请求被稍稍推迟，好让宕机正好发生在它到达之前。}
-  notes: {en: "Ask: which data of yours could be sent like this?", zh: 可以追问：你们哪些数据可以这样发？}
+    signs: {en: "Gaps in metrics or logs around broker restarts, with no errors in the producer.", zh: Broker 重启前后数据出现缺口，而发送方没有任何错误。}
+  simplified: {en: "The five orders are sent within half a millisecond. The third request is delayed slightly, so that the crash happens just before it arrives.", zh: 五笔订单在半毫秒内发出；第三个请求被稍稍推迟，好让宕机正好发生在它到达之前。}
+  notes: {en: "Ask: which of your data could you safely send this way?", zh: 可以追问：你们哪些数据可以这样发？}

@@ -1,12 +1,12 @@
 scenario: loss-acks1-crash
 title:
-  en: The leader says yes, then dies
+  en: "Leader crash after an acks=1 write"
   zh: Leader 刚点头就宕机
 summary:
   en: >-
-    Why is it gone, though it was acknowledged? With acks=1 the leader alone decides. It acknowledges the third record
-    and dies before a follower has fetched it. Another broker leads without it; when the old leader returns it cuts
-    the record off.
+    Why was an acknowledged record lost? With acks=1, the leader does not wait for its followers. It acknowledges the
+    third record and crashes before any follower has fetched it. The new leader does not have the record. When the old
+    leader returns, it truncates the record from its log.
   zh: 消息丢失怎么办？明明写入成功，怎么还是丢了？acks=1 时 Leader 一个说了算。它确认了第三条消息，随即在 Follower 拉取之前宕机。新 Leader 没有这条消息；旧 Leader 回来后把它截掉。
 group: loss
 teaches: [acks, leader, follower, truncation]
@@ -63,33 +63,33 @@ variants:
     expect: {sent: 5, acked: 5, failed: 0, retries: 0, lost-acked: 1, lost-silent: 1, dup-log: 0, elections: ">= 1"}
 lesson:
   id: when-is-it-safe
-  title: {en: "When is a record safe?", zh: 怎样才算写入成功}
+  title: {en: "acks and durability: when is a record safe?", zh: 怎样才算写入成功}
   minutes: 7
   needs: [life-of-a-record]
   terms: [acks, acknowledged, leader, follower, isr, log-end-offset, leader-epoch, truncation]
   show: {views: [stage, logs], nodes: [shop, broker-1, broker-2, broker-3], metrics: [lost-acked]}
   steps:
     - say:
-        en: "This shop asks for [[acks]]=1. Orders 1 and 2 are acknowledged, and all three logs end at {leo(orders/0)}."
+        en: "This shop uses [[acks|acks]]=1. Orders 1 and 2 are acknowledged, and the log end offset is {leo(orders/0)} on all three replicas."
         zh: 这一次 shop 使用 [[acks]]=1。订单 1、2 已确认，三份日志的末端都是 {leo(orders/0)}。
       until: {record.appended: {record: shop/2, node: broker-3}}
       focus: [broker-1, broker-2, broker-3]
       pace: express
     - say:
-        en: "Then the network to the leader is busy: the [[follower]]s' next [[request|requests]] are stuck on the way."
+        en: "Then the network gets congested. The next fetch [[request|requests]] from both [[follower|followers]] are stuck in flight."
         zh: 接着通往 Leader 的网络拥堵起来：两个 [[follower]] 的下一个请求卡在了半路。
       until: {message.held: {}, nth: 2}
       focus: [broker-2, broker-3]
     - ask:
-        en: "Next the shop sends order 3. When will it be told that this succeeded?"
+        en: "Next, the shop sends order 3. When will the leader acknowledge it?"
         zh: 接着 shop 发送订单 3。它什么时候会得知写入成功？
       answers:
         - text: {en: When every in-sync replica has it, zh: 等所有同步副本都写入}
           right: {record.appended: {record: shop/3, node: broker-3}}
           why: {en: "That would be acks=all.", zh: 那是 acks=all。}
-        - text: {en: When one follower has it as well, zh: 等有一个 Follower 也写入}
+        - text: {en: "When one follower also has it", zh: 等有一个 Follower 也写入}
           right: {record.appended: {record: shop/3, node: broker-2}}
-          why: {en: "acks=1 counts the leader alone.", zh: acks=1 只看 Leader。}
+          why: {en: "With acks=1, only the leader has to write it.", zh: acks=1 只看 Leader。}
         - text: {en: As soon as the leader has appended it, zh: Leader 一追加完就告诉它}
           right: {produce.answered: {node: broker-1}, nth: 3}
       hints:
@@ -97,25 +97,25 @@ lesson:
       until: {message.sent: {api: Produce, kind: response, from: broker-1, to: shop}, nth: 3}
       focus: [shop, broker-1]
       reveal:
-        en: "At once. The leader's log ends at {leo(broker-1, orders/0)}, those of its followers still at {leo(broker-2, orders/0)}."
+        en: "Immediately. The leader's log end offset is {leo(broker-1, orders/0)}, while the followers are still at {leo(broker-2, orders/0)}."
         zh: 立刻。Leader 的日志到 {leo(broker-1, orders/0)}，两个 Follower 还只到 {leo(broker-2, orders/0)}。
     - say:
-        en: "The shop has its answer: order 3 is [[acknowledged|acknowledged]]. At this very moment the leader dies."
+        en: "The shop receives the response: order 3 is [[acknowledged|acknowledged]]. At that moment, the leader crashes."
         zh: shop 收到响应，订单 3 是一条[[acknowledged]]。就在这一刻，Leader 宕机了。
       until: {batch.acknowledged: {record: shop/3}}
       focus: [broker-1, shop]
     - ask:
-        en: "The [[controller]] will notice the silence. Who will lead then? Point at a broker that may."
+        en: "The [[controller]] will notice the missing heartbeats and elect a new leader. Click a broker that is eligible."
         zh: '[[controller]]会发现它失联了。之后谁来当 Leader？请指出一个可能接任的 Broker。'
       kind: point
       answer: [broker-2, broker-3]
       hints:
-        - {en: "Who is in sync: {isr(orders/0)}.", zh: "同步副本是：{isr(orders/0)}。"}
+        - {en: "The in-sync replicas are {isr(orders/0)}.", zh: "同步副本是：{isr(orders/0)}。"}
       until: {leader.started: {partition: orders/0, node: broker-2}}
       focus: [broker-2, broker-3]
       pace: express
       reveal:
-        en: "Either is in sync; {leader(orders/0)} stands first in the list. The dead leader knew more than both, and nobody can ask it."
+        en: "Both followers are in sync, and {leader(orders/0)} comes first in the replica list. Neither has order 3: only the crashed leader does."
         zh: 两个都是同步副本，{leader(orders/0)} 排在前面。原 Leader 比它们多知道一条，可现在问不到它。
     - ask:
         en: "Order 4 goes to the new leader. Which offset will it get?"
@@ -128,71 +128,71 @@ lesson:
       focus: [orders/0]
       pace: express
       reveal:
-        en: "The [[offset]] that order 3 had on the old leader. The [[leader-epoch]] is {epoch(orders/0)} now."
+        en: "It gets the [[offset]] that order 3 had on the old leader. The [[leader-epoch|leader epoch]] is now {epoch(orders/0)}."
         zh: 正是订单 3 在旧 Leader 上的偏移量。[[leader-epoch]] 现在是 {epoch(orders/0)}。
     - ask:
-        en: "The old leader comes back, with order 3 on its disk. What becomes of order 3?"
+        en: "The old leader restarts with order 3 on its disk. What happens to order 3?"
         zh: 旧 Leader 会带着磁盘上的订单 3 回来。订单 3 的结局是什么？
       answers:
-        - text: {en: It is copied to the others, zh: 被复制给其他副本}
+        - text: {en: "It is replicated to the other brokers", zh: 被复制给其他副本}
           right: {lost-acked: 0}
-          why: {en: "Followers copy from the leader, never the other way.", zh: 只有 Follower 从 Leader 复制，从不反过来。}
-        - text: {en: It is cut off, zh: 被截掉}
+          why: {en: "Followers fetch from the leader. A leader never fetches from a follower.", zh: 只有 Follower 从 Leader 复制，从不反过来。}
+        - text: {en: "It is truncated from the log", zh: 被截掉}
           right: {log.truncated: {node: broker-1}}
-        - text: {en: It stays there for anyone who asks, zh: 留在那里，谁问给谁}
+        - text: {en: "It stays there, and consumers can read it", zh: 留在那里，谁问给谁}
           right: {lost-acked: 0}
-          why: {en: "Two records at one offset: readers would see two histories.", zh: 同一偏移量有两条消息，消费者会看到两段不同的历史。}
+          why: {en: "With two records at one offset, consumers would see two different logs.", zh: 同一偏移量有两条消息，消费者会看到两段不同的历史。}
       hints:
-        - {en: "Two records claim the same offset.", zh: 有两条消息要占同一个偏移量。}
+        - {en: "Two different records have the same offset.", zh: 有两条消息要占同一个偏移量。}
       until: {log.truncated: {node: broker-1}}
       focus: [broker-1]
       pace: express
       reveal:
-        en: "Cut off ([[truncation]]): a follower must have what the leader has. An acknowledged order is lost, and nobody was told."
+        en: "It is [[truncation|truncated]], because a follower's log must match the leader's. An acknowledged order is lost, and no client gets an error."
         zh: 被截掉了（[[truncation]]）：Follower 必须与 Leader 一致。一笔已确认的订单丢了，没有人知道。
     - compare: acks-0
       pace: express
       look: [acked, retries, failed, lost-acked]
       ask:
-        en: "With [[acks]]=0 the shop wants no answer. The leader dies before it has written order 3. What does the shop believe?"
+        en: "With [[acks|acks]]=0, the shop expects no response. The leader crashes before it writes order 3. What does the shop assume?"
         zh: 换成 [[acks]]=0，shop 不要响应。Leader 还没写入订单 3 就宕机了。shop 以为它怎样了？
       answers:
-        - text: {en: "It does not know, and sends it again", zh: 它不知道，所以会再发一次}
+        - text: {en: "Nothing: it can't tell, so it retries", zh: 它不知道，所以会再发一次}
           right: {retries: ">= 1"}
-          why: {en: "It does not wait for anything, so it misses nothing.", zh: 它什么也不等，自然什么也不缺。}
-        - text: {en: That it failed, zh: 失败了}
+          why: {en: "It isn't waiting for a response, so it has no reason to retry.", zh: 它什么也不等，自然什么也不缺。}
+        - text: {en: "That the write failed", zh: 失败了}
           right: {failed: ">= 1"}
-          why: {en: "Nobody tells it so: it asked for no answer.", zh: 没有人告诉它：它根本没要响应。}
-        - text: {en: That it succeeded, zh: 成功了}
+          why: {en: "It asked for no response, so it gets no error.", zh: 没有人告诉它：它根本没要响应。}
+        - text: {en: "That the write succeeded", zh: 成功了}
           right: {acked: 5, retries: 0}
       hints:
-        - {en: "When does acks=0 count a record as done?", zh: acks=0 在什么时候算完成？}
+        - {en: "With acks=0, when does the producer treat a record as delivered?", zh: acks=0 在什么时候算完成？}
       until: {node.crashed: {node: broker-1}}
       reveal:
-        en: "Success: with acks=0 sent is done. Such an acknowledgement stands for no copy at all."
+        en: "It assumes success. With acks=0, a record counts as delivered once it is sent, even if no replica has it."
         zh: 成功：acks=0 时发出去就算完成。这样的“确认”背后一份数据也没有。
     - compare: acks-all
       pace: express
       look: [acked, retries, failed, lost-acked]
       ask:
-        en: "With [[acks]]=all the leader dies as soon as it has appended order 3. Is an acknowledged order lost?"
+        en: "With [[acks|acks]]=all, the leader crashes right after it appends order 3. Is an acknowledged order lost?"
         zh: 换成 [[acks]]=all：Leader 刚追加完订单 3 就宕机。会丢失已确认的订单吗？
       answers:
-        - text: {en: "No: the shop has no answer yet, and sends it again", zh: 不会：shop 还没收到响应，会再发一次}
+        - text: {en: "No: the shop has no response yet, so it retries", zh: 不会：shop 还没收到响应，会再发一次}
           right: {lost-acked: 0, retries: ">= 1"}
         - text: {en: "Yes, order 3 again", zh: 会，又是订单 3}
           right: {lost-acked: ">= 1"}
-          why: {en: "It was not acknowledged yet: the copies were missing.", zh: 副本还没写好，它还没有被确认。}
-        - text: {en: "No: the followers have it already", zh: 不会：Follower 已经有了}
+          why: {en: "Order 3 was not acknowledged yet, because the followers didn't have it.", zh: 副本还没写好，它还没有被确认。}
+        - text: {en: "No: the followers already have it", zh: 不会：Follower 已经有了}
           right: {lost-acked: 0, retries: 0}
-          why: {en: "They had not fetched it when the leader died.", zh: Leader 宕机时它们还没拉到。}
+          why: {en: "They had not fetched it when the leader crashed.", zh: Leader 宕机时它们还没拉到。}
       hints:
-        - {en: "Was the shop told anything about order 3?", zh: 关于订单 3，shop 得到过响应吗？}
+        - {en: "Did the shop receive a response for order 3?", zh: 关于订单 3，shop 得到过响应吗？}
       reveal:
-        en: "No. An answer would have meant: all in sync have it. There was none, so the shop kept order 3 and sent it again."
+        en: "No. The leader acknowledges only when all in-sync replicas have the order. The shop got no response, so it resent order 3."
         zh: 不会。收到响应才意味着全部同步副本都有；没有响应，shop 就留着订单 3 再发一次。
     - try:
-        en: "Your turn. The same story, but nothing acknowledged may be lost: change one setting."
+        en: "Your turn. The faults are the same as in the first run. Change one setting so that no acknowledged order is lost."
         zh: 轮到你了。还是同样的经过，但已确认的订单一笔也不能丢：只改一项配置。
       goal: {lost-acked: 0}
       acts:
@@ -202,35 +202,35 @@ lesson:
           'cluster.config."min.insync.replicas"': ["2", "3"]
         at.most: 1
       hints:
-        - {en: "Look at the moment when order 3 was answered: how many brokers had it?", zh: 看订单 3 得到响应的那一刻：有几个 Broker 存着它？}
-        - {en: "One, and that one died. The answer has to wait until others have it, too.", zh: 只有一个，而它宕机了。响应得等别的 Broker 也有了再发。}
-        - {en: "For whom an answer waits is said by acks.", zh: 响应要等谁，由 acks 决定。}
+        - {en: "How many brokers had order 3 when it was acknowledged?", zh: 看订单 3 得到响应的那一刻：有几个 Broker 存着它？}
+        - {en: "Only one, and it crashed. The leader must wait until other replicas have the order too.", zh: 只有一个，而它宕机了。响应得等别的 Broker 也有了再发。}
+        - {en: "The acks setting determines which replicas the leader waits for.", zh: 响应要等谁，由 acks 决定。}
       solution.set: {clients.shop.producer.acks: all}
       debrief:
-        en: "acks=all. The copies were stuck, so no answer came for order 2: the shop waited in vain and sent it again. It lies there twice."
+        en: "acks=all prevents the loss. Replication was stuck, so order 2 got no response in time. The shop retried, and it is in the log twice."
         zh: 是 acks=all。副本卡住，订单 2 迟迟没有响应；shop 等不及又发一次，所以它来了两次。
     - try:
-        en: "And with acks=all: let one acknowledged order be lost, with one act more than the crash."
+        en: "Now acks=all is set, and the leader still crashes. Lose an acknowledged order with one more action."
         zh: 换成 acks=all：除这次宕机外，再操作一次，弄丢一笔已确认的订单。
       in: acks-all
       goal: {lost-acked: ">= 1"}
       acts: {allow: [lose, crash], at.most: 1}
       hints:
-        - {en: "Look how many brokers have an order when the shop gets its answer.", zh: 看 shop 收到响应时，有几个 Broker 存着这笔订单。}
-        - {en: "Crash one of them: who leads next, and does it have the order?", zh: 让其中一个宕机：谁接任 Leader，它有这笔订单吗？}
-        - {en: "You may also find that it cannot be done.", zh: 也有可能根本做不到。}
+        - {en: "How many brokers have an order when the shop receives the response?", zh: 看 shop 收到响应时，有几个 Broker 存着这笔订单。}
+        - {en: "Crash one of them. Which broker becomes the leader, and does it have the order?", zh: 让其中一个宕机：谁接任 Leader，它有这笔订单吗？}
+        - {en: "It may be impossible.", zh: 也有可能根本做不到。}
       impossible:
-        en: "It cannot be done: all in sync have an order before it is answered, and only one of them may lead next."
+        en: "It can't be done. All in-sync replicas have an order before it is acknowledged, and the next leader is one of them."
         zh: 做不到：得到响应之前，全部同步副本都已写入，而只有同步副本才能接任 Leader。
     - try:
-        en: "Back to acks=1: let a second acknowledged order be lost. You have two acts."
+        en: "Back to acks=1. Lose a second acknowledged order with at most two actions."
         zh: 回到 acks=1：再弄丢一笔已确认的订单。可以操作两次。
       goal: {lost-acked: ">= 2"}
       acts: {allow: [lose, crash, pause], at.most: 2}
       hints:
-        - {en: "Look who leads after the first crash, and who copies from it.", zh: 看第一次宕机之后，谁是 Leader，谁从它复制。}
-        - {en: "What only the leader has dies with it. So keep order 4 from being copied.", zh: 只有 Leader 有的，会随它一起丢掉。所以别让订单 4 复制出去。}
-        - {en: "Lose broker-2's answer to broker-3 that carries order 4 (silently), and crash broker-2 when the shop has its success.", zh: 弄丢 broker-2 把订单 4 带给 broker-3 的响应，shop 得知成功后，让 broker-2 宕机。}
+        - {en: "After the first crash, which broker is the leader, and which one fetches from it?", zh: 看第一次宕机之后，谁是 Leader，谁从它复制。}
+        - {en: "A record that only the leader has is lost if the leader crashes. Keep order 4 from being replicated.", zh: 只有 Leader 有的，会随它一起丢掉。所以别让订单 4 复制出去。}
+        - {en: "Silently drop broker-2's fetch response that carries order 4 to broker-3. Crash broker-2 once the shop has its ack.", zh: 弄丢 broker-2 把订单 4 带给 broker-3 的响应，shop 得知成功后，让 broker-2 宕机。}
       solution:
         - after: {record.appended: {record: shop/4, node: broker-2}}
           do: {lose: {api: Fetch, kind: response, from: broker-2, to: broker-3}}
@@ -238,20 +238,20 @@ lesson:
         - when: {message.delivered: {api: Produce, kind: response, from: broker-2, to: shop}, nth: 1}
           do: {crash: broker-2}
       debrief:
-        en: "One copy behind the promise, one crash, and the promise is broken."
+        en: "Only one replica had the order when it was acknowledged, so one crash was enough to lose it."
         zh: 承诺背后只有一份数据，宕机一次，承诺就破了。
   takeaway:
-    en: "An acknowledgement is worth the copies that stand behind it."
+    en: "An acknowledged record is only as durable as the replicas that have it. With acks=1, that may be the leader alone."
     zh: “已确认”有多可靠，就看它背后有几份数据。
   practice:
     settings: [acks, min.insync.replicas, default.replication.factor, unclean.leader.election.enable]
     signs:
-      en: "No error anywhere. Only a comparison of both ends shows the gap: business ids that were sent and that no reader ever saw."
+      en: "There are no errors. The loss shows up only when you reconcile both ends: some business IDs were sent but never consumed."
       zh: 没有任何报错。只有两头对账才能发现：有些业务 ID 发送成功，却没有任何消费者见过。
     says: [NOT_LEADER_OR_FOLLOWER, NETWORK_EXCEPTION, "Truncating partition orders-0"]
   simplified:
-    en: "The followers' requests are held up on purpose, so that the gap can be seen; in a real network it is a millisecond wide, and is hit at some crash. acks=1 also switches idempotence off, with a line in the log and no error; Kafka Connect has it off by default."
+    en: "The followers' fetch requests are delayed on purpose, to make the gap visible. In a real network it lasts only milliseconds, but sooner or later a crash falls inside it. Setting acks=1 also disables idempotence, with a log message and no error. Kafka Connect disables idempotence by default."
     zh: 这里有意卡住 Follower 的请求，好让你看清这个空档；真实网络里它只有几毫秒，但总有一次宕机会撞上。acks=1 还会关掉幂等，只在日志里留一行，并不报错；Kafka Connect 默认就没开幂等。
   notes:
-    en: "Usual wrong ideas: three replicas are three copies at every moment; the old leader will give its records back; acks=all is slow, so nobody uses it (it is the default). On the board: for each of 0, 1, all: how many copies exist when the producer hears success? Ask: what does acks=all promise if only one replica is in sync? (Lesson “acks=all: all of whom?”)"
+    en: "Common misconceptions: with replication factor 3, three replicas have every record at all times; the old leader will restore its records; acks=all is too slow to use (it is the default). On the board: for acks=0, 1 and all, how many replicas have a record when the producer reports success? Ask: what does acks=all guarantee if only one replica is in sync? (See the lesson who-is-in-sync.)"
     zh: 常见误解：三副本就是随时都有三份；旧 Leader 回来会把数据交还；acks=all 太慢没人用（它其实是默认值）。板书：对 0、1、all 三种，写出生产者得知成功时已有几份数据。可以追问：如果只剩一个同步副本，acks=all 承诺了什么？（见“acks=all 等的是谁”一课。）
