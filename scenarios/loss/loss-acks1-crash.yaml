@@ -4,7 +4,7 @@ title:
   zh: Leader 刚点头就宕机
 summary:
   en: >-
-    Why was an acknowledged record lost? With acks=1, the leader does not wait for its followers. It acknowledges the
+    Why was an acknowledged message lost? With acks=1, the leader does not wait for its followers. It acknowledges the
     third record and crashes before any follower has fetched it. The new leader does not have the record. When the old
     leader returns, it truncates the record from its log.
   zh: 消息丢失怎么办？明明写入成功，怎么还是丢了？acks=1 时 Leader 一个说了算。它确认了第三条消息，随即在 Follower 拉取之前宕机。新 Leader 没有这条消息；旧 Leader 回来后把它截掉。
@@ -253,5 +253,5 @@ lesson:
     en: "The followers' fetch requests are delayed on purpose, to make the gap visible. In a real network it lasts only milliseconds, but sooner or later a crash falls inside it. Setting acks=1 also disables idempotence, with a log message and no error. Kafka Connect disables idempotence by default."
     zh: 这里有意卡住 Follower 的请求，好让你看清这个空档；真实网络里它只有几毫秒，但总有一次宕机会撞上。acks=1 还会关掉幂等，只在日志里留一行，并不报错；Kafka Connect 默认就没开幂等。
   notes:
-    en: "Common misconceptions: with replication factor 3, three replicas have every record at all times; the old leader will restore its records; acks=all is too slow to use (it is the default). On the board: for acks=0, 1 and all, how many replicas have a record when the producer reports success? Ask: what does acks=all guarantee if only one replica is in sync? (See the lesson who-is-in-sync.)"
+    en: "Common misconceptions: with replication factor 3, three replicas have every record at all times; the old leader will restore its records; acks=all is too slow to use (it is the default). On the board: for acks=0, 1 and all, how many replicas have a record when the producer reports success? Ask: what does acks=all guarantee if only one replica is in sync? (See the lesson “acks=all, the ISR and min.insync.replicas.”)"
     zh: 常见误解：三副本就是随时都有三份；旧 Leader 回来会把数据交还；acks=all 太慢没人用（它其实是默认值）。板书：对 0、1、all 三种，写出生产者得知成功时已有几份数据。可以追问：如果只剩一个同步副本，acks=all 承诺了什么？（见“acks=all 等的是谁”一课。）
