@@ -15,10 +15,12 @@ public:
     bool on_change(const core::trace::Event& event, const core::trace::TxnChanged& change) {
         using core::trace::TxnState;
         const core::trace::Name id = change.transactional_id;
-        core::trace::Name& coordinator = coordinators_[id];
+        auto& [coordinator, producer] = coordinators_[id];
+        // A successor that has not loaded the ID would give it a new producer ID.
         if (change.cause != core::trace::TxnCause::loaded && event.node != coordinator &&
-            replaced_.erase({id, event.node}) > 0)
+            (replaced_.erase({id, event.node}) > 0 || producer == change.producer_id))
             return false;
+        producer = change.producer_id;
         if (coordinator != event.node)
             replaced_.emplace(id, std::exchange(coordinator, event.node));
         if (change.state >= TxnState::ongoing && change.state <= TxnState::prepare_abort)
@@ -36,7 +38,11 @@ public:
     const std::map<core::trace::Name, State>& unfinished() const { return unfinished_; }
 
 private:
-    std::map<core::trace::Name, core::trace::Name> coordinators_;
+    struct Coordinator {
+        core::trace::Name node;
+        core::ProducerId producer = core::no_producer_id;
+    };
+    std::map<core::trace::Name, Coordinator> coordinators_;
     /// IDs with a former coordinator. It had at most one change in progress.
     std::set<std::pair<core::trace::Name, core::trace::Name>> replaced_;
     std::map<core::trace::Name, State> unfinished_;

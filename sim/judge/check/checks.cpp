@@ -271,7 +271,11 @@ RecordSlot Scope::record_of(const Effect& effect) const {
     const auto row = std::ranges::lower_bound(state->rows, effect.event, {},
                                               [](const auto& entry) { return entry.first; });
     if (row != state->rows.end() && row->first == effect.event) return row->second;
-    return polled.at(effect.partition, effect.offset, effect.event);
+    const auto former = std::ranges::lower_bound(state->of_former_owners, effect.event, {},
+                                                 [](const auto& entry) { return entry.first; });
+    const bool is_former = former != state->of_former_owners.end() && former->first == effect.event;
+    return polled.at(effect.partition, effect.offset, effect.event,
+                     is_former ? former->second : trace::Name{});
 }
 
 PolledRecords::PolledRecords(const ClientHistory& history, const ScopeState* scope)
@@ -290,7 +294,8 @@ PolledRecords::PolledRecords(const ClientHistory& history, const ScopeState* sco
             const core::Offset end = reading.offset + reading.count;
             for (auto at = std::ranges::lower_bound(bounds, reading.offset); *at < end; ++at)
                 polled.push_back({*at, *std::next(at), reading.event, batch,
-                                  static_cast<std::int32_t>(*at - reading.batch_offset)});
+                                  static_cast<std::int32_t>(*at - reading.batch_offset),
+                                  reading.node});
         }
         std::ranges::sort(polled, {},
                           [](const Stretch& one) { return std::pair(one.from, one.event); });
@@ -315,11 +320,15 @@ const PolledRecords::Place& PolledRecords::find(PartitionIndex partition,
     return latest_;
 }
 
-RecordSlot PolledRecords::at(PartitionIndex partition, core::Offset offset,
-                             trace::EventId event) const {
+RecordSlot PolledRecords::at(PartitionIndex partition, core::Offset offset, trace::EventId event,
+                             trace::Name member) const {
     const Place& place = find(partition, offset);
-    const auto behind =
-        std::ranges::lower_bound(place.begin, place.end, event, {}, &Stretch::event);
+    auto behind = std::ranges::lower_bound(place.begin, place.end, event, {}, &Stretch::event);
+    for (auto own = behind; member != trace::Name{} && own != place.begin; --own) {
+        if (std::prev(own)->node != member) continue;
+        behind = own;
+        break;
+    }
     if (behind == place.begin) return {};
     const Stretch& polled = *std::prev(behind);
     if (!polled.batch) return {};

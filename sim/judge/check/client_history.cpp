@@ -223,7 +223,7 @@ void ClientHistory::on(const trace::Event& event, const trace::TombstoneMade& fa
     if (place < made.size()) made[place].deletes = true;
 }
 
-void ClientHistory::on(const trace::Event&, const trace::ProduceHandled& fact) {
+void ClientHistory::on(const trace::Event& event, const trace::ProduceHandled& fact) {
     if (fact.error != core::ErrorCode::none) return;
     const PartitionIndex at = partition(fact.partition);
     const BatchIndex sent =
@@ -231,6 +231,10 @@ void ClientHistory::on(const trace::Event&, const trace::ProduceHandled& fact) {
     if (sent == core::FlatMap::none) return;
     if (batches_[sent].partition != at) move(batches_[sent], at);
     const std::uint64_t place = place_key(at, fact.base_offset, batches_[sent].content);
+    // A deposed leader can put another client's equal bytes at the same offset, but will truncate
+    // them.
+    if (by_place_.find(place) != core::FlatMap::none && leaders_[fact.partition] != event.node)
+        return;
     by_place_.set(place, sent);
     if (const auto anew = recompressed_.extract(place))
         by_place_.set(place_key(at, fact.base_offset, anew.mapped()), sent);
@@ -415,6 +419,8 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordProcessed& 
     const bool is_filtered = std::exchange(filtering_, {}) == event.node;
     const auto [writer, row] = std::exchange(last_row_, {});
     if (fact.failed) return;
+    if (at.progress->reader.owner != event.node)
+        at.scope->of_former_owners.emplace_back(event.id, event.node);
     if (writer == event.node && !is_filtered) at.scope->rows.emplace_back(event.id, row);
     (is_filtered ? at.scope->filtered : at.scope->processed)
         .push_back({fact.offset, at.partition, {}, event.id});
@@ -425,6 +431,8 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordProcessed& 
 void ClientHistory::on(const trace::Event& event, const trace::RecordEffect& fact) {
     const Desk& at = desk(event.node, fact.partition);
     at.scope->effects.push_back({fact.offset, at.partition, fact.effect, event.id});
+    if (at.progress->reader.owner != event.node)
+        at.scope->of_former_owners.emplace_back(event.id, event.node);
     if (last_row_.first == event.node) at.scope->rows.emplace_back(event.id, last_row_.second);
 }
 

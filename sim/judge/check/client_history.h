@@ -181,6 +181,9 @@ struct ScopeState {
     /// For entries of `effects` and `processed` that wrote a row: the record that the row names. In
     /// event order. An offset alone is ambiguous once a log has been truncated.
     std::vector<std::pair<trace::EventId, RecordSlot>> rows;
+    /// The effects and processed records of members that no longer owned the partition, and whose
+    /// they are. The offset may hold another record for the new owner.
+    std::vector<std::pair<trace::EventId, trace::Name>> of_former_owners;
     std::set<trace::Name> stopped;  ///< members that ended themselves because of an error
     bool met_damage = false;        ///< one of them at a batch whose checksum is wrong
 };
@@ -351,6 +354,7 @@ private:
     std::map<std::pair<trace::Partition, core::LeaderEpoch>, core::BrokerId> elected_in_;
     /// The latest epoch in which a broker has begun to lead.
     std::map<trace::Partition, core::LeaderEpoch> led_in_;
+    std::map<trace::Partition, trace::Name> leaders_;  ///< in that epoch
     TransactionHistory transactions_;
     std::map<trace::Name, ClientIndex> client_of_;
     std::map<trace::Partition, PartitionIndex> partition_of_;

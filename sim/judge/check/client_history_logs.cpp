@@ -23,9 +23,10 @@ void ClientHistory::on(const trace::Event& event, const trace::TopicDeleted& fac
 }
 
 /// The first leader after a deletion: from here on the name means another log.
-void ClientHistory::on(const trace::Event&, const trace::LeaderStarted& fact) {
+void ClientHistory::on(const trace::Event& event, const trace::LeaderStarted& fact) {
     core::LeaderEpoch& latest = led_in_.try_emplace(fact.partition, fact.epoch).first->second;
     latest = deleted_.contains(fact.partition) ? fact.epoch : std::max(latest, fact.epoch);
+    if (latest == fact.epoch) leaders_[fact.partition] = event.node;
     if (deleted_.erase(fact.partition) == 0) return;
     const auto known = partition_of_.extract(fact.partition);
     former_[fact.partition].push_back(known.mapped());

@@ -182,8 +182,10 @@ class PolledRecords {
 public:
     PolledRecords(const ClientHistory& history, const ScopeState* scope);
     /// The business record that the scope's latest poll before `event` found there: an offset may
-    /// hold another record once a log was replaced. Empty if it had not polled that offset.
-    RecordSlot at(PartitionIndex partition, core::Offset offset, trace::EventId event) const;
+    /// hold another record once a log was replaced. Empty if it had not polled that offset. The
+    /// polls of `member` come first, if it has any.
+    RecordSlot at(PartitionIndex partition, core::Offset offset, trace::EventId event,
+                  trace::Name member = {}) const;
     /// How many of the scope's polls before `event` held this offset.
     std::int64_t times(PartitionIndex partition, core::Offset offset,
                        trace::EventId event = trace::no_event) const;
@@ -199,6 +201,7 @@ private:
         trace::EventId event;
         std::optional<BatchIndex> batch;
         std::int32_t index = 0;  ///< of the first record in its batch
+        trace::Name node;
     };
     using Stretches = std::vector<Stretch>;  // by offset, then event
     /// All that hold the offsets [from, to) of a partition.

@@ -160,7 +160,11 @@ void judge_poll(const Evidence& evidence, const Scope& scope, PartitionIndex par
     if (const auto behind = decided.upper_bound(reading.offset);
         behind != decided.begin() && scope.rule.read_committed.contains(reading.node))
         undecided = std::prev(behind)->second;
-    if (undecided != nullptr && decided_at(*undecided) > reading.event)
+    // After a loss, the final log can have a later transaction at an offset that was read before.
+    const bool was_sent =
+        undecided != nullptr && (undecided->batch == core::FlatMap::none ||
+                                 history.batches()[undecided->batch].first_sent < reading.event);
+    if (was_sent && decided_at(*undecided) > reading.event)
         add(Check::dirty_read, undecided->transaction);
     const auto batch = history.batch_at(partition, reading.batch_offset, reading.content);
     const TransactionIndex index = batch ? history.batches()[*batch].transaction : no_transaction;

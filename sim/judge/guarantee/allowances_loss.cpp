@@ -183,6 +183,13 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
     if (one.producer != nullptr &&
         run_.incidents.busy_at_end.contains(run_.name_of(one.producer->name)))
         return {because::still_busy_at_end, one.producer->name};
+    // What the audit finds after a processor's last report has no known record.
+    if (!one.record)
+        for (const scenario::Client& client : run_.scenario.clients)
+            if (const ProducerTerms* writer = terms_.producer(client.id);
+                writer != nullptr && writer->topics.contains(run_.topic_of(one.partition)) &&
+                run_.incidents.busy_at_end.contains(run_.name_of(client.id)))
+                return {because::still_busy_at_end, client.id};
     if (run_.incidents.damaged_leaders.contains(partition))
         return run_.rewritten(partition, std::nullopt, trace::no_event);
     const bool offsets_are_damaged =

@@ -116,6 +116,9 @@ Allowance Allowances::commit_regress(const GroupTerms& group, const Case& one) c
     for (const scenario::Client* member : group.members)
         if (run_.incidents.commits_overtaken.contains(run_.name_of(member->id)))
             return {because::commits_reordered, member->id};
+    // A late TxnOffsetCommit becomes part of a later transaction.
+    for (const trace::Name node : nodes_of(group))
+        if (Allowance torn = any_broken(node)) return torn;
     if (run_.scenario.came.outside)
         if (Allowance real = terms_.obstacle(Check::commit_regress, group.name, Terms::Of::clients))
             return real;

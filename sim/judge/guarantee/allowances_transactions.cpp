@@ -43,6 +43,18 @@ bool has_uncommitted(const RunRecord& run, std::string_view topic) {
     });
 }
 
+/// Was the record gone when the group came back for it, so that auto.offset.reset moved past it?
+bool was_passed_over(const RunRecord& run, const GroupTerms& group, PartitionIndex partition,
+                     const Witness& witness) {
+    const std::array policies{run.name_of("earliest"), run.name_of("latest")};
+    return !witness.offsets.empty() &&
+           std::ranges::any_of(run.resets_of(group, partition), [&](const PositionReset& reset) {
+               return reset.event > witness.event && reset.policy != trace::Name{} &&
+                      std::ranges::count(policies, reset.policy) > 0 &&
+                      reset.to > witness.offsets.front();
+           });
+}
+
 }  // namespace
 
 trace::Partition Allowances::state_partition(const Transaction& transaction) const {
@@ -195,7 +207,10 @@ Allowance Allowances::loop_broken(const GroupTerms& group, const Case& one) cons
     if (Allowance reset = run_.offsets_reset(group, one.partition, false, trace::no_event))
         return reset;
     if (Allowance torn = by_transactions_of_record(Check::dup_log, one)) return torn;
-    if (Allowance deleted = topic_deleted(one)) return deleted;
+    // A deletion also removes the offsets of a transaction that is still open.
+    if (Allowance deleted = run_.deleted(one.partition, nodes, trace::no_event)) return deleted;
+    if (was_passed_over(run_, group, one.partition, one.witness))
+        return {because::deleted_before_read, group.name};
     if (Allowance lost = run_.offsets_lost(group, one.partition, trace::no_event)) return lost;
     if (Allowance back =
             run_.reset_by_former_leader(group, one.partition, trace::no_event, trace::EventId{0}))
