@@ -121,8 +121,8 @@ TEST_F(DoorsTest, each_lesson_of_the_path_says_what_it_is_about) {
     doors().showCourse();
     line(QStringLiteral("wait idle"));
     const QStringList all = texts();
-    for (const char* question : {"What happens between send() and “done”?",
-                                 "Which numbers of a log and of its readers are offsets?"})
+    for (const char* question : {"What happens between send() and processing?",
+                                 "Which offsets do a log and its consumers keep track of?"})
         EXPECT_TRUE(all.contains(QString::fromUtf8(question))) << question;
 }
 

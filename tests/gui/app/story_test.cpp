@@ -153,7 +153,7 @@ TEST(Story, a_commit_on_its_way_is_seen) {
 
 TEST(Story, the_teacher_has_a_window_from_the_first_step_on) {
     ScriptedWindow it;
-    it.lines({"lesson once-or-twice", "wait idle", "key Ctrl+N", "expect Usual wrong idea"});
+    it.lines({"lesson once-or-twice", "wait idle", "key Ctrl+N", "expect Common misconception"});
     for (int i = 0; i < 40 && it.window.lesson().state() != gui::LessonState::choice; ++i)
         it.line(QStringLiteral("key PgDown"));
     it.lines({"click widget:hands1", "key Ctrl+A", "type 12", "refuse votes: 12", "key PgDown",
@@ -161,7 +161,7 @@ TEST(Story, the_teacher_has_a_window_from_the_first_step_on) {
     it.lines({"key Ctrl+N"});
     for (int i = 0; i < 60 && it.window.lesson().state() != gui::LessonState::finished; ++i)
         it.line(QStringLiteral("key PgDown"));
-    it.lines({"refuse Usual wrong idea", "key Ctrl+N", "expect 12 of 12 votes were correct"});
+    it.lines({"refuse Common misconception", "key Ctrl+N", "expect 12 of 12 votes were correct"});
 }
 
 TEST(Story, it_cannot_be_done_is_proved_and_the_search_can_be_stopped) {
@@ -409,7 +409,7 @@ TEST(Story, a_lesson_hides_the_side_and_shows_its_own_title) {
     ScriptedWindow it;
     it.lines({"lesson once-or-twice", "wait idle", "wait paused"});
     EXPECT_TRUE(it.window.lesson().active());
-    it.lines({"expect The answer that got lost", "refuse Lost response, duplicate"});
+    it.lines({"expect Lost responses and producer retries", "refuse Lost response, duplicate"});
 }
 
 }  // namespace brokerscope::tests
