@@ -394,6 +394,11 @@ private:
         static constexpr std::string_view positions[] = {"earliest", "latest", "3", "1s"};
         const std::string to = dice_.pick(positions);
         const std::int64_t time = client.ready + dice_.between(500, 6'000);
+        if (time % 3 == 0) {
+            aim_.needs(first, Aim::at(time + 4'000));
+            return aim_.add(Aim::at(time + 4'000),
+                            fmt::format("expire: {{group: {}}}", client.group));
+        }
         aim_.add(Aim::at(time), scale(0));
         administer(time + 2'000, fmt::format("reset-offsets: {{group: {}, topic: {}, to: {}}}",
                                              client.group, cast_.topics[client.topic].name, to));

@@ -67,9 +67,10 @@ std::expected<std::string_view, std::string> command_of(const ordered_json& requ
         return std::unexpected(fmt::format(R"("{}" has no key {}; its keys are "{}" and "id")",
                                            keys.front(), unknown, fmt::join(keys, "\", \"")));
     }
-    return std::unexpected(fmt::format(
-        R"(a request needs the key "do", "wait", "checks", "read", "write", "offsets" or "end"{}{})",
-        request.empty() ? "" : "; this one has ", other_keys(request, {})));
+    return std::unexpected(
+        fmt::format(R"(a request needs the key "do", "wait", "checks", "read", "write", "offsets" )"
+                    R"(or "end"{}{})",
+                    request.empty() ? "" : "; this one has ", other_keys(request, {})));
 }
 
 }  // namespace

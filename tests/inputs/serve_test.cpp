@@ -119,7 +119,7 @@ expect: {}
     EXPECT_THAT(output.lines[0], has(R"("offset":9999,)"));
     EXPECT_THAT(output.lines[0], testing::EndsWith("}]}"));
     EXPECT_THAT(output.lines[1], has(R"("offset":9999,)"));
-    EXPECT_THAT(output.lines[1], testing::EndsWith(R"(}], "truncated": true})"));
+    EXPECT_THAT(output.lines[1], testing::EndsWith(R"("next": {"0":10000}, "truncated": true})"));
 }
 
 TEST_F(Serve, end_responds_only_after_the_recording_is_saved) {

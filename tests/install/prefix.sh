@@ -21,7 +21,8 @@ export PATH=$prefix/bin:$PATH
 commands=$(brokerscope --help | sed '1,/^Subcommands:/d' | awk '{ print $1 }')
 manual=$(gzip -dc "$prefix/share/man/man1/brokerscope.1.gz")
 for command in $commands; do
-    grep -q "^.SS $command\$" <<<"$manual" || { echo "brokerscope(1) does not know $command"; exit 1; }
+    grep -qxF ".SS ${command//-/\\-}" <<<"$manual" ||
+        { echo "brokerscope(1) does not know $command"; exit 1; }
 done
 brokerscope schema | cmp - "$prefix/share/brokerscope/scenario.schema.json"
 completed=$(bash -c 'source "$1"; COMP_WORDS=(brokerscope ""); COMP_CWORD=1; _brokerscope; echo "${COMPREPLY[@]}"' \

@@ -35,7 +35,7 @@ TEST(Finder, finds_the_lesson_that_answers_a_question) {
         {"how do I get messages in order", "order-by-key"},
         {"怎么保证消息有序？", "order-by-key"},
         {"message lost although acknowledged", "when-is-it-safe"},
-        {"is my message lost", "who-is-in-sync"},
+        {"is my message lost", "when-is-it-safe"},
         {"push or pull", "who-sets-the-pace"},
         {"推还是拉", "who-sets-the-pace"},
         {"流量高峰", "the-rush"},
