@@ -9,6 +9,9 @@ constexpr Colour hex(std::uint32_t rgb) {
             static_cast<std::uint8_t>(rgb & 0xff)};
 }
 
+constexpr std::array member_colours{hex(0xa8dece), hex(0xf3d9e8), hex(0xb9a5d6),
+                                    hex(0xd9dfb0), hex(0xa9c4e8), hex(0xd8c8b8)};
+
 constexpr Theme light{
     .name = "light",
     .ground = hex(0xf7f8fa),
@@ -31,6 +34,14 @@ constexpr Theme light{
     .on_light = hex(0x10202e),
     .track = hex(0xeef1f5),
     .lit = hex(0x6a3d9a),
+    .hairline = hex(0xd5dae1),
+    .frame = hex(0xe7ebf0),
+    .follower = hex(0xcfe9f9),
+    .harm = hex(0xd55e00),
+    .harm_tint = hex(0xfdeee4),
+    .attention = hex(0xf0e442),
+    .attention_tint = hex(0xfcf9cf),
+    .members = member_colours,
 };
 
 constexpr Theme dark{
@@ -55,6 +66,14 @@ constexpr Theme dark{
     .on_light = hex(0x10202e),
     .track = hex(0x1a212a),
     .lit = hex(0xc9a6f2),
+    .hairline = hex(0x3c4654),
+    .frame = hex(0x2c3541),
+    .follower = hex(0xa5d4f1),
+    .harm = hex(0xff8a3d),
+    .harm_tint = hex(0x3a2416),
+    .attention = hex(0xf0e442),
+    .attention_tint = hex(0x35331a),
+    .members = member_colours,
 };
 
 constexpr Theme projector_of(Theme theme) {

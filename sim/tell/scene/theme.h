@@ -5,6 +5,7 @@
 #include "sim/tell/scene/draw_list.h"
 
 #include <string_view>
+#include <array>
 
 namespace brokerscope::sim::scene {
 
@@ -37,6 +38,14 @@ struct Theme {
     Colour on_light;     ///< text on in_sync, out_of_sync and other bright fills
     Colour track;        ///< the empty part of a log
     Colour lit;          ///< the ring round what belongs to the record that is followed
+    Colour hairline;        ///< the edge of a card, and lines inside it
+    Colour frame;           ///< the ground of a consumer group, and of what is down
+    Colour follower;        ///< the fill of a follower's records
+    Colour harm;            ///< D55E00, for marks; `violation` is the same for text
+    Colour harm_tint;       ///< the ground of what is harmed
+    Colour attention;       ///< F0E442: look here
+    Colour attention_tint;  ///< the ground of a callout
+    std::array<Colour, 6> members{};  ///< the consumers of a group, in turn; for `on_light` text
 };
 
 const Theme& light_theme();
