@@ -19,9 +19,9 @@ std::string Boot::missing() const {
     const auto add = [&](const std::string& what) {
         missing += (missing.empty() ? "" : "; ") + what;
     };
-    if (unfenced_ < scenario_.cluster.brokers.size())
+    if (unfenced_ < scenario_.cluster.initial_brokers())
         add(fmt::format("{} of {} brokers are registered and unfenced", unfenced_,
-                        scenario_.cluster.brokers.size()));
+                        scenario_.cluster.initial_brokers()));
     for (const scenario::Topic& declared : scenario_.cluster.topics) {
         const trace::Name* topic = names_.find(declared.name);
         for (std::int32_t i = 0; i < declared.partitions && !declared.later; ++i)

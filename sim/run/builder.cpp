@@ -116,13 +116,11 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
     apply(options.config, broker.config);
     // A small cluster would not get its offsets topic with Kafka's three copies.
     std::int16_t& copies = options.config.group.offsets_topic_replication_factor;
-    copies = static_cast<std::int16_t>(
-        std::min<std::size_t>(static_cast<std::size_t>(copies), scenario.cluster.brokers.size()));
+    const std::size_t brokers = scenario.cluster.initial_brokers();
+    copies = static_cast<std::int16_t>(std::min(static_cast<std::size_t>(copies), brokers));
     core::TransactionConfig& transactions = options.config.transaction;
-    if (std::cmp_greater(transactions.state_log_replication_factor,
-                         scenario.cluster.brokers.size()))
-        transactions.state_log_replication_factor =
-            static_cast<std::int16_t>(scenario.cluster.brokers.size());
+    if (std::cmp_greater(transactions.state_log_replication_factor, brokers))
+        transactions.state_log_replication_factor = static_cast<std::int16_t>(brokers);
     if (!broker.config.contains("transaction.state.log.min.isr"))
         transactions.state_log_min_isr = std::min<std::int32_t>(
             transactions.state_log_min_isr, transactions.state_log_replication_factor);

@@ -64,6 +64,8 @@ void Operator::carry_out(const scenario::Action& action, core::trace::EventId ca
         tasks_.orders.push_back({*reset, std::move(done)});
     } else if (const auto* set = std::get_if<scenario::SetQuota>(&action.what)) {
         tasks_.orders.push_back({quota_request(set->clients, set->quota), std::move(done)});
+    } else if (const auto* change = std::get_if<scenario::SetConfig>(&action.what)) {
+        tasks_.orders.push_back({*change, std::move(done)});
     }
     const NodeId admin = world_.node("admin");
     if (!world_.has_process(admin)) return world_.start(admin, cause);

@@ -110,7 +110,7 @@ std::vector<OuterAct> Run::outer_acts() {
 }
 
 void Run::set_rules() {
-    const scenario::Scenario whole = whole_scenario();
+    const scenario::Scenario whole = judged_scenario();
     observers_.invariants().set_rules(partition_rules(whole, world_.names()),
                                       rule_of_internal_topics(whole));
 }
@@ -192,7 +192,7 @@ void Run::begin_boot() {
         for (const scenario::Controller& controller : scenario_.cluster.controllers)
             world_.start(world_.node(controller.id));
         for (const scenario::Broker& broker : scenario_.cluster.brokers)
-            world_.start(world_.node(broker.id));
+            if (!broker.joins_later()) world_.start(world_.node(broker.id));
         for (const scenario::Service& service : scenario_.services)
             world_.start(world_.node(service.id));
         world_.start(world_.node("admin"));
@@ -214,6 +214,12 @@ void Run::begin_story() {
     if (!boot_error_.empty()) return end();
     enter(trace::Phase::story);
     disks_.begin();
+    for (const scenario::Broker& broker : scenario_.cluster.brokers)
+        if (broker.joins_later())
+            world_.at(story_start + broker.start, Rank::story,
+                      [this, node = world_.node(broker.id)] {
+                          if (phase_ == trace::Phase::story) world_.start(node);
+                      });
     for (const scenario::Client& client : scenario_.clients)
         if (!client.dormant)
             world_.at(story_start + client.start, Rank::story,
@@ -235,8 +241,10 @@ void Run::begin_audit() {
     const trace::EventId began = enter(trace::Phase::audit);
     const auto* controller =
         process_of<core::Controller>(world_, world_.node(scenario_.cluster.controllers.front().id));
-    // Only a real client can change a setting while the cluster runs.
-    if (!guests_ || controller == nullptr ||
+    const bool settings_can_change =
+        guests_ ||
+        std::ranges::any_of(judged_scenario().faults, changes_settings, &scenario::Fault::action);
+    if (!settings_can_change || controller == nullptr ||
         !excuse_cleared_elr(controller->image(), observers_.invariants()))
         judge_convergence(scenario_, impairments_, world_.names(), began, world_.now(),
                           observers_.invariants());
@@ -295,6 +303,12 @@ void Run::end() {
     observers_.recorder().finish();
 }
 
+bool Run::brokers_have_joined() const {
+    return std::ranges::all_of(scenario_.cluster.brokers, [&](const scenario::Broker& broker) {
+        return story_start + broker.start < world_.now();
+    });
+}
+
 void Run::look_again() {
     world_.at(world_.now() + look_interval, Rank::story, [this] { look(); });
 }
@@ -309,7 +323,7 @@ void Run::look() {
                 break;
             }
             const bool out_of_time = world_.now() >= story_start + scenario_.duration;
-            const bool over = scenario_.until ? until_seen_ : rest_->is_story_over();
+            const bool over = scenario_.until ? until_seen_ : brokers_have_joined() && rest_->is_story_over();
             reached_duration_ = out_of_time && !over;
             if (over || out_of_time) return begin_settling();
             break;
@@ -391,11 +405,15 @@ const std::map<std::string, MetricValues>& Run::figures_of_others() {
 
 scenario::Fault Run::edit(scenario::Action action, scenario::End end) {
     scenario::Fault fault;
-    fault.trigger = next_stamp();
     fault.action = std::move(action);
     fault.end = std::move(end);
-    do_edit(fault);
+    return add_fault(std::move(fault));
+}
+
+scenario::Fault Run::add_fault(scenario::Fault fault) {
+    fault.trigger = next_stamp();
     live_edits_.push_back(fault);
+    do_edit(fault);
     return fault;
 }
 

@@ -74,6 +74,8 @@ public:
     /// Does an edit behind everything of this instant, one nanosecond later, and returns it with
     /// its stamp.
     scenario::Fault edit(scenario::Action action, scenario::End end);
+    /// The same for a whole fault, which keeps its ID, so that `heal` can name it.
+    scenario::Fault add_fault(scenario::Fault fault);
 
     /// A program from outside does something now. Pre: this run is open to them.
     void receive(const GuestInput& input);
@@ -148,6 +150,7 @@ private:
     void end();
     void look();  // the periodic look whether a phase is over
     void look_again();
+    bool brokers_have_joined() const;
     std::string missing_at_boot() const;
     core::Instant end_or_now() const { return has_ended() ? phase_since_ : world_.now(); }
 

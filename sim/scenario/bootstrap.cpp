@@ -11,8 +11,11 @@ namespace brokerscope::sim::scenario {
 std::expected<std::vector<std::string>, std::string> bootstrap_brokers(std::string_view servers,
                                                                        const Cluster& cluster) {
     std::vector<std::string> all;
-    for (const Broker& broker : cluster.brokers) all.push_back(broker.id);
-    if (servers.empty()) return all;
+    std::vector<std::string> at_boot;
+    for (const Broker& broker : cluster.brokers) {
+        all.push_back(broker.id);
+        if (!broker.joins_later()) at_boot.push_back(broker.id);
+    }
     std::vector<std::string> named;
     for (const auto part : servers | std::views::split(',')) {
         std::string_view server(part.begin(), part.end());
@@ -28,7 +31,7 @@ std::expected<std::vector<std::string>, std::string> bootstrap_brokers(std::stri
                             server, fmt::join(all, ", ")));
         named.emplace_back(host);
     }
-    return named.empty() ? all : named;
+    return named.empty() ? at_boot : named;
 }
 
 }  // namespace brokerscope::sim::scenario

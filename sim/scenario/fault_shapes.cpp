@@ -206,6 +206,13 @@ constexpr Key expire_keys[] = {
 };
 const Shape expire_shape{.what = "an expiry", .keys = expire_keys};
 
+const Shape changed_settings_shape{.what = "topic settings", .names = Names::topic_settings};
+constexpr Key set_config_keys[] = {
+    {"topic", &topic_name_shape, {}, "the topic to change", true},
+    {"config", &changed_settings_shape, {}, "the new values, by their Kafka names", true},
+};
+const Shape set_config_shape{.what = "a change of settings", .keys = set_config_keys};
+
 extern const Shape action_shape;
 extern const Shape actions_shape;
 
@@ -254,7 +261,7 @@ constexpr Key action_keys[] = {
     {"set-quota", &set_quota_shape, {}, "set or remove a client quota"},
     {"send", &send_more_shape, {}, "send more records from a client"},
     {"one.of", &actions_shape, {}, "pick one of these actions at random, based on the seed"},
-    {"set-config", &pending_shape, {}, {}, false, true},
+    {"set-config", &set_config_shape, {}, "change settings of a running topic"},
     {"reassign", &pending_shape, {}, {}, false, true},
 };
 template <class... What>

@@ -302,6 +302,13 @@ struct SetQuota {
     Quota quota;
     friend bool operator==(const SetQuota&, const SetQuota&) = default;
 };
+/// Changes settings of a running topic, as `kafka-configs.sh --alter` does.
+struct SetConfig {
+    static constexpr std::string_view word = "set-config";
+    std::string topic;
+    Settings config;
+    friend bool operator==(const SetConfig&, const SetConfig&) = default;
+};
 /// A client that sends does so once more; `entry.start` counts from the moment.
 struct SendMore {
     static constexpr std::string_view word = "send";
@@ -324,7 +331,7 @@ inline constexpr bool is_done_at_once =
     std::is_same_v<What, DeleteTopic> || std::is_same_v<What, AddPartitions> ||
     std::is_same_v<What, DeleteRecords> || std::is_same_v<What, ResetOffsets> ||
     std::is_same_v<What, SetQuota> || std::is_same_v<What, SendMore> ||
-    std::is_same_v<What, ClockForward> || std::is_same_v<What, Expire>;
+    std::is_same_v<What, ClockForward> || std::is_same_v<What, Expire> || std::is_same_v<What, SetConfig>;
 
 /// Copied, compared and destroyed in fault_spec.cpp, so that not every reader of a scenario
 /// compiles that anew for all alternatives; the same holds for `Fault` and `Scenario`.
@@ -343,7 +350,7 @@ struct Action {
                  PowerLoss, Pause, Shutdown, Start, Elect, DiskFlush, DiskFull, Wipe, Heal, Scale,
                  CpuSlow, DiskSlow, DiskError, DiskStall, DiskLoseWrite, DiskMisdirect, DiskCorrupt,
                  CrashAt, ClockSkew, ClockDrift, CreateTopic, DeleteTopic, AddPartitions,
-                 DeleteRecords, ResetOffsets, SetQuota, SendMore, OneOf, ClockForward, Expire>
+                 DeleteRecords, ResetOffsets, SetQuota, SendMore, OneOf, ClockForward, Expire, SetConfig>
         what;
     friend bool operator==(const Action&, const Action&);
 };

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace brokerscope::sim::scenario {
 
@@ -85,11 +86,32 @@ public:
         cluster_.cpu = read_cpu(view["cpu"]);
         cluster_.network.latency = view["network"]["latency"].latency();
         cluster_.network.bandwidth = view["network"]["bandwidth"].bandwidth();
-        for (const NamedValue& entry : view["topics"].own_entries()) topic(entry);
+        for (const NamedValue& entry : view["topics"].own_entries()) {
+            topic(entry);
+            check_brokers_at_boot(entry, cluster_.topics.back());
+        }
         return std::move(cluster_);
     }
 
 private:
+    /// A declared topic is created before any broker with a `start` has joined.
+    void check_brokers_at_boot(const NamedValue& entry, const Topic& topic) {
+        if (topic.later || std::cmp_greater(topic.replication_factor, cluster_.brokers.size()))
+            return;
+        const auto holds_replica = [&](const Broker& broker) {
+            return broker.joins_later() &&
+                   std::ranges::any_of(topic.replicas, [&](const auto& replicas) {
+                       return std::ranges::count(replicas, broker.node_id) > 0;
+                   });
+        };
+        if (std::cmp_greater(topic.replication_factor, cluster_.initial_brokers()) ||
+            std::ranges::any_of(cluster_.brokers, holds_replica))
+            diagnostics_.add(entry.place,
+                             fmt::format("topic {} needs a broker that starts later; create it "
+                                         "with a create-topic fault after that start",
+                                         topic.name));
+    }
+
     void features(const ShapedValue& transactions) {
         const std::int16_t highest = default_transaction_version(cluster_.fixes.release());
         cluster_.transaction_version = transactions.in_file()
@@ -177,8 +199,12 @@ private:
             if (item["config"].present()) check(item["config"], broker.config);
             broker.disk =
                 item["disk"].present() ? read_disk(item["disk"], diagnostics_) : cluster_.disk;
+            if (item["start"].in_file()) broker.start = item["start"].duration();
             cluster_.brokers.push_back(std::move(broker));
         }
+        if (!cluster_.brokers.empty() && cluster_.initial_brokers() == 0)
+            diagnostics_.add(view.place(),
+                             "no broker boots with the cluster; remove \"start\" from one");
     }
 
 public:

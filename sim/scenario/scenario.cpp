@@ -103,6 +103,11 @@ std::string Scenario::node_called(std::string_view name) const {
     return std::string(client(family) != nullptr && has_second ? family : name);
 }
 
+std::size_t Cluster::initial_brokers() const {
+    return brokers.size() -
+           static_cast<std::size_t>(std::ranges::count_if(brokers, &Broker::joins_later));
+}
+
 std::vector<std::string> Scenario::node_ids() const {
     std::vector<std::string> ids;
     for (const Controller& controller : cluster.controllers) ids.push_back(controller.id);

@@ -32,7 +32,10 @@ struct Broker {
     std::string rack;           ///< may be empty
     Settings config;            ///< the cluster's, and over it its own
     Disk disk;
+    /// It joins the running cluster this long after time 0. Zero: it boots with the cluster.
+    core::Duration start = {};
 
+    bool joins_later() const { return start > core::Duration{}; }
     /// Its log directories, if it has several: each lies on a disk of its own.
     std::vector<std::string> log_dirs() const;
     friend bool operator==(const Broker&, const Broker&) = default;
@@ -77,6 +80,8 @@ struct Cluster {
     Disk disk;                  ///< of brokers and controllers that name none of their own
     std::vector<Topic> topics;  ///< in file order
     std::int16_t transaction_version = 2;  ///< the feature level; 2 is part 2 of KIP-890
+    /// How many brokers boot with the cluster.
+    std::size_t initial_brokers() const;
     friend bool operator==(const Cluster&, const Cluster&) = default;
 };
 

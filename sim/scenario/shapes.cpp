@@ -78,6 +78,7 @@ constexpr Key broker_keys[] = {
     {"id", &id_shape, {}, "the broker's ID, or a name that ends in it, such as broker-1", true},
     {"rack", &id_shape, {}, "the broker's rack"},
     {"disk", &disk_shape, {}, "the broker's disk, if it differs from cluster.disk"},
+    {"start", &duration_shape, {}, "when it joins the cluster; by default it boots with it"},
     {"config", &broker_settings_shape, {}, "settings for this broker only"},
     include_keys[0],
 };

@@ -239,6 +239,13 @@ struct ActionWriter {
     std::string operator()(const SetQuota& set) const {
         return FlowMap{}.add("set-quota", write_quota(set.quota, set.client)).text();
     }
+    std::string operator()(const SetConfig& set) const {
+        FlowMap config;
+        for (const auto& [name, value] : set.config) config.add(name, yaml_scalar(value));
+        FlowMap map;
+        map.add("topic", yaml_scalar(set.topic)).add("config", config.text());
+        return FlowMap{}.add("set-config", map.text()).text();
+    }
     std::string operator()(const SendMore& send) const {
         return FlowMap{}.add("send", write_send(send.entry, send.client)).text();
     }

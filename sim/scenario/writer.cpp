@@ -101,7 +101,8 @@ private:
         for (std::size_t i = 0; i < cluster.brokers.size(); ++i) {
             const Broker& broker = cluster.brokers[i];
             if (broker.id != fmt::format("broker-{}", i + 1) || !broker.rack.empty() ||
-                broker.config != cluster.config || broker.disk != cluster.disk)
+                broker.config != cluster.config || broker.disk != cluster.disk ||
+                broker.joins_later())
                 return false;
         }
         return true;
@@ -126,6 +127,7 @@ private:
             map.add("id", yaml_scalar(broker.id));
             if (!broker.rack.empty()) map.add("rack", yaml_scalar(broker.rack));
             if (broker.disk != cluster.disk) map.add("disk", disk(broker.disk));
+            if (broker.joins_later()) map.add("start", span(broker.start));
             FlowMap own;
             for (const auto& [name, value] : broker.config) {
                 const auto shared = cluster.config.find(name);

@@ -2,6 +2,7 @@
 
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/terms.h"
+#include "sim/scenario/forms.h"
 
 #include <algorithm>
 #include <charconv>
@@ -191,13 +192,43 @@ bool asks_unclean_election(const scenario::Action& action) {
     });
 }
 
+namespace {
+
+/// Replaces `value` if `action` sets a weaker one: fewer in-sync replicas, or unclean elections.
+void weaken(std::string& value, const scenario::Action& action, std::string_view topic,
+            std::string_view name) {
+    if (const auto* one_of = std::get_if<scenario::OneOf>(&action.what))
+        for (const scenario::Action& inner : one_of->actions) weaken(value, inner, topic, name);
+    const auto* change = std::get_if<scenario::SetConfig>(&action.what);
+    if (change == nullptr || change->topic != topic) return;
+    const auto set = change->config.find(name);
+    if (set == change->config.end()) return;
+    if (name == "min.insync.replicas"
+            ? scenario::parse_integer(set->second) < scenario::parse_integer(value)
+            : set->second == "true")
+        value = set->second;
+}
+
+}  // namespace
+
+bool changes_settings(const scenario::Action& action) {
+    if (const auto* one_of = std::get_if<scenario::OneOf>(&action.what))
+        return std::ranges::any_of(one_of->actions, changes_settings);
+    return std::holds_alternative<scenario::SetConfig>(action.what);
+}
+
 std::string topic_setting(const Scenario& scenario, const scenario::Topic& topic,
                           std::string_view name, std::string_view otherwise) {
     const auto& changed = scenario.came.topic_settings;
     if (const auto seen = changed.find(topic.name); seen != changed.end())
         if (const auto at = seen->second.find(name); at != seen->second.end()) return at->second;
-    if (const auto at = topic.config.find(name); at != topic.config.end()) return at->second;
-    return setting_or(scenario.cluster.config, name, otherwise);
+    const auto own = topic.config.find(name);
+    std::string weakest = own != topic.config.end()
+                              ? own->second
+                              : std::string(setting_or(scenario.cluster.config, name, otherwise));
+    for (const scenario::Fault& fault : scenario.faults)
+        weaken(weakest, fault.action, topic.name, name);
+    return weakest;
 }
 
 std::string topic_setting(const Scenario& scenario, std::string_view topic, std::string_view name,

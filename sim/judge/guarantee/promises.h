@@ -52,8 +52,11 @@ bool resets_to_earliest(const scenario::Client& client);
 /// Does it elect a leader that may not be in sync, now or as one of several choices?
 bool asks_unclean_election(const scenario::Action& action);
 
-/// The topic's setting as real programs left it, else its own, else the cluster's, else
-/// `otherwise`.
+/// Is it a `set-config`, now or as one of several choices?
+bool changes_settings(const scenario::Action& action);
+
+/// The topic's own setting, else the cluster's, else `otherwise`. If a real program or a
+/// `set-config` changes it, the weakest value that it ever has.
 std::string topic_setting(const scenario::Scenario& scenario, std::string_view topic,
                           std::string_view name, std::string_view otherwise);
 std::string topic_setting(const scenario::Scenario& scenario, const scenario::Topic& topic,

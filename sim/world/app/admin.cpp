@@ -3,6 +3,7 @@
 #include "core/protocol/delete_topics.h"
 #include "sim/world/app/offset_reset.h"
 #include "sim/world/app/record_deletion.h"
+#include "core/protocol/incremental_alter_configs.h"
 
 #include <fmt/format.h>
 
@@ -100,6 +101,7 @@ void Admin::begin_order() {
     if (const auto* removal = std::get_if<TopicRemoval>(&what)) return remove(removal->topic);
     if (const auto* quotas = std::get_if<core::AlterClientQuotasRequest>(&what))
         return set_quotas(*quotas);
+    if (const auto* change = std::get_if<scenario::SetConfig>(&what)) return set_config(*change);
     const auto done = [this](core::ErrorCode error) { end_order(error); };
     if (const auto* deletion = std::get_if<scenario::DeleteRecords>(&what))
         errand_ = std::make_unique<RecordDeletion>(env_, brokers_, *deletion, done);
@@ -134,6 +136,21 @@ void Admin::set_quotas(const core::AlterClientQuotasRequest& quotas) {
         controller_, quotas, [this](const core::Answer<core::AlterClientQuotasResponse>& answer) {
             if (!answer || answer->entries.empty()) return next_order_.arm(admin_backoff);
             end_order(answer->entries.front().error_code);
+        });
+}
+
+void Admin::set_config(const scenario::SetConfig& change) {
+    using Request = core::IncrementalAlterConfigsRequest;
+    constexpr std::int8_t topic_resource = 2;  // ConfigResource.Type.TOPIC
+    Request::AlterConfigsResource topic{.resource_type = topic_resource,
+                                        .resource_name = change.topic};
+    for (const auto& [name, value] : change.config)
+        topic.configs.push_back({.name = name, .value = value});
+    network_.send<Request>(
+        controller_, Request{.resources = {topic}},
+        [this](const core::Answer<core::IncrementalAlterConfigsResponse>& answer) {
+            if (!answer || answer->responses.empty()) return next_order_.arm(admin_backoff);
+            end_order(answer->responses.front().error_code);
         });
 }
 

@@ -28,7 +28,7 @@ struct TopicRemoval {
 /// One command of an operator. What Kafka refuses stays undone.
 struct AdminOrder {
     std::variant<core::CreatePartitionsRequest::CreatePartitionsTopic, TopicRemoval,
-                 core::AlterClientQuotasRequest, scenario::DeleteRecords, scenario::ResetOffsets>
+                 core::AlterClientQuotasRequest, scenario::DeleteRecords, scenario::ResetOffsets, scenario::SetConfig>
         what;
     std::function<void()> done;  ///< called if it succeeded
 };
@@ -67,6 +67,7 @@ private:
     void grow(const core::CreatePartitionsRequest::CreatePartitionsTopic& topic);
     void remove(const std::string& topic);
     void set_quotas(const core::AlterClientQuotasRequest& quotas);
+    void set_config(const scenario::SetConfig& change);
     void end_order(core::ErrorCode error);
     void go_if_done();
 

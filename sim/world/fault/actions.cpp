@@ -62,6 +62,7 @@ std::string target_of(const scenario::Expire& expire) {
 std::string target_of(const scenario::SetQuota& set) {
     return set.client.empty() ? "all clients" : set.client;
 }
+std::string target_of(const scenario::SetConfig& set) { return set.topic; }
 std::string target_of(const scenario::SendMore& more) { return more.client; }
 
 /// The lists of nodes in an action, in the order in which `act` resolves them.
@@ -205,6 +206,9 @@ Verdict Injector::Impl::act(const scenario::Expire& expire, const Doing& doing) 
     return administer(doing);
 }
 Verdict Injector::Impl::act(const scenario::SetQuota&, const Doing& doing) {
+    return administer(doing);
+}
+Verdict Injector::Impl::act(const scenario::SetConfig&, const Doing& doing) {
     return administer(doing);
 }
 Verdict Injector::Impl::act(const scenario::SendMore&, const Doing& doing) {
