@@ -219,8 +219,8 @@ function(brokerscope_test folder)
     target_include_directories(${target} PRIVATE ${PROJECT_BINARY_DIR}/include/tests)
     target_compile_definitions(${target} PRIVATE
         BROKERSCOPE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" BROKERSCOPE_BINARY_DIR="${PROJECT_BINARY_DIR}")
-    # What `./dev sanitize` builds and runs: the core, and what reads files of others.
-    if(folder MATCHES "^(core/|sim/(judge/trace|scenario|tell/export)$)" AND NOT ARG_LABEL STREQUAL bench)
+    # What `./dev sanitize` builds and runs: the core, the sandbox, and what reads files of others.
+    if(folder MATCHES "^(core/|sim/(judge/trace|sandbox|scenario|tell/export)$)" AND NOT ARG_LABEL STREQUAL bench)
         add_dependencies(sanitized_tests ${target})
     endif()
     gtest_discover_tests(${target} DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 600)

@@ -7,6 +7,7 @@ foreach(room config_files scenario events
         tell/report tell/explain tell/scene tell/export
         run session actions inspect serve search fault_search audit crash_test
         lesson/model lesson/challenge lesson/play lesson/publish lesson/lint
+        sandbox/model sandbox/screen
         bench cli)
     add_subdirectory(${room})
 endforeach()

@@ -14,7 +14,8 @@ brokerscope_library(gui/app QT
         window_compare.cpp
         window_files.cpp
         window_lesson.cpp
-    DEPENDS gui/widgets gui/lesson gui/home gui/export sim/lesson/model sim/lesson/publish
+        window_sandbox.cpp
+    DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/lesson/model sim/lesson/publish
             sim/lesson/lint gui/panels gui/canvas gui/engine sim/session sim/judge/trace
     LIBRARIES Qt6::Widgets)
 

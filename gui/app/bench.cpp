@@ -54,9 +54,12 @@ private:
 }  // namespace
 
 void bench(MainWindow& window, int frames) {
-    if (!window.workspace().isOpen()) {
-        std::printf("home screen: %.0f ms of CPU time since startup\n",
+    if (window.sandbox() != nullptr || !window.workspace().isOpen()) {
+        std::printf("first screen: %.0f ms of CPU time since startup\n",
                     processorMs(CLOCK_PROCESS_CPUTIME_ID));
+        Times playing;
+        for (int i = 0; i < frames; ++i) playing.measure([&] { window.advance(1.0 / 60); });
+        playing.tell("frames");
         return;
     }
     Playback& playback = *window.workspace().playback();

@@ -19,6 +19,7 @@
 #include "gui/panels/serve_bar.h"
 #include "gui/panels/top_bar.h"
 #include "gui/panels/verdict_panel.h"
+#include "gui/sandbox/sandbox_page.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 #include "sim/lesson/lint/sight.h"
@@ -302,7 +303,7 @@ bool MainWindow::bottomShown(Bottom which) const {
 
 void MainWindow::onPresenter() {
     const bool presenting = workspace_.presenter();
-    top_->setVisible(!presenting);
+    top_->setVisible(!presenting || sandbox() != nullptr);
     side_->setVisible(!presenting && !lesson_->active());
     bottom_->hide();
     if (presenting)
@@ -393,11 +394,13 @@ void MainWindow::openFile() {
 void MainWindow::setManualTime(bool manual) {
     manual_ = manual;
     workspace_.setManualTime(manual);
+    if (sandbox_ != nullptr) sandbox_->setManualTime(manual);
     if (manual) pulse_.stop();
 }
 
 void MainWindow::advance(double seconds) {
     if (open() && workspace_.playback()->playing()) workspace_.playback()->advance(seconds);
+    if (SandboxPage* page = sandbox()) page->advance(seconds);
     toast_->advance(seconds);
 }
 

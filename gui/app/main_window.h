@@ -44,6 +44,7 @@ class InspectorPanel;
 class LessonPanel;
 class TeacherWindow;
 class ServeBar;
+class SandboxPage;
 class TopBar;
 class VerdictPanel;
 class BytesPanel;
@@ -83,7 +84,11 @@ public:
     void setManualTime(bool manual);
     /// `seconds` of the screen pass: playing goes on, words fade.
     void advance(double seconds);
-    /// The first screen: course and library.
+    /// The first screen: a live cluster.
+    void showSandbox();
+    /// Null unless it is on the screen.
+    SandboxPage* sandbox() const;
+    /// The home screen: search, course and library.
     void showStartPage();
     /// Begins a lesson: by its id, or by a file with one in it.
     void openLesson(const QString& name);
@@ -116,6 +121,7 @@ private:
     /// What the open run can be compared with, to choose from; or the comparison ends.
     void compare();
     void connectLesson();
+    void makeSandbox();
     void onLessonOpened();
     void onLessonStep();
     void onLessonClosed();
@@ -177,6 +183,7 @@ private:
     DifferencesPanel* differences_ = nullptr;
     LessonPanel* lesson_ = nullptr;
     StartPage* start_page_ = nullptr;  // made when it is first wanted
+    SandboxPage* sandbox_ = nullptr;   // the same
     QTabWidget* side_ = nullptr;
     QTabWidget* bottom_ = nullptr;
     QSplitter* across_ = nullptr;

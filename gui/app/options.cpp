@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 const char* const about =
     "The GUI of Brokerscope, a Kafka-compatible message queue in a deterministic "
-    "simulator.\nWithout SCENARIO or FILE, it opens the home screen.";
+    "simulator.\nWithout SCENARIO or FILE, it opens the sandbox.";
 
 void addOptions(QCommandLineParser& parser) {
     parser.setApplicationDescription(QString::fromUtf8(about));

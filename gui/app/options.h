@@ -10,7 +10,7 @@
 namespace brokerscope::gui {
 
 struct Options {
-    QString what;  ///< a scenario of the library, a file; empty: the two doors
+    QString what;  ///< a scenario of the library, a file; empty: the sandbox
     QString variant;
     QString lesson;
     QString course;

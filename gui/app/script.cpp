@@ -9,6 +9,7 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/acting.h"
 #include "gui/panels/dialogs.h"
+#include "gui/sandbox/sandbox_page.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -292,7 +293,9 @@ QString Script::going(const QString& verb, const QString& rest) {
     } else if (verb == u"theme"_s) {
         workspace.setTheme(fromQt(rest));
     } else if (verb == u"save"_s) {
-        if (!window_.acting().save(rest)) return u"could not save %1"_s.arg(rest);
+        SandboxPage* sandbox = window_.sandbox();
+        if (sandbox != nullptr ? !sandbox->save(rest) : !window_.acting().save(rest))
+            return u"could not save %1"_s.arg(rest);
     } else {
         return u"unknown command: %1"_s.arg(verb);
     }

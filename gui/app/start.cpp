@@ -71,7 +71,7 @@ void Start::begin() {
     if (!options_.lesson.isEmpty())
         window_.openLesson(options_.lesson);
     else if (options_.what.isEmpty())
-        window_.showStartPage();
+        window_.showSandbox();
     else if (isTraceFile(options_.what))
         openFile();
     else

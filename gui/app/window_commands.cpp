@@ -206,6 +206,8 @@ void MainWindow::addFileCommands() {
     const auto file = CommandGroup::file;
     const auto help = CommandGroup::help;
     add(file, u"doors"_s, {"Home", "首页"}, {Qt::ALT | Qt::Key_Home}, [this] { showStartPage(); });
+    add(file, u"sandbox"_s, {"Sandbox", "沙盒"}, {Qt::CTRL | Qt::Key_Home},
+        [this] { showSandbox(); }, {.checked = [this] { return sandbox() != nullptr; }});
     add(file, u"open"_s, {"Open…", "打开场景或轨迹文件…"}, {Qt::CTRL | Qt::Key_O},
         [this] { openFile(); });
     const auto save_as = [this](bool web_page) {

@@ -320,6 +320,10 @@ void StartPage::goBack() {
     else if (workspace_.isOpen())
         Q_EMIT worldWanted();
 }
+void StartPage::search(const QString& text) {
+    turnTo(Page::doors);
+    if (auto* box = pages_->currentWidget()->findChild<QLineEdit*>()) box->setText(text);
+}
 void StartPage::showCourse() { turnTo(Page::course); }
 void StartPage::showLibrary() { turnTo(Page::library); }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The first screen: two doors. *Course* is a path of lessons, each asking before it shows;
+// The home screen: two doors. *Course* is a path of lessons, each asking before it shows;
 // *Library* holds the scenarios as cards, for those who look for one.
 //
 // In the course nothing names an outcome: a lesson is called by its title alone. Everything can be
@@ -31,6 +31,8 @@ public:
     void showStartPage();
     void showCourse();
     void showLibrary();
+    /// Shows the lessons for a question, which the user can go on typing.
+    void search(const QString& text);
     /// From the path or the library to the two doors; from there to the open world, if there is
     /// one.
     void goBack();

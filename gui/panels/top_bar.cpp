@@ -30,6 +30,7 @@ TopBar::TopBar(Workspace& workspace, Commands& commands, QWidget* parent)
       title_(plainLabel(this)),
       variant_(new ChoiceBox(this)),
       home_(button(u"doors"_s)),
+      sandbox_(button(u"sandbox"_s)),
       present_(button(u"presenter"_s)),
       language_(button(u"language"_s)) {
     setObjectName(u"topBar"_s);
@@ -49,6 +50,7 @@ TopBar::TopBar(Workspace& workspace, Commands& commands, QWidget* parent)
     row->setSpacing(grid / 2);
     row->addWidget(home_);
     row->addWidget(menus_);
+    row->addWidget(sandbox_);
     row->addWidget(title_, 1);
     row->addWidget(variant_);
     row->addWidget(present_);
@@ -110,6 +112,20 @@ void TopBar::fillMenus() {
 
 void TopBar::offerLesson(bool offered) { begin_->setVisible(offered); }
 
+void TopBar::setNavigation(QWidget* navigation) {
+    navigation_ = navigation;
+    auto* row = static_cast<QHBoxLayout*>(layout());
+    row->insertWidget(row->indexOf(title_), navigation, 1);
+}
+
+void TopBar::showNavigation(bool shown) {
+    navigation_->setVisible(shown);
+    title_->setVisible(!shown);
+    for (QToolButton* of_a_run : {serve_, compare_, present_}) of_a_run->setVisible(!shown);
+    if (shown) begin_->hide();
+    showOpen();
+}
+
 void TopBar::setTitle(const QString& title) {
     given_title_ = title;
     showOpen();
@@ -122,6 +138,7 @@ void TopBar::retranslate() {
         menus[i]->menu()->setAccessibleName(menus[i]->text());
     }
     language_->setText(workspace_.language() == "zh" ? u"EN"_s : u"中文"_s);
+    sandbox_->setText(workspace_.say({"Sandbox", "沙盒"}));
     begin_->setText(workspace_.say({"Start lesson", "开始这一课"}));
     present_->setToolButtonStyle(Qt::ToolButtonIconOnly);
     variant_->setAccessibleName(workspace_.say({"Variant", "变体"}));
@@ -139,7 +156,7 @@ void TopBar::retheme() {
 void TopBar::showOpen() {
     const QSignalBlocker quiet(variant_);
     variant_->clear();
-    if (!workspace_.isOpen() || !given_title_.isEmpty()) {
+    if (!workspace_.isOpen() || !given_title_.isEmpty() || title_->isHidden()) {
         title_->setText(workspace_.isOpen() ? given_title_ : QString());
         variant_->hide();
         return;

@@ -26,6 +26,9 @@ public:
     void setTitle(const QString& title);
     /// The file that is open has a lesson: a button begins it.
     void offerLesson(bool offered);
+    /// In the sandbox, `navigation` takes the place of the title and of a run's switches.
+    void setNavigation(QWidget* navigation);
+    void showNavigation(bool shown);
     void retranslate();
 
 Q_SIGNALS:
@@ -42,6 +45,8 @@ private:
     QLabel* title_;
     QComboBox* variant_;
     QToolButton* home_;
+    QToolButton* sandbox_;
+    QWidget* navigation_ = nullptr;
     QToolButton* begin_ = nullptr;
     QToolButton* serve_ = nullptr;
     QToolButton* compare_ = nullptr;

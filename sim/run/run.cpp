@@ -323,7 +323,8 @@ void Run::look() {
                 break;
             }
             const bool out_of_time = world_.now() >= story_start + scenario_.duration;
-            const bool over = scenario_.until ? until_seen_ : brokers_have_joined() && rest_->is_story_over();
+            const bool over =
+                scenario_.until ? until_seen_ : brokers_have_joined() && rest_->is_story_over();
             reached_duration_ = out_of_time && !over;
             if (over || out_of_time) return begin_settling();
             break;

@@ -331,7 +331,8 @@ inline constexpr bool is_done_at_once =
     std::is_same_v<What, DeleteTopic> || std::is_same_v<What, AddPartitions> ||
     std::is_same_v<What, DeleteRecords> || std::is_same_v<What, ResetOffsets> ||
     std::is_same_v<What, SetQuota> || std::is_same_v<What, SendMore> ||
-    std::is_same_v<What, ClockForward> || std::is_same_v<What, Expire> || std::is_same_v<What, SetConfig>;
+    std::is_same_v<What, ClockForward> || std::is_same_v<What, Expire> ||
+    std::is_same_v<What, SetConfig>;
 
 /// Copied, compared and destroyed in fault_spec.cpp, so that not every reader of a scenario
 /// compiles that anew for all alternatives; the same holds for `Fault` and `Scenario`.
@@ -350,7 +351,8 @@ struct Action {
                  PowerLoss, Pause, Shutdown, Start, Elect, DiskFlush, DiskFull, Wipe, Heal, Scale,
                  CpuSlow, DiskSlow, DiskError, DiskStall, DiskLoseWrite, DiskMisdirect, DiskCorrupt,
                  CrashAt, ClockSkew, ClockDrift, CreateTopic, DeleteTopic, AddPartitions,
-                 DeleteRecords, ResetOffsets, SetQuota, SendMore, OneOf, ClockForward, Expire, SetConfig>
+                 DeleteRecords, ResetOffsets, SetQuota, SendMore, OneOf, ClockForward, Expire,
+                 SetConfig>
         what;
     friend bool operator==(const Action&, const Action&);
 };

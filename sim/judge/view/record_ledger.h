@@ -51,6 +51,7 @@ public:
         RecordId record;
         core::Offset offset;
         trace::Name node;
+        trace::EventId event;
     };
 
     explicit RecordLedger(const scenario::Scenario& scenario);
@@ -69,6 +70,11 @@ public:
     std::span<const Harm> harms() const { return harms_; }
     /// In order. `reader` is a group, or a consumer without one.
     std::span<const Effect> effects(const std::string& reader, trace::Partition partition) const;
+    /// Empty if this consumer has no side effect.
+    std::string_view reader_of(std::string_view consumer) const {
+        const auto known = reader_of_.find(consumer);
+        return known == reader_of_.end() ? std::string_view() : readers_[known->second].name;
+    }
 
     std::int64_t sent() const { return sent_; }
     std::int64_t acked() const { return acked_; }
@@ -113,7 +119,7 @@ private:
     std::map<trace::Partition, Log> logs_;
     std::vector<Reader> readers_;
     std::map<Holding, Held> held_;
-    std::map<Holding, Held> abandoned_;  // by a consumer that is gone
+    std::map<Holding, Held> abandoned_;         // by a consumer that is gone
     std::multimap<Request, Place> unanswered_;  // sent with acks=0
     std::vector<Harm> harms_;
     std::multimap<Place, std::size_t> lasting_;  // places in harms_, by record

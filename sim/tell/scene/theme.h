@@ -4,8 +4,8 @@
 
 #include "sim/tell/scene/draw_list.h"
 
-#include <string_view>
 #include <array>
+#include <string_view>
 
 namespace brokerscope::sim::scene {
 
@@ -18,26 +18,26 @@ struct Theme {
     /// What is left of these sizes in a picture that is too small for them.
     double least = 1;
 
-    Colour ground;       ///< behind everything
-    Colour panel;        ///< of things that stand on it
-    Colour edge;         ///< of things
-    Colour ink;          ///< text on ground and panel
-    Colour quiet;        ///< text that matters less
-    Colour link;         ///< a line between two nodes
-    Colour leader;       ///< 0072B2
-    Colour in_sync;      ///< 56B4E9
-    Colour out_of_sync;  ///< E69F00
-    Colour offline;      ///< grey
-    Colour request;      ///< a filled dot
-    Colour good;         ///< 009E73
-    Colour violation;    ///< D55E00
-    Colour consumer;     ///< CC79A7
-    Colour selection;    ///< the ring round what is selected
-    Colour focus;        ///< the ring round what a lesson points at
-    Colour on_dark;      ///< text on leader, violation and other deep fills
-    Colour on_light;     ///< text on in_sync, out_of_sync and other bright fills
-    Colour track;        ///< the empty part of a log
-    Colour lit;          ///< the ring round what belongs to the record that is followed
+    Colour ground;          ///< behind everything
+    Colour panel;           ///< of things that stand on it
+    Colour edge;            ///< of things
+    Colour ink;             ///< text on ground and panel
+    Colour quiet;           ///< text that matters less
+    Colour link;            ///< a line between two nodes
+    Colour leader;          ///< 0072B2
+    Colour in_sync;         ///< 56B4E9
+    Colour out_of_sync;     ///< E69F00
+    Colour offline;         ///< grey
+    Colour request;         ///< a filled dot
+    Colour good;            ///< 009E73
+    Colour violation;       ///< D55E00
+    Colour consumer;        ///< CC79A7
+    Colour selection;       ///< the ring round what is selected
+    Colour focus;           ///< the ring round what a lesson points at
+    Colour on_dark;         ///< text on leader, violation and other deep fills
+    Colour on_light;        ///< text on in_sync, out_of_sync and other bright fills
+    Colour track;           ///< the empty part of a log
+    Colour lit;             ///< the ring round what belongs to the record that is followed
     Colour hairline;        ///< the edge of a card, and lines inside it
     Colour frame;           ///< the ground of a consumer group, and of what is down
     Colour follower;        ///< the fill of a follower's records

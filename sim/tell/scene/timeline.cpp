@@ -315,8 +315,8 @@ std::string clock_text(core::Instant time) {
 
 std::optional<MarkKind> mark_of(const trace::Event& event, const trace::NameTable& names) {
     constexpr std::array<std::string_view, 12> on_purpose{
-        "create-topic", "add-partitions", "scale",        "send",
-        "start",        "reset-offsets",  "shutdown",     "heal",
+        "create-topic", "add-partitions", "scale",         "send",
+        "start",        "reset-offsets",  "shutdown",      "heal",
         "disk.flush",   "set-quota",      "clock.forward", "set-config"};
     if (event.time.ns < 0) return std::nullopt;
     const trace::Payload& fact = event.payload;

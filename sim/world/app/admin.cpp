@@ -1,9 +1,9 @@
 #include "sim/world/app/admin.h"
 
 #include "core/protocol/delete_topics.h"
+#include "core/protocol/incremental_alter_configs.h"
 #include "sim/world/app/offset_reset.h"
 #include "sim/world/app/record_deletion.h"
-#include "core/protocol/incremental_alter_configs.h"
 
 #include <fmt/format.h>
 

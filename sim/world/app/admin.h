@@ -28,7 +28,8 @@ struct TopicRemoval {
 /// One command of an operator. What Kafka refuses stays undone.
 struct AdminOrder {
     std::variant<core::CreatePartitionsRequest::CreatePartitionsTopic, TopicRemoval,
-                 core::AlterClientQuotasRequest, scenario::DeleteRecords, scenario::ResetOffsets, scenario::SetConfig>
+                 core::AlterClientQuotasRequest, scenario::DeleteRecords, scenario::ResetOffsets,
+                 scenario::SetConfig>
         what;
     std::function<void()> done;  ///< called if it succeeded
 };

@@ -260,7 +260,8 @@ const std::vector<Mistake> faults = {
       "shutdown, start, elect, disk.flush, disk.full, wipe, disk.slow, disk.error, "
       "disk.stall, disk.lose-write, disk.misdirect, disk.corrupt, crash-at, cpu.slow, clock.skew, "
       "clock.drift, clock.forward, heal, scale, create-topic, delete-topic, "
-      "add-partitions, delete-records, reset-offsets, expire, set-quota, send, one.of, set-config"}},
+      "add-partitions, delete-records, reset-offsets, expire, set-quota, send, one.of, "
+      "set-config"}},
     {fault,
      "    at: 1s\n    do: {set-quota: {client: shop}}\n",
      {"f:18:21: a quota needs \"producer.byte.rate\", \"consumer.byte.rate\" or "

@@ -1,0 +1,69 @@
+// The window and its sandbox: the first screen, and the ways from it and back to it.
+
+#include "gui/app/main_window.h"
+#include "gui/engine/text.h"
+#include "gui/home/start_page.h"
+#include "gui/lesson/lesson_panel.h"
+#include "gui/panels/top_bar.h"
+#include "gui/panels/verdict_panel.h"
+#include "gui/sandbox/navigation.h"
+#include "gui/sandbox/sandbox_page.h"
+
+#include <QStackedWidget>
+
+namespace brokerscope::gui {
+
+void MainWindow::makeSandbox() {
+    sandbox_ = new SandboxPage(workspace_, this);
+    sandbox_->setManualTime(manual_);
+    pages_->addWidget(sandbox_);
+    auto* navigation = new Navigation(workspace_, top_);
+    top_->setNavigation(navigation);
+    connect(pages_, &QStackedWidget::currentChanged, this, [this] {
+        top_->showNavigation(sandbox() != nullptr);
+        QWidget* over = sandbox() != nullptr ? static_cast<QWidget*>(sandbox_) : world_;
+        if (toast_->parentWidget() != over) toast_->setParent(over);
+    });
+
+    connect(sandbox_, &SandboxPage::told, this, [this](const QString& what) { say(what); });
+    connect(sandbox_, &SandboxPage::searchWanted, navigation, &Navigation::focusSearch);
+    connect(sandbox_, &SandboxPage::explained, this, [this](const QString& check) {
+        showSide(Side::follow);
+        if (check.isEmpty()) return;
+        revealAll();
+        verdict_->explain(fromQt(check));
+    });
+    // Without the library of scenarios there is no home screen, and the window has said so.
+    const auto home = [this] {
+        showStartPage();
+        return start_page_;
+    };
+    connect(navigation, &Navigation::courseWanted, this, &MainWindow::showCourse);
+    connect(navigation, &Navigation::libraryWanted, this, [home] {
+        if (StartPage* page = home()) page->showLibrary();
+    });
+    connect(navigation, &Navigation::searchWanted, this, [home](const QString& text) {
+        if (StartPage* page = home()) page->search(text);
+    });
+    connect(navigation, &Navigation::nextLessonWanted, this, [this, home] {
+        const StartPage* page = home();
+        if (page != nullptr && page->nextLesson() != nullptr)
+            openLesson(toQt(page->nextLesson()->id));
+    });
+}
+
+void MainWindow::showSandbox() {
+    if (sandbox_ == nullptr) makeSandbox();
+    if (lesson_->active()) lesson_->close();
+    if (open()) workspace_.playback()->pause();
+    workspace_.setPresenter(false);
+    pages_->setCurrentWidget(sandbox_);
+    sandbox_->setFocus();
+    retranslate();
+}
+
+SandboxPage* MainWindow::sandbox() const {
+    return sandbox_ != nullptr && pages_->currentWidget() == sandbox_ ? sandbox_ : nullptr;
+}
+
+}  // namespace brokerscope::gui

@@ -1,0 +1,226 @@
+#include "gui/sandbox/sandbox_page.h"
+
+#include "gui/engine/save_file.h"
+#include "gui/engine/text.h"
+#include "sim/sandbox/screen/controls.h"
+#include "sim/scenario/load.h"
+
+#include <QFileDialog>
+#include <QInputDialog>
+#include <QKeyEvent>
+#include <QPointer>
+
+#include <algorithm>
+
+namespace brokerscope::gui {
+
+using namespace Qt::StringLiterals;
+namespace sandbox = sim::sandbox;
+
+namespace {
+
+/// The control that a key presses; empty: none.
+std::string_view controlOf(const QKeyEvent& event) {
+    const int key = event.key();
+    const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
+    if (modifiers == (Qt::ControlModifier | Qt::ShiftModifier))
+        return key == Qt::Key_Z ? "redo" : "";
+    if (modifiers == Qt::ControlModifier)
+        return key == Qt::Key_Z ? "undo" : key == Qt::Key_S ? "save" : "";
+    if (modifiers == Qt::ShiftModifier && key == Qt::Key_Left) return "rewind";
+    if ((modifiers & ~Qt::ShiftModifier) != Qt::NoModifier) return {};
+    if (const auto tool = static_cast<std::size_t>(key - Qt::Key_1);
+        tool < sandbox::tool_ids.size())
+        return sandbox::tool_ids[tool];
+    switch (key) {
+        case Qt::Key_Space: return "play";
+        case Qt::Key_Left: return "back";
+        case Qt::Key_Right: return "forward";
+        case Qt::Key_End: return "live";
+        case Qt::Key_BracketLeft: return "slower";
+        case Qt::Key_BracketRight: return "faster";
+        case Qt::Key_Escape: return "cancel";
+        default: return {};
+    }
+}
+
+}  // namespace
+
+SandboxPage::SandboxPage(Workspace& workspace, QWidget* parent)
+    : Canvas(u"sandbox"_s, parent), workspace_(workspace) {
+    setSource([this](sim::scene::Size size) {
+        return screen_.draw(workspace_.theme(), workspace_.language(), size);
+    });
+    // Records come and go, so the keyboard reaches them through the scoreboard.
+    setWalks({"button:", "node:", "group:"});
+    const auto look = [this] {
+        setAccessibleName(workspace_.say({"Sandbox", "沙盒"}));
+        refresh();
+    };
+    for (const auto signal : {&Workspace::languageChanged, &Workspace::themeChanged})
+        connect(&workspace_, signal, this, look);
+    look();
+    connect(this, &Canvas::clicked, this, &SandboxPage::pressAt);
+    connect(this, &Canvas::dropped, this, [this](const QString& entity, QPointF place) {
+        if (entity == u"time"_s || placeOf(fromQt(entity)).contains(place)) pressAt(entity, place);
+    });
+    // The second click of a quick pair counts too: a stepper is often pressed that way.
+    connect(this, &Canvas::doubleClicked, this, [this](const QString& entity) {
+        if (entity.endsWith(u":+"_s) || entity.endsWith(u":-"_s) || entity == u"button:rewind"_s ||
+            entity == u"button:speed"_s || entity.startsWith(u"button:send:"_s))
+            press(fromQt(entity));
+    });
+    connect(&workspace_, &Workspace::progressed, this,
+            [this](quint64 job, double, const QString& runs) {
+                if (job != search_) return;
+                screen_.show_search(runs.toULongLong());
+                refresh();
+            });
+    frames_.setInterval(16);
+    frames_.setTimerType(Qt::PreciseTimer);
+    connect(&frames_, &QTimer::timeout, this, [this] {
+        // After a stall, the cluster continues where it was.
+        constexpr double frame_max = 0.1;
+        advance(std::min(static_cast<double>(clock_.restart()) / 1000, frame_max));
+    });
+}
+
+SandboxPage::~SandboxPage() = default;
+
+void SandboxPage::setManualTime(bool manual) {
+    manual_ = manual;
+    if (manual) frames_.stop();
+}
+
+void SandboxPage::showEvent(QShowEvent* event) {
+    clock_.start();
+    if (!manual_) frames_.start();
+    Canvas::showEvent(event);
+}
+
+void SandboxPage::hideEvent(QHideEvent* event) {
+    frames_.stop();
+    // The worker is needed for whatever is opened next.
+    if (search_ != 0) press("button:dismiss");
+    Canvas::hideEvent(event);
+}
+
+void SandboxPage::advance(double seconds) {
+    if (screen_.advance(seconds)) refresh();
+}
+
+void SandboxPage::pressAt(const QString& entity, QPointF place) {
+    const std::string id = fromQt(entity);
+    const QRectF bounds = placeOf(id);
+    press(id, bounds.isEmpty() ? 0 : (place.x() - bounds.x()) / bounds.width());
+}
+
+void SandboxPage::press(std::string_view entity, double across) {
+    switch (screen_.press(entity, across)) {
+        case sandbox::Request::save: askWhereToSave(); break;
+        case sandbox::Request::ask_for_key: askForKey(); break;
+        case sandbox::Request::search: search(); break;
+        case sandbox::Request::stop_search:
+            workspace_.engine().cancel(std::exchange(search_, 0));
+            break;
+        case sandbox::Request::explain: explain(); break;
+        case sandbox::Request::none: break;
+    }
+    refresh();
+}
+
+bool SandboxPage::event(QEvent* event) {
+    if (event->type() == QEvent::ShortcutOverride) {
+        const auto& key = *static_cast<QKeyEvent*>(event);
+        // Without a choice or a callout to cancel, Escape leaves full screen.
+        const bool is_idle = !screen_.state().tool && screen_.state().subject.index() == 0;
+        if (!controlOf(key).empty() && (key.key() != Qt::Key_Escape || !is_idle)) {
+            event->accept();
+            return true;
+        }
+    }
+    return Canvas::event(event);
+}
+
+void SandboxPage::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Slash) return Q_EMIT searchWanted();
+    const std::string_view control = controlOf(*event);
+    if (control.empty()) return Canvas::keyPressEvent(event);
+    const bool had_tool = screen_.state().tool.has_value();
+    press("button:" + std::string(control));
+    // A fault that is chosen by key starts its aim at a broker.
+    if (!had_tool && screen_.state().tool && !walkedTo().starts_with("node:"))
+        walkTo("node:broker-1");
+}
+
+bool SandboxPage::save(const QString& path) {
+    const std::string text = screen_.sandbox().scenario_text();
+    const SaveResult saved =
+        saveFile(path, QByteArrayView(text), FileKind::scenario, workspace_.language());
+    Q_EMIT told(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(path) : saved.error());
+    return saved.has_value();
+}
+
+void SandboxPage::askWhereToSave() {
+    auto* dialog = new QFileDialog(this, workspace_.say({"Save as a scenario", "保存为场景"}),
+                                   u"sandbox.yaml"_s, u"*.yaml"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(u"yaml"_s);
+    connect(dialog, &QFileDialog::fileSelected, this, &SandboxPage::save);
+    dialog->open();
+}
+
+void SandboxPage::askForKey() {
+    auto* dialog = new QInputDialog(this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(workspace_.say({"Record key", "消息的键"}));
+    dialog->setLabelText(workspace_.say({"Key of the records that you send (empty for none):",
+                                         "你发送的消息的键（留空表示没有键）："}));
+    dialog->setOkButtonText(workspace_.say({"OK", "确定"}));
+    dialog->setCancelButtonText(workspace_.say({"Cancel", "取消"}));
+    dialog->setTextValue(toQt(screen_.state().key));
+    connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString& key) {
+        screen_.set_key(fromQt(key));
+        refresh();
+    });
+    dialog->open();
+}
+
+void SandboxPage::search() {
+    search_ = workspace_.engine().post(
+        [setup = screen_.sandbox().deployment().setup()](const JobControl& control) {
+            return sandbox::break_it(setup, [&](std::uint64_t done, std::uint64_t total) {
+                control.report(static_cast<double>(done) / static_cast<double>(total),
+                               QString::number(done));
+                return control.goOn();
+            });
+        },
+        [page = QPointer(this)](sandbox::BreakResult result) {
+            if (page.isNull()) return;
+            page->search_ = 0;
+            page->screen_.end_search(std::move(result));
+            page->refresh();
+        });
+}
+
+void SandboxPage::explain() {
+    const std::optional<sandbox::Focus> focus = screen_.focus();
+    if (!focus) return;
+    Q_EMIT told(workspace_.say({"Running the scenario to its end…", "正在把场景运行到结束…"}));
+    workspace_.engine().post(
+        [text = screen_.sandbox().scenario_text()](const JobControl& control) {
+            auto loaded = scenario::load(text, "the sandbox");
+            return loaded ? sim::Recording::make(std::move(*loaded), {}, control.asker()) : nullptr;
+        },
+        [page = QPointer(this), focus = *focus](RecordingPtr recording) {
+            if (page.isNull() || !page->isVisible() || recording == nullptr) return;
+            Workspace& workspace = page->workspace_;
+            workspace.open(std::move(recording));
+            workspace.playback()->seek(focus.time);
+            workspace.follow(focus.record);
+            Q_EMIT page->explained(toQt(focus.check));
+        });
+}
+
+}  // namespace brokerscope::gui

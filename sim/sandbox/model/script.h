@@ -1,0 +1,101 @@
+#pragma once
+// What a user has done in the sandbox: the cluster at the start, and commands at moments of virtual
+// time. A script determines the whole run.
+
+#include "core/base/time.h"
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace brokerscope::sim::sandbox {
+
+inline constexpr int brokers_max = 20;
+inline constexpr int topics_max = 6;
+inline constexpr int partitions_max = 200;
+inline constexpr int replicas_max = 5;
+inline constexpr int producers_max = 4;   ///< of a topic
+inline constexpr int groups_max = 3;      ///< of a topic
+inline constexpr int consumers_max = 30;  ///< of a group
+inline constexpr std::size_t key_bytes_max = 64;
+inline constexpr core::Instant time_max{core::seconds(std::int64_t{7} * 24 * 3600).ns};
+
+/// The network is slow on purpose, so that a message can be watched and a node hit in time.
+inline constexpr core::Duration client_latency = core::milliseconds(250);
+inline constexpr core::Duration replication_latency = core::milliseconds(600);
+
+enum class Acks : std::uint8_t { none, leader, all };
+enum class CommitMode : std::uint8_t { automatic, before, after };
+
+/// What is configured for a topic and its clients.
+struct Settings {
+    int partitions = 2;
+    int replication_factor = 2;
+    int min_insync_replicas = 1;
+    Acks acks = Acks::leader;
+    bool idempotence = false;
+    CommitMode commit = CommitMode::after;
+    friend bool operator==(const Settings&, const Settings&) = default;
+};
+
+/// A topic with its producers and consumer groups.
+struct TopicSetup {
+    Settings settings;
+    int producers = 1;
+    std::vector<int> groups{1};  ///< the number of consumers in each
+    friend bool operator==(const TopicSetup&, const TopicSetup&) = default;
+};
+
+struct Setup {
+    int brokers = 2;
+    std::vector<TopicSetup> topics{TopicSetup{}};
+    friend bool operator==(const Setup&, const Setup&) = default;
+};
+
+/// Adds or removes one of something. `topic` and `group` are places among those that exist.
+struct Resize {
+    enum class Of : std::uint8_t { brokers, topics, producers, groups, consumers };
+    Of of = Of::brokers;
+    bool grows = true;
+    std::size_t topic = 0;
+    std::size_t group = 0;
+    Settings settings = {};  ///< of a new topic; it gets no more replicas than there are brokers
+};
+/// Client settings take effect by a restart, `min.insync.replicas` by a config change. With fewer
+/// partitions or another replication factor, a new topic replaces the old one.
+struct Configure {
+    std::size_t topic = 0;
+    Settings settings;
+};
+struct Send {
+    std::string producer;
+    std::string key;  ///< empty: none
+};
+
+enum class Fault : std::uint8_t { crash, power_loss, isolate, pause, drop_request, drop_response };
+/// It lasts until a `Restart` of the node. A drop hits the node's next Produce or OffsetCommit.
+struct Strike {
+    Fault fault = Fault::crash;
+    std::string node;
+};
+/// Ends the node's faults. A node without any is stopped cleanly and started again.
+struct Restart {
+    std::string node;
+};
+using Command = std::variant<Resize, Configure, Send, Strike, Restart>;
+
+struct Step {
+    core::Instant time;
+    Command command;
+};
+
+struct Script {
+    Setup start;
+    std::uint64_t seed = 1;
+    /// Entries of a scenario's `faults` that the fault search has placed. They end by themselves.
+    std::vector<std::string> found;
+    std::vector<Step> steps;  ///< in order of time
+};
+
+}  // namespace brokerscope::sim::sandbox
