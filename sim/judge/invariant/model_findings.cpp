@@ -222,8 +222,9 @@ void Invariants::judge_convergence(trace::EventId now, core::Instant time) {
         }
         if (damage) leave_unjudged(Invariant::conv, *damage);
         const bool is_in_sync = std::cmp_equal(model.isr.count, model.replicas.size());
-        // An application can write forever, such as one whose transactions always time out.
-        if (!damage && is_in_sync && time - model.written_at < core::seconds(1)) {
+        // An application can write forever, such as one whose transactions always time out. On a
+        // slow network, its last write is in flight for seconds.
+        if (!damage && is_in_sync && time - model.written_at < core::seconds(5)) {
             leave_unjudged(Invariant::conv, {.because = std::string(because::ends_unsettled)});
             continue;
         }

@@ -25,17 +25,13 @@ Sandbox::Sandbox(Script script)
 
 void Sandbox::replay() {
     replay_ = play(state_.script);
-    continue_replay(events_per_slice);
+    continue_replay();
 }
 
-void Sandbox::continue_replay(std::uint64_t events) {
-    if (!replay_->run_until(state_.now, events)) return;
+void Sandbox::continue_replay() {
+    if (!replay_->run_until(state_.now, events_per_slice)) return;
     run_ = std::move(replay_);
     deployment_ = Deployment(state_.script, state_.now);
-}
-
-void Sandbox::catch_up() {
-    if (replay_) continue_replay(UINT64_MAX);
 }
 
 double Sandbox::progress() const {
@@ -45,7 +41,7 @@ double Sandbox::progress() const {
 }
 
 void Sandbox::advance(core::Duration time) {
-    if (replay_) return continue_replay(events_per_slice);
+    if (replay_) return continue_replay();
     const core::Instant before = state_.now;
     state_.now = std::min(before + time, time_max);
     state_.live = std::max(state_.live, state_.now);

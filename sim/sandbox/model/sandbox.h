@@ -36,7 +36,6 @@ public:
     bool is_catching_up() const { return replay_ != nullptr; }
     /// From 0 to 1.
     double progress() const;
-    void catch_up();
     /// Between time 0 and `live()`. The steps after it stay, until a command replaces them.
     void seek(core::Instant time);
 
@@ -67,7 +66,7 @@ private:
     void remember();
     void restore(std::deque<State>& from, std::deque<State>& to);
     void replay();
-    void continue_replay(std::uint64_t events);
+    void continue_replay();
 
     State state_;
     Deployment deployment_;

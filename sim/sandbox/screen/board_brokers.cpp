@@ -48,6 +48,7 @@ public:
     void draw_cards() {
         if (board_.has_captions()) draw_caption();
         for (std::size_t i = 0; i < row_.slots.size(); ++i) draw_slot(i);
+        draw_lag();
         if (!board_.has_offsets() || note_.empty()) return;
         const double width = std::min(scene::text_width(note_, note_style_) + 1, width_);
         const double x = std::min(note_x_, left_ + width_ - width);
@@ -167,6 +168,20 @@ private:
         if (board_.has_offsets() && is_elected())
             pad_.sketch.text(board_.footnote_at(card.x - 2, card.width + 4, row_),
                              fmt::to_string(slot.offset.value), pad_.quiet(14, Align::centre));
+    }
+
+    /// A replica that is so far behind that none of its records is in view is not empty.
+    void draw_lag() const {
+        const auto is_held = [&](const Slot& slot) { return record_in(slot).has_value(); };
+        if (is_elected() || replica_.log_end.value == 0 || std::ranges::any_of(row_.slots, is_held))
+            return;
+        const Rect card = board_.card_at(left_, row_, 0);
+        const std::int64_t last = replica_.log_end.value - 1;
+        pad_.sketch.text({left_, card.y, width_, card.height},
+                         width_ < 150
+                             ? pad_.say("up to {}", "只到 {}", last)
+                             : pad_.say("has offsets up to {}", "只有到 {} 的偏移量", last),
+                         pad_.quiet());
     }
 
     void tie(const Rect& duplicate, core::Offset original) const {

@@ -176,12 +176,14 @@ void draw_pill(Pad& pad, const Board& board, Point at, const Parcel& parcel) {
                     pad.bold(14));
 }
 
-void draw_parcel(Pad& pad, const Board& board, const Parcel& parcel, const Path& path) {
+void draw_parcel(Pad& pad, const Board& board, const Parcel& parcel, const Path& path,
+                 int behind_first) {
     const trace::NameTable& names = pad.run.view().names();
     const core::Duration latency =
         parcel.kind == Kind::replicate ? replication_latency : client_latency;
     double part =
         static_cast<double>((pad.run.now() - parcel.sent).ns) / static_cast<double>(latency.ns);
+    part = std::min(part, 1.0) - 0.09 * behind_first;
     const bool is_cut = pad.run.cut_of(names.text(parcel.from)) != nullptr ||
                         pad.run.cut_of(names.text(parcel.to)) != nullptr;
     part = std::clamp(part, 0.0, parcel.dropped || is_cut ? 0.5 : 1.0);
@@ -217,12 +219,17 @@ void draw_parcel(Pad& pad, const Board& board, const Parcel& parcel, const Path&
 void draw_parcels(Pad& pad, const Board& board) {
     const Routes routes(pad, board);
     std::size_t drawn = 0;
+    trace::MessageId last{-1};
+    int behind_first = 0;
     for (const Parcel& parcel : pad.run.parcels()) {
         // The response to a commit matters only if it does not arrive.
         if (parcel.kind == Kind::commit_ack && !parcel.dropped) continue;
         const Path path = routes.of(parcel);
         if (path.empty()) continue;
-        draw_parcel(pad, board, parcel, path);
+        // The parts of one message follow each other.
+        behind_first = parcel.message == last ? behind_first + 1 : 0;
+        last = parcel.message;
+        draw_parcel(pad, board, parcel, path, behind_first);
         if (++drawn == parcels_max) break;
     }
 }

@@ -14,6 +14,7 @@ namespace {
 constexpr scene::Size size_least{1280, 660};
 constexpr scene::Size size_most{1480, 780};
 constexpr double notice_seconds = 10;
+constexpr core::Duration result_shown = core::seconds(15);
 /// A replay starts this long before the fault that matters.
 constexpr core::Duration lead_in = core::seconds(3);
 
@@ -89,13 +90,18 @@ void Screen::notice_harm() {
         std::find_if(first, harms.end(), [](const Harm& one) { return one.lasts(); });
     if (found == harms.end() || std::holds_alternative<Searching>(state_.subject)) return;
     if (const auto* trial = std::get_if<Retrial>(&state_.subject);
-        trial != nullptr && sandbox_.now() < trial->until)
+        trial != nullptr && sandbox_.now() < trial->until + result_shown)
         return;
     if (const Harm* shown = shown_harm(); shown != nullptr && shown->lasts() &&
                                           found->time - shown->time < core::seconds(15) &&
                                           (shown->is_loss() || !found->is_loss()))
         return;
-    state_.subject = ShownHarm{static_cast<std::size_t>(found - harms.begin())};
+    // A record that is processed twice may be in the log twice, which has the remedy.
+    const auto cause = std::find_if(harms.begin(), found, [&](const Harm& one) {
+        return found->is_duplicate() && one.kind == Harm::Kind::written_twice && one.lasts() &&
+               one.record == found->record;
+    });
+    state_.subject = ShownHarm{static_cast<std::size_t>(cause - harms.begin())};
 }
 
 void Screen::forget_subject() {

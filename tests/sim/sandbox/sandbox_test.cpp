@@ -1,6 +1,9 @@
 #include "tests/sim/sandbox/player.h"
 
 #include <gmock/gmock.h>
+#include <malloc.h>
+
+#include <ctime>
 
 namespace brokerscope::tests {
 namespace {
@@ -176,6 +179,25 @@ TEST_F(SandboxTest, break_it_plays_a_loss_under_acks_1) {
     wait(60);
     ASSERT_GT(run().harm().lost, 0);
     EXPECT_EQ(found_by(saved_report(), "lost-acked"), run().harm().lost);
+}
+
+TEST_F(SandboxTest, an_hour_of_play_takes_a_few_megabytes) {
+    const auto allocated = [] {
+        const struct mallinfo2 heap = mallinfo2();
+        return static_cast<std::int64_t>(heap.uordblks + heap.hblkhd);
+    };
+    const std::int64_t before = allocated();
+    wait(3600);
+    const std::int64_t growth = allocated() - before;
+    EXPECT_GT(run().ledger().processed(), 3500);
+    EXPECT_LT(growth, 16 << 20);
+
+    const std::clock_t start = std::clock();
+    screen.press("button:rewind");
+    EXPECT_TRUE(screen.sandbox().is_catching_up()) << "a long replay must not block a frame";
+    while (screen.sandbox().is_catching_up()) screen.advance(0);
+    fmt::print("after an hour: {} KiB more, and a rewind takes {} ms of CPU time\n", growth >> 10,
+               (std::clock() - start) * 1000 / CLOCKS_PER_SEC);
 }
 
 TEST_F(SandboxTest, no_text_is_cut_in_either_language) {
