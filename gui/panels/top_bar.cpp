@@ -13,6 +13,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QMenuBar>
+#include <QShortcut>
 #include <QSignalBlocker>
 #include <QToolButton>
 
@@ -104,6 +105,10 @@ void TopBar::fillMenus() {
             menu->addAction(commands_.action(i));
         }
         menu->menuAction()->setVisible(!menu->isEmpty());
+        // Not a mnemonic: the Chinese names would need a "(F)", and the title needs that space.
+        const QKeySequence key(u"Alt+"_s + QLatin1Char(wordsOf(group).in("en").front()));
+        connect(new QShortcut(key, this), &QShortcut::activated, this,
+                [this, menu] { menus_->setActiveAction(menu->menuAction()); });
     }
     retranslate();
 }
