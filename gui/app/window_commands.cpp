@@ -113,7 +113,10 @@ void MainWindow::addViewCommands() {
     const auto shows = [&](const QString& id, sim::scene::Bilingual name, Qt::Key key,
                            WorldPanel::Shows which) {
         add(view, id, name, {QKeySequence(Qt::Key_V, key)},
-            [this, which] { world_->setShows(which); },
+            [this, which] {
+                world_->setShows(which);
+                focusPicture();  // Qt hands the focus of a hidden view to the next button
+            },
             {.enabled = is_open, .checked = [this, which] { return world_->shows() == which; }});
     };
     shows(u"viewBoth"_s, {"Stage and logs", "舞台和日志"}, Qt::Key_B, WorldPanel::Shows::both);
