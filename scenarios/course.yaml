@@ -47,7 +47,7 @@ modules:
   - id: use
     title: {en: Use cases, zh: 用在哪里}
     question: {en: "What do you gain by putting a queue between two services?", zh: 中间放一个队列，好在哪里？}
-    lessons: [answer-now, one-more-reader, the-rush, the-full-buffer, the-poison]
+    lessons: [answer-now, one-more-reader, the-rush, clear-the-backlog, the-full-buffer, the-poison, try-again-later]
   - id: judging
     title: {en: Test your own application, zh: 测试你的程序}
     question: {en: "Does your application lose or duplicate records?", zh: 那你自己的程序呢？会丢吗，会重复吗？}
