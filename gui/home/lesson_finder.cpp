@@ -3,7 +3,6 @@
 #include "gui/engine/text.h"
 #include "gui/home/lesson_row.h"
 #include "gui/widgets/style.h"
-#include "sim/lesson/play/finder.h"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -44,8 +43,7 @@ LessonFinder::LessonFinder(const Workspace& workspace, const sim::lesson::Librar
     connect(asked_, &QLineEdit::textChanged, this, &LessonFinder::find);
     connect(asked_, &QLineEdit::returnPressed, this, [this] {
         if (asked_->text().trimmed().isEmpty()) return Q_EMIT nothingAsked();
-        const auto lessons = sim::lesson::lessons_about(library_, fromQt(asked_->text()));
-        if (!lessons.empty()) Q_EMIT lessonWanted(toQt(lessons.front()->id));
+        if (!lessons_.empty()) Q_EMIT lessonWanted(toQt(lessons_.front()));
     });
 }
 
@@ -62,21 +60,24 @@ void LessonFinder::find() {
     found_ = nullptr;
     const QString asked = asked_->text().trimmed();
     Q_EMIT searching(!asked.isEmpty());
-    if (asked.isEmpty()) return;
+    if (asked.isEmpty()) return index_.reset();
+    if (!index_) index_ = sim::lesson::index_of(library_);
+    lessons_ = index_->find(fromQt(asked));
+    if (lessons_.size() > rows_max) lessons_.resize(rows_max);
     found_ = new QWidget(this);
     auto* rows = new QVBoxLayout(found_);
     rows->setContentsMargins(0, 0, 0, 0);
     rows->setSpacing(grid / 2);
-    auto lessons = sim::lesson::lessons_about(library_, fromQt(asked));
-    if (lessons.size() > rows_max) lessons.resize(rows_max);
-    for (const sim::lesson::Lesson* lesson : lessons) {
+    for (const std::string& id : lessons_) {
+        const sim::lesson::Lesson* lesson = library_.find(id);
+        if (lesson == nullptr) continue;
         auto* row = lessonRow(*lesson, stateOf(*lesson, progress_), false, workspace_);
         row->setObjectName(QStringLiteral("found-") + toQt(lesson->id));  // the path has it, too
         connect(row, &QPushButton::clicked, this,
                 [this, id = toQt(lesson->id)] { Q_EMIT lessonWanted(id); });
         rows->addWidget(row);
     }
-    if (lessons.empty())
+    if (lessons_.empty())
         rows->addWidget(
             wrapped(workspace_.say({"No lessons match your search.", "没有包含这些词的课。"}),
                     QStringLiteral("quiet"), found_));

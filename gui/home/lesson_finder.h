@@ -5,8 +5,13 @@
 #include "gui/engine/workspace.h"
 #include "sim/lesson/model/load.h"
 #include "sim/lesson/play/progress.h"
+#include "sim/lesson/play/search_index.h"
 
 #include <QWidget>
+
+#include <optional>
+#include <string>
+#include <vector>
 
 class QLineEdit;
 class QVBoxLayout;
@@ -38,6 +43,9 @@ private:
     const Workspace& workspace_;
     const sim::lesson::Library& library_;
     const sim::lesson::Progress& progress_;
+    /// Only while there is a question: the library may change between two searches.
+    std::optional<sim::lesson::SearchIndex> index_;
+    std::vector<std::string> lessons_;  ///< that were found, the best first
     QLineEdit* asked_;
     QWidget* found_ = nullptr;
     QVBoxLayout* column_;

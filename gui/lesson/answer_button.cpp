@@ -1,5 +1,6 @@
 #include "gui/lesson/answer_button.h"
 
+#include "gui/widgets/mistake_color.h"
 #include "gui/widgets/style.h"
 
 #include <QPainter>
@@ -68,7 +69,7 @@ void AnswerButton::paintEvent(QPaintEvent*) {
     const bool is_right = look_.told && look_.right;
     const bool is_wrong = look_.told && look_.chosen && !look_.right;
     const QColor good = colourOf(theme.good);
-    const QColor bad = colourOf(theme.violation);
+    const QColor bad = mistakeOf(theme);
     QColor edge = hairlineOf(theme);
     if (chosen) edge = accentOf(theme);
     if (is_right) edge = good;

@@ -1,6 +1,10 @@
 // How a lesson's panel serves a challenge: what may be done, the run that comes of it, its film.
 
 #include "gui/lesson/lesson_panel.h"
+#include "gui/lesson/show_solution.h"
+#include "sim/lesson/play/solution.h"
+
+#include <QScopedValueRollback>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -18,6 +22,8 @@ void LessonPanel::playAct(const Position& end) {
     const auto& edits = playback.recording().edits();
     core::Instant seen = playback.start();
     if (!edits.empty()) seen = std::get<scenario::AtInstant>(edits.back().trigger).at;
+    if (workspace_.sharedRecording() == solution_)
+        seen = lesson::solution_acts_at(player_->prepared(), player_->step(), *solution_);
     seen = seen + 3 * playback.hop();
     if (playback.time() >= seen || seen >= end.time) return playback.playTo(end, express_pace);
     sim::TraceReader reader(playback.recording().store());
@@ -34,24 +40,21 @@ bool LessonPanel::showSolution() {
         return false;
     solved_step_ = step;
     workspace_.engine().post(
-        [prepared = player_->shared(), step](const JobControl&) -> Answer<RecordingPtr> {
-            const auto& attempt = std::get<lesson::Try>(prepared->lesson.steps[step].what);
-            auto story = prepared->runs[prepared->steps[step].run]->scenario();
-            if (!attempt.solution_sets.empty()) {
-                auto set = lesson::with_settings(prepared->lesson, attempt, attempt.solution_sets);
-                if (!set) return std::unexpected(toQt(set.error()));
-                story = std::move(*set);
-            }
-            return lesson::solve(attempt, story);
+        [prepared = player_->shared(), step](const JobControl&) {
+            return lesson::run_solution(*prepared, step).counterexample;
         },
-        [this, step](Answer<RecordingPtr> made) {
+        [this, step](const RecordingPtr& made) {
             if (!player_ || player_->step() != step || player_->phase() != Phase::trying) return;
-            if (!made) return Q_EMIT failed(made.error());
-            solution_ = *made;
-            const auto& sets = player_->challenge()->solution_sets;
-            if (!sets.empty()) player_->choose_settings(sets);
-            workspace_.addBranch(std::move(*made),
-                                 fromQt(workspace_.say({"a solution", "一种解法"})), "solution");
+            if (made == nullptr)
+                return Q_EMIT failed(
+                    workspace_.say({"The lesson's solution does not reach the goal in this run.",
+                                    "这一课的解法在本次运行中达不到目标。"}));
+            solution_ = made;
+            {
+                const QScopedValueRollback moving(moving_, true);
+                branchToSolution(workspace_, *player_, made);
+            }
+            changed();
         });
     return true;
 }

@@ -4,6 +4,7 @@
 #include "gui/lesson/answer_button.h"
 #include "gui/lesson/lesson_view.h"
 #include "gui/lesson/setting_boxes.h"
+#include "gui/widgets/mistake_color.h"
 #include "gui/widgets/style.h"
 #include "sim/actions/acts.h"
 #include "sim/lesson/model/challenge_words.h"
@@ -23,6 +24,12 @@ using sim::lesson::Screen;
 using sim::scene::Bilingual;
 
 namespace {
+
+constexpr Bilingual how_to_act{
+    "Pick a moment with the timeline or the ← and → keys. Then right-click an object, or select it "
+    "with Tab and Enter and press Shift+Enter. Press N if it cannot be done.",
+    "用时间线或 ← 和 → 键选好时刻，再右键点击对象，或用 Tab 和 Enter 选中后按 Shift+Enter。"
+    "认为做不到就按 N。"};
 
 /// `record:orders/0@broker-1#2` for people: `order 3`.
 QString entityName(const QString& entity, const Workspace& workspace) {
@@ -111,7 +118,7 @@ void LessonView::showOutcome(const Screen& screen) {
             *screen.right
                 ? coloured(say({"✓ Correct.", "✓ 你说对了。"}), colourOf(theme.good))
                 : coloured(say({"✗ Not quite.", screen.moved ? "✗ 结果并非如此。" : "✗ 不太对。"}),
-                           colourOf(theme.violation));
+                           mistakeOf(theme));
         if (screen.number && !right.isEmpty())
             text += QStringLiteral(" ") +
                     say({"You answered %1. The correct answer is %2.", "你答 %1，实际是 %2。"})
@@ -154,14 +161,18 @@ QString LessonView::judgedText(const Screen& screen) const {
     const sim::scene::Theme& theme = workspace_.theme();
     if (!screen.judged) return {};
     const sim::lesson::Judged& judged = *screen.judged;
-    QString text = judged.reached
-                       ? coloured(say({"✓ Goal reached.", "✓ 达成目标。"}), colourOf(theme.good))
-                       : coloured(say({"✗ Not yet.", "✗ 还没达成。"}), colourOf(theme.violation));
+    // After a wrong "It cannot be done", the run is not the student's.
+    const Bilingual reached =
+        screen.explored.empty()
+            ? Bilingual{"✓ Goal reached.", "✓ 达成目标。"}
+            : Bilingual{"✓ This solution reaches the goal.", "✓ 这种解法达成了目标。"};
+    QString text = judged.reached ? coloured(say(reached), colourOf(theme.good))
+                                  : coloured(say({"✗ Not yet.", "✗ 还没达成。"}), mistakeOf(theme));
     const std::string& language = workspace_.language();
     for (const sim::lesson::Finding& finding : judged.goal)
         text += QStringLiteral("<br>%1 %2")
                     .arg(finding.holds ? coloured(QStringLiteral("✓"), colourOf(theme.good))
-                                       : coloured(QStringLiteral("✗"), colourOf(theme.violation)),
+                                       : coloured(QStringLiteral("✗"), mistakeOf(theme)),
                          toQt(sim::lesson::goal_words(finding, language)).toHtmlEscaped());
     const auto wordOf = [&](const std::string& act) {
         return toQt(sim::lesson::act_words(act, language));
@@ -209,17 +220,21 @@ void LessonView::showChallenge(const Screen& screen, const LessonNote& note) {
     QString text = say({"Allowed actions (at most %1): %2", "最多 %1 个操作：%2"})
                        .arg(screen.acts_max)
                        .arg(allowed);
-    if (screen.attempts == 0 && screen.phase == Phase::trying && !screen.allowed.empty())
-        text += QStringLiteral("<br>") +
-                say({"Click the timeline to pick a moment, then right-click an object. ← and → "
-                     "step one event; hold Shift to step through the selected object's events.",
-                     "点击时间线，跳到合适的时刻，再右键点击对象。← 和 → 逐个事件移动；按住 Shift "
-                     "只走所点对象的事件。"});
+    // A claim that was refuted: the solution is playing, or has played.
+    const bool refuted = !screen.explored.empty() && (screen.being_judged || screen.judged);
+    if (refuted)
+        text =
+            QStringLiteral("%1 <b>%2</b>")
+                .arg(coloured(say({"✗ Not quite.", "✗ 不太对。"}), mistakeOf(workspace_.theme())),
+                     toQt(screen.explored).toHtmlEscaped());
+    if (screen.attempts == 0 && screen.phase == Phase::trying && !screen.being_judged &&
+        !screen.allowed.empty())
+        text += QStringLiteral("<br>") + say(how_to_act);
     const QString judged = judgedText(screen);
     if (!judged.isEmpty()) text += QStringLiteral("<br>") + judged;
     if (exploring)
         text += QStringLiteral("<br>") + note.exploring.toHtmlEscaped();
-    else if (!screen.explored.empty())
+    else if (!screen.explored.empty() && !refuted)
         text += QStringLiteral("<br><b>%1</b>").arg(toQt(screen.explored).toHtmlEscaped());
     setText(side_, text);
 }

@@ -1,7 +1,12 @@
 // "It cannot be done": the lesson's panel has it proved on the worker, and tells how far that is.
+// A wrong claim is refuted by playing the lesson's solution.
 
 #include "gui/lesson/lesson_panel.h"
+#include "gui/lesson/show_solution.h"
 #include "sim/lesson/model/challenge_words.h"
+#include "sim/lesson/play/solution.h"
+
+#include <QScopedValueRollback>
 
 #include <fmt/format.h>
 
@@ -46,9 +51,11 @@ void LessonPanel::sayImpossible() {
     const std::string language = workspace_.language();
     exploring_ = workspace_.engine().post(
         [prepared, step, language](const JobControl& control) {
+            if (auto solved = lesson::run_solution(*prepared, step); solved.counterexample)
+                return std::pair(std::move(solved), true);
             const auto& attempt = std::get<lesson::Try>(prepared->lesson.steps[step].what);
             const sim::Recording& run = *prepared->runs[prepared->steps[step].run];
-            return lesson::explore(
+            auto found = lesson::explore(
                 prepared->lesson, attempt, run, [&](const lesson::Exploration& so_far) {
                     const auto part =
                         static_cast<double>(so_far.runs) /
@@ -57,11 +64,18 @@ void LessonPanel::sayImpossible() {
                         control.report(std::min(part, 1.0), words(so_far, language));
                     return control.goOn();
                 });
+            return std::pair(std::move(found), false);
         },
-        [this, step](const lesson::Exploration& found) {
+        [this, step](const std::pair<lesson::Exploration, bool>& result) {
+            const auto& [found, is_solution] = result;
             exploring_ = 0;
             stopExploring();
             if (!player_ || player_->step() != step) return refresh();
+            if (is_solution && player_->phase() == lesson::Phase::trying) {
+                solution_ = found.counterexample;
+                const QScopedValueRollback moving(moving_, true);
+                branchToSolution(workspace_, *player_, solution_);
+            }
             player_->said_impossible(found);
             changed();
         });

@@ -392,6 +392,10 @@ void LessonView::fill() {
                               : QStringLiteral("%1 / %2").arg(screen.step + 1).arg(screen.steps);
     setText(place_, note.practising ? say({"Practice · ", "练习 · "}) + where : where);
     QString caption = html(screen.caption);
+    // The last line of a challenge is its goal.
+    if (const qsizetype goal = caption.lastIndexOf(QLatin1Char('\n')); screen.tries && goal >= 0)
+        caption = QStringLiteral("%1<br><span style=\"font-size:%2px\"><b>%3</b></span>")
+                      .arg(caption.left(goal), QString::number(letters_), caption.mid(goal + 1));
     if (screen.phase == Phase::going && screen.question.empty())
         caption = QStringLiteral("<span style=\"color:%1\">%2</span>")
                       .arg(colourOf(workspace_.theme().quiet).name(), say({"▶ Watch…", "▶ 看……"}));
@@ -410,7 +414,8 @@ void LessonView::showQuestion(const Screen& screen) {
     if (screen.kind == QuestionKind::point && screen.phase == Phase::asking)
         question += QStringLiteral("<br><span style=\"font-weight:normal;color:%1\">%2</span>")
                         .arg(accentOf(workspace_.theme()).name(),
-                             say({"Click your answer in the diagram.", "请在图中点击。"}));
+                             say({"Click your answer in the diagram, or use Tab and Enter.",
+                                  "请在图中点击，或用 Tab 和 Enter 选择。"}));
     if (screen.kind == QuestionKind::several && screen.phase == Phase::asking)
         question += QStringLiteral("<br><span style=\"font-weight:normal\">%1</span>")
                         .arg(say({"Select all that apply.", "可多选。"}));

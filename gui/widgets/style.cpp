@@ -1,5 +1,7 @@
 #include "gui/widgets/style.h"
 
+#include "gui/widgets/mistake_color.h"
+
 #include <QStringList>
 
 #include <algorithm>
@@ -34,7 +36,7 @@ QMenuBar::item:selected { background: {hover}; }
 QMenu { background: {panel}; border: 1px solid {line}; padding: 8px 0; }
 QMenu::item { padding: 6px 32px 6px 24px; }
 QMenu::item:selected { background: {hover}; }
-QMenu::item:disabled { color: {quiet}; }
+QMenu::item:disabled { color: {disabled}; background: transparent; }
 QMenu::separator { height: 1px; background: {line}; margin: 8px 0; }
 QMenu::indicator { left: 8px; width: 8px; height: 8px; border-radius: 4px; }
 QMenu::indicator:checked { background: {accent}; }
@@ -46,7 +48,7 @@ QLabel#refused { color: {quiet}; }
 QLabel#quiet, QLabel#rate { color: {quiet}; font-size: {small}px; }
 QLabel#clock { font-size: {title}px; font-weight: bold; }
 QLabel#pass { color: {good}; font-weight: bold; }
-QLabel#fail, QLabel#truncated { color: {violation}; font-weight: bold; }
+QLabel#fail, QLabel#truncated { color: {mistake}; font-weight: bold; }
 
 QPushButton, QToolButton { background: transparent; border: 1px solid transparent;
     border-radius: 4px; padding: 5px 12px; }
@@ -200,6 +202,7 @@ QString styleSheetOf(const Theme& theme) {
         {"{ink}", ink.name()},
         {"{quiet}", colourOf(theme.quiet).name()},
         {"{faint}", mixed(colourOf(theme.quiet), panel, 0.6).name()},
+        {"{disabled}", mixed(colourOf(theme.quiet), panel, 0.45).name()},
         {"{edge}", colourOf(theme.edge).name()},
         {"{line}", hairlineOf(theme).name()},
         {"{hover}", mixed(ink, panel, 0.07).name()},
@@ -209,7 +212,7 @@ QString styleSheetOf(const Theme& theme) {
         {"{accentHover}", mixed(accent, ink, 0.85).name()},
         {"{onAccent}", onAccent(theme).name()},
         {"{good}", colourOf(theme.good).name()},
-        {"{violation}", colourOf(theme.violation).name()},
+        {"{mistake}", mistakeOf(theme).name()},
         {"{text}", size(text)},
         {"{small}", size(std::max(12.0, theme.small))},
         {"{title}", size(theme.title)},

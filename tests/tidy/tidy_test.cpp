@@ -193,11 +193,14 @@ TEST(Tidy, a_thing_has_one_name_in_chinese) {
     static const std::map<std::string, std::string> right_word{
         {"崩溃", "宕机"}, {"副作用", "业务效果"}, {"答复", "回复"},  {"应答", "响应"},
         {"停顿", "暂停"}, {"滞后", "积压"},       {"纪元", "epoch"}, {"收件箱", "去重表"}};
-    for (const SourceFile& file : read_tree({"sim", "gui", "scenarios"}, {".cpp", ".in", ".yaml"}))
+    for (const SourceFile& file :
+         read_tree({"sim", "gui", "scenarios"}, {".cpp", ".in", ".yaml"})) {
+        if (file.path == "scenarios/search.yaml") continue;  // what people type; never shown
         for (std::size_t i = 0; i < file.lines.size(); ++i)
             for (const auto& [other, ours] : right_word)
                 EXPECT_FALSE(file.lines[i].contains(other))
                     << file.path << ":" << i + 1 << ": " << other << " is " << ours;
+    }
 }
 
 TEST(Tidy, nothing_nondeterministic_is_named_in_core_and_sim) {

@@ -1,5 +1,6 @@
 #include "sim/lesson/challenge/exploration.h"
 
+#include "sim/lesson/challenge/acts_done.h"
 #include "sim/lesson/challenge/challenge.h"
 #include "sim/lesson/challenge/placements.h"
 #include "sim/lesson/model/challenge_words.h"
@@ -141,15 +142,7 @@ private:
         found_.counterexample = recording_of(acts);
         for (const Fault& act : acts)
             found_.acts += (found_.acts.empty() ? "" : "\n") + scenario::to_yaml(act);
-        TraceReader reader(found_.counterexample->store());
-        for (std::size_t place = 0; place < reader.size(); ++place) {
-            const trace::Event& event = reader.at(place);
-            const auto* fired = std::get_if<trace::FaultFired>(&event.payload);
-            if (fired != nullptr && std::cmp_greater_equal(fired->fault, own_faults_))
-                found_.done.push_back({std::string(reader.names().text(fired->action)),
-                                       std::string(reader.names().text(fired->target)),
-                                       event.time});
-        }
+        found_.done = acts_done_in(*found_.counterexample, own_faults_);
     }
 
     std::shared_ptr<const Recording> recording_of(const std::vector<Fault>& acts) const {
@@ -188,14 +181,6 @@ Exploration explore(const Try& challenge, const Recording& undisturbed,
 
 namespace {
 
-/// `clients.billing.consumer."max.poll.records"=1` for people: `max.poll.records=1`.
-std::string short_name(const std::string& path, const std::string& value) {
-    const bool quoted = path.ends_with('"');
-    const std::size_t end = path.size() - (quoted ? 1 : 0);
-    const std::size_t begin = path.rfind(quoted ? '"' : '.', end - 1) + 1;
-    return path.substr(begin, end - begin) + "=" + value;
-}
-
 /// Each value that is offered and is not the present one, alone.
 void try_settings(const Lesson& lesson, const Try& challenge, Exploration& found,
                   const std::function<bool(const Exploration&)>& go_on) {
@@ -208,7 +193,7 @@ void try_settings(const Lesson& lesson, const Try& challenge, Exploration& found
             auto run = Recording::make(std::move(*story));
             if (judge(challenge, *run, faults, 1).reached) {
                 found.counterexample = std::move(run);
-                found.done = {{"set", short_name(setting.path, setting.values[i]), {}}};
+                found.done = {act_of_setting(setting.path + "=" + setting.values[i])};
                 return;
             }
             if (go_on && !go_on(found)) {

@@ -5,8 +5,8 @@ configure_file(lesson_pattern.cpp.in ${CMAKE_CURRENT_BINARY_DIR}/lesson_pattern.
 
 brokerscope_library(sim/lesson/model
     SOURCES caption.cpp challenge_words.cpp figure_value.cpp find_stop.cpp glossary.cpp lesson.cpp
-            load.cpp new_lesson.cpp own_lessons.cpp prepared_lesson.cpp read_lesson.cpp
-            stop_here.cpp values_at.cpp written_text.cpp
+            load.cpp new_lesson.cpp opening.cpp own_lessons.cpp prepared_lesson.cpp read_lesson.cpp
+            search_words.cpp stop_here.cpp values_at.cpp written_text.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/lesson_pattern.cpp
     DEPENDS sim/session sim/run sim/tell/scene sim/tell/report sim/judge/metrics sim/judge/check
             sim/judge/view sim/events sim/scenario core/base

@@ -133,6 +133,21 @@ std::string goal_words(const Finding& finding, std::string_view language) {
                        wanted_words(finding.wanted, language));
 }
 
+std::string goal_sentence(const std::vector<Finding>& goal, std::string_view language) {
+    const Bilingual part{"{} ({})", "{}（{}）"};
+    std::string parts;
+    for (const Finding& finding : goal) {
+        if (!parts.empty()) parts += Bilingual{", ", "，"}.in(language);
+        std::string name = name_of(finding.name, language);
+        const bool is_capitalized = name.size() > 1 && name[0] >= 'A' && name[0] <= 'Z' &&
+                                    name[1] >= 'a' && language != "zh";
+        if (is_capitalized) name[0] = static_cast<char>(name[0] - 'A' + 'a');
+        parts += fmt::format(fmt::runtime(part.in(language)), name,
+                             wanted_words(finding.wanted, language));
+    }
+    return fmt::format(fmt::runtime(Bilingual{"Goal: {}.", "目标：{}。"}.in(language)), parts);
+}
+
 std::string act_words(std::string_view act, std::string_view language) {
     for (const auto& [name, words] : act_names)
         if (name == act) return std::string(words.in(language));

@@ -4,6 +4,7 @@
 #include "sim/judge/view/batch_records.h"
 #include "sim/judge/view/nodes_named.h"
 #include "sim/lesson/model/find_stop.h"
+#include "sim/lesson/model/opening.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/variant_title.h"
@@ -110,7 +111,7 @@ private:
         if (!run) return std::nullopt;
         const Recording& recording = *prepared_->runs[*run];
         return PreparedStep{
-            .run = *run, .stop = end_of(recording), .begin = beginning_of(recording)};
+            .run = *run, .stop = end_of(recording), .begin = opening_of(attempt, recording)};
     }
 
     /// A step of the lesson's own run. One without a stop of its own that follows a comparison

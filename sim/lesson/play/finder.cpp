@@ -1,6 +1,7 @@
 #include "sim/lesson/play/finder.h"
 
 #include "sim/lesson/model/written_text.h"
+#include "sim/lesson/play/search_index.h"
 
 #include <algorithm>
 #include <array>
@@ -96,32 +97,8 @@ std::vector<std::string> terms_of(std::string_view asked) {
 }
 
 std::vector<const Lesson*> lessons_about(const Library& library, std::string_view asked) {
-    struct Found {
-        const Lesson* lesson;
-        std::string words;
-        std::string head;
-        std::size_t weight = 0;
-    };
-    std::vector<Found> all;
-    for (const Module& module : library.course.modules)
-        for (const auto* ids : {&module.lessons, &module.further})
-            for (const std::string& id : *ids)
-                if (const Lesson* lesson = library.find(id))
-                    all.push_back({lesson, words_of(*lesson, module), head_of(*lesson)});
-    for (const std::string& term : terms_of(asked)) {
-        const auto has = [&](const Found& one) { return one.words.contains(term); };
-        const auto with = static_cast<std::size_t>(std::ranges::count_if(all, has));
-        for (Found& one : all)
-            if (has(one)) one.weight += (all.size() - with + 1) * (one.head.contains(term) ? 3 : 1);
-    }
-    std::size_t best = 0;
-    for (const Found& one : all) best = std::max(best, one.weight);
-    std::erase_if(all,
-                  [&](const Found& one) { return one.weight == 0 || one.weight * 3 < best * 2; });
-    std::ranges::stable_sort(all, std::ranges::greater(), &Found::weight);
     std::vector<const Lesson*> lessons;
-    lessons.reserve(all.size());
-    for (const Found& one : all) lessons.push_back(one.lesson);
+    for (const std::string& id : index_of(library).find(asked)) lessons.push_back(library.find(id));
     return lessons;
 }
 

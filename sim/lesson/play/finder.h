@@ -1,10 +1,8 @@
 #pragma once
 // Finds lessons by what somebody asks, in either language: "why did it come twice", 消息为什么重复.
 //
-// A question is taken apart into terms: words, and pairs of ideographs, since Chinese has no
-// spaces. A term counts the more, the fewer lessons have it, and three times where the title or
-// the question of a lesson has it. Short words and what all lessons are about (`message`) count
-// only alone. The pages of `lesson site` search by the same rule (sim/tell/export/page/course.js).
+// `lessons_about` answers one question. For many, keep a SearchIndex (search_index.h). The search
+// does not use the other functions here; they are released, and stay for those who call them.
 
 #include "sim/lesson/model/load.h"
 
@@ -14,13 +12,13 @@
 
 namespace brokerscope::sim::lesson {
 
-/// By what a lesson is found, in lower case: titles, questions and what its scenario is about, in
-/// both languages.
+/// A lesson's titles, questions and summary, in lower case and both languages.
 std::string words_of(const Lesson& lesson, const Module& module);
 
 /// Its title and question alone.
 std::string head_of(const Lesson& lesson);
 
+/// Words, and pairs of ideographs; short and common words only if there are no others.
 std::vector<std::string> terms_of(std::string_view asked);
 
 /// Lessons of the course that answer it, the nearest first; none if no word of it is known.

@@ -266,6 +266,7 @@ void LessonPlayer::return_to_lesson() {
     stop_in_yours_.reset();
     judged_.reset();
     judged_seen_ = false;
+    exploration_.reset();
     jump_ = phase_ != Phase::going;
 }
 

@@ -168,6 +168,9 @@ void LessonPlayer::fill_challenge(Screen& screen, const Cursor& cursor, const Gl
     const auto runs = [&](const Text& text) { return runs_of(text, &cursor, glossary, language); };
     screen.tries = true;
     screen.caption = runs(attempt->text);
+    // The goal is a line of its own.
+    const auto goal = hold_against(attempt->goal, *prepared_->runs[now()->run]);
+    screen.caption.push_back({.text = "\n" + goal_sentence(goal, language)});
     screen.allowed = attempt->allowed;
     screen.choices = attempt->settings;
     screen.chosen = sets_;
@@ -175,7 +178,7 @@ void LessonPlayer::fill_challenge(Screen& screen, const Cursor& cursor, const Gl
     screen.attempts = records_[step_].attempts;
     screen.being_judged = on_its_way();
     screen.may_say_impossible = phase_ == Phase::trying;
-    if (judged_seen_ && !exploration_) screen.judged = judged_;
+    if (judged_seen_ && (shown_ || !exploration_)) screen.judged = judged_;
     if (exploration_) screen.explored = sentence_of(*exploration_, language);
     if (phase_ != Phase::told) return;
     screen.debrief = runs(attempt->impossible.empty() ? attempt->debrief : attempt->impossible);

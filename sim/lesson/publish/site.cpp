@@ -1,8 +1,8 @@
 #include "sim/lesson/publish/site.h"
 
-#include "sim/lesson/play/finder.h"
 #include "sim/lesson/publish/html_page.h"
 #include "sim/lesson/publish/output_file.h"
+#include "sim/lesson/publish/search_json.h"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -104,9 +104,7 @@ private:
                                            {"title", one->title.in(language)},
                                            {"question", one->question.in(language)},
                                            {"minutes", one->minutes},
-                                           {"further", further},
-                                           {"head", head_of(*one)},
-                                           {"words", words_of(*one, module)}});
+                                           {"further", further}});
             };
             add(module.lessons, false);
             add(module.further, true);
@@ -117,7 +115,8 @@ private:
         return Json{{"title", title(language)},
                     {"language", language},
                     {"other", home_of(other_than(language))},
-                    {"modules", std::move(modules)}}
+                    {"modules", std::move(modules)},
+                    {"search", Json::parse(search_json(index_of(library_)))}}
             .dump(-1, ' ', false, Json::error_handler_t::replace);
     }
 

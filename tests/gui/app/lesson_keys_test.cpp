@@ -161,6 +161,40 @@ TEST_F(LessonKeys, one_key_says_that_it_cannot_be_done) {
     line(u"expect It can be done: max.poll.records=1."_s);
 }
 
+TEST_F(LessonKeys, a_wrong_claim_is_refuted_by_playing_the_solution) {
+    lines({"lesson pull-the-plug", "wait idle"});
+    const auto is_solvable = [&] {
+        return player().challenge() != nullptr && player().challenge()->impossible.empty();
+    };
+    for (int i = 0; i < 100 && !is_solvable(); ++i) press("PgDown");
+    EXPECT_GT(workspace.playback()->time(), core::Instant{0});
+    lines({"expect Goal: acknowledged but lost (at least 1).", "expect Shift+Enter", "key End",
+           "key n", "expect Not quite. It can be done: cut power"});
+    EXPECT_TRUE(player().on_its_way());
+    lines({"key Return", "expect This solution reaches the goal",
+           "expect It can be done: cut power"});
+    EXPECT_FALSE(player().records()[player().step()].reached);
+}
+
+TEST_F(LessonKeys, the_picture_keeps_the_focus_when_the_view_changes) {
+    lines({"open group-basics", "wait idle", "seek 3s"});
+    for (const char* key : {"key V,M", "key V,D", "key V,M", "key V,S", "key V,C", "key V,L"}) {
+        lines({key});
+        ASSERT_NE(QApplication::focusWidget(), nullptr) << key;
+        EXPECT_TRUE(QApplication::focusWidget()->inherits("brokerscope::gui::Canvas")) << key;
+    }
+}
+
+TEST_F(LessonKeys, alt_and_a_letter_open_a_menu_in_both_languages) {
+    lines({"open group-basics", "wait idle"});
+    for (const char* language : {"language zh", "language en"}) {
+        lines({language, "key Alt+A"});
+        ASSERT_NE(QApplication::activePopupWidget(), nullptr) << language;
+        EXPECT_EQ(QApplication::activePopupWidget()->objectName(), u"menu2"_s);
+        lines({"key Esc", "key Esc"});
+    }
+}
+
 TEST_F(LessonKeys, a_setting_is_opened_by_return_and_changed_by_a_choice) {
     lines({"lesson crash-before-commit", "wait idle"});
     for (int i = 0; i < 100 && player().challenge() == nullptr; ++i) press("PgDown");

@@ -17,61 +17,38 @@ function element(tag, className, ...children) {
   return made;
 }
 
-// What was asked, as sim/lesson/play/finder.cpp takes it apart: words, and pairs of ideographs.
-function termsOf(asked) {
-  const word = "[a-z0-9](?:[a-z0-9._=-]*[a-z0-9])?";
-  const ideographs = "[^\\x00-\\x7f\\u2000-\\u203f\\u3000-\\u303f\\uff00-\\uff7f]+";
-  const runs = asked.toLowerCase().match(new RegExp(`${word}|${ideographs}`, "g")) || [];
-  const pairs = (run) => Array.from({ length: run.length - 1 }, (_, i) => run.slice(i, i + 2));
-  const terms = runs.flatMap((run) => run < "\x7f" || run.length < 2 ? [run] : pairs(run));
-  const idle = (term) => /^([a-z0-9]{1,3}|messages?|records?|kafka|does)$/.test(term);
-  return new Set(terms.every(idle) ? terms : terms.filter((term) => !idle(term)));
+const find = globalThis.lessonSearch(data.search);
+const all = data.modules.flatMap((module) => module.lessons);
+
+function listOf(lessons, progress) {
+  return element("ul", "", ...lessons.map((lesson) => {
+    const link = element("a", "", lesson.title);
+    if (lesson.question !== lesson.title) link.append(element("small", "", lesson.question));
+    link.href = lesson.page;
+    const note = (lesson.further ? say("optional, ", "选学，") : "") + lesson.minutes +
+                 say(" min", " 分钟");
+    const tick = (progress[lesson.id] || {}).finished ? "✓" : "";
+    return element("li", "", element("span", "tick", tick), link, element("span", "hint", note));
+  }));
 }
 
-// A term counts the more, the fewer lessons have it, and more in a title. Says of a lesson whether it
-// is near enough.
-function finder(asked) {
-  const all = data.modules.flatMap((module) => module.lessons);
-  const weights = new Map(all.map((lesson) => [lesson, 0]));
-  for (const term of termsOf(asked)) {
-    const having = all.filter((lesson) => lesson.words.includes(term));
-    for (const lesson of having)
-      weights.set(lesson, weights.get(lesson) +
-                          (all.length - having.length + 1) * (lesson.head.includes(term) ? 3 : 1));
-  }
-  const best = Math.max(...weights.values());
-  return (lesson) => !asked.trim() || (best > 0 && weights.get(lesson) * 3 >= best * 2);
+// The whole course by module, or the lessons that answer the question, the best first.
+function sections(asked, progress) {
+  if (!asked)
+    return data.modules.filter((module) => module.lessons.length).map((module) =>
+      element("section", "", element("h2", "", module.title),
+              element("p", "question", module.question), listOf(module.lessons, progress)));
+  const found = find(asked).map((id) => all.find((lesson) => lesson.id === id));
+  return [found.length ? element("section", "", listOf(found, progress))
+    : element("p", "hint", say("No lessons match your search.", "没有包含这些词的课。"))];
 }
 
 function show() {
-  const lessons = done().lessons || {};
-  const fits = finder($("search").value);
-  let finished = 0, all = 0;
-  const modules = [];
-  for (const module of data.modules) {
-    const list = element("ul", "");
-    for (const lesson of module.lessons) {
-      const is_finished = (lessons[lesson.id] || {}).finished;
-      ++all;
-      if (is_finished) ++finished;
-      if (!fits(lesson)) continue;
-      const link = element("a", "", lesson.title);
-      if (lesson.question !== lesson.title) link.append(element("small", "", lesson.question));
-      link.href = lesson.page;
-      const note = (lesson.further ? say("optional, ", "选学，") : "") + lesson.minutes +
-                   say(" min", " 分钟");
-      list.append(element("li", "", element("span", "tick", is_finished ? "✓" : ""), link,
-                          element("span", "hint", note)));
-    }
-    if (!list.children.length) continue;
-    modules.push(element("section", "", element("h2", "", module.title),
-                         element("p", "question", module.question), list));
-  }
-  if (!modules.length)
-    modules.push(element("p", "hint", say("No lessons match your search.", "没有包含这些词的课。")));
-  $("modules").replaceChildren(...modules);
-  $("progress").textContent = say(`${finished} of ${all} lessons completed`,
-                                  `已完成 ${finished} / ${all} 课`);
+  const progress = done().lessons || {};
+  const finished = all.filter((lesson) => (progress[lesson.id] || {}).finished).length;
+  $("modules").replaceChildren(...sections($("search").value.trim(), progress));
+  $("progress").textContent = say(`${finished} of ${all.length} lessons completed`,
+                                  `已完成 ${finished} / ${all.length} 课`);
 }
 
 $("title").textContent = data.title;

@@ -1,0 +1,14 @@
+#pragma once
+// Where a challenge opens: just before the moment that decides it.
+
+#include "sim/lesson/model/prepared_lesson.h"
+
+namespace brokerscope::sim::lesson {
+
+/// The deciding moment is where the solution first acts; without a solution, where the scenario's
+/// own first fault does. The challenge opens at the last send or poll before it, and never before
+/// the first send unless the solution acts earlier. One that is solved by a setting opens at time
+/// 0.
+Stop opening_of(const Try& challenge, const Recording& undisturbed);
+
+}  // namespace brokerscope::sim::lesson
