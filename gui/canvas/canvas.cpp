@@ -271,7 +271,11 @@ void Canvas::keyPressEvent(QKeyEvent* event) {
         return;
     }
     if ((key == Qt::Key_Return || key == Qt::Key_Enter) && !walked_.empty()) {
-        Q_EMIT clicked(toQt(walked_), placeOf(walked_).center(), event->modifiers());
+        const QPointF at = placeOf(walked_).center();
+        if (modifiers == Qt::ShiftModifier)
+            Q_EMIT menuWanted(toQt(walked_), mapToGlobal(at.toPoint()));
+        else
+            Q_EMIT clicked(toQt(walked_), at, event->modifiers());
         return;
     }
     if (key == Qt::Key_Escape && (dragging_ || !walked_.empty())) {

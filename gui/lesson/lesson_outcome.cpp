@@ -27,8 +27,8 @@ namespace {
 
 constexpr Bilingual how_to_act{
     "Pick a moment with the timeline or the ← and → keys. Then right-click an object, or select it "
-    "with Tab and Enter and press Shift+Enter. Press N if it cannot be done.",
-    "用时间线或 ← 和 → 键选好时刻，再右键点击对象，或用 Tab 和 Enter 选中后按 Shift+Enter。"
+    "with Tab or ↑ and ↓ and press Shift+Enter. Press N if it cannot be done.",
+    "用时间线或 ← 和 → 键选好时刻，再右键点击对象，或用 Tab 或 ↑ 和 ↓ 选中后按 Shift+Enter。"
     "认为做不到就按 N。"};
 
 /// `record:orders/0@broker-1#2` for people: `order 3`.

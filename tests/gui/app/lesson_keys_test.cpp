@@ -176,6 +176,14 @@ TEST_F(LessonKeys, a_wrong_claim_is_refuted_by_playing_the_solution) {
     EXPECT_FALSE(player().records()[player().step()].reached);
 }
 
+TEST_F(LessonKeys, shift_and_enter_open_the_actions_of_what_is_marked) {
+    lines({"lesson pull-the-plug", "wait idle"});
+    for (int i = 0; i < 100 && player().challenge() == nullptr; ++i) press("PgDown");
+    lines({"key Tab", "key Shift+Return"});
+    EXPECT_NE(QApplication::activePopupWidget(), nullptr);
+    lines({"key Esc"});
+}
+
 TEST_F(LessonKeys, the_picture_keeps_the_focus_when_the_view_changes) {
     lines({"open group-basics", "wait idle", "seek 3s"});
     for (const char* key : {"key V,M", "key V,D", "key V,M", "key V,S", "key V,C", "key V,L"}) {
