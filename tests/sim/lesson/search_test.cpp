@@ -32,6 +32,11 @@ std::string first_for(std::string_view question) {
     return found.empty() ? "nothing" : found.front();
 }
 
+bool node_succeeds(const std::string& arguments) {
+    // NOLINTNEXTLINE(bugprone-command-processor): the shell looks Node.js up in PATH
+    return std::system(("node " + arguments).c_str()) == 0;
+}
+
 /// The expected lessons, and the question.
 std::vector<std::pair<std::string, std::string>> kept_questions() {
     std::vector<std::pair<std::string, std::string>> all;
@@ -51,7 +56,7 @@ TEST(Search, puts_the_right_lesson_first) {
 }
 
 TEST(Search, the_web_page_ranks_the_same_after_every_keystroke) {
-    if (std::system("node --version >/dev/null 2>&1") != 0) GTEST_SKIP() << "needs Node.js";
+    if (!node_succeeds("--version >/dev/null 2>&1")) GTEST_SKIP() << "needs Node.js";
     const std::string path = testing::TempDir() + "search_test_" + std::to_string(getpid()) + ".js";
     std::ofstream script(path);
     script
@@ -67,7 +72,7 @@ TEST(Search, the_web_page_ranks_the_same_after_every_keystroke) {
             script << "`);\n";
         }
     script.close();
-    EXPECT_EQ(std::system(("node '" + path + "'").c_str()), 0);
+    EXPECT_TRUE(node_succeeds("'" + path + "'"));
     std::remove(path.c_str());
 }
 
