@@ -124,12 +124,12 @@ void CircumstanceFinder::note_damage(const trace::Event& event, Circumstances& c
             damaged_[event.node].try_emplace(damage->file, damage->how);
         return;
     }
-    // A machine can also lose power while no process runs on it.
+    // A machine can also lose power while no process runs on it. The damaged file may have been
+    // renamed by then.
     const auto* crash = std::get_if<trace::NodeCrashed>(&event.payload);
     const auto* lost = std::get_if<trace::DiskLost>(&event.payload);
-    const auto hidden = lost == nullptr ? damaged_.end() : damaged_.find(event.node);
-    const bool hits_damage = hidden != damaged_.end() && hidden->second.contains(lost->file);
-    if (!hits_damage && (crash == nullptr || !crash->power)) return;
+    const bool loses_file = lost != nullptr && lost->file != trace::Name{};
+    if (!loses_file && (crash == nullptr || !crash->power)) return;
     if (const auto known = damaged_.extract(event.node))
         for (const auto& [file, how] : known.mapped()) expose(file, how);
 }

@@ -78,14 +78,7 @@ void Invariants::on(const trace::Event& event, const trace::LogRecovered& fact) 
     // The metadata log is opened too; it is the controller's, and no partition of the cluster.
     if (names_.text(fact.partition.topic) == "__cluster_metadata") return;
     PartitionModel& model = this->model(fact.partition);
-    const bool is_new = !model.replicas.contains(event.node);
     Replica& replica = model.replicas[event.node];
-    // A file of the log can be damaged while the log is being created.
-    const std::string directory =
-        fmt::format("{}-{}/", names_.text(fact.partition.topic), fact.partition.index);
-    for (const DamagedFile& file : circumstances_.incidents.damaged_files)
-        if (is_new && file.hit.node == event.node && names_.text(file.file).contains(directory))
-            note_damage(file);
     replica.running = true;
     if (fact.clean && fact.cut_bytes > 0)
         broke(Invariant::disk, event,
