@@ -123,6 +123,8 @@ void MainWindow::addViewCommands() {
           WorldPanel::Shows::space_time);
     shows(u"viewLoad"_s, {"Throughput and lag", "到达、处理与积压"}, Qt::Key_M,
           WorldPanel::Shows::load);
+    shows(u"viewOwnership"_s, {"Partition ownership", "分区归属"}, Qt::Key_O,
+          WorldPanel::Shows::ownership);
     shows(u"viewDisk"_s, {"Broker disk", "Broker 的磁盘"}, Qt::Key_D, WorldPanel::Shows::disk);
     add(view, u"findOnDisk"_s, {"Find offset or timestamp on disk…", "在磁盘上查找偏移量或时间…"},
         {Qt::CTRL | Qt::Key_F}, [this] { world_->askWhatToFind(); },

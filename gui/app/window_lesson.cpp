@@ -33,6 +33,8 @@ WorldPanel::Shows viewOf(const std::vector<std::string>& views) {
         if (view == "space-time") return WorldPanel::Shows::space_time;
         if (view == "metrics") return WorldPanel::Shows::load;
         if (view == "disk") return WorldPanel::Shows::disk;
+        if (view == "overview") return WorldPanel::Shows::overview;
+        if (view == "ownership") return WorldPanel::Shows::ownership;
         stage = stage || view == "stage";
         logs = logs || view == "logs";
     }

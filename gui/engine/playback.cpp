@@ -87,12 +87,18 @@ scene::Moment Playback::moment() {
             lately_.push_back(reader_.at(place));
     }
     return {recording_->scenario(), timeline_.view(),    time_,   pace,
-            recording_->flights(),  recording_->index(), lately_, recording_->edits()};
+            recording_->flights(),  recording_->index(), lately_, recording_->edits(),
+            recording_->harms()};
 }
 
 scene::LoadRun Playback::load() {
     if (!load_) load_ = scene::load_points(recording_->scenario(), reader_);
     return {*load_, time_};
+}
+
+const scene::Ownership& Playback::ownership() {
+    if (!ownership_) ownership_ = scene::ownership_of(reader_);
+    return *ownership_;
 }
 
 std::vector<trace::Event> Playback::story() {

@@ -10,6 +10,7 @@
 #include "sim/judge/view/view_timeline.h"
 #include "sim/tell/scene/load_chart.h"
 #include "sim/tell/scene/moment.h"
+#include "sim/tell/scene/ownership.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -63,6 +64,8 @@ public:
     std::vector<trace::Event> story();
     /// What arrived and was processed, of the whole run; made when it is first asked for.
     sim::scene::LoadRun load();
+    /// Who consumed which partition when, in the whole run; computed on first use.
+    const sim::scene::Ownership& ownership();
     bool atStart() const { return place_ <= first_place_ && time_ <= start_; }
     /// At the horizon, or at the trace's end.
     bool atEnd() const;
@@ -179,6 +182,7 @@ private:
     core::Instant skip_end_;
     double skip_rate_ = 0;
     std::optional<std::vector<sim::scene::LoadPoint>> load_;
+    std::optional<sim::scene::Ownership> ownership_;
     std::vector<trace::Event> lately_;
     core::Instant lately_from_;
     std::size_t lately_place_ = SIZE_MAX;

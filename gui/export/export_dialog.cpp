@@ -2,12 +2,14 @@
 
 #include "gui/canvas/painter.h"
 #include "gui/engine/text.h"
+#include "gui/panels/second_world.h"
 #include "gui/widgets/choice_box.h"
 #include "gui/widgets/file_row.h"
 #include "gui/widgets/format.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
 #include "sim/tell/export/svg.h"
+#include "sim/tell/scene/side_by_side.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -156,20 +158,37 @@ SaveResult ExportDialog::write(const QString& file) {
     const double scale = form_->currentIndex() == fine_png ? 2 : 1;
     if (what_->currentIndex() == whole_window)
         return saveImage(file, sources_.whole(scale), workspace_.language());
-    const sim::scene::Size size{static_cast<double>(world_.width()),
+    SecondWorld& second = world_.second();
+    const bool both = second.comparing() && what_->currentIndex() != space_time;
+    const sim::scene::Size size{static_cast<double>(world_.width()) / (both ? 2 : 1),
                                 static_cast<double>(world_.height())};
     // What is hidden has no size of its own.
     const auto shown = [&](Canvas& canvas, const auto& hidden) {
         return canvas.isVisible() ? canvas.list() : hidden();
     };
-    const sim::scene::DrawList list =
+    sim::scene::DrawList list =
         what_->currentIndex() == logs
-            ? shown(world_.logs(), [&] { return logsPicture(workspace_, size, world_.logsView()); })
+            ? shown(world_.logs(),
+                    [&] {
+                        return logsPicture(workspace_, size, world_.logsView(), false,
+                                           second.scale());
+                    })
         : what_->currentIndex() == space_time
             ? shown(world_.spaceTime(), [&] { return spaceTimePicture(workspace_, size); })
         : what_->currentIndex() == disk
             ? world_.disk().list()
-            : shown(world_.stage(), [&] { return stagePicture(workspace_, size); });
+            : shown(world_.stage(), [&] {
+                  return stagePicture(workspace_, size, false, StageForm::cluster, second.scale());
+              });
+    if (both) {
+        const auto [left, right] = world_.titles();
+        const sim::scene::DrawList beside =
+            what_->currentIndex() == logs   ? second.logsPicture(list.size)
+            : what_->currentIndex() == disk ? second.disk().list()
+                                            : second.stagePicture(list.size);
+        list =
+            sim::scene::side_by_side(list, fromQt(left), beside, fromQt(right), workspace_.theme());
+    }
     return writePicture(list, file, scale, fromQt(sources_.title), workspace_.language());
 }
 

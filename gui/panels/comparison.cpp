@@ -4,6 +4,7 @@
 #include "sim/actions/other_settings.h"
 #include "sim/tell/scene/parting.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace brokerscope::gui {
@@ -12,44 +13,66 @@ Comparison::Comparison(Workspace& workspace, QObject* parent)
     : QObject(parent), workspace_(workspace) {
     for (const auto signal : {&Workspace::opened, &Workspace::closed})
         connect(&workspace_, signal, this, &Comparison::stop);
+    connect(&workspace_, &Workspace::branchChanged, this, [this] {
+        if (const auto again = again_) again();
+    });
 }
 
 void Comparison::withVariant(const std::string& name, const std::string& variant) {
     if (!workspace_.isOpen()) return;
-    workspace_.engine().open({.name = name, .variant = variant, .edits = {}},
-                             [this](Answer<RecordingPtr> answer) {
-                                 if (!answer) {
-                                     Q_EMIT workspace_.failed(answer.error());
-                                     return;
-                                 }
-                                 use(*answer, {});
-                             });
+    workspace_.engine().open(
+        {.name = name, .variant = variant, .edits = {}}, [this](Answer<RecordingPtr> answer) {
+            if (!answer) {
+                Q_EMIT workspace_.failed(answer.error());
+                return;
+            }
+            make(
+                [plain = *answer](const sim::Recording& first, const JobControl& control) {
+                    if (first.edits().empty()) return plain;
+                    return sim::with_actions_of(first, plain->scenario(), control.asker());
+                },
+                {},
+                workspace_.say({"Your actions cannot be repeated in that variant.",
+                                "你的操作无法在那个变体中重复。"}));
+        });
 }
 
 void Comparison::withBranch(int branch) {
     const auto& branches = workspace_.branches();
     if (branch < 0 || branch >= static_cast<int>(branches.size())) return;
     const Branch& chosen = branches[static_cast<std::size_t>(branch)];
+    again_ = nullptr;
     use(chosen.recording, toQt(chosen.name));
 }
 
 void Comparison::withSettings(const std::vector<std::string>& sets, const QString& title) {
-    if (!workspace_.isOpen()) return;
-    workspace_.engine().post(
-        [base = workspace_.sharedRecording(), sets](const JobControl& control) {
-            return sim::with_settings(*base, sets, control.asker());
+    make(
+        [sets](const sim::Recording& first, const JobControl& control) {
+            return sim::with_settings(first, sets, control.asker());
         },
-        [this, title, base = workspace_.sharedRecording()](const RecordingPtr& made) {
-            if (workspace_.sharedRecording() != base) return;  // something else was opened
-            if (made && made->complaint().empty()) return use(made, title);
-            Q_EMIT workspace_.failed(
-                made ? toQt(made->complaint())
-                     : workspace_.say(
-                           {"This setting is not valid for this scenario.", "这里不能这样设置。"}));
+        title,
+        workspace_.say({"This setting is not valid for this scenario.", "这里不能这样设置。"}));
+}
+
+void Comparison::make(const Recipe& recipe, const QString& title, const QString& complaint) {
+    if (!workspace_.isOpen()) return;
+    const RecordingPtr base = workspace_.sharedRecording();
+    workspace_.engine().post(
+        [base, recipe](const JobControl& control) { return recipe(*base, control); },
+        [this, base, recipe, title, complaint, is_update = comparing()](const RecordingPtr& made) {
+            // Something else was opened, or the comparison was closed.
+            if (workspace_.sharedRecording() != base || (is_update && !comparing())) return;
+            if (made && made->complaint().empty()) {
+                again_ = [this, recipe, title, complaint] { make(recipe, title, complaint); };
+                return use(made, title);
+            }
+            stop();  // the two runs would no longer have the same actions
+            Q_EMIT workspace_.failed(made ? toQt(made->complaint()) : complaint);
         });
 }
 
 void Comparison::stop() {
+    again_ = nullptr;
     if (comparing()) use(nullptr, {});
 }
 
@@ -60,7 +83,8 @@ void Comparison::use(RecordingPtr second, QString title) {
     second_title_ = std::move(title);
     if (second_)
         camera_ = std::make_unique<sim::scene::Camera>(second_->scenario(), second_->store(),
-                                                       second_->index(), second_->flights());
+                                                       second_->index(), second_->flights(),
+                                                       second_->harms());
     Q_EMIT changed();
 }
 
@@ -87,7 +111,9 @@ QString Comparison::secondTitle() const {
 }
 
 Position Comparison::position() {
-    const core::Instant time = workspace_.playback()->time();
+    const Playback& first = *workspace_.playback();
+    const bool has_ended = first.atEnd() && !first.horizon() && !workspace_.actsElsewhere();
+    const core::Instant time = has_ended ? second_->end() : std::min(first.time(), second_->end());
     sim::TraceReader& reader = camera_->reader();
     const std::size_t behind = reader.lower_bound(time + core::nanoseconds(1));
     return {behind == 0 ? trace::no_event : reader.at(behind - 1).id, time};
@@ -97,7 +123,7 @@ std::vector<sim::Difference> Comparison::differences() {
     if (!comparing() || !workspace_.isOpen()) return {};
     Playback& playback = *workspace_.playback();
     return sim::differences_of(sim::fates_of(playback.view(), workspace_.recording().index()),
-                               sim::fates_of(camera_->at(playback.time()).view, second_->index()));
+                               sim::fates_of(camera_->at(position().time).view, second_->index()));
 }
 
 std::optional<core::Instant> Comparison::firstDifference() {

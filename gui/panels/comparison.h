@@ -9,6 +9,7 @@
 
 #include <QObject>
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -33,7 +34,8 @@ public:
     RecordingPtr second() const { return second_; }
     QString firstTitle() const;
     QString secondTitle() const;
-    /// Where the second run stands: at the time of the first.
+    /// Where the second run stands: at the time of the first, and at its own end when the first has
+    /// ended.
     Position position();
     /// Records whose fate differs now.
     std::vector<sim::Difference> differences();
@@ -45,10 +47,15 @@ Q_SIGNALS:
     void changed();
 
 private:
+    /// Makes the second run from the first; called on the worker.
+    using Recipe = std::function<RecordingPtr(const sim::Recording&, const JobControl&)>;
+    void make(const Recipe& recipe, const QString& title, const QString& complaint);
     void use(RecordingPtr second, QString title);
     QString titleOf(const sim::Recording& recording) const;
 
     Workspace& workspace_;
+    /// Makes the second run again after an action in the first; null for a branch.
+    std::function<void()> again_;
     RecordingPtr second_;
     QString second_title_;  ///< empty: that of its variant
     std::unique_ptr<sim::scene::Camera> camera_;

@@ -39,7 +39,7 @@ void DragBin::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const bool hot = loses(place_);
-    const QColor sign = colourOf(hot ? theme_.violation : theme_.quiet);
+    const QColor sign = colourOf(hot ? theme_.ink : theme_.quiet);
     const QRectF box = bin();
     painter.setPen(QPen(sign, hot ? 3 : 2, hot ? Qt::SolidLine : Qt::DashLine));
     painter.setBrush(colourOf(theme_.panel));
@@ -58,7 +58,7 @@ void DragBin::paintEvent(QPaintEvent*) {
     painter.drawPath(body);
     painter.drawLine(at + QPointF(-4, -7), at + QPointF(-3, 12));
     painter.drawLine(at + QPointF(4, -7), at + QPointF(3, 12));
-    painter.setPen(colourOf(hot ? theme_.violation : theme_.ink));
+    painter.setPen(colourOf(theme_.ink));
     painter.drawText(QRectF(box.left(), box.bottom() - 4 * grid, box.width(), 3 * grid),
                      Qt::AlignCenter, word_);
 
@@ -66,7 +66,7 @@ void DragBin::paintEvent(QPaintEvent*) {
     painter.setPen(QPen(colourOf(theme_.selection), 1.5, Qt::DotLine));
     painter.drawLine(from_, place_);
     painter.setPen(QPen(colourOf(theme_.panel), 2));
-    painter.setBrush(colourOf(hot ? theme_.violation : theme_.request));
+    painter.setBrush(colourOf(hot ? theme_.attention : theme_.request));
     painter.drawEllipse(place_, 9, 9);
     if (words_.isEmpty()) return;
     const QFontMetrics metrics(font());

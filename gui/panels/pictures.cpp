@@ -1,5 +1,7 @@
 #include "gui/panels/pictures.h"
 
+#include "sim/tell/scene/overview.h"
+#include "sim/tell/scene/replica_axis.h"
 #include "sim/tell/scene/space_time.h"
 #include "sim/tell/scene/stage.h"
 
@@ -13,11 +15,23 @@ sim::scene::DrawList ground(const Workspace& workspace, sim::scene::Size size) {
 
 }  // namespace
 
-sim::scene::DrawList stagePicture(Workspace& workspace, sim::scene::Size size, bool together) {
+SharedScale scaleOf(const sim::scene::Moment& first, const sim::scene::Moment& second) {
+    return {std::max(sim::scene::places_for_all(first), sim::scene::places_for_all(second)),
+            std::max(first.time, second.time)};
+}
+
+sim::scene::DrawList stagePicture(Workspace& workspace, sim::scene::Size size, bool together,
+                                  StageForm form, SharedScale scale) {
     if (!workspace.isOpen()) return ground(workspace, size);
     sim::scene::Look look = workspace.look(size);
     look.together = together;
-    return sim::scene::stage(workspace.playback()->moment(), look);
+    look.places = scale.places;
+    Playback& playback = *workspace.playback();
+    if (form == StageForm::overview) return sim::scene::overview(playback.moment(), look);
+    if (form == StageForm::ownership)
+        return sim::scene::ownership_chart(playback.ownership(), playback.moment(), look,
+                                           scale.time);
+    return sim::scene::stage(playback.moment(), look);
 }
 
 sim::scene::DrawList spaceTimePicture(Workspace& workspace, sim::scene::Size size) {
@@ -33,10 +47,12 @@ sim::scene::DrawList loadPicture(Workspace& workspace, sim::scene::Size size,
 }
 
 sim::scene::DrawList logsPicture(Workspace& workspace, sim::scene::Size size,
-                                 const sim::scene::LogsOptions& options, bool together) {
+                                 const sim::scene::LogsOptions& options, bool together,
+                                 SharedScale scale) {
     if (!workspace.isOpen()) return ground(workspace, size);
     sim::scene::Look look = workspace.look(size);
     look.together = together;
+    look.places = scale.places;
     return sim::scene::logs(workspace.playback()->moment(), look, options);
 }
 

@@ -2,6 +2,7 @@
 
 #include "sim/tell/scene/disk.h"
 #include "sim/tell/scene/logs.h"
+#include "sim/tell/scene/overview.h"
 #include "sim/tell/scene/stage.h"
 
 #include <QSplitter>
@@ -38,11 +39,10 @@ SecondWorld::SecondWorld(Workspace& workspace, QWidget* parent)
             .size = size, .ground = workspace_.theme().ground, .items = {}, .entities = {}};
     };
     stage_->setSource([this, empty](sim::scene::Size size) {
-        return camera_ ? sim::scene::stage(moment(), workspace_.look(size)) : empty(size);
+        return camera_ ? stagePicture(size) : empty(size);
     });
-    logs_->setSource([this, empty](sim::scene::Size size) {
-        return camera_ ? sim::scene::logs(moment(), workspace_.look(size)) : empty(size);
-    });
+    logs_->setSource(
+        [this, empty](sim::scene::Size size) { return camera_ ? logsPicture(size) : empty(size); });
     load_->setSource([this, empty](sim::scene::Size size) {
         if (!camera_ || !workspace_.isOpen()) return empty(size);
         return sim::scene::load_chart(load(), workspace_.look(size), workspace_.playback()->load());
@@ -66,6 +66,32 @@ sim::scene::Moment SecondWorld::moment() {
     return camera_->behind(behind, at.time);
 }
 
+SharedScale SecondWorld::scale() {
+    if (!camera_ || !workspace_.isOpen()) return {};
+    return scaleOf(workspace_.playback()->moment(), moment());
+}
+
+sim::scene::Look SecondWorld::look(sim::scene::Size size) {
+    sim::scene::Look look = workspace_.look(size);
+    look.together = !stage_->isHidden() && !logs_->isHidden();
+    look.places = scale().places;
+    return look;
+}
+
+sim::scene::DrawList SecondWorld::stagePicture(sim::scene::Size size) {
+    const sim::scene::Look shared = look(size);
+    if (form_ == StageForm::overview) return sim::scene::overview(moment(), shared);
+    if (form_ == StageForm::cluster) return sim::scene::stage(moment(), shared);
+    if (!ownership_) ownership_ = sim::scene::ownership_of(camera_->reader());
+    const core::Instant beside = scale().time;
+    return sim::scene::ownership_chart(*ownership_, moment(), shared, beside);
+}
+
+sim::scene::DrawList SecondWorld::logsPicture(sim::scene::Size size) {
+    const sim::scene::Look shared = look(size);
+    return sim::scene::logs(moment(), shared);
+}
+
 sim::scene::LoadRun SecondWorld::load() {
     if (!camera_) return {};
     if (!points_) points_ = sim::scene::load_points(recording_->scenario(), camera_->reader());
@@ -77,11 +103,12 @@ void SecondWorld::compareWith(RecordingPtr recording, std::function<Position()> 
     if (recording != recording_) {
         camera_.reset();
         points_.reset();
+        ownership_.reset();
         recording_ = std::move(recording);
         if (recording_)
-            camera_ =
-                std::make_unique<sim::scene::Camera>(recording_->scenario(), recording_->store(),
-                                                     recording_->index(), recording_->flights());
+            camera_ = std::make_unique<sim::scene::Camera>(
+                recording_->scenario(), recording_->store(), recording_->index(),
+                recording_->flights(), recording_->harms());
     }
     setVisible(recording_ != nullptr);
     refresh();
@@ -112,6 +139,7 @@ void SecondWorld::refresh() {
 }
 
 void SecondWorld::setShows(Shows shows) {
+    form_ = shows.form;
     stage_->setVisible(shows.stage);
     logs_->setVisible(shows.logs);
     load_->setVisible(shows.load);

@@ -4,6 +4,7 @@
 #include "gui/canvas/canvas.h"
 #include "gui/engine/disk_watch.h"
 #include "gui/engine/workspace.h"
+#include "gui/panels/pictures.h"
 #include "sim/tell/scene/camera.h"
 #include "sim/tell/scene/load_chart.h"
 
@@ -34,19 +35,27 @@ public:
         bool logs = false;
         bool load = false;
         bool disk = false;
+        StageForm form = StageForm::cluster;
     };
     void setShows(Shows shows);
     /// For the chart of the first, so that both have the same axes.
     sim::scene::LoadRun load();
+    /// For the pictures of both runs; empty unless comparing.
+    SharedScale scale();
+    /// Pre: comparing.
+    sim::scene::DrawList stagePicture(sim::scene::Size size);
+    sim::scene::DrawList logsPicture(sim::scene::Size size);
     void divide(const QList<int>& sizes);
     /// The same place as in the first run.
     void showDisk(const sim::DiskPlace& place);
     Canvas& stage() { return *stage_; }
     Canvas& logs() { return *logs_; }
+    Canvas& disk() { return *disk_; }
 
 private:
     void refresh();
     sim::scene::Moment moment();
+    sim::scene::Look look(sim::scene::Size size);
     sim::scene::DrawList diskPicture(sim::scene::Size size);
 
     Workspace& workspace_;
@@ -60,6 +69,8 @@ private:
     RecordingPtr recording_;
     std::unique_ptr<sim::scene::Camera> camera_;
     std::optional<std::vector<sim::scene::LoadPoint>> points_;  ///< made when first wanted
+    std::optional<sim::scene::Ownership> ownership_;            ///< likewise
+    StageForm form_ = StageForm::cluster;
     std::function<Position()> position_;
 };
 

@@ -80,10 +80,10 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
 
     const auto together = [this] { return !stage_->isHidden() && !logs_->isHidden(); };
     stage_->setSource([this, together](sim::scene::Size size) {
-        return stagePicture(workspace_, size, together());
+        return stagePicture(workspace_, size, together(), form(), second_->scale());
     });
     logs_->setSource([this, together](sim::scene::Size size) {
-        return logsPicture(workspace_, size, logs_view_, together());
+        return logsPicture(workspace_, size, logs_view_, together(), second_->scale());
     });
     space_time_->setSource(
         [this](sim::scene::Size size) { return spaceTimePicture(workspace_, size); });
@@ -136,6 +136,7 @@ void WorldPanel::compareWith(const RecordingPtr& recording, std::function<Positi
     static_cast<QGridLayout*>(layout())->setColumnStretch(1, recording ? 1 : 0);
     setTitles(first_title, second_title);
     if (otherwise) divide();
+    for (Canvas* canvas : {stage_, logs_}) canvas->refresh();  // their scale depends on both runs
 }
 
 void WorldPanel::setTitles(const QString& first, const QString& second) {
@@ -172,6 +173,16 @@ void WorldPanel::tellTimes() {
 void WorldPanel::setShows(Shows shows) {
     shows_ = shows;
     divide();
+    stage_->refresh();
+}
+
+StageForm WorldPanel::form() const {
+    if (shows_ == Shows::overview) return StageForm::overview;
+    return shows_ == Shows::ownership ? StageForm::ownership : StageForm::cluster;
+}
+
+std::pair<QString, QString> WorldPanel::titles() const {
+    return {first_title_->text(), second_title_->text()};
 }
 
 void WorldPanel::choose(const QString& entity, Qt::KeyboardModifiers modifiers) {
@@ -219,7 +230,8 @@ void WorldPanel::scrollLogs(double steps) {
 
 void WorldPanel::divide() {
     const int high = splitter_->height();
-    const bool stage_too = shows_ == Shows::both || shows_ == Shows::stage;
+    const bool stage_too =
+        shows_ == Shows::both || shows_ == Shows::stage || form() != StageForm::cluster;
     const bool logs_too = shows_ == Shows::both || shows_ == Shows::logs;
     space_time_->setVisible(shows_ == Shows::space_time);
     load_->setVisible(shows_ == Shows::load);
@@ -233,7 +245,8 @@ void WorldPanel::divide() {
         second_->setShows({.stage = shows_ != Shows::logs && !load && !disk,
                            .logs = logs_too,
                            .load = load,
-                           .disk = disk});
+                           .disk = disk,
+                           .form = form()});
         return;
     }
     // As much as the rows of the logs need, in lines of text, and never so much that the stage

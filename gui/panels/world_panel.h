@@ -31,6 +31,8 @@ public:
         space_time,
         load,
         disk,
+        overview,   ///< a producer, a log and a consumer, on the stage's canvas
+        ownership,  ///< who consumed which partition when, on the stage's canvas
     };
 
     explicit WorldPanel(Workspace& workspace, QWidget* parent = nullptr);
@@ -51,6 +53,8 @@ public:
     void compareWith(const RecordingPtr& recording, std::function<Position()> position,
                      const QString& first_title, const QString& second_title);
     void setTitles(const QString& first, const QString& second);
+    /// Of the left and the right run, as shown.
+    std::pair<QString, QString> titles() const;
     SecondWorld& second() { return *second_; }
     /// In place of the world: figures of several runs. Without bars the world comes back.
     void showFigures(sim::scene::FigureChart chart);
@@ -71,6 +75,7 @@ protected:
 
 private:
     void divide();
+    StageForm form() const;
     void tellTimes();
     void choose(const QString& entity, Qt::KeyboardModifiers modifiers);
     void scrollLogs(double steps);

@@ -27,7 +27,8 @@ Toast::Toast(QWidget& over) : QFrame(&over), what_(plainLabel(this)), undo_(plai
         label->setWordWrap(true);
     }
     auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(4 * grid, 2 * grid, 4 * grid, 2 * grid);
+    rows->setContentsMargins(4 * grid, grid / 2, 4 * grid, grid / 2);
+    rows->setSpacing(0);
     rows->addWidget(what_);
     rows->addWidget(undo_);
     over.installEventFilter(this);
@@ -70,7 +71,8 @@ void Toast::place() {
     const int high =
         layout()->hasHeightForWidth() ? layout()->heightForWidth(width()) : sizeHint().height();
     resize(width(), high);
-    move((over->width() - width()) / 2, over->height() - height() - 3 * grid);
+    // At the top, where it covers no broker.
+    move((over->width() - width()) / 2, grid / 2);
 }
 
 }  // namespace brokerscope::gui

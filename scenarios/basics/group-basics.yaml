@@ -63,7 +63,7 @@ lesson:
     minutes: 6
     needs: [life-of-a-record]
     terms: [consumer-group, partition, rebalance, committed-offset]
-    show: {views: [stage], nodes: [shop, billing, billing-2]}
+    show: {views: [ownership], nodes: [shop, billing, billing-2]}
     steps:
       - say:
           en: "Orders go to four [[partition|partitions]]. One billing consumer is the only member of its [[consumer-group]], so it reads all four."

@@ -45,11 +45,11 @@ lesson:
   title: {en: The life of a record, zh: 一条消息的一生}
   minutes: 6
   terms: [broker, topic, partition, record, producer, record-batch, linger, log, replica, leader, follower, offset, acks, high-watermark, consumer, pull, position, effect]
-  show: {views: [stage, logs], nodes: [shop, broker-1, broker-2, broker-3, billing]}
+  show: {views: [overview], nodes: [shop, broker-1, broker-2, broker-3, billing]}
   steps:
     - say:
-        en: "The shop sends orders, three [[kafka]] brokers store them, and billing charges for them. Order 1 is still in the shop's memory."
-        zh: "shop 发订单，三个 [[kafka]] Broker 保存，billing 扣款。订单 1 还在 shop 的内存里。"
+        en: "The shop sends orders, [[kafka]] stores them in a log, and billing charges for them. Order 1 is still in the shop's memory."
+        zh: "shop 发订单，[[kafka]] 存入日志，billing 扣款。订单 1 还在 shop 的内存里。"
       until: {record.sent: {record: shop/1}}
       focus: [shop]
       pace: express
@@ -78,10 +78,10 @@ lesson:
         en: "The [[leader]] appends the batch. Each [[record]] has a key, a value and a timestamp. [[offset|Offsets]] start at 0, so order 3 (shop/3) gets offset {offset(shop/3)}."
         zh: "[[leader]] 追加批次。每条[[record]]都有键、值和时间戳。[[offset]]从 0 数起，第三条 shop/3 是 {offset(shop/3)}。"
       until: {record.appended: {record: shop/3, node: broker-1}}
-      focus: [broker-1, shop/3]
+      focus: [shop/3]
     - ask:
-        en: "The leader has all three records. With [[acks]]=all, does it respond to the shop now?"
-        zh: Leader 已经有了这三条。在 [[acks]]=all 时，它现在就回复 shop 吗？
+        en: "Three brokers store this log. The leader has all three records. With [[acks]]=all, does it respond to the shop now?"
+        zh: 日志存在三个 Broker 上。Leader 已经有了这三条。在 [[acks]]=all 时，它现在就回复 shop 吗？
       answers:
         - text: {en: "No: it holds the request until the followers have them", zh: 不：先留住请求，等副本复制好}
           right: {request.parked: {node: broker-1, api: Produce}}
@@ -96,6 +96,7 @@ lesson:
         - {en: "What happens to the orders if this broker fails permanently now?", zh: "如果这一台机器现在烧毁，订单会怎样？"}
         - {en: "With acks=all, the leader responds only when all in-sync replicas have the records.", zh: "acks=all 的意思是：所有同步副本都写好才回复。"}
       until: {record.appended: {record: shop/3, node: broker-3}}
+      show: {views: [stage]}
       focus: [broker-2, broker-3]
       reveal:
         en: "It waits. Both [[follower]]s have now appended the batch, but the leader doesn't know that yet."

@@ -288,7 +288,7 @@ lesson:
         goal: {metrics: {unavailable.orders/1: ">= 5s", unavailable.orders/0: "<= 0s"}, order-key: 0}
         acts: {allow: [crash, pause, lose], at.most: 1}
         hints:
-          - {en: "Which broker is labeled LEADER for orders/1?", zh: 看三个 Broker：哪个在 orders/1 旁写着 LEADER？}
+          - {en: "Which broker is labeled Leader for orders/1?", zh: 看三个 Broker：哪个在 orders/1 旁写着 Leader？}
           - {en: "If that broker fails, orders/1 is unavailable until the follower takes over. orders/0 has a different leader.", zh: 没有它，orders/1 就没有 Leader，直到 Follower 接手。orders/0 另有 Leader。}
           - {en: "Play until the shop sends its first orders. Then right-click broker-2 and crash it.", zh: 播放到第一批订单发出，再右键点 broker-2，让它宕机。}
         solution:

@@ -65,7 +65,7 @@ lesson:
   minutes: 6
   needs: [pull-the-plug]
   terms: [log, b-tree, page-cache, fsync]
-  show: {views: [stage], nodes: [shop, broker-1], metrics: [produce.throughput]}
+  show: {views: [disk], nodes: [shop, broker-1], metrics: [produce.throughput]}
   steps:
     - say:
         en: "A shop writes {leo(orders/0)} orders to a log as fast as it can. The log is on a hard disk (HDD), where every seek takes milliseconds."

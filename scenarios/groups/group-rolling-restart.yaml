@@ -45,7 +45,7 @@ lesson:
   minutes: 7
   needs: [who-reads-what]
   terms: [consumer-group, partition, rebalance, generation, session-timeout, static-membership]
-  show: {views: [stage], nodes: [billing-1, billing-2, billing-3], metrics: [rebalances]}
+  show: {views: [ownership], nodes: [billing-1, billing-2, billing-3], metrics: [rebalances]}
   steps:
     - say:
         en: "Three billing consumers share six [[partition|partitions]], two each. Today all three are upgraded, one at a time."
@@ -139,6 +139,7 @@ lesson:
         en: "Your turn. The members are static. With one action, make the group rebalance anyway."
         zh: 轮到你了（成员有固定名字）：只操作一次，照样让这个组重新分配。
       in: static
+      show: {views: [stage]}
       goal: {rebalances: ">= 2"}
       acts: {allow: [crash, pause, isolate], at.most: 1}
       hints:

@@ -139,7 +139,7 @@ lesson:
       hints:
         - {en: "What do all three applications talk to?", zh: 看这三个程序都和谁打交道。}
         - {en: "They all use the topic, so they all need the leader of orders/0.", zh: 不是彼此，而是主题，也就是 orders/0 的 Leader。}
-        - {en: "Find the broker marked LEADER for orders/0, and crash it.", zh: 找到在 orders/0 旁写着 LEADER 的 Broker，让它宕机。}
+        - {en: "Find the broker marked Leader for orders/0, and crash it.", zh: 找到在 orders/0 旁写着 Leader 的 Broker，让它宕机。}
       solution:
         - when: {record.appended: {record: shop/10, node: broker-1}}
           do: {crash: broker-1}

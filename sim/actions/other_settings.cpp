@@ -1,6 +1,7 @@
 #include "sim/actions/other_settings.h"
 
 #include "sim/scenario/load.h"
+#include "sim/scenario/writer.h"
 
 #include <fmt/format.h>
 
@@ -171,6 +172,18 @@ std::shared_ptr<const Recording> with_settings(const Recording& recording,
                                   {.variant = {}, .sets = sets, .seed = recording.scenario().seed});
     if (!changed) return nullptr;
     return Recording::make(std::move(*changed), {}, go_on);
+}
+
+std::shared_ptr<const Recording> with_actions_of(const Recording& acted, scenario::Scenario other,
+                                                 const std::function<bool()>& go_on) {
+    other.faults.insert(other.faults.end(), acted.edits().begin(), acted.edits().end());
+    // Loading checks that the nodes which the actions name exist here too.
+    auto checked = scenario::load(scenario::to_yaml(other), "the same run",
+                                  {.variant = {}, .sets = {}, .seed = other.seed});
+    if (!checked) return nullptr;
+    checked->variant = other.variant;
+    checked->variants = other.variants;
+    return Recording::make(std::move(*checked), {}, go_on);
 }
 
 }  // namespace brokerscope::sim

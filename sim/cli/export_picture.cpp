@@ -90,7 +90,7 @@ std::optional<std::string> svg_of(const Recording& recording, const PictureOptio
         return std::nullopt;
     }
     scene::Camera camera(recording.scenario(), recording.store(), recording.index(),
-                         recording.flights());
+                         recording.flights(), recording.harms());
     const auto moment = moment_at(camera, recording, options.at);
     if (!moment) return std::nullopt;
     const scene::Look look{

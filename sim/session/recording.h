@@ -10,12 +10,14 @@
 #include "sim/judge/trace/trace_file.h"
 #include "sim/judge/trace/trace_index.h"
 #include "sim/judge/view/flights.h"
+#include "sim/judge/view/harm.h"
 #include "sim/scenario/scenario.h"
 #include "sim/tell/report/report_text.h"
 
 #include <expected>
 #include <functional>
 #include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -58,6 +60,9 @@ public:
     const TraceIndex& index() const { return *index_; }
     const CausalGraph& graph() const { return *graph_; }
     const Flights& flights() const { return flights_; }
+    /// In the order in which it happened. Empty if the report found no loss, duplicate or
+    /// reordering.
+    std::span<const Harm> harms() const { return harms_; }
     const Report& report() const { return report_; }
     std::uint64_t hash() const { return report_.trace_hash; }
     /// Of its last entry.
@@ -89,6 +94,7 @@ private:
     std::unique_ptr<TraceIndex> index_;
     std::unique_ptr<CausalGraph> graph_;
     Flights flights_;
+    std::vector<Harm> harms_;
     Report report_;
     core::Instant end_;
 };

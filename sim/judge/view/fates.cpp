@@ -2,6 +2,8 @@
 
 #include "sim/judge/view/record_at.h"
 
+#include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -55,6 +57,11 @@ std::vector<Difference> differences_of(const Fates& first, const Fates& second) 
         Difference row{record, fate(first, record), fate(second, record)};
         if (row.first != row.second) found.push_back(std::move(row));
     }
+    std::ranges::sort(found, {}, [](const Difference& row) {
+        const std::string_view name = row.record;
+        // Of two numbers the shorter is the smaller.
+        return std::tuple(name.substr(0, name.rfind('/')), name.size(), name);
+    });
     return found;
 }
 

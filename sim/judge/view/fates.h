@@ -27,7 +27,7 @@ struct Difference {
     Fate first;
     Fate second;
 };
-/// The records whose fate is not the same, by name.
+/// The records whose fate is not the same, by producer and number.
 std::vector<Difference> differences_of(const Fates& first, const Fates& second);
 
 }  // namespace brokerscope::sim

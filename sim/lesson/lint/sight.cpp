@@ -185,7 +185,7 @@ public:
         const StandingRun standing(recording, stop.event);
         const Subject subject = subject_of(prepared_, step_, asking, standing.cursor);
         scene::Camera camera(recording.scenario(), recording.store(), recording.index(),
-                             recording.flights());
+                             recording.flights(), recording.harms());
         const std::size_t behind =
             camera.reader().lower_bound(trace::EventId{stop.event.value + 1});
         const scene::Moment moment = camera.behind(behind, stop.time);

@@ -72,7 +72,7 @@ private:
         }
         Film film({.theme = &theme_, .language = std::string(language_)});
         scene::Camera camera(recording.scenario(), recording.store(), recording.index(),
-                             recording.flights());
+                             recording.flights(), recording.harms());
         film.shoot(camera, beginning_of(recording).time, end_of(recording).time, stops);
         return film;
     }
@@ -131,7 +131,7 @@ std::string html_of(const Recording& recording, std::string_view language,
                   .command = "brokerscope gui " + recording.scenario().id};
     Film film({.theme = &theme, .language = std::string(language)});
     scene::Camera camera(recording.scenario(), recording.store(), recording.index(),
-                         recording.flights());
+                         recording.flights(), recording.harms());
     film.shoot(camera, beginning_of(recording).time, recording.end());
     html.films.push_back(std::move(film));
     html.film_names.emplace_back();

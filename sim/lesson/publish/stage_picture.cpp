@@ -15,7 +15,7 @@ constexpr scene::Size paper{1120, 560};
 std::string stage_picture(const Recording& recording, const Stop& stop,
                           const std::vector<std::string>& focus, std::string_view language) {
     scene::Camera camera(recording.scenario(), recording.store(), recording.index(),
-                         recording.flights());
+                         recording.flights(), recording.harms());
     const std::size_t behind = camera.reader().lower_bound(trace::EventId{stop.event.value + 1});
     const scene::Moment moment = camera.behind(behind, stop.time);
     const scene::Look look{.theme = scene::light_theme(),

@@ -1,6 +1,7 @@
 brokerscope_library(sim/tell/scene
     SOURCES cards.cpp barriers.cpp camera.cpp disk.cpp disk_device.cpp disk_figures.cpp disk_lookup.cpp
             disk_plan.cpp disk_signs.cpp draw_list.cpp easel.cpp event_sentence.cpp figure_chart.cpp
+            harm_marks.cpp overview.cpp ownership.cpp side_by_side.cpp stage_headings.cpp
             lasting_faults.cpp load_chart.cpp log_cells.cpp log_readers.cpp log_transactions.cpp
             logs.cpp logs_plan.cpp membership.cpp parting.cpp record_label.cpp records_of.cpp
             replica_axis.cpp sketch.cpp space_time.cpp stage.cpp stage_brokers.cpp stage_clients.cpp

@@ -31,10 +31,11 @@ core::Duration ordinary_pace(const scenario::Scenario& scenario) {
 }
 
 Camera::Camera(const scenario::Scenario& scenario, const TraceStore& store, const TraceIndex& index,
-               const Flights& flights)
+               const Flights& flights, std::span<const Harm> harms)
     : scenario_(scenario),
       index_(index),
       flights_(flights),
+      harms_(harms),
       reader_(store),
       timeline_(reader_),
       pace_(ordinary_pace(scenario)) {}
@@ -61,7 +62,8 @@ Moment Camera::behind(std::size_t entries, core::Instant time) {
             .pace = pace_,
             .flights = flights_,
             .index = index_,
-            .lately = lately_};
+            .lately = lately_,
+            .harms = harms_};
 }
 
 }  // namespace brokerscope::sim::scene

@@ -16,7 +16,7 @@ class Camera {
 public:
     /// All outlive the camera.
     Camera(const scenario::Scenario& scenario, const TraceStore& store, const TraceIndex& index,
-           const Flights& flights);
+           const Flights& flights, std::span<const Harm> harms = {});
 
     TraceReader& reader() { return reader_; }
     core::Duration pace() const { return pace_; }
@@ -31,6 +31,7 @@ private:
     const scenario::Scenario& scenario_;
     const TraceIndex& index_;
     const Flights& flights_;
+    std::span<const Harm> harms_;
     TraceReader reader_;
     ViewTimeline timeline_;
     core::Duration pace_;

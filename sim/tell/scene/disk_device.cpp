@@ -64,14 +64,14 @@ private:
             x = from + (to - from) * part;
             if (current_->seeks && picture_.view.has_arm)
                 picture_.easel.line({from, y - plan_.small * 0.3}, {to, y - plan_.small * 0.3},
-                                    picture_.pen(theme_.violation, 1.6, Dash::dashed));
+                                    picture_.pen(theme_.ink, 1.6, Dash::dashed));
         }
         const double head = plan_.text * 0.42;
         const EntityIndex entity = picture_.easel.entity(
             EntityKind::mark, "mark:disk-head", {x - head, y - head * 1.7, 2 * head, head * 1.7},
             std::string(picture_.easel.say({"read/write head", "读写磁头"})), words());
         picture_.easel.polygon({{x, y}, {x - head, y - head * 1.7}, {x + head, y - head * 1.7}},
-                               {.colour = is_busy() ? theme_.violation : theme_.ink},
+                               {.colour = is_busy() ? theme_.ink : theme_.quiet},
                                picture_.pen(theme_.panel, 0.7), entity);
     }
 
@@ -95,7 +95,7 @@ private:
         Colour colour = theme_.ink;
         if (picture_.view.is_stalled) {
             text = picture_.easel.say({"not responding", "没有响应"});
-            colour = theme_.violation;
+            colour = theme_.ink;
         } else if (current_ != nullptr && age < fades_in) {
             text = words();
         } else {

@@ -65,8 +65,7 @@ private:
              theme().consumer,
              false}};
         if (picture_.view.has_arm)
-            figures.push_back(
-                {{"seeks", "寻道次数"}, &DiskSample::seeks, theme().violation, false});
+            figures.push_back({{"seeks", "寻道次数"}, &DiskSample::seeks, theme().quiet, false});
         return figures;
     }
 

@@ -178,8 +178,8 @@ bool DiskSigns::has(DiskTrouble trouble) const {
 
 void draw_disk(Sketch& sketch, DiskTrouble trouble, Rect rect, const Theme& theme, double line) {
     const double lid = rect.height * 0.3;
-    const Colour colour = trouble == DiskTrouble::slow ? theme.edge : theme.violation;
-    const Brush fill{trouble == DiskTrouble::full ? theme.violation : theme.panel};
+    const Colour colour = trouble == DiskTrouble::slow ? theme.edge : theme.ink;
+    const Brush fill{trouble == DiskTrouble::full ? theme.ink : theme.panel};
     const Pen pen{colour, line};
     sketch.box({rect.x, rect.y + lid / 2, rect.width, rect.height - lid / 2}, lid / 2, fill, pen);
     sketch.ellipse({rect.x, rect.y, rect.width, lid}, fill,

@@ -61,7 +61,9 @@ DrawList Easel::finish() && {
     for (std::size_t i = 0; i < list_.entities.size(); ++i) {
         const Entity& one = list_.entities[i];
         const auto ring = [&](Emphasis why) {
-            const auto [out, pen] = ring_of(why, look_.theme, look_.theme.line);
+            const auto [out, pen, outline] = ring_of(why, look_.theme, look_.theme.line);
+            if (outline.colour != transparent)
+                box(one.bounds.inset(-out), corner, {}, outline, static_cast<EntityIndex>(i));
             box(one.bounds.inset(-out), corner, {}, pen, static_cast<EntityIndex>(i));
         };
         if (look_.lit.contains(one.id)) ring(Emphasis::lit);

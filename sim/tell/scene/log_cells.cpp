@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 namespace brokerscope::sim::scene {
@@ -34,6 +35,7 @@ std::string label_of(const RecordId& record, const RecordLabels& labels,
     style.bold = true;
     if (in_full) return to_string(record, names);
     std::string brief = labels.of(record, names);
+    if (text_width(numbered(brief), style) <= width) return numbered(brief);
     if (text_width(brief, style) <= width) return brief;
     return {};
 }
@@ -91,14 +93,20 @@ public:
           id_(id),
           theme_(easel.theme()),
           labels_(moment.scenario),
-          committed_end_(moment.view.committed_end(*row.replica)) {}
+          committed_end_(moment.view.committed_end(*row.replica)),
+          late_(harmed(moment, row.replica->partition, Harm::Kind::written_late)) {}
 
     void paint() {
         const std::map<RecordId, int> copies = copies_in(moment_, *row_.replica, plan_);
         in_full_ = all_fit();
+        std::map<RecordId, Point> firsts;
         for (const Cell& cell : cells_between(moment_, *row_.replica, plan_.first, plan_.last())) {
             const auto found = cell.record ? copies.find(*cell.record) : copies.end();
             paint(cell, found == copies.end() ? 1 : found->second);
+            if (found == copies.end()) continue;
+            const Point at{rect_of(cell.offset).x + 3, top() + 1};
+            const auto [first, is_first] = firsts.try_emplace(found->first, at);
+            if (!is_first) draw_tie(easel_.of(-1), at, first->second, plan_.lane * 0.8, theme_);
         }
         for (const ReplicaLog::Gap& gap : row_.replica->log.gaps()) paint_gap(gap);
         paint_base();
@@ -141,6 +149,10 @@ private:
         return fmt::format("{} {}", easel_.say({"record at", "消息，偏移量"}), cell.offset.value);
     }
 
+    bool is_late(const Cell& cell) const {
+        return cell.record && std::ranges::binary_search(late_, *cell.record);
+    }
+
     bool is_tombstone(const Cell& cell) const {
         return cell.record && moment_.index.is_tombstone(*cell.record);
     }
@@ -159,6 +171,7 @@ private:
         if (const LogTransaction* transaction = transaction_of(cell);
             transaction && !cell.batch.control)
             facts += fmt::format(", {}", easel_.say(state_of(*transaction)));
+        if (is_late(cell)) facts += fmt::format(", {}", easel_.say(late_words));
         if (is_tombstone(cell)) facts += fmt::format(", {}", easel_.say(tombstone_words));
         if (replica.log.is_damaged(cell.offset))
             facts += easel_.say({", corrupted on disk", "，磁盘上已损坏"});
@@ -216,6 +229,7 @@ private:
             easel_.line({rect.x + 2, rect.bottom() - 2}, {rect.right() - 2, rect.y + 2},
                         {.colour = theme_.quiet, .width = 0.8 * line()}, entity);
         if (copies > 1 && !is_aborted) paint_copies(rect, copies, entity);
+        if (is_late(cell)) mark_card(easel_.of(entity), rect, HarmSign::out_of_order, theme_);
         if (is_tombstone(cell)) draw_tombstone(easel_.of(entity), rect, theme_, line());
         if (row_.replica->log.is_damaged(cell.offset))
             draw_crack(easel_.of(entity), rect, theme_, line());
@@ -274,15 +288,15 @@ private:
 
     /// What was cut off: struck through, fading; no part of the log any more.
     void paint_cut() {
-        const Colour red = faded(theme_.violation, row_.cut->strength);
+        const Colour ink = faded(theme_.ink, row_.cut->strength);
         for (const LogBatch& batch : row_.replica->log.last_cut()) {
             for (core::Offset at = batch.base; at < batch.end(); ++at) {
                 if (at < row_.cut->from || !plan_.shows(at)) continue;
                 const Rect rect = rect_of(at);
                 easel_.box(rect, 3 * plan_.scale, {},
-                           {.colour = red, .width = line(), .dash = Dash::dotted});
+                           {.colour = ink, .width = line(), .dash = Dash::dotted});
                 TextStyle style{
-                    .size = plan_.small, .strike = true, .align = Align::centre, .colour = red};
+                    .size = plan_.small, .strike = true, .align = Align::centre, .colour = ink};
                 if (const auto record =
                         record_in(moment_.index, row_.replica->partition, batch, at))
                     easel_.text(rect,
@@ -290,7 +304,7 @@ private:
                                          rect.width - 2, false),
                                 style);
                 easel_.line({rect.x - 1, rect.bottom()}, {rect.right() + 1, rect.y},
-                            {.colour = red, .width = 1.6 * line()});
+                            {.colour = ink, .width = 1.6 * line()});
             }
         }
     }
@@ -315,6 +329,7 @@ private:
     const Theme& theme_;
     RecordLabels labels_;
     core::Offset committed_end_;
+    std::vector<RecordId> late_;
 };
 
 }  // namespace
@@ -346,6 +361,34 @@ std::string cell_name_example(const scenario::Scenario& scenario) {
                        labels.of(name, 3), name);
     }
     return text;
+}
+
+void paint_lost(Easel& easel, const Moment& moment, const LogsPlan& plan) {
+    const Theme& theme = easel.theme();
+    const Rect& row = plan.lost;
+    const RecordLabels labels(moment.scenario);
+    TextStyle style{.size = plan.small, .bold = true, .colour = theme.violation};
+    easel.box(row, 7 * plan.scale, {theme.harm_tint}, {});
+    const Rect title{plan.legend_x, row.y, plan.cells_x - plan.legend_x - 2, row.height};
+    const bool fits = text_width(easel.say(lost_words), style) <= title.width;
+    easel.text(title, easel.say(fits ? lost_words : Bilingual{"lost", "丢失"}), style);
+    easel.text({plan.values_x, row.y, plan.values_width, row.height},
+               fmt::format("{} {}", easel.say({"lost", "丢失"}), plan.ghosts.size()), style);
+    style.align = Align::centre;
+    for (const Ghost& ghost : std::views::reverse(plan.ghosts)) {
+        if (!plan.shows(ghost.before)) continue;
+        const Rect card{plan.x_of(ghost.before) + 1.5, row.y + 3, plan.column - 3, row.height - 6};
+        const std::string name = to_string(ghost.record, moment.view.names());
+        Sketch& sketch = easel.of(easel.entity(EntityKind::mark, "mark:lost:" + name, card, name,
+                                               std::string(easel.say(lost_words))));
+        draw_card_shape(sketch, card, {theme.panel},
+                        {theme.harm, theme.line * plan.scale, Dash::dashed});
+        sketch.text(card,
+                    label_of(ghost.record, labels, moment.view.names(), style, card.width - 2,
+                             text_width(name, style) <= card.width - 5),
+                    style);
+        mark_card(sketch, card, HarmSign::lost, theme);
+    }
 }
 
 void paint_cells(Easel& easel, const Moment& moment, const LogsPlan& plan, const ReplicaRow& row,

@@ -19,4 +19,7 @@ std::string cell_name_example(const scenario::Scenario& scenario);
 void paint_cells(Easel& easel, const Moment& moment, const LogsPlan& plan, const ReplicaRow& row,
                  const std::string& id);
 
+/// The row of lost records. Pre: the plan has one.
+void paint_lost(Easel& easel, const Moment& moment, const LogsPlan& plan);
+
 }  // namespace brokerscope::sim::scene

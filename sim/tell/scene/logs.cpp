@@ -35,6 +35,7 @@ public:
         if (!plan_.everything_fits()) paint_map();
         paint_axis();
         for (const ReplicaRow& row : plan_.replicas) paint_replica(row);
+        if (plan_.lost.height > 0) paint_lost(easel_, moment_, plan_);
         for (const ReaderRow& row : plan_.readers)
             paint_reader(easel_, moment_, plan_, row, partition_);
         if (!easel_.look().together) paint_signs();
@@ -58,20 +59,9 @@ private:
         });
     }
 
-    /// What the short forms that are here mean.
+    /// What the rare signs that are here mean.
     std::string signs() const {
-        std::vector<std::string_view> words{
-            say({"HW: high watermark", "HW：高水位"}),
-            say({"LEO: log end offset", "LEO：日志末端偏移量"}),
-            say({"e0: leader epoch", "e0：Leader epoch"}),
-            say({"dashed: record not committed yet", "虚线：消息尚未提交"})};
-        if (plan_.has_synced())
-            words.push_back(say({"synced: survives a power loss", "已刷盘：断电不丢"}));
-        if (!plan_.readers.empty())
-            words.push_back(say({"position: next read", "位置：下一个读取"}));
-        if (plan_.has_members())
-            words.push_back(
-                say({"committed offset: resume point", "已提交的偏移量：重启后从此继续"}));
+        std::vector<std::string_view> words;
         if (plan_.has_compacted())
             words.push_back(
                 say({"dotted line: records removed by compaction", "点线：被日志压实删除的消息"}));
@@ -96,15 +86,15 @@ private:
         troubles.erase(std::ranges::unique(troubles).begin(), troubles.end());
         std::string all = fmt::format("{}", fmt::join(words, " · "));
         if (!troubles.empty())
-            all += fmt::format(" · {}{}", say({"drum: ", "圆柱："}),
+            all += fmt::format("{}{}{}", all.empty() ? "" : " · ", say({"drum: ", "圆柱："}),
                                fmt::join(troubles, say({", ", "、"})));
         return all;
     }
 
     /// The same below the rows, where there is room.
     void paint_signs() {
-        const Rect last =
-            plan_.readers.empty() ? plan_.replicas.back().rect : plan_.readers.back().rect;
+        Rect last = plan_.lost.height > 0 ? plan_.lost : plan_.replicas.back().rect;
+        if (!plan_.readers.empty()) last = plan_.readers.back().rect;
         const TextStyle style = small(theme_.quiet);
         const double line = line_height(style);
         double y = last.bottom() + plan_.gap * 2;
@@ -308,10 +298,10 @@ private:
         const std::string epoch =
             row.replica->epoch.value < 0 ? "" : fmt::format(" · e{}", row.replica->epoch.value);
         switch (row.state) {
-            case ReplicaState::leader: return "LEADER" + epoch;
+            case ReplicaState::leader: return "Leader" + epoch;
             case ReplicaState::old_leader:
                 return std::string(say({"old leader", "旧 Leader"})) + epoch;
-            case ReplicaState::in_sync: return std::string(say({"in sync", "同步"})) + epoch;
+            case ReplicaState::in_sync: return std::string(say({"Follower", "Follower"})) + epoch;
             case ReplicaState::out_of_sync:
                 return std::string(say({"out of sync", "不同步"})) + epoch;
             case ReplicaState::offline: return std::string(say({"offline", "离线"}));
@@ -331,7 +321,7 @@ private:
         Brush fill{.colour = theme_.panel};
         Pen edge = pen(theme_.in_sync, 0.9);
         if (row.state == ReplicaState::leader) edge = pen(theme_.leader, 1.6);
-        if (row.state == ReplicaState::old_leader) edge = pen(theme_.violation, 1.3, Dash::dashed);
+        if (row.state == ReplicaState::old_leader) edge = pen(theme_.ink, 1.3, Dash::dashed);
         if (row.state == ReplicaState::out_of_sync)
             edge = pen(theme_.out_of_sync, 1.3, Dash::dotted);
         if (row.state == ReplicaState::offline) {
@@ -375,7 +365,7 @@ private:
     void paint_legend(const ReplicaRow& row, EntityIndex entity) {
         const double name_height = plan_.text * 1.25;
         const double two = name_height + plan_.small * 1.3;
-        const Colour colour = row.state == ReplicaState::old_leader ? theme_.violation : theme_.ink;
+        const Colour colour = theme_.ink;
         const bool leads = row.state == ReplicaState::leader;
         if (row.rect.height < two) {
             const Rect line{plan_.legend_x, row.rect.y, plan_.cells_x - plan_.legend_x - 12,

@@ -6,9 +6,11 @@
 //   solid edge    below the replica's high watermark (committed, as that replica knows)
 //   dashed edge   above it
 //   thick base    synced: it survives a power loss
-//   red strike    cut off a moment ago; it fades
+//   strike        cut off a moment ago; it fades
 //   diamond       a control record
-//   2×            the same record at two offsets of one log
+//   2×            the same record at two offsets of one log, tied by an arc
+//   dashed, ×     acknowledged, but lost; in a row of its own
+//   ←             out of order
 
 #include "sim/tell/scene/draw_list.h"
 #include "sim/tell/scene/moment.h"

@@ -136,6 +136,16 @@ void find_readers(LogsPlan& plan, const Moment& moment) {
     std::ranges::sort(plan.readers, {}, &ReaderRow::title);
 }
 
+/// A record that never had an offset takes the next free column.
+void find_ghosts(LogsPlan& plan, const Moment& moment) {
+    plan.ghosts = ghosts_of(moment, plan.partitions[plan.chosen]);
+    core::Offset free{0};
+    for (Ghost& ghost : plan.ghosts) {
+        ghost.before = std::max({ghost.before, ghost.offset, free});
+        free = ghost.before + 1;
+    }
+}
+
 void find_extent(LogsPlan& plan) {
     plan.begin = core::Offset{INT64_MAX};
     plan.end = core::Offset{0};
@@ -146,12 +156,14 @@ void find_extent(LogsPlan& plan) {
     }
     for (const ReaderRow& row : plan.readers)
         if (const auto position = row.position()) plan.end = std::max(plan.end, *position);
+    if (!plan.ghosts.empty()) plan.end = std::max(plan.end, plan.ghosts.back().before + 1);
     plan.begin = std::min(plan.begin, plan.end);
 }
 
 /// Heights, by how many rows there are and how much room.
 void set_sizes(LogsPlan& plan, const Look& look) {
     const double rows = static_cast<double>(plan.replicas.size());
+    bool has_lost = !plan.ghosts.empty();
     const auto heights = [&](double scale) {
         plan.scale = scale;
         plan.text = look.theme.text * scale;
@@ -166,7 +178,7 @@ void set_sizes(LogsPlan& plan, const Look& look) {
     const auto row_height = [&] { return plan.lane + plan.cell + plan.base; };
     const auto height = [&] {
         return 0.6 * margin * plan.scale + plan.tab + plan.small * 1.4 + 2 * plan.gap +
-               rows * (row_height() + plan.gap) +
+               rows * (row_height() + plan.gap) + (has_lost ? plan.cell + 4 + plan.gap : 0) +
                static_cast<double>(plan.readers.size()) * (plan.reader + plan.gap);
     };
     heights(1);
@@ -181,6 +193,8 @@ void set_sizes(LogsPlan& plan, const Look& look) {
     if (height() > look.size.height) plan.tab = plan.small * 1.75;
     if (height() > look.size.height) plan.gap = 3;
     if (height() > look.size.height) plan.cell = plan.small * 1.45;
+    if (height() > look.size.height && look.together) has_lost = false;  // the stage shows them
+    if (has_lost) plan.lost.height = plan.cell + 4;
     for (; height() > look.size.height && !plan.readers.empty(); ++plan.readers_hidden)
         plan.readers.pop_back();
 }
@@ -198,7 +212,7 @@ void set_columns(LogsPlan& plan, const Moment& moment, const Look& look,
     const TextStyle small{.size = plan.small};
     plan.is_narrow = look.size.width < plan.small * 50;
     double legend = plan.is_narrow
-                        ? text_width("LEADER · e8", {.size = plan.small, .bold = true}) + 1
+                        ? text_width("Follower · e8", {.size = plan.small, .bold = true}) + 1
                         : widest({say({"out of sync · e88", "旧 Leader · e88"})}, small);
     for (const ReplicaRow& row : plan.replicas)
         legend = std::max(legend, text_width(row.node, bold));
@@ -209,7 +223,7 @@ void set_columns(LogsPlan& plan, const Moment& moment, const Look& look,
     if (plan.lane + plan.cell + plan.base < plan.text * 1.25 + plan.small * 1.3)
         for (const ReplicaRow& row : plan.replicas)
             legend = std::max(
-                legend, text_width(row.node + " LEADER · e8", {.size = plan.small, .bold = true}) -
+                legend, text_width(row.node + " Leader · e8", {.size = plan.small, .bold = true}) -
                             text_width("HW", small) - plan.small + 3);
     const double edge = margin * plan.scale;
     const double pad = (plan.is_narrow ? 5 : 10) * plan.scale;
@@ -239,7 +253,8 @@ void set_columns(LogsPlan& plan, const Moment& moment, const Look& look,
     const std::int64_t wanted = plan.end - plan.begin;
     plan.columns = most;
     for (const std::int64_t step : {8, 12, 16, 20, 30, 45, 60}) {
-        if (step < wanted || step > most) continue;
+        if (step < std::max(wanted, static_cast<std::int64_t>(look.places) - 1) || step > most)
+            continue;
         plan.columns = step;
         break;
     }
@@ -268,6 +283,10 @@ void set_rows(LogsPlan& plan, const Look& look) {
     for (ReplicaRow& row : plan.replicas) {
         row.rect = {edge, y, width, plan.lane + plan.cell + plan.base};
         y = row.rect.bottom() + gap;
+    }
+    if (plan.lost.height > 0) {
+        plan.lost = {edge, y, width, plan.lost.height};
+        y = plan.lost.bottom() + gap;
     }
     for (ReaderRow& row : plan.readers) {
         row.rect = {edge, y, width, plan.reader};
@@ -319,6 +338,7 @@ LogsPlan plan_logs(const Moment& moment, const Look& look, const LogsOptions& op
     plan.decided = moment.view.partition(plan.partitions[plan.chosen]);
     find_replicas(plan, moment);
     find_readers(plan, moment);
+    find_ghosts(plan, moment);
     find_extent(plan);
     set_sizes(plan, look);
     set_columns(plan, moment, look, options);

@@ -1,6 +1,7 @@
 #pragma once
 // Where things of the logs picture stand, and which: rows, the window of offsets, sizes.
 
+#include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/logs.h"
 
 #include <algorithm>
@@ -62,6 +63,10 @@ struct LogsPlan {
     std::vector<ReplicaRow> replicas;
     std::vector<ReaderRow> readers;
     std::size_t readers_hidden = 0;
+    /// Each at the offset of its column. They have a row of their own, as other records may have
+    /// taken their offsets.
+    std::vector<Ghost> ghosts;
+    Rect lost;  ///< that row; empty: none
 
     double scale = 1;
     double text = 16, small = 13;

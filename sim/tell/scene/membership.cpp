@@ -63,7 +63,7 @@ std::vector<GroupReader> readers_of(const Moment& moment, trace::Partition parti
 Colour band_of(std::size_t number) {
     // Okabe and Ito's without those that say something of replicas.
     static constexpr std::array<Colour, 6> bands{{{204, 121, 167},
-                                                  {240, 228, 66},
+                                                  {153, 153, 51},
                                                   {0, 158, 115},
                                                   {136, 34, 85},
                                                   {150, 150, 150},

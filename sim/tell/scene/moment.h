@@ -5,6 +5,7 @@
 #include "sim/judge/trace/trace_index.h"
 #include "sim/judge/view/cluster_view.h"
 #include "sim/judge/view/flights.h"
+#include "sim/judge/view/harm.h"
 #include "sim/scenario/scenario.h"
 #include "sim/tell/scene/draw_list.h"
 #include "sim/tell/scene/theme.h"
@@ -32,6 +33,8 @@ struct Moment {
     std::span<const trace::Event> lately;
     /// Acts of a person; their faults have the numbers behind the scenario's.
     std::span<const scenario::Fault> edits = {};
+    /// Of the whole run. A picture shows only those that hold at the cursor (harm_marks.h).
+    std::span<const Harm> harms = {};
 };
 
 /// How it is to look.
@@ -44,8 +47,11 @@ struct Look {
     std::set<std::string, std::less<>> lit;       ///< what belongs to the record that is followed
     /// What a lesson asks about: not marked, but never left out for want of room.
     std::set<std::string, std::less<>> kept{};
-    /// Stage and logs stand together: the legend of the stage speaks for both.
+    /// The logs are below the stage, and show the offsets for both.
     bool together = false;
+    /// Logs are drawn as if they had at least this many records, so that two runs that are compared
+    /// have the same scale.
+    std::size_t places = 0;
 };
 
 }  // namespace brokerscope::sim::scene

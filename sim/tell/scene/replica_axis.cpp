@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <charconv>
 #include <map>
+#include <ranges>
 #include <set>
 
 namespace brokerscope::sim::scene {
@@ -19,13 +20,24 @@ struct Extent {
     const ReplicaView* longest = nullptr;
 };
 
-Extent extent_of(const Moment& moment, trace::Partition partition) {
+/// The end of a log without the lost records that it still has, which go in their ghosts' places.
+core::Offset live_end(const Moment& moment, const ReplicaView& replica,
+                      const std::vector<Ghost>& ghosts) {
+    core::Offset end = replica.log_end;
+    for (const Ghost& ghost : std::views::reverse(ghosts))
+        if (ghost.offset + 1 == end && still_holds(moment, replica, ghost)) end = ghost.offset;
+    return end;
+}
+
+Extent extent_of(const Moment& moment, trace::Partition partition,
+                 const std::vector<Ghost>& ghosts) {
     Extent extent;
     for (const ReplicaView& replica : moment.view.replicas()) {
         if (replica.partition != partition) continue;
         extent.start = std::min(extent.start, replica.log_start);
-        if (extent.longest == nullptr || replica.log_end > extent.end) extent.longest = &replica;
-        extent.end = std::max(extent.end, replica.log_end);
+        const core::Offset end = live_end(moment, replica, ghosts);
+        if (extent.longest == nullptr || end > extent.end) extent.longest = &replica;
+        extent.end = std::max(extent.end, end);
     }
     extent.start = std::min(extent.start, extent.end);
     return extent;
@@ -75,16 +87,46 @@ std::optional<std::size_t> ReplicaAxis::boundary(core::Offset offset) const {
     return static_cast<std::size_t>(std::ranges::lower_bound(shown, offset) - shown.begin());
 }
 
+std::size_t ReplicaAxis::column_of(std::size_t place) const {
+    return place +
+           static_cast<std::size_t>(
+               std::ranges::upper_bound(ghosts, shown[place], {}, &Ghost::before) - ghosts.begin());
+}
+
+std::size_t ReplicaAxis::column_of_ghost(std::size_t ghost) const {
+    return ghost + static_cast<std::size_t>(std::ranges::lower_bound(shown, ghosts[ghost].before) -
+                                            shown.begin());
+}
+
 std::size_t places_for_all(const Moment& moment, trace::Partition partition) {
-    const Extent extent = extent_of(moment, partition);
-    return static_cast<std::size_t>(extent.end - extent.start) + (extent.start.value > 0 ? 2 : 1);
+    const std::vector<Ghost> ghosts = ghosts_of(moment, partition);
+    const Extent extent = extent_of(moment, partition, ghosts);
+    return static_cast<std::size_t>(extent.end - extent.start) + (extent.start.value > 0 ? 2 : 1) +
+           ghosts.size();
+}
+
+std::size_t places_for_all(const Moment& moment) {
+    std::size_t most = 0;
+    for (const PartitionView& one : moment.view.partitions())
+        if (moment.scenario.topic(moment.view.names().text(one.partition.topic)) != nullptr)
+            most = std::max(most, places_for_all(moment, one.partition));
+    return most;
 }
 
 ReplicaAxis axis_of(const Moment& moment, const Look& look, trace::Partition partition,
                     std::size_t places) {
-    const Extent extent = extent_of(moment, partition);
-    const auto count = static_cast<std::int64_t>(places);
     ReplicaAxis axis;
+    axis.ghosts = ghosts_of(moment, partition);
+    const Extent extent = extent_of(moment, partition, axis.ghosts);
+    // Ghosts get the places that the records do not need, and at least half.
+    const auto records =
+        std::max<std::size_t>(static_cast<std::size_t>(extent.end - extent.start), 1);
+    const std::size_t for_ghosts = std::max(places / 2, places - std::min(places, records));
+    axis.ghosts_hidden = axis.ghosts.size() - std::min(axis.ghosts.size(), for_ghosts);
+    axis.ghosts.erase(axis.ghosts.begin(),
+                      axis.ghosts.begin() + static_cast<std::ptrdiff_t>(axis.ghosts_hidden));
+    places -= axis.ghosts.size();
+    const auto count = static_cast<std::int64_t>(places);
     if (extent.end.value <= count || extent.end - extent.start <= count) {
         // Places that are to spare go to what was deleted; one of them before the free one.
         const std::int64_t spare = count - (extent.end - extent.start);
@@ -103,6 +145,10 @@ ReplicaAxis axis_of(const Moment& moment, const Look& look, trace::Partition par
         if (replica.partition == partition && replica.log_end > replica.log_start)
             wanted.push_back(replica.log_end - 1);
     add_copies(moment, *extent.longest, wanted);
+    for (const Harm& harm : moment.harms)
+        if (harm.kind == Harm::Kind::written_late && harm.partition == partition &&
+            harm.holds_at(moment.view.last_event()))
+            wanted.push_back(harm.offset);
     std::set<core::Offset> shown;
     if (places > 2) shown.insert(extent.end);  // free
     for (const core::Offset offset : wanted)

@@ -6,8 +6,10 @@
 //                     that lie there twice always stay; then the newest
 //
 // The first place that is free shows where the next record will lie. Where all that a log holds has
-// room, so has the last of what was deleted from it.
+// room, so has the last of what was deleted from it. Lost records keep extra places, without an
+// offset, where the log continues without them.
 
+#include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/moment.h"
 
 #include <cstddef>
@@ -19,6 +21,12 @@ namespace brokerscope::sim::scene {
 struct ReplicaAxis {
     std::vector<core::Offset> shown;  ///< ascending, not empty; also behind the end of the log
     bool is_cut = false;              ///< there are records before the first
+    std::vector<Ghost> ghosts{};      ///< the last ones, if not all have room
+    std::size_t ghosts_hidden = 0;
+
+    /// Columns count ghosts too; places do not.
+    std::size_t column_of(std::size_t place) const;
+    std::size_t column_of_ghost(std::size_t ghost) const;
 
     std::optional<std::size_t> place_of(core::Offset offset) const;
     /// Left of which place (or behind the last) a boundary stands: what lies below it is left of
@@ -31,8 +39,10 @@ struct ReplicaAxis {
 };
 
 /// How many places would show all that its replicas hold, the last deleted one and the next free
-/// one.
+/// one, and its lost records.
 std::size_t places_for_all(const Moment& moment, trace::Partition partition);
+/// The most that any partition needs, for `Look::places`.
+std::size_t places_for_all(const Moment& moment);
 /// Pre: `places` is not 0.
 ReplicaAxis axis_of(const Moment& moment, const Look& look, trace::Partition partition,
                     std::size_t places);

@@ -72,7 +72,8 @@ double Sketch::text(Rect rect, std::string_view what, const TextStyle& style) {
 Ring ring_of(Emphasis why, const Theme& theme, double line) {
     switch (why) {
         case Emphasis::lit: return {2, {theme.lit, line * 1.6}};
-        case Emphasis::focus: return {4, {theme.focus, line * 2, Dash::dashed}};
+        case Emphasis::focus:
+            return {4, {theme.attention, line * 2.2}, {theme.on_light, line * 3.2}};
         case Emphasis::selected: return {3, {theme.selection, line * 1.8}};
     }
     UNREACHABLE("an emphasis that is none");

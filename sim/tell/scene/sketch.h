@@ -47,6 +47,7 @@ enum class Emphasis : std::uint8_t { lit, focus, selected };
 struct Ring {
     double out = 0;  ///< how far outside of the thing
     Pen pen;
+    Pen outline{};  ///< drawn below `pen`, for a color that is pale on its own
 };
 /// `line`: width of an ordinary line in this picture.
 Ring ring_of(Emphasis why, const Theme& theme, double line);

@@ -301,7 +301,7 @@ private:
         const Point b{from->x + (to->x - from->x) * part, lost || over ? end : (begin + end) / 2};
         const bool request = sent->kind == trace::Kind::request;
         Colour colour = request ? theme_.request : theme_.good;
-        if (lost) colour = theme_.violation;
+        if (lost) colour = theme_.ink;
         std::string what(core::to_string(sent->api));
         what += request ? load_of(*sent) : std::string(easel_.say({" response", " 响应"}));
         if (!request && over) what += fetched(*sent, flight->ended);

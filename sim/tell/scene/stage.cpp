@@ -1,5 +1,6 @@
 #include "sim/tell/scene/stage.h"
 
+#include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/stage_parts.h"
 #include "sim/tell/scene/text_metrics.h"
 #include "sim/tell/scene/timeline.h"
@@ -29,17 +30,21 @@ std::string StageParts::fill(Bilingual words, std::initializer_list<std::string>
 
 void StageParts::cell(Rect rect, std::string_view label, Brush fill, Pen pen,
                       std::string_view widest) {
-    const double radius = std::min(3 * layout.scale, rect.height / 4);
-    sketch.box(rect, radius, fill, pen);
+    draw_card_shape(sketch, rect, fill, pen);
     const Colour ground = fill.colour.alpha == 0 ? theme().panel : fill.colour;
     const double room = rect.height * 0.62;
     TextStyle style = centred(bold(small(ink_on(ground, theme()))));
+    if (ground == theme().harm_tint) style.colour = theme().violation;
     if (room > layout.small) style.size = std::min(room, layout.text);
-    // A number of many figures is smaller rather than cut.
-    for (const double size : {layout.small, layout.small * 0.82})
-        if (text_width(widest.empty() ? label : widest, style) > rect.width - 2)
-            style.size = std::min(style.size, size);
-    sketch.text(rect.inset(1), label, style);
+    if (widest.empty()) widest = label;
+    // A long number is smaller rather than cut, and gives up its # last.
+    const double least = layout.small * 0.82;
+    const bool has_sign =
+        text_width(numbered(widest), {.size = least, .bold = true}) <= rect.width - 2;
+    const std::string longest = has_sign ? numbered(widest) : std::string(widest);
+    for (const double size : {layout.small, least})
+        if (text_width(longest, style) > rect.width - 2) style.size = std::min(style.size, size);
+    sketch.text(rect.inset(1), has_sign ? numbered(label) : std::string(label), style);
 }
 
 TextStyle StageParts::shrunk(std::string_view text, TextStyle style, double width) const {
@@ -87,7 +92,7 @@ void draw_isolation(StageParts& parts, const StagePlace& place) {
     const double small = parts.layout.small;
     const double out = small * (parts.layout.tiles ? 0.25 : 0.45);
     parts.sketch.box(place.rect.inset(-out), 2 * out, {},
-                     {parts.theme().violation, parts.line() * 1.6, Dash::dashed});
+                     {parts.theme().ink, parts.line() * 1.6, Dash::dashed});
 }
 
 std::string state_in_words(const StageParts& parts, const NodeView* node) {
@@ -125,17 +130,20 @@ bool is_meant(const std::set<std::string, std::less<>>& ids, const Entity& entit
 
 void draw_rings(StageParts& parts) {
     const auto ring = [&](const Entity& entity, Emphasis why) {
-        const auto [out, pen] = ring_of(why, parts.theme(), parts.line());
+        const auto [out, pen, outline] = ring_of(why, parts.theme(), parts.line());
         Rect rect = entity.bounds.inset(-out * parts.layout.scale);
         // Above a replica's row stands its broker's name, and at its foot the offsets.
         if (entity.kind == EntityKind::replica) {
             rect.y = entity.bounds.y + pen.width / 2;
             rect.height = entity.bounds.height + pen.width / 2;
         }
-        if (entity.kind == EntityKind::message)
-            parts.sketch.ellipse(rect, {}, pen);
-        else
-            parts.sketch.box(rect, 6 * parts.layout.scale, {}, pen);
+        for (const Pen& stroke : {outline, pen}) {
+            if (stroke.colour == transparent) continue;
+            if (entity.kind == EntityKind::message)
+                parts.sketch.ellipse(rect, {}, stroke);
+            else
+                parts.sketch.box(rect, 6 * parts.layout.scale, {}, stroke);
+        }
     };
     const Look& look = parts.look;
     const std::size_t count = parts.list.entities.size();
@@ -162,10 +170,12 @@ DrawList stage(const Moment& moment, const Look& look) {
                      DiskSigns(moment),
                      list,
                      Sketch(list)};
+    draw_client_headings(parts);
     draw_links(parts);
     draw_controllers(parts);
     draw_brokers(parts);
     draw_clients(parts);
+    draw_score(parts);
     draw_legend(parts);
     draw_flights(parts);
     draw_rings(parts);

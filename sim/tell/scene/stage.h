@@ -7,7 +7,8 @@
 //   two rings       a second try                                      || over it   held back
 //   broken dot, ×   lost here                                         // on a line nothing passes
 //   solid cell      below the high watermark                          dashed cell  above it
-//   bar below it    synced: it survives a power loss                  cell with !  a second copy
+//   bar below it    synced: it survives a power loss                  2 and an arc a second copy
+//   dashed with ×   acknowledged, but lost                            ←            out of order
 //   hatch           the process is down                               II           it is paused
 //   a filled dot at a broker's name: a request that is kept there, whose, and until when
 
@@ -50,7 +51,7 @@ StageLayout stage_layout(const scenario::Scenario& scenario, Size size, const Th
 double stage_height_least(const scenario::Scenario& scenario, const Theme& theme);
 
 /// Entities: `node:…`, `replica:…`, `record:…`, `mark:hw:…`, `mark:position:…`, `effect:…`,
-/// `group:…`, `link:a~b`, `message:N`.
+/// `mark:lost:…`, `mark:score`, `group:…`, `link:a~b`, `message:N`. An idle link is not drawn.
 DrawList stage(const Moment& moment, const Look& look);
 
 }  // namespace brokerscope::sim::scene

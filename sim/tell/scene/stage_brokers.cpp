@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <optional>
 #include <tuple>
@@ -88,7 +89,7 @@ DisksPlan plan_disks(const StageParts& parts, std::string_view broker, Rect room
 
 void draw_disks(StageParts& parts, std::string_view broker, const DisksPlan& plan, bool down,
                 Colour ground) {
-    const Colour ink = down ? ink_on(ground, parts.theme()) : parts.theme().violation;
+    const Colour ink = down ? ink_on(ground, parts.theme()) : parts.theme().ink;
     const TextStyle style = parts.bold(parts.small(ink));
     const double height = disk_height(parts);
     const double width = disk_width(height);
@@ -114,7 +115,7 @@ void draw_disks(StageParts& parts, std::string_view broker, const DisksPlan& pla
 Bilingual reason_of(core::ApiKey api) {
     switch (api) {
         case core::ApiKey::fetch: return {"waits for records", "等新消息"};
-        case core::ApiKey::produce: return {"waits for the copies", "等副本"};
+        case core::ApiKey::produce: return {"waits for replicas", "等副本"};
         case core::ApiKey::join_group: return {"waits for the group", "等组员到齐"};
         case core::ApiKey::sync_group: return {"awaits partitions", "等待分配"};
         case core::ApiKey::offset_commit:
@@ -200,7 +201,7 @@ void draw_state(StageParts& parts, const NodeView* node, Rect room, Colour groun
     if (state.empty()) return;
     const bool down = is_down(node);
     TextStyle style =
-        parts.bold(parts.small(down ? ink_on(ground, parts.theme()) : parts.theme().violation));
+        parts.bold(parts.small(down ? ink_on(ground, parts.theme()) : parts.theme().ink));
     style.align = Align::right;
     const double sign = parts.layout.small * 1.3;
     room.x += sign;
@@ -243,6 +244,18 @@ DisksPlan draw_head(StageParts& parts, const StagePlace& place, const NodeView* 
     return disks;
 }
 
+/// Does a lesson speak of the partition, or of a record in it?
+bool is_spoken_of(const StageParts& parts, trace::Partition partition) {
+    const std::string name = fmt::format("{}/{}", parts.name(partition.topic), partition.index);
+    const std::string record = fmt::format("record:{}@", name);
+    return std::ranges::any_of(std::array{&parts.look.focus, &parts.look.kept},
+                               [&](const auto* ids) {
+                                   const auto next = ids->lower_bound(record);
+                                   return ids->contains("partition:" + name) ||
+                                          (next != ids->end() && next->starts_with(record));
+                               });
+}
+
 void draw_broker(StageParts& parts, const StagePlace& place) {
     const Theme& theme = parts.theme();
     const double small = parts.layout.small;
@@ -277,9 +290,7 @@ void draw_broker(StageParts& parts, const StagePlace& place) {
     // If not all have room, what a lesson speaks of stays.
     if (!all)
         std::ranges::stable_partition(replicas, [&](const ReplicaView* replica) {
-            const std::string id = fmt::format(
-                "partition:{}/{}", parts.name(replica->partition.topic), replica->partition.index);
-            return parts.look.focus.contains(id) || parts.look.kept.contains(id);
+            return is_spoken_of(parts, replica->partition);
         });
     double y = inner.y + head;
     const double row =
@@ -337,7 +348,7 @@ void draw_tile(StageParts& parts, const StagePlace& place, const std::optional<T
                 named ? place.node : number, style, down, ground);
     const double sign = parts.layout.small;
     draw_sign(parts, node, {place.rect.right() - sign * 0.8, place.rect.y - sign * 0.35}, sign,
-              theme.violation);
+              theme.ink);
     if (inner.height >= 2 * line)
         parts.plate({inner.x, inner.y + line, inner.width, line},
                     fmt::format("{}/{}", leads, replicas.size()),

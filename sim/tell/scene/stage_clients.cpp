@@ -126,9 +126,7 @@ void fill_producer(Column& column, const scenario::Client& client) {
     if (producer == nullptr) return;
     column.text(counts_of(parts, *producer), parts.small(theme.ink));
     const std::string second = second_counts_of(parts, *producer);
-    if (!second.empty())
-        column.text(second,
-                    parts.bold(parts.small(producer->alarms > 0 ? theme.violation : theme.ink)));
+    if (!second.empty()) column.text(second, parts.bold(parts.small(theme.ink)));
 }
 
 /// `0.4 s`, `12 s`: one figure is enough for a lag.
@@ -174,8 +172,7 @@ void fill_membership(Column& column, const Membership& member, bool is_low) {
     const Theme& theme = parts.theme();
     const GroupView& group = *member.group;
     if (group.state == GroupState::rebalancing && !column.down) {
-        column.text(parts.say({"rebalancing", "重平衡中"}),
-                    parts.bold(parts.small(theme.violation)));
+        column.text(parts.say({"rebalancing", "重平衡中"}), parts.bold(parts.small(theme.ink)));
     } else if (column.down) {
         return;  // nobody gives work to who is gone
     } else if (member.owned.empty()) {
@@ -262,7 +259,7 @@ void fill_consumer(Column& whole, const scenario::Client& client) {
             column.text(
                 parts.fill({"{}: failed ×{}", "{}：失败 {} 次"},
                            {label_of(parts, record, *read.failing), fmt::format("{}", read.tries)}),
-                parts.bold(parts.small(theme.violation)));
+                parts.bold(parts.small(theme.ink)));
         }
     std::vector<Chip> work;
     bool reads = false;
@@ -366,7 +363,7 @@ void draw_client(StageParts& parts, const StagePlace& place, const scenario::Cli
     }
     column.text(title, named);
     if (told) {
-        const TextStyle style = parts.bold(parts.small(theme.violation));
+        const TextStyle style = parts.bold(parts.small(theme.ink));
         column.text(state_within(parts, node, style, column.room.width), style);
     }
     if (waits) column.text(parts.say({"not started yet", "尚未启动"}), parts.small(theme.quiet));
@@ -401,7 +398,7 @@ void draw_service(StageParts& parts, const StagePlace& place, const scenario::Se
     Column column{parts, place.rect.inset(small * 0.5), down, ground};
     column.text(place.node, parts.bold(parts.style(theme.ink)));
     if (down) {
-        const TextStyle style = parts.bold(parts.small(theme.violation));
+        const TextStyle style = parts.bold(parts.small(theme.ink));
         column.text(state_within(parts, node, style, column.room.width), style);
     }
     column.text(waiting, parts.small(theme.ink));
@@ -410,7 +407,7 @@ void draw_service(StageParts& parts, const StagePlace& place, const scenario::Se
                                                    : std::string_view(service.effect),
                             counts.done),
                 parts.bold(parts.small(theme.ink)));
-    if (counts.refused > 0) column.text(refused, parts.bold(parts.small(theme.violation)));
+    if (counts.refused > 0) column.text(refused, parts.bold(parts.small(theme.ink)));
     parts.sketch.end();
 }
 

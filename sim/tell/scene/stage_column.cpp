@@ -118,6 +118,7 @@ void draw_chips(StageParts& parts, Rect area, std::vector<Chip> chips, std::int6
                          sizes.width, side};
         if (!chips[i].id.empty()) begin_record(parts, chips[i], place);
         parts.cell(place, chips[i].label, chips[i].fill, chips[i].pen);
+        if (const auto sign = chips[i].sign) mark_card(parts.sketch, place, *sign, parts.theme());
         parts.sketch.belong(whole);
     }
 }

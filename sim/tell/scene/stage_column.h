@@ -2,6 +2,7 @@
 // What stands in a client's box: lines of text and chips, from the top down, as long as there is
 // room. Only the stage's own files use it.
 
+#include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/stage_parts.h"
 
 #include <cstdint>
@@ -38,6 +39,7 @@ struct Chip {
     Brush fill;
     Pen pen;
     bool is_kept = false;  ///< where not all have room, it stays
+    std::optional<HarmSign> sign{};
 };
 
 /// Height of a line of chips.

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace brokerscope::sim::scene {
 
@@ -50,6 +51,7 @@ std::map<RecordId, int> times_done(const StageParts& parts, const scenario::Clie
 
 struct Done {
     std::int64_t count = 0;
+    std::int64_t earlier = 0;  ///< effects without a chip
     std::vector<Chip> chips;
     std::vector<std::string> again;  ///< labels of records that had it more than once
     int times = 0;                   ///< that they had it; 0: not all as often
@@ -68,6 +70,19 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
         if (parts.name(read.node) == client.id)
             for (const EffectRange& range : read.effects)
                 if (range.effect == *effect) done.count += range.to - range.from;
+    std::set<RecordId> late;
+    std::vector<Chip> skipped;
+    for (const Harm& harm : parts.moment.harms) {
+        if (!harm.holds_at(parts.moment.view.last_event()) || parts.name(harm.node) != client.id)
+            continue;
+        if (harm.kind == Harm::Kind::processed_late) late.insert(harm.record);
+        if (harm.kind == Harm::Kind::skipped && std::ssize(skipped) < looked_at)
+            skipped.push_back({.label = label_of(parts, harm.record, harm.offset),
+                               .fill = {theme.harm_tint},
+                               .pen = {theme.harm, parts.line(), Dash::dashed},
+                               .is_kept = true,
+                               .sign = HarmSign::lost});
+    }
     const auto is_own = [&](std::string_view node) { return node == client.id; };
     each_effect(parts, *effect, is_own, [&](const auto& read, auto at, const auto& record) {
         const auto found = record ? times.find(*record) : times.end();
@@ -77,13 +92,17 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
         if (is_again) {
             again.emplace(*record, chip.label);
             done.times = again.size() == 1 || done.times == found->second ? found->second : 0;
-            chip.label += "!";
+            chip.sign = HarmSign::duplicate;
+        } else if (record && late.contains(*record)) {
+            chip.sign = HarmSign::out_of_order;
         }
-        chip.fill = {is_again ? theme.violation : theme.consumer};
-        chip.pen = {is_again ? theme.violation : theme.edge, parts.line()};
-        chip.is_kept = is_again;
+        chip.fill = {chip.sign ? theme.harm_tint : theme.members[0]};
+        chip.pen = {chip.sign ? theme.harm : theme.edge, parts.line()};
+        chip.is_kept = chip.sign.has_value();
         done.chips.push_back(std::move(chip));
     });
+    done.earlier = done.count - std::ssize(done.chips);
+    for (Chip& chip : skipped) done.chips.push_back(std::move(chip));
     for (auto& [record, label] : again) done.again.push_back(std::move(label));
     return done;
 }
@@ -159,17 +178,16 @@ void fill_effects(Column& column, const scenario::Client& client) {
                                    done.again.empty() ? "" : text));
     const TextStyle style =
         parts.bold(parts.small(done.again.empty() ? theme.ink : theme.violation));
-    const std::int64_t earlier = done.count - static_cast<std::int64_t>(done.chips.size());
     if (beside) {
         const Rect all = column.take(std::min(chip_line(parts), column.room.height));
         const double wide = text_width(effect + " ", style);
         parts.plate({all.x, all.y, wide, all.height}, effect, style, column.down, column.ground);
         draw_chips(parts, {all.x + wide, all.y, all.width - wide, all.height},
-                   std::move(done.chips), earlier);
+                   std::move(done.chips), done.earlier);
     } else {
         column.text(text, style);
         if (!done.chips.empty() && column.fits(chip_line(parts)))
-            draw_chips(parts, column.take(column.room.height), std::move(done.chips), earlier);
+            draw_chips(parts, column.take(column.room.height), std::move(done.chips), done.earlier);
     }
     parts.sketch.end();
 }

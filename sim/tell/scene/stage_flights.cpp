@@ -87,13 +87,6 @@ void set_share(Dot& dot, const StageParts& parts, const MessageView& message) {
     dot.share = std::clamp(dot.share, 0.0, 1.0);
 }
 
-bool is_routine(core::ApiKey api) {
-    return api == core::ApiKey::api_versions || api == core::ApiKey::metadata ||
-           api == core::ApiKey::broker_heartbeat || api == core::ApiKey::find_coordinator ||
-           api == core::ApiKey::list_offsets || api == core::ApiKey::create_topics ||
-           api == core::ApiKey::create_partitions || api == core::ApiKey::broker_registration;
-}
-
 /// Where the leader's log ended when a message was sent: later appends are among the late entries.
 core::Offset end_when_sent(const StageParts& parts, const ReplicaView& leader, trace::EventId sent,
                            bool committed) {
@@ -344,21 +337,18 @@ void draw_load(StageParts& parts, const Dot& dot) {
 
 void draw_note(StageParts& parts, Taken& taken, const Dot& dot, double radius) {
     std::string note;
-    Colour colour = parts.theme().ink;
     if (dot.attempt > 1 && dot.request)
         note = parts.fill({"try {}", "第 {} 次"}, {fmt::format("{}", dot.attempt)});
     if (brings_word_only(dot) && dot.sign == AnswerSign::plus && !dot.records.empty())
         note = written_in_words(parts, dot);
     if (dot.lost) {
         note = parts.say({"lost", "丢失"});
-        colour = parts.theme().violation;
     }
     if (dot.sign == AnswerSign::minus) {
         note = core::to_string(dot.error);
-        colour = parts.theme().violation;
     }
     if (note.empty()) return;
-    const TextStyle style = parts.centred(parts.bold(parts.small(colour)));
+    const TextStyle style = parts.centred(parts.bold(parts.small(parts.theme().ink)));
     Rect where;
     const double width = std::min(text_width(note, style) + 2, parts.layout.small * 14);
     if (!put_label(parts, taken, dot, radius, width, line_height(style), where)) return;
@@ -384,7 +374,7 @@ void draw_broken(StageParts& parts, const Dot& dot, double radius) {
     const double s = parts.layout.small * (dot.faint ? 0.3 : 0.5);
     for (const double side : {-1.0, 1.0})
         parts.sketch.line({c.x - s, c.y - s * side}, {c.x + s, c.y + s * side},
-                          {theme.violation, parts.line() * 2.4});
+                          {theme.out_of_sync, parts.line() * 2.4});
 }
 
 Rect letter_place(const StageParts& parts, const Dot& dot) {
@@ -410,7 +400,7 @@ void draw_dot(StageParts& parts, Taken& taken, const Dot& dot) {
         parts.sketch.circle(c, radius, {dot.request ? theme.edge : theme.ground},
                             {theme.edge, line * 0.8});
     } else {
-        const Colour edge = dot.sign == AnswerSign::minus ? theme.violation : theme.request;
+        const Colour edge = theme.request;
         const Colour fill = dot.request ? theme.request : theme.panel;
         if (dot.attempt > 1)
             parts.sketch.circle(c, radius * 1.32, {theme.ground}, {edge, line * 1.3});
@@ -427,7 +417,7 @@ void draw_dot(StageParts& parts, Taken& taken, const Dot& dot) {
         const double s = parts.layout.small * 0.3;
         const double y = c.y - radius - s * 2.4;
         for (const double x : {c.x - s * 0.8, c.x + s * 0.3})
-            parts.sketch.box({x, y, s * 0.6, s * 1.8}, 1, {theme.violation});
+            parts.sketch.box({x, y, s * 0.6, s * 1.8}, 1, {theme.ink});
     }
     draw_load(parts, dot);
     if (!dot.faint) draw_note(parts, taken, dot, around(parts, dot));
@@ -537,6 +527,13 @@ void add_losses(std::vector<Dot>& dots, const StageParts& parts) {
 }
 
 }  // namespace
+
+bool is_routine(core::ApiKey api) {
+    return api == core::ApiKey::api_versions || api == core::ApiKey::metadata ||
+           api == core::ApiKey::broker_heartbeat || api == core::ApiKey::find_coordinator ||
+           api == core::ApiKey::list_offsets || api == core::ApiKey::create_topics ||
+           api == core::ApiKey::create_partitions || api == core::ApiKey::broker_registration;
+}
 
 void draw_flights(StageParts& parts) {
     std::vector<Dot> dots;

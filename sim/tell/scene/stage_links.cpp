@@ -1,4 +1,5 @@
-// The lines between nodes: where there is a connection, or where a fault keeps nodes apart.
+// The lines between nodes: where a message is in flight, or where a fault keeps nodes apart. An
+// idle connection is not drawn, but it can still be selected.
 
 #include "sim/tell/scene/stage_parts.h"
 #include "sim/tell/scene/way.h"
@@ -14,6 +15,7 @@ namespace {
 
 struct LinkState {
     bool connected = false;
+    bool busy = false;  ///< it carries more than routine, or has just lost a message
     Barrier there = Barrier::none;
     Barrier back = Barrier::none;
 };
@@ -32,6 +34,21 @@ std::map<Pair, LinkState> links_of(const StageParts& parts) {
     for (const ConnectionView& one : parts.moment.view.connections())
         add(parts.name(one.from), parts.name(one.to), true);
     for (const auto& [a, b] : parts.barriers.pairs()) add(a, b, false);
+    const auto use = [&](trace::Name from, trace::Name to) {
+        const auto link =
+            links.find(std::minmax(std::string(parts.name(from)), std::string(parts.name(to))));
+        if (link != links.end()) link->second.busy = true;
+    };
+    const Moment& moment = parts.moment;
+    for (const MessageView& one : moment.view.in_flight())
+        if (one.held_by >= 0 || (!one.message.quiet && !is_routine(one.message.api)))
+            use(one.message.from, one.message.to);
+    for (const Flight* lost :
+         moment.flights.lost_between(moment.time - moment.pace * 2, moment.time))
+        if (lost->end_event <= moment.view.last_event() && !is_routine(lost->api)) {
+            add(parts.name(lost->from), parts.name(lost->to), false);
+            use(lost->from, lost->to);
+        }
     return links;
 }
 
@@ -46,7 +63,7 @@ void draw_gap(StageParts& parts, std::span<const Point> way, double at) {
         const Point lean{step.along.x * s * 0.4, step.along.y * s * 0.4};
         parts.sketch.line({step.at.x + n.x * s - lean.x, step.at.y + n.y * s - lean.y},
                           {step.at.x - n.x * s + lean.x, step.at.y - n.y * s + lean.y},
-                          {parts.theme().violation, line * 1.8});
+                          {parts.theme().ink, line * 1.8});
     }
 }
 
@@ -121,9 +138,12 @@ void draw_links(StageParts& parts) {
                            link_in_words(parts, pair, link));
         const bool there = link.there == Barrier::cut, back = link.back == Barrier::cut;
         const bool quiet = parts.layout.tiles;
-        parts.sketch.polyline(
-            way, {quiet ? faded(theme.link, 0.6) : theme.link, parts.line() * (quiet ? 0.6 : 1),
-                  link.connected ? Dash::solid : Dash::dotted});
+        const std::string& id = parts.list.entities.back().id;
+        if (link.busy || link.there != Barrier::none || link.back != Barrier::none ||
+            parts.look.selected.contains(id) || parts.look.focus.contains(id))
+            parts.sketch.polyline(
+                way, {quiet ? faded(theme.link, 0.6) : theme.link, parts.line() * (quiet ? 0.6 : 1),
+                      link.connected ? Dash::solid : Dash::dotted});
         const double middle = length_of(way) / 2;
         if (there || back) {
             draw_gap(parts, way, middle);

@@ -23,9 +23,6 @@ struct StageParts {
     const DiskSigns disks;
     DrawList& list;
     Sketch sketch;
-    bool has_epochs = false;     ///< a row had room for its leader's epoch
-    bool has_offsets = false;    ///< a row had room for its offsets
-    bool has_lagging = false;    ///< a row is of a replica that is not in sync
     bool has_synced = false;     ///< a row has a line under what is on its disk
     bool has_damaged = false;    ///< a row has a record that its disk has damaged
     bool has_deleted = false;    ///< a row has the place of a record that is there no more
@@ -74,11 +71,19 @@ void draw_isolation(StageParts& parts, const StagePlace& place);
 /// Is there no process?
 bool is_down(const NodeView* node);
 
+/// Bookkeeping, such as heartbeats and metadata.
+bool is_routine(core::ApiKey api);
+
 void draw_links(StageParts& parts);
 void draw_controllers(StageParts& parts);
 void draw_brokers(StageParts& parts);
 void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect);
 void draw_clients(StageParts& parts);
+/// The role above each kind of client, and the frame around a consumer group.
+void draw_client_headings(StageParts& parts);
+/// How many records were acknowledged, and how many came to harm.
+void draw_score(StageParts& parts);
+/// Explains the rare signs, and only while they are in the picture.
 void draw_legend(StageParts& parts);
 void draw_flights(StageParts& parts);
 void draw_rings(StageParts& parts);

@@ -17,16 +17,18 @@ namespace brokerscope::sim::scene {
 
 namespace {
 
-constexpr std::string_view leader_word = "LEADER";
+constexpr std::string_view leader_word = "Leader";
 
 /// What a replica's cells look like.
 struct ReplicaLook {
     Colour fill;
     Dash edge = Dash::solid;
     Hatch hatch = Hatch::none;
-    std::string role;  ///< `LEADER`, `in sync`, `out of sync`, `offline`
+    std::string role;  ///< `Leader`, `Follower, in sync`, `out of sync`, `offline`
     core::Offset committed_end{};
-    std::string widest;  ///< label of its cells
+    std::string widest;            ///< label of its cells
+    std::vector<RecordId> late{};  ///< out of order in the log
+    bool has_no_power = false;
 };
 
 const PartitionView* decided(const StageParts& parts, const ReplicaView& replica) {
@@ -51,10 +53,12 @@ ReplicaLook look_of(const StageParts& parts, const ReplicaView& replica, const N
                 std::string(parts.say({"offline", "离线"}))};
     if (replica.role == ReplicaRole::leader)
         return {theme.leader, Dash::solid, Hatch::none,
-                fmt::format("{} e{}", leader_word, replica.epoch.value)};
+                replica.epoch.value > 0
+                    ? fmt::format("{}, epoch {}", leader_word, replica.epoch.value)
+                    : std::string(leader_word)};
     if (is_in_isr(parts, replica, node))
         return {theme.in_sync, Dash::solid, Hatch::none,
-                std::string(parts.say({"in sync", "同步"}))};
+                std::string(parts.say({"Follower, in sync", "Follower, 同步"}))};
     return {theme.out_of_sync, Dash::dotted, Hatch::none,
             std::string(parts.say({"out of sync", "不同步"}))};
 }
@@ -69,8 +73,14 @@ struct ReplicaRowPlan {
     double cell = 0;          ///< a cell's width
     double step = 0;
     ReplicaAxis axis;
+    double edge_of(std::size_t column) const {
+        return track.x + step * static_cast<double>(column);
+    }
     double x_of(std::size_t place) const {
-        return track.x + step * static_cast<double>(place) + (step - cell) / 2;
+        return edge_of(axis.column_of(place)) + (step - cell) / 2;
+    }
+    Rect card(std::size_t column, double height) const {
+        return {edge_of(column) + (step - cell) / 2, track.centre().y - height / 2, cell, height};
     }
 };
 
@@ -84,10 +94,8 @@ const ReplicaView& longest_of(const StageParts& parts, const ReplicaView& replic
 }
 
 std::string label_of(const StageParts& parts, const LogCell& cell) {
-    std::string label = cell.record    ? parts.labels.of(*cell.record, parts.moment.view.names())
-                        : cell.control ? ""
-                                       : "?";
-    return cell.again ? label + "!" : label;
+    if (cell.record) return parts.labels.of(*cell.record, parts.moment.view.names());
+    return cell.control ? "" : "?";
 }
 
 /// The label that needs most room.
@@ -107,6 +115,9 @@ double widest_label(const StageParts& parts, const ReplicaView& replica) {
     for (const LogCell& cell :
          cells_of(replica, replica.log_end - 12, replica.log_end, parts.moment.index))
         width = std::max(width, text_width(label_of(parts, cell), parts.bold(parts.small({}))));
+    for (const Ghost& ghost : ghosts_of(parts.moment, replica.partition))
+        width = std::max(width, text_width(label_of(parts, {.record = ghost.record}),
+                                           parts.bold(parts.small({}))));
     return width;
 }
 
@@ -137,7 +148,8 @@ Places places_in(const StageParts& parts, const ReplicaRowPlan& row, const Repli
         return static_cast<std::size_t>(
             std::max(1.0, std::floor(row.track.width / (width + apart))));
     };
-    const std::size_t all = places_for_all(parts.moment, replica.partition);
+    const std::size_t all =
+        std::max(places_for_all(parts.moment, replica.partition), parts.look.places);
     if (all <= fit(wide, gap)) return {fit(wide, gap), gap};
     const std::size_t most = std::max(fit(wide, gap), fit(narrow, gap));
     for (const std::size_t step : {6UZ, 8UZ, 10UZ, 12UZ, 16UZ, 20UZ, 24UZ, 30UZ})
@@ -215,16 +227,16 @@ std::string in_words(const StageParts& parts, const ReplicaView& replica, const 
                            : parts.say({"in the page cache only", "仅在页缓存"}));
     if (cell.tombstone) facts.emplace_back(parts.say(tombstone_words));
     if (cell.again) facts.emplace_back(parts.say({"a duplicate", "重复的一份"}));
+    if (cell.record && std::ranges::binary_search(look.late, *cell.record))
+        facts.emplace_back(parts.say(late_words));
     if (replica.log.is_damaged(cell.offset))
         facts.emplace_back(parts.say({"corrupted on disk", "磁盘上已损坏"}));
     return fmt::format("{}", fmt::join(facts, parts.say({", ", "，"})));
 }
 
 void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook& look,
-               const ReplicaRowPlan& row, const LogCell& cell, std::size_t place) {
+               const LogCell& cell, const Rect& rect) {
     const Theme& theme = parts.theme();
-    const double height = cell_height(parts, row);
-    const Rect rect{row.x_of(place), row.track.centre().y - height / 2, row.cell, height};
     const std::string where = where_is(parts, replica);
     const std::string name = cell.record ? fmt::format("{}/{}", parts.name(cell.record->client),
                                                        cell.record->number.value)
@@ -239,7 +251,10 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
     Pen pen{look.hatch != Hatch::none ? theme.edge : look.fill, line,
             committed ? look.edge : Dash::dashed};
     if (look.edge == Dash::dotted) pen.colour = theme.ink;
-    if (cell.again) pen = {theme.violation, line * 1.8, pen.dash};
+    if (look.has_no_power && cell.offset >= replica.synced) {  // the page cache is gone
+        fill.colour = theme.offline;
+        pen.dash = Dash::dotted;
+    }
     if (cell.control) {
         const Point c = rect.centre();
         const double r = rect.height * 0.4;
@@ -284,14 +299,26 @@ void draw_deleted_places(StageParts& parts, const ReplicaView& replica, const Re
     }
 }
 
+/// Left of which column the high watermark is: directly after the record below it.
+std::optional<std::size_t> watermark_column(const StageParts& parts, const ReplicaView& replica,
+                                            const ReplicaAxis& axis) {
+    for (std::size_t i = 0; i < axis.ghosts.size(); ++i)
+        if (axis.ghosts[i].offset + 1 == replica.hw &&
+            still_holds(parts.moment, replica, axis.ghosts[i]))
+            return axis.column_of_ghost(i) + 1;
+    const auto place = axis.boundary(replica.hw);
+    if (!place || *place == 0) return place;
+    return axis.column_of(*place - 1) + 1;
+}
+
 void draw_watermark(StageParts& parts, const ReplicaView& replica, const ReplicaRowPlan& row,
                     bool is_offline) {
     const Theme& theme = parts.theme();
     const double small = parts.layout.small;
     const std::string where = where_is(parts, replica);
     const Colour colour = is_offline ? theme.quiet : theme.good;
-    if (const auto place = row.axis.boundary(replica.hw)) {
-        const double x = row.track.x + row.step * static_cast<double>(*place);
+    if (const auto column = watermark_column(parts, replica, row.axis)) {
+        const double x = row.edge_of(*column);
         const double top = row.track.y + row.track.height * 0.06;
         const double bottom = row.track.bottom() - row.track.height * 0.06;
         parts.sketch.begin(EntityKind::mark, fmt::format("mark:hw:{}", where),
@@ -319,11 +346,10 @@ std::string in_words(const StageParts& parts, const ReplicaView& replica, const 
                                   {fmt::format("{}", replica.synced.value)}));
 }
 
-/// The role, without its epoch if there is no room: never a leader whose word is cut.
+/// The role, without its details if there is no room.
 std::string role_for(const ReplicaLook& look, const TextStyle& style, double width) {
-    if (!look.role.starts_with(leader_word) || text_width(look.role, style) <= width)
-        return look.role;
-    return std::string(leader_word);
+    if (text_width(look.role, style) <= width) return look.role;
+    return look.role.substr(0, look.role.find(','));
 }
 
 /// A chip in the colour of the replica's records, and its role in words where they have room.
@@ -339,7 +365,6 @@ void draw_role(StageParts& parts, const ReplicaLook& look, Rect room, const Text
     const TextStyle letters = parts.shrunk(words, style, room.width);
     // Where not even small letters have room the chip says it alone.
     if (text_width(words, letters) > room.width) return;
-    parts.has_epochs = parts.has_epochs || words.starts_with("LEADER e");
     parts.plate(room, words, letters, offline, ground);
 }
 
@@ -414,8 +439,19 @@ void draw_offsets(StageParts& parts, const ReplicaView& replica, const ReplicaRo
     for (std::size_t place = 0; place < row.axis.shown.size(); ++place)
         parts.sketch.text({row.x_of(place), all.y, row.cell, style.size * 0.85},
                           fmt::format("{}", row.axis.shown[place].value), style);
+    // The word goes below the role, where that leaves room for it.
+    const TextStyle word{.size = style.size, .align = Align::right, .colour = style.colour};
+    const std::string_view offset = parts.say({"offset", "偏移量"});
+    const double wide = text_width(offset, word) + 1;
+    const Rect place{row.track.x - wide - 1, all.y, wide, style.size * 0.85};
+    if (!row.is_stacked && std::ranges::none_of(parts.list.items, [&](const Item& item) {
+            if (item.kind != Item::Kind::text || !item.rect.intersects(place)) return false;
+            return Rect{item.rect.x, item.rect.centre().y - item.style.size / 2,
+                        text_width(item.text, item.style), item.style.size}
+                .intersects(place.inset(-1.5));
+        }))
+        parts.sketch.text(place, offset, word);
     parts.sketch.end();
-    parts.has_offsets = true;
 }
 
 /// What the replica holds at the offsets that have a place.
@@ -433,6 +469,60 @@ std::vector<LogCell> cells_on(const StageParts& parts, const ReplicaView& replic
     return cells;
 }
 
+/// With their signs of harm on top: a duplicate is tied to its original.
+void draw_cells(StageParts& parts, const ReplicaView& replica, const ReplicaLook& look,
+                const ReplicaRowPlan& row, const std::vector<LogCell>& cells) {
+    const double height = cell_height(parts, row);
+    std::vector<std::pair<const LogCell*, Rect>> drawn;
+    for (const LogCell& cell : cells) {
+        const auto place = row.axis.place_of(cell.offset);
+        const auto is_same = [&](const Ghost& ghost) { return ghost.record == cell.record; };
+        if (!place || std::ranges::any_of(row.axis.ghosts, is_same)) continue;
+        drawn.emplace_back(&cell, row.card(row.axis.column_of(*place), height));
+        draw_cell(parts, replica, look, cell, drawn.back().second);
+    }
+    for (const auto& [cell, rect] : drawn) {
+        if (!cell->record) continue;
+        if (std::ranges::binary_search(look.late, *cell->record))
+            mark_card(parts.sketch, rect, HarmSign::out_of_order, parts.theme());
+        // A record that is sent again after an abort is no duplicate.
+        if (!cell->again || !replica.log.transactions().empty()) continue;
+        const Rect& first = std::ranges::find(drawn, cell->record, [](const auto& one) {
+                                return one.first->record;
+                            })->second;
+        if (first != rect)
+            draw_tie(parts.sketch, {rect.centre().x, rect.y}, {first.centre().x, first.y},
+                     parts.layout.small * 0.6, parts.theme());
+        mark_card(parts.sketch, rect, HarmSign::duplicate, parts.theme());
+    }
+}
+
+/// A replica that has not truncated yet shows the record itself in its ghost's place.
+void draw_ghosts(StageParts& parts, const ReplicaView& replica, const ReplicaLook& look,
+                 const ReplicaRowPlan& row) {
+    const Theme& theme = parts.theme();
+    for (std::size_t i = row.axis.ghosts.size(); i-- > 0;) {
+        const Ghost& ghost = row.axis.ghosts[i];
+        const Rect rect = row.card(row.axis.column_of_ghost(i), cell_height(parts, row));
+        const LogCell cell{.offset = ghost.offset, .record = ghost.record};
+        if (still_holds(parts.moment, replica, ghost)) {
+            draw_cell(parts, replica, look, cell, rect);
+            continue;
+        }
+        const std::string name = to_string(ghost.record, parts.moment.view.names());
+        const bool is_many = i == 0 && row.axis.ghosts_hidden > 0;
+        parts.sketch.begin(EntityKind::mark,
+                           fmt::format("mark:lost:{}:{}", name, where_is(parts, replica)), rect,
+                           name, std::string(parts.say(lost_words)));
+        const std::string label =
+            is_many ? fmt::format("×{}", row.axis.ghosts_hidden + 1) : label_of(parts, cell);
+        parts.cell(rect, label, {theme.harm_tint}, {theme.harm, parts.line(), Dash::dashed},
+                   is_many ? "" : look.widest);
+        mark_card(parts.sketch, rect, HarmSign::lost, theme);
+        parts.sketch.end();
+    }
+}
+
 }  // namespace
 
 void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
@@ -441,7 +531,8 @@ void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
     const NodeView* node = parts.node(parts.name(replica.node));
     ReplicaLook look = look_of(parts, replica, node);
     look.committed_end = parts.moment.view.committed_end(replica);
-    parts.has_lagging = parts.has_lagging || look.edge == Dash::dotted;
+    look.late = harmed(parts.moment, replica.partition, Harm::Kind::written_late);
+    look.has_no_power = is_down(node) && node != nullptr && node->power_lost;
     const bool offline = look.hatch != Hatch::none;
     const double bands = room_for_readers(parts);
     const ReplicaRowPlan row =
@@ -460,15 +551,16 @@ void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
                      small * 0.35, {theme.track}, {faded(theme.edge, 0.35), 1});
     for (std::size_t place = 0; place < row.axis.shown.size(); ++place)
         for (int i = 0; i < 3 && row.axis.gap_before(place); ++i)
-            parts.sketch.circle({row.track.x + row.step * static_cast<double>(place),
+            parts.sketch.circle({row.edge_of(row.axis.column_of(place)),
                                  row.track.centre().y + (i - 1) * small * 0.4},
                                 small * 0.11, {theme.quiet});
     parts.sketch.end();
     const std::vector<LogCell> cells = cells_on(parts, replica, row.axis);
-    look.widest = widest_of(parts, cells);
-    for (const LogCell& cell : cells)
-        if (const auto place = row.axis.place_of(cell.offset))
-            draw_cell(parts, replica, look, row, cell, *place);
+    std::vector<LogCell> labeled = cells;
+    for (const Ghost& ghost : row.axis.ghosts) labeled.push_back({.record = ghost.record});
+    look.widest = widest_of(parts, labeled);
+    draw_cells(parts, replica, look, row, cells);
+    draw_ghosts(parts, replica, look, row);
     draw_deleted_places(parts, replica, row, cells);
     draw_watermark(parts, replica, row, offline);
     if (replica.role == ReplicaRole::leader && !offline && !parts.look.together)

@@ -29,7 +29,7 @@ constexpr Theme light{
     .violation = hex(0xb84a00),
     .consumer = hex(0xcc79a7),
     .selection = hex(0x1b2430),
-    .focus = hex(0xd55e00),
+    .focus = hex(0xf0e442),
     .on_dark = hex(0xffffff),
     .on_light = hex(0x10202e),
     .track = hex(0xeef1f5),

@@ -20,7 +20,7 @@ public:
             case MarkKind::election: return election();
             case MarkKind::truncation: return truncation();
             case MarkKind::retry: return retry();
-            case MarkKind::loss: return cross(theme_.violation, 0.55);
+            case MarkKind::loss: return cross(theme_.ink, 0.55);
             case MarkKind::alarm: return letter("A", theme_.out_of_sync, r_);
             case MarkKind::edit: return edit();
             case MarkKind::violation: return violation();
@@ -68,9 +68,9 @@ private:
     void truncation() {
         easel_.polygon({at(-1, -0.55), at(0.35, -0.55), at(-0.05, 0.55), at(-1, 0.55)},
                        {.colour = theme_.in_sync}, pen(theme_.ground, 0.6), entity_);
-        easel_.line(at(0.7, -0.9), at(0.1, 0.9), pen(theme_.violation, 1.6), entity_);
+        easel_.line(at(0.7, -0.9), at(0.1, 0.9), pen(theme_.ink, 1.6), entity_);
         easel_.polygon({at(0.85, -0.55), at(1, -0.55), at(1, 0.55), at(0.45, 0.55)}, {},
-                       pen(theme_.violation, 0.8), entity_);
+                       pen(theme_.ink, 0.8), entity_);
     }
     /// An arrow that comes back.
     void retry() {
@@ -84,8 +84,8 @@ private:
                        pen(theme_.ground, 1), entity_);
     }
     void violation() {
-        easel_.box(rect_, 3, {.colour = theme_.violation}, pen(theme_.ground, 1), entity_);
-        const Colour ink = ink_on(theme_.violation, theme_);
+        easel_.box(rect_, 3, {.colour = theme_.ink}, pen(theme_.ground, 1), entity_);
+        const Colour ink = ink_on(theme_.ink, theme_);
         easel_.line(at(-0.5, -0.5), at(0.5, 0.5), pen(ink, 2), entity_);
         easel_.line(at(-0.5, 0.5), at(0.5, -0.5), pen(ink, 2), entity_);
     }

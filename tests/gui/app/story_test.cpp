@@ -5,6 +5,7 @@
 #include "gui/models/follow_model.h"
 #include "gui/models/verdict_model.h"
 #include "gui/panels/pictures.h"
+#include "gui/panels/second_world.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QAbstractButton>
@@ -285,6 +286,30 @@ TEST(Story, the_disk_of_a_second_run_is_read_as_soon_as_it_is_shown) {
     it.lines({"open dup-lost-response", "wait idle", "click button:compare",
               "choose variant:idempotence", "wait idle", "key End", "key V", "key D", "wait idle"});
     EXPECT_EQ(gui::uiDump(it.window).count("\"mark:synced:orders/0@broker-1\""), 2);
+}
+
+TEST(Story, each_run_of_a_comparison_reaches_its_own_end) {
+    ScriptedWindow it;
+    it.lines({"open repl-unclean-election", "wait idle", "click button:compare",
+              "choose variant:clean", "wait idle", "key End", "wait idle"});
+    const sim::scene::Entity* score = it.window.world().second().stage().list().find("mark:score");
+    ASSERT_NE(score, nullptr);
+    EXPECT_TRUE(score->description.starts_with("acked 12, lost 0")) << score->description;
+}
+
+TEST(Story, an_action_happens_on_both_sides_of_a_comparison) {
+    ScriptedWindow it;
+    const auto is_down = [&](const char* node) {
+        return it.window.world().second().stage().list().find(node)->description.contains("down");
+    };
+    it.lines({"open group-rolling-restart", "wait idle", "seek 5s",
+              "menu node:billing-2 crash/for-2s", "wait idle", "click button:compare",
+              "choose variant:static", "wait idle", "seek 5.1s"});
+    EXPECT_TRUE(is_down("node:billing-2"));
+    it.lines({"menu node:billing-3 crash/for-2s", "wait idle", "seek 5.2s", "wait idle"});
+    EXPECT_TRUE(is_down("node:billing-3"));
+    it.lines({"key V", "key O", "wait idle"});
+    EXPECT_EQ(gui::uiDump(it.window).count("\"mark:paused\""), 2);
 }
 
 TEST(Story, the_presenters_caption_is_at_least_32_pixels_high) {

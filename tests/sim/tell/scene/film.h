@@ -79,7 +79,8 @@ private:
                 recording_->flights(),
                 recording_->index(),
                 lately_,
-                recording_->edits()};
+                recording_->edits(),
+                recording_->harms()};
     }
 
     std::shared_ptr<const Recording> recording_;

@@ -183,7 +183,7 @@ TEST(Stage, five_requests_of_one_moment_are_five_dots) {
 }
 
 /// The stage of a lesson in the window at 1280x800, and in the layout for a class.
-TEST(Stage, says_who_leads_and_what_its_signs_mean_in_both_layouts) {
+TEST(Stage, names_roles_and_has_no_legend_in_both_layouts) {
     Film film(std::string(BROKERSCOPE_SOURCE_DIR) + "/scenarios/duplicates/dup-lost-response.yaml");
     const Moment moment = film.at(core::Instant{560'000'000});
     const Look looks[] = {{.theme = light_theme(), .size = {1280, 298}, .together = true},
@@ -192,13 +192,23 @@ TEST(Stage, says_who_leads_and_what_its_signs_mean_in_both_layouts) {
         std::set<std::string> texts;
         for (const Item& item : stage(moment, look).items)
             if (item.kind == Item::Kind::text) texts.insert(item.text);
-        for (const char* text :
-             {"LEADER", "leader of the partition", "high watermark (HW)",
-              "record not committed yet", "consumer's position", "request, response"})
+        for (const char* text : {"Leader", "Producer", "Consumer"})
             EXPECT_TRUE(texts.contains(text)) << look.theme.name << ": " << text;
-        EXPECT_EQ(texts.contains("log end offset (LEO)"), look.together);
-        EXPECT_EQ(texts.contains("leader epoch"), look.together);
+        EXPECT_FALSE(texts.contains("high watermark (HW)"));
     }
+}
+
+TEST(Stage, only_a_link_that_is_in_use_is_drawn) {
+    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/life-of-a-record.yaml");
+    const auto lines = [](const Moment& moment) {
+        const DrawList list = stage(moment, {light_theme(), "en", sizes[0]});
+        return std::ranges::count_if(list.items, [&](const Item& item) {
+            return item.entity >= 0 &&
+                   list.entities[static_cast<std::size_t>(item.entity)].kind == EntityKind::link;
+        });
+    };
+    EXPECT_EQ(lines(film.at(core::Instant{90'000'000})), 0);
+    EXPECT_EQ(lines(film.at(film.behind("batch.sent").time + core::microseconds(200))), 1);
 }
 
 TEST(Stage, what_a_person_cuts_is_drawn_cut) {
@@ -223,9 +233,9 @@ TEST(Stage, a_request_that_waits_stands_at_its_broker) {
     Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/life-of-a-record.yaml");
     const Look look{light_theme(), "en", sizes[0]};
     const DrawList waits = stage(film.behind("hw.advanced"), look);
-    EXPECT_TRUE(says(waits, "shop waits for the copies"));
+    EXPECT_TRUE(says(waits, "shop waits for replicas"));
     EXPECT_TRUE(says(waits, "billing waits for records"));
-    EXPECT_FALSE(says(stage(film.behind("batch.acknowledged"), look), "shop waits for the copies"));
+    EXPECT_FALSE(says(stage(film.behind("batch.acknowledged"), look), "shop waits for replicas"));
 }
 
 TEST(Stage, an_effect_is_not_taken_for_that_of_another_record) {

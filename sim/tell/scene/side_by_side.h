@@ -1,0 +1,15 @@
+#pragma once
+// The two pictures of a comparison as one, each under its title.
+
+#include "sim/tell/scene/draw_list.h"
+#include "sim/tell/scene/theme.h"
+
+#include <string_view>
+
+namespace brokerscope::sim::scene {
+
+/// The result has no entities, because both sides use the same ids.
+DrawList side_by_side(const DrawList& left, std::string_view left_title, const DrawList& right,
+                      std::string_view right_title, const Theme& theme);
+
+}  // namespace brokerscope::sim::scene

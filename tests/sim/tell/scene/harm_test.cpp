@@ -1,0 +1,115 @@
+// Harm is drawn where and when it happens, and it is the harm that the verdict finds.
+
+#include "sim/judge/view/record_ledger.h"
+#include "sim/tell/scene/logs.h"
+#include "sim/tell/scene/replica_axis.h"
+#include "sim/tell/scene/side_by_side.h"
+#include "sim/tell/scene/stage.h"
+#include "tests/sim/tell/scene/film.h"
+#include "tests/sim/tell/scene/strict_eye.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+namespace brokerscope::sim::scene {
+namespace {
+
+constexpr const char* unclean_election =
+    BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml";
+const Look wide_look{light_theme(), "en", {1366, 468}};
+
+std::int64_t found_by(const Report& report, std::string_view check) {
+    std::int64_t most = 0;
+    for (const CheckRow& row : report.checks)
+        if (row.name == check) most = std::max(most, row.found);
+    return most;
+}
+
+std::int64_t lasting(const Recording& run, Harm::Kind kind) {
+    return std::ranges::count_if(
+        run.harms(), [&](const Harm& harm) { return harm.kind == kind && harm.lasts(); });
+}
+
+bool has_harm_colour(const DrawList& list) {
+    const auto is_harm = [](Colour colour) {
+        return colour == light_theme().harm || colour == light_theme().violation;
+    };
+    return std::ranges::any_of(list.items, [&](const Item& item) {
+        return is_harm(item.fill.colour) || is_harm(item.pen.colour) || is_harm(item.style.colour);
+    });
+}
+
+TEST(Harm, the_ledger_agrees_with_the_verdict) {
+    for (const std::string& file : library_files()) {
+        const Film film(file);
+        const Recording& run = film.recording();
+        const auto found = [&](std::string_view check) { return found_by(run.report(), check); };
+        SCOPED_TRACE(run.scenario().id);
+        EXPECT_EQ(lasting(run, Harm::Kind::lost), found("lost-acked"));
+        EXPECT_EQ(lasting(run, Harm::Kind::skipped), found("lost-effect"));
+        EXPECT_EQ(lasting(run, Harm::Kind::written_twice), found("dup-log"));
+        EXPECT_EQ(lasting(run, Harm::Kind::processed_twice), found("dup-effect"));
+        // The checks count pairs, and the ledger counts records.
+        EXPECT_EQ(lasting(run, Harm::Kind::written_late) > 0, found("order-log") > 0);
+        EXPECT_EQ(lasting(run, Harm::Kind::processed_late) > 0, found("order-key") > 0);
+    }
+}
+
+TEST(Harm, lost_records_stay_in_their_place_and_are_counted) {
+    Film film(unclean_election);
+    const DrawList list = stage(film.at(film.end()), wide_look);
+    EXPECT_EQ(list.find("mark:score")->description,
+              "acked 12, lost 4, duplicated 0, out of order 0");
+    double x = list.find("record:orders/0@broker-2#5")->bounds.x;
+    for (const char* id : {"mark:lost:shop/7:orders/0@broker-2",
+                           "mark:lost:shop/10:orders/0@broker-2", "record:orders/0@broker-2#6"}) {
+        const Entity* next = list.find(id);
+        ASSERT_NE(next, nullptr) << id;
+        EXPECT_GT(next->bounds.x, x) << id;
+        x = next->bounds.x;
+    }
+    const DrawList rows = logs(film.at(film.end()), wide_look);
+    ASSERT_NE(rows.find("mark:lost:shop/7"), nullptr);
+    EXPECT_NEAR(rows.find("mark:lost:shop/7")->bounds.centre().x,
+                rows.find("record:orders/0@broker-2#6")->bounds.centre().x, 1);
+}
+
+TEST(Harm, neither_a_fault_nor_a_focus_nor_the_future_is_harm) {
+    Film film(unclean_election);
+    Look look = wide_look;
+    look.focus = {"node:broker-1"};
+    EXPECT_FALSE(has_harm_colour(stage(film.behind("node.crashed"), look)));
+    EXPECT_FALSE(has_harm_colour(logs(film.behind("node.crashed"), look)));
+    EXPECT_TRUE(has_harm_colour(stage(film.at(film.end()), look)));
+}
+
+TEST(Harm, a_record_out_of_order_is_marked) {
+    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/ordering/order-retry-inflight.yaml");
+    for (const DrawList& list :
+         {stage(film.at(film.end()), wide_look), logs(film.at(film.end()), wide_look)})
+        EXPECT_TRUE(std::ranges::any_of(list.entities, [](const Entity& entity) {
+            return entity.kind == EntityKind::record && entity.description.contains("out of order");
+        }));
+}
+
+TEST(Comparing, both_sides_have_one_scale_and_their_titles) {
+    Film film(unclean_election);
+    Look look{light_theme(), "en", {682, 446}};
+    look.places = places_for_all(film.at(film.end()));
+    const DrawList late = stage(film.at(film.end()), look);
+    const DrawList early = stage(film.behind("batch.acknowledged"), look);
+    const char* first = "record:orders/0@broker-1#0";
+    ASSERT_NE(early.find(first), nullptr);
+    const auto last = std::ranges::find(late.entities, EntityKind::record, &Entity::kind);
+    EXPECT_NEAR(early.find(first)->bounds.width, last->bounds.width, 8);
+    const DrawList both = side_by_side(early, "Early", late, "Late", light_theme());
+    EXPECT_GE(both.size.width, 2 * look.size.width);
+    EXPECT_EQ(faults_of(both), std::vector<std::string>{});
+    for (const char* title : {"Early", "Late"})
+        EXPECT_EQ(std::ranges::count(both.items, title, &Item::text), 1);
+}
+
+}  // namespace
+}  // namespace brokerscope::sim::scene
