@@ -37,14 +37,19 @@ void MainWindow::connectComparison() {
         world_->compareWith(
             comparison_->second(), [this] { return comparison_->position(); },
             comparison_->firstTitle(), comparison_->secondTitle());
-        if (comparing && bottom_->count() == bottom_always)
-            bottom_->addTab(differences_, workspace_.say({"Differences", "差异"}));
+        const bool starts = comparing && bottom_->count() == bottom_always;
+        if (starts) bottom_->addTab(differences_, workspace_.say({"Differences", "差异"}));
         if (!comparing && bottom_->count() > bottom_always) {
             bottom_->removeTab(bottom_always);
             bottom_->hide();
         }
         side_->setVisible(!comparing && !workspace_.presenter());
-        if (comparing) showBottom(Bottom::differences);
+        if (starts) {
+            showBottom(Bottom::differences);
+            // Two stages need the height more than the table does.
+            constexpr int table = 26 * grid;
+            down_->setSizes({down_->height() - table, table});
+        }
         commands_.refresh();
     });
 }

@@ -60,17 +60,18 @@ lesson:
   minutes: 6
   needs: [who-is-in-sync]
   terms: [page-cache, fsync, replica, acks]
-  show: {views: [stage], nodes: [shop, broker-1, broker-2, broker-3], metrics: [lost-acked]}
+  show: {views: [disk], nodes: [shop, broker-1, broker-2, broker-3], metrics: [lost-acked]}
   steps:
     - say:
-        en: "Three brokers have ten acknowledged orders. Underlined orders are on disk. The others are only in the [[page-cache|page cache]]."
-        zh: 十笔订单都已确认，三个 Broker 上都有。下面有横线的已写入磁盘，其余的还在[[page-cache]]里。
+        en: "Three brokers have ten acknowledged orders. On each broker, five are on disk. The others are only in the [[page-cache|page cache]]."
+        zh: 十笔订单都已确认，三个 Broker 上都有。其中五笔已写入磁盘，其余的还在[[page-cache]]里。
       until: {hw.advanced: {partition: orders/0, hw: 10}, nth: 3}
-      focus: [broker-1, broker-2, broker-3]
+      focus: [broker-1]
       pace: express
     - ask:
         en: "An operator kills all three brokers at the same time with kill -9, then restarts them. How many of the ten orders survive?"
         zh: 有人用 kill -9 同时杀掉三个 Broker，再启动它们。十笔还剩几笔？
+      show: {views: [stage]}
       answers:
         - text: {en: "Ten", zh: 十笔}
           right: {lost-acked: 0}

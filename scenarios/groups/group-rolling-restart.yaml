@@ -100,8 +100,8 @@ lesson:
       hints:
         - {en: "A partition must be revoked before it can be reassigned. That takes two rounds.", zh: 分区要先交出来，别人才能接。这得分两轮。}
       reveal:
-        en: "More, because moving a partition takes two rounds. But they cost little: members keep consuming the partitions that don't move."
-        zh: 更多，因为换手要分两轮。但几乎无感：没换手的分区一直有人在处理。
+        en: "More: a partition that moves waits for two rounds, so its pause is longer. But partitions that don't move never pause."
+        zh: 更多：换手的分区要等两轮，暂停得更久。但没换手的分区一直有人在处理。
     - compare: static
       pace: express
       look: [rebalances, processed, dup-effect]

@@ -153,6 +153,13 @@ private:
     std::vector<OtherSetting> found_;
 };
 
+/// An action is pinned to the number of an input in its own run. Another run numbers its inputs
+/// differently, so there only the time can count.
+void unpin(scenario::Scenario& scenario) {
+    for (scenario::Fault& fault : scenario.faults)
+        if (auto* at = std::get_if<scenario::AtInstant>(&fault.trigger)) at->step.reset();
+}
+
 }  // namespace
 
 std::vector<OtherSetting> other_settings(std::string_view entity, const Recording& recording) {
@@ -171,6 +178,7 @@ std::shared_ptr<const Recording> with_settings(const Recording& recording,
     auto changed = scenario::load(recording.save(), "the same run",
                                   {.variant = {}, .sets = sets, .seed = recording.scenario().seed});
     if (!changed) return nullptr;
+    unpin(*changed);
     return Recording::make(std::move(*changed), {}, go_on);
 }
 
@@ -181,6 +189,7 @@ std::shared_ptr<const Recording> with_actions_of(const Recording& acted, scenari
     auto checked = scenario::load(scenario::to_yaml(other), "the same run",
                                   {.variant = {}, .sets = {}, .seed = other.seed});
     if (!checked) return nullptr;
+    unpin(*checked);
     checked->variant = other.variant;
     checked->variants = other.variants;
     return Recording::make(std::move(*checked), {}, go_on);

@@ -1,5 +1,5 @@
 brokerscope_library(sim/session
-    SOURCES confirmed.cpp journal.cpp library.cpp recording.cpp replay.cpp served_run.cpp
+    SOURCES confirmed.cpp journal.cpp library.cpp recording.cpp replay.cpp run_harm.cpp served_run.cpp
             session.cpp stored_ending.cpp stored_ledger.cpp stored_run.cpp trial.cpp version.cpp
     DEPENDS sim/judge/guarantee
             sim/run sim/tell/report sim/judge/view sim/judge/trace sim/world/fault

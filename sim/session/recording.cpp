@@ -1,9 +1,9 @@
 #include "sim/session/recording.h"
 
-#include "sim/judge/view/record_ledger.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/session/replay.h"
+#include "sim/session/run_harm.h"
 #include "sim/session/served_run.h"
 #include "sim/session/session.h"
 #include "sim/session/stored_run.h"
@@ -50,25 +50,6 @@ core::Instant before_arrival(const Recording& base, core::Instant moment,
     const bool arrives_now =
         flight != nullptr && flight->end != FlightEnd::none && flight->ended == moment;
     return arrives_now && flight->sent < moment ? moment - core::nanoseconds(1) : moment;
-}
-
-bool found_harm(const Report& report) {
-    return std::ranges::any_of(report.checks, [](const CheckRow& check) {
-        return check.found > 0 && check.is_asked &&
-               (check.name.starts_with("lost-") || check.name.starts_with("dup-") ||
-                check.name.starts_with("order-"));
-    });
-}
-
-std::vector<Harm> harms_in(const scenario::Scenario& scenario, TraceReader& reader) {
-    RecordLedger ledger(scenario);
-    ClusterView view(reader.names());
-    for (std::size_t place = 0; place < reader.size(); ++place) {
-        const trace::Event& event = reader.at(place);
-        ledger.apply(event, view);
-        view.apply(event);
-    }
-    return {ledger.harms().begin(), ledger.harms().end()};
 }
 
 }  // namespace
@@ -147,7 +128,7 @@ void Recording::read() {
     index_ = std::make_unique<TraceIndex>(reader);
     graph_ = std::make_unique<CausalGraph>(*index_);
     flights_ = Flights(reader);
-    if (found_harm(report_)) harms_ = harms_in(scenario(), reader);
+    harms_ = harms_of(scenario(), report_, reader);
     if (reader.size() > 0) end_ = reader.at(reader.size() - 1).time;
 }
 

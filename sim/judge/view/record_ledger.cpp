@@ -100,7 +100,8 @@ public:
         }
     }
     void operator()(const trace::TopicDeleted& fact) {
-        std::erase_if(ledger_.logs_, [&](const auto& log) { return log.first.topic == fact.topic; });
+        std::erase_if(ledger_.logs_,
+                      [&](const auto& log) { return log.first.topic == fact.topic; });
     }
 
     void operator()(const trace::RecordPolled& fact) {
@@ -242,15 +243,15 @@ private:
                 break;
             }
         if (other == nullptr) return;
-        begin(copy.record, {.kind = other->record == copy.record ? Kind::written_twice
-                                                                 : Kind::written_late,
-                            .record = record.id,
-                            .partition = record.partition,
-                            .offset = copy.offset,
-                            .epoch = copy.epoch,
-                            .other = ledger_.records_[other->record].id,
-                            .other_offset = other->offset,
-                            .node = event_.node});
+        begin(copy.record,
+              {.kind = other->record == copy.record ? Kind::written_twice : Kind::written_late,
+               .record = record.id,
+               .partition = record.partition,
+               .offset = copy.offset,
+               .epoch = copy.epoch,
+               .other = ledger_.records_[other->record].id,
+               .other_offset = other->offset,
+               .node = event_.node});
     }
 
     void remove_copy(Copy& copy) {
@@ -320,7 +321,8 @@ private:
                          trace::Partition partition) -> std::optional<core::Offset> {
             const trace::Name* name = view_.names().find(reader.name);
             const GroupView* group = name != nullptr ? view_.group(*name) : nullptr;
-            const GroupPartitionView* own = group != nullptr ? group->partition(partition) : nullptr;
+            const GroupPartitionView* own =
+                group != nullptr ? group->partition(partition) : nullptr;
             return own != nullptr ? own->committed : std::nullopt;
         });
     }
@@ -405,7 +407,9 @@ HarmCounts count_harm(std::span<const Harm> harms, trace::EventId event) {
     for (const Harm& harm : harms) {
         if (harm.since > event) break;
         if (harm.holds_at(event))
-            (harm.is_loss() ? lost : harm.is_duplicate() ? duplicated : out_of_order)
+            (harm.is_loss()        ? lost
+             : harm.is_duplicate() ? duplicated
+                                   : out_of_order)
                 .insert(harm.record);
     }
     return {std::ssize(lost), std::ssize(duplicated), std::ssize(out_of_order)};

@@ -358,7 +358,7 @@ std::string cell_name_example(const scenario::Scenario& scenario) {
     for (const std::string_view name : producers_of(scenario)) {
         if (text.size() > 40) return text + ", …";
         fmt::format_to(std::back_inserter(text), "{}{} = {}/3", text.empty() ? "" : ", ",
-                       labels.of(name, 3), name);
+                       numbered(labels.of(name, 3)), name);
     }
     return text;
 }
@@ -383,10 +383,9 @@ void paint_lost(Easel& easel, const Moment& moment, const LogsPlan& plan) {
                                                std::string(easel.say(lost_words))));
         draw_card_shape(sketch, card, {theme.panel},
                         {theme.harm, theme.line * plan.scale, Dash::dashed});
-        sketch.text(card,
-                    label_of(ghost.record, labels, moment.view.names(), style, card.width - 2,
-                             text_width(name, style) <= card.width - 5),
-                    style);
+        sketch.text(
+            card, label_of(ghost.record, labels, moment.view.names(), style, card.width - 2, false),
+            style);
         mark_card(sketch, card, HarmSign::lost, theme);
     }
 }

@@ -196,7 +196,7 @@ private:
         share = 0.2 + 0.6 * std::clamp(share, 0.0, 1.0);
         const double end = slot_x(log_->log_end) + 42;
         const auto on_arc = [&](double part) {
-            return Point{145 + (end - 145) * part, top - 4 - 440 * part * (1 - part)};
+            return Point{145 + (end - 145) * part, top - 4 - 400 * part * (1 - part)};
         };
         const auto arc = [&](double from, double to, Dash dash) {
             constexpr int steps = 16;
@@ -223,8 +223,8 @@ private:
                                 words, std::string(easel_.say({"in flight", "传输中"})));
         easel_.box(box, 10 * scale_, {theme_.panel}, {theme_.leader, 1.5}, entity);
         paint_cards(labels, middle.x, middle.y - 27, leader_card(theme_), entity);
-        easel_.text(at(middle.x + half + 6, middle.y - 44, 130, 26), words,
-                    style(19, theme_.ink, true), entity);
+        easel_.text(at(middle.x - 80, middle.y - 64, 160, 24), words, style(19, theme_.ink, true),
+                    entity);
     }
 
     const Moment& moment_;

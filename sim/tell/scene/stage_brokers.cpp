@@ -300,7 +300,8 @@ void draw_broker(StageParts& parts, const StagePlace& place) {
                      {inner.x + small * 0.2, y, inner.width - small * 0.4, row});
     if (all || room < row_min) return;
     parts.plate({inner.x + small * 0.2, y, inner.width, row_min},
-                parts.fill({"{} more partitions", "另有 {} 个分区"},
+                parts.fill(shown > 0 ? Bilingual{"{} more partitions", "另有 {} 个分区"}
+                                     : Bilingual{"partitions: {}", "{} 个分区"},
                            {fmt::format("{}", replicas.size() - shown)}),
                 parts.small(down ? ink_on(ground, theme) : theme.quiet), down, ground);
 }

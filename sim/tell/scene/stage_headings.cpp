@@ -101,8 +101,9 @@ void draw_client_headings(StageParts& parts) {
                 small * 0.7, {theme.frame}, {theme.hairline, 1});
         }
         if (head > 0)
-            parts.sketch.text({r.x, r.y - head - small * 0.1, r.width, head * 0.9},
-                              heading_of(parts, block, style), parts.centred(style));
+            parts.sketch.text(
+                {r.x, r.y - head - small * (block.group.empty() ? 0.35 : 0.1), r.width, head * 0.9},
+                heading_of(parts, block, style), parts.centred(style));
     }
 }
 

@@ -25,7 +25,7 @@ struct Columns {
     Rect brokers;         ///< the middle, below them
 };
 
-Columns columns_in(Size size, double small) {
+Columns columns_in(const scenario::Scenario& scenario, Size size, double small) {
     Columns columns;
     columns.margin = small * 1.1;
     columns.client = std::clamp(size.width * 0.17, small * 9, small * 16);
@@ -37,7 +37,16 @@ Columns columns_in(Size size, double small) {
     columns.producer = narrow ? std::min(columns.client, small * 7.2) : columns.client;
     const double left =
         columns.margin + columns.producer + (narrow ? std::min(apart, small * 3.2) : apart);
-    const double right = columns.margin + columns.client + apart;
+    const bool has_readers =
+        !scenario.services.empty() ||
+        std::ranges::any_of(scenario.clients, [](const auto& one) { return !one.producer; });
+    // Without consumers the right side holds only the lanes between brokers.
+    const double lanes =
+        small *
+        (2.3 * static_cast<double>(std::min(scenario.cluster.brokers.size(), rows_max)) - 1);
+    const double beside = columns.client + apart;
+    const double right =
+        columns.margin + (has_readers || !narrow ? beside : std::min(lanes, beside));
     const double hexagon = small * 2.3;
     const double top = columns.top + hexagon + std::max(small * 1.6, size.height * 0.04);
     columns.brokers = {left, top, size.width - left - right, size.height - top - columns.margin};
@@ -218,7 +227,7 @@ double height_for(const scenario::Scenario& scenario, const Theme& theme) {
 
 /// Has each broker room for its name, a row with a few records, and a word on the other rows?
 bool brokers_fit(const scenario::Scenario& scenario, Size size, double text, double small) {
-    const Rect room = columns_in(size, small).brokers;
+    const Rect room = columns_in(scenario, size, small).brokers;
     const auto count = static_cast<double>(scenario.cluster.brokers.size());
     const double share = (room.height - small * 1.2 * (count - 1)) / count;
     const double lines = std::min(rows_on_a_broker(scenario), 2.0);
@@ -349,7 +358,7 @@ StageLayout stage_layout(const scenario::Scenario& scenario, Size size, const Th
     layout.scale = scale_for(scenario, size, theme);
     layout.text = theme.text * layout.scale;
     layout.small = theme.small * layout.scale;
-    const Columns columns = columns_in(size, layout.small);
+    const Columns columns = columns_in(scenario, size, layout.small);
     const double margin = columns.margin;
     const double client = columns.client;
     place_controllers(layout, scenario, columns.brokers, columns.top);

@@ -251,6 +251,8 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
     Pen pen{look.hatch != Hatch::none ? theme.edge : look.fill, line,
             committed ? look.edge : Dash::dashed};
     if (look.edge == Dash::dotted) pen.colour = theme.ink;
+    if (pen.dash == Dash::solid && look.hatch == Hatch::none)
+        pen.width *= 0.3;                                      // keeps cards apart
     if (look.has_no_power && cell.offset >= replica.synced) {  // the page cache is gone
         fill.colour = theme.offline;
         pen.dash = Dash::dotted;
@@ -443,7 +445,7 @@ void draw_offsets(StageParts& parts, const ReplicaView& replica, const ReplicaRo
     const TextStyle word{.size = style.size, .align = Align::right, .colour = style.colour};
     const std::string_view offset = parts.say({"offset", "偏移量"});
     const double wide = text_width(offset, word) + 1;
-    const Rect place{row.track.x - wide - 1, all.y, wide, style.size * 0.85};
+    const Rect place{row.track.x - wide - 5, all.y, wide, style.size * 0.85};
     if (!row.is_stacked && std::ranges::none_of(parts.list.items, [&](const Item& item) {
             if (item.kind != Item::Kind::text || !item.rect.intersects(place)) return false;
             return Rect{item.rect.x, item.rect.centre().y - item.style.size / 2,

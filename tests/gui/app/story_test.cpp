@@ -4,6 +4,7 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/models/follow_model.h"
 #include "gui/models/verdict_model.h"
+#include "gui/panels/comparison.h"
 #include "gui/panels/pictures.h"
 #include "gui/panels/second_world.h"
 #include "tests/gui/support/scripted_window.h"
@@ -15,6 +16,7 @@
 #include <QFileInfo>
 #include <QFontInfo>
 #include <QLabel>
+#include <QLineEdit>
 #include <QTableWidget>
 #include <QTemporaryDir>
 
@@ -308,8 +310,33 @@ TEST(Story, an_action_happens_on_both_sides_of_a_comparison) {
     EXPECT_TRUE(is_down("node:billing-2"));
     it.lines({"menu node:billing-3 crash/for-2s", "wait idle", "seek 5.2s", "wait idle"});
     EXPECT_TRUE(is_down("node:billing-3"));
-    it.lines({"key V", "key O", "wait idle"});
+    it.lines({"seek 20s", "key V", "key O", "wait idle"});
     EXPECT_EQ(gui::uiDump(it.window).count("\"mark:paused\""), 2);
+}
+
+TEST(Story, another_setting_keeps_the_actions_and_an_export_has_both_sides) {
+    ScriptedWindow it;
+    it.lines({"open group-basics", "wait idle", "seek 5s", "menu node:broker-1 crash/for-2s",
+              "wait idle"});
+    auto* comparison = it.window.findChild<gui::Comparison*>();
+    ASSERT_NE(comparison, nullptr);
+    comparison->withSettings({"clients.shop.producer.\"linger.ms\"=100"},
+                             QStringLiteral("Lingering"));
+    it.lines({"wait idle", "seek 5.1s", "key Ctrl+E", "wait idle"});
+    const sim::scene::Entity* broker =
+        it.window.world().second().stage().list().find("node:broker-1");
+    ASSERT_NE(broker, nullptr);
+    EXPECT_TRUE(broker->description.contains("down since 5.000 s")) << broker->description;
+    const QTemporaryDir folder;
+    QFile file(folder.filePath(QStringLiteral("both.svg")));
+    auto* name = it.window.findChild<QLineEdit*>(QStringLiteral("exportFile"));
+    ASSERT_NE(name, nullptr);
+    name->setText(file.fileName());
+    it.line(QStringLiteral("click button:exportSave"));
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    const QByteArray svg = file.readAll();
+    EXPECT_TRUE(svg.contains(">what-if 1<") && svg.contains(">Lingering<"));
+    EXPECT_EQ(svg.count(">broker-2<"), 2);
 }
 
 TEST(Story, the_presenters_caption_is_at_least_32_pixels_high) {

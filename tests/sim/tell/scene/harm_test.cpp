@@ -1,5 +1,6 @@
 // Harm is drawn where and when it happens, and it is the harm that the verdict finds.
 
+#include "sim/judge/view/fates.h"
 #include "sim/judge/view/record_ledger.h"
 #include "sim/tell/scene/logs.h"
 #include "sim/tell/scene/replica_axis.h"
@@ -11,7 +12,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <set>
+#include <numeric>
 
 namespace brokerscope::sim::scene {
 namespace {
@@ -43,14 +44,19 @@ bool has_harm_colour(const DrawList& list) {
 
 TEST(Harm, the_ledger_agrees_with_the_verdict) {
     for (const std::string& file : library_files()) {
-        const Film film(file);
+        Film film(file);
         const Recording& run = film.recording();
         const auto found = [&](std::string_view check) { return found_by(run.report(), check); };
         SCOPED_TRACE(run.scenario().id);
-        EXPECT_EQ(lasting(run, Harm::Kind::lost), found("lost-acked"));
-        EXPECT_EQ(lasting(run, Harm::Kind::skipped), found("lost-effect"));
+        const HarmCounts counts = count_harm(run.harms(), film.at(film.end()).view.last_event());
+        // One record can be found by several checks, and be repeated several times.
+        const auto lost = {found("lost-acked"), found("lost-effect"), found("lost-delivery")};
+        EXPECT_GE(counts.lost, std::max(found("lost-acked"), found("lost-effect")));
+        EXPECT_LE(counts.lost, std::accumulate(lost.begin(), lost.end(), std::int64_t{0}));
+        EXPECT_EQ(counts.duplicated > 0, found("dup-log") + found("dup-effect") > 0);
+        EXPECT_LE(lasting(run, Harm::Kind::lost), found("lost-acked"));
         EXPECT_EQ(lasting(run, Harm::Kind::written_twice), found("dup-log"));
-        EXPECT_EQ(lasting(run, Harm::Kind::processed_twice), found("dup-effect"));
+        EXPECT_LE(lasting(run, Harm::Kind::processed_twice), found("dup-effect"));
         // The checks count pairs, and the ledger counts records.
         EXPECT_EQ(lasting(run, Harm::Kind::written_late) > 0, found("order-log") > 0);
         EXPECT_EQ(lasting(run, Harm::Kind::processed_late) > 0, found("order-key") > 0);
@@ -92,6 +98,13 @@ TEST(Harm, a_record_out_of_order_is_marked) {
         EXPECT_TRUE(std::ranges::any_of(list.entities, [](const Entity& entity) {
             return entity.kind == EntityKind::record && entity.description.contains("out of order");
         }));
+}
+
+TEST(Comparing, differences_are_sorted_by_number) {
+    const Fates some{{"shop/10", {1}}, {"shop/7", {1}}, {"app/12", {1}}};
+    std::vector<std::string> names;
+    for (const Difference& row : differences_of(some, {})) names.push_back(row.record);
+    EXPECT_EQ(names, (std::vector<std::string>{"app/12", "shop/7", "shop/10"}));
 }
 
 TEST(Comparing, both_sides_have_one_scale_and_their_titles) {

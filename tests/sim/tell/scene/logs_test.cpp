@@ -38,7 +38,7 @@ TEST(Logs, leader_stands_first_and_every_replica_says_where_it_is) {
     const Entity* follower = list.find("replica:orders/0@broker-2");
     ASSERT_TRUE(leader != nullptr && follower != nullptr);
     EXPECT_LT(leader->bounds.y, follower->bounds.y);
-    EXPECT_EQ(leader->description, "LEADER · e0, HW 6, LEO 6, synced to 0, log start 0");
+    EXPECT_EQ(leader->description, "Leader · e0, HW 6, LEO 6, synced to 0, log start 0");
     EXPECT_EQ(texts(list, "HW 6"), 3u);
     EXPECT_EQ(list.find("partition:__cluster_metadata/0"), nullptr);
 }
@@ -49,7 +49,7 @@ TEST(Logs, three_replicas_leave_room_for_the_consumer_in_a_small_window) {
     const Entity* reader = list.find("mark:position:orders/0@billing");
     ASSERT_NE(reader, nullptr);
     EXPECT_LE(reader->bounds.bottom(), 192);
-    EXPECT_EQ(texts(list, "broker-1 LEADER · e0"), 1u);
+    EXPECT_EQ(texts(list, "broker-1 Leader · e0"), 1u);
 }
 
 TEST(Logs, ten_records_have_room_and_names_in_half_a_window) {

@@ -38,10 +38,12 @@ TEST(Ownership, shows_every_partition_and_nothing_after_the_cursor) {
     const Ownership rows = owners_in(film);
     const Look look{light_theme(), "en", {682, 400}};
     const DrawList before = ownership_chart(rows, film.at(core::Instant{9'000'000'000}), look);
+    ASSERT_NE(before.find("mark:paused"), nullptr);
     EXPECT_EQ(before.find("mark:paused")->description, "pauses: 0, 0 s in total");
     for (int i = 0; i < 6; ++i)
         EXPECT_NE(before.find("mark:owner:orders/" + std::to_string(i) + "@billing"), nullptr);
-    const DrawList after = ownership_chart(rows, film.behind("node.stopped"), look);
+    const DrawList after = ownership_chart(rows, film.at(core::Instant{11'000'000'000}), look);
+    ASSERT_NE(after.find("node:billing-1"), nullptr);
     EXPECT_EQ(after.find("node:billing-1")->description, "down");
     EXPECT_TRUE(after.find("mark:owner:orders/0@billing")->description.starts_with("no consumer"));
 }

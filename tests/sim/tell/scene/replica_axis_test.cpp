@@ -66,7 +66,7 @@ TEST(Stage, a_repeated_charge_names_its_order_also_where_another_member_did_it) 
         return std::ranges::any_of(list.items, [&](const Item& item) { return item.text == text; });
     };
     EXPECT_TRUE(says("orders 1, 2, 3: charge ×2"));
-    EXPECT_TRUE(says("3!"));
+    EXPECT_TRUE(says("#3"));
 }
 
 /// A comparison has half a window, and its text says how many records there are.

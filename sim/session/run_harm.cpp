@@ -1,0 +1,98 @@
+#include "sim/session/run_harm.h"
+
+#include "sim/judge/view/record_ledger.h"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+namespace brokerscope::sim {
+
+namespace {
+
+bool found_harm(const CheckRow& check) {
+    return check.found > 0 && check.is_asked &&
+           (check.name.starts_with("lost-") || check.name.starts_with("dup-") ||
+            check.name.starts_with("order-"));
+}
+
+/// `shop/3`
+std::optional<RecordId> record_named(std::string_view name, const trace::NameTable& names) {
+    const std::size_t slash = name.rfind('/');
+    const trace::Name* client = names.find(name.substr(0, slash));
+    if (client == nullptr || slash == std::string_view::npos) return std::nullopt;
+    RecordId id{.client = *client};
+    std::from_chars(name.data() + slash + 1, name.data() + name.size(), id.number.value);
+    return id;
+}
+
+/// Adds the witnesses of a check that `harms` lacks. `last` is the cluster at the end of the run.
+void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const ClusterView& last,
+                   std::vector<Harm>& harms) {
+    const bool is_loss =
+        check.name == "lost-acked" || check.name == "lost-effect" || check.name == "lost-delivery";
+    if (!is_loss && check.name != "dup-log" && check.name != "dup-effect") return;
+    std::set<RecordId> known;
+    for (const Harm& harm : harms)
+        if (harm.lasts() && (is_loss ? harm.is_loss() : harm.is_duplicate()))
+            known.insert(harm.record);
+    // A record that is lost in this way is still in the log, so it has no ghost there.
+    Harm harm{.kind = is_loss                   ? Harm::Kind::skipped
+                      : check.name == "dup-log" ? Harm::Kind::written_twice
+                                                : Harm::Kind::processed_twice};
+    const std::size_t before = harms.size();
+    const auto add = [&](const RecordLedger::Record& record) {
+        if (!known.insert(record.id).second) return;
+        harm.record = record.id;
+        harm.partition = record.partition;
+        harm.offset = record.offset;
+        harms.push_back(harm);
+    };
+    for (const CheckRow::Seen& seen : check.witnesses) {
+        const auto id =
+            seen.records.empty() ? std::nullopt : record_named(seen.records.back(), last.names());
+        const RecordLedger::Record* record = id ? ledger.record(*id) : nullptr;
+        if (record == nullptr) continue;
+        const trace::Name* consumer = last.names().find(seen.consumer);
+        harm.node = consumer != nullptr ? *consumer : trace::Name{};
+        // Only the final audit finds that a record cannot be read.
+        harm.since = seen.event && check.name != "lost-acked" ? trace::EventId{*seen.event}
+                                                              : last.last_event();
+        add(*record);
+    }
+    // A report names only the first few. A consumer that skipped those skipped the next ones too.
+    if (harms.size() == before || check.name != "lost-effect") return;
+    const Harm named = harm;
+    std::int64_t unnamed = check.found - std::ssize(check.witnesses);
+    for (const RecordLedger::Record& record : ledger.records())
+        if (record.partition == named.partition && record.offset > named.offset &&
+            !record.is_processed && unnamed-- > 0)
+            add(record);
+}
+
+}  // namespace
+
+std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& report,
+                           TraceReader& reader) {
+    if (std::ranges::none_of(report.checks, found_harm)) return {};
+    RecordLedger ledger(scenario);
+    ClusterView view(reader.names());
+    for (std::size_t place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        ledger.apply(event, view);
+        view.apply(event);
+    }
+    std::vector<Harm> harms(ledger.harms().begin(), ledger.harms().end());
+    const std::size_t seen = harms.size();
+    // Of two checks that find the same record, this one counts more of them.
+    for (const bool first : {true, false})
+        for (const CheckRow& check : report.checks)
+            if (found_harm(check) && (check.name == "lost-effect") == first)
+                add_witnesses(check, ledger, view, harms);
+    for (Harm& harm : std::span(harms).subspan(seen))
+        harm.time = reader.at(std::min(reader.lower_bound(harm.since), reader.size() - 1)).time;
+    std::ranges::stable_sort(harms, {}, &Harm::since);
+    return harms;
+}
+
+}  // namespace brokerscope::sim
