@@ -4,6 +4,8 @@
 #include "sim/tell/report/report_text.h"
 #include "sim/tell/scene/timeline.h"
 
+#include <QColor>
+
 #include <algorithm>
 
 namespace brokerscope::gui {
@@ -197,6 +199,12 @@ QVariant VerdictModel::data(const QModelIndex& index, int role) const {
         case Qt::ToolTipRole:
             if (row.reason.isEmpty()) return {};
             return QStringLiteral("<p>%1</p>").arg(row.reason.toHtmlEscaped());
+        case Qt::ForegroundRole: {
+            // Harm keeps its color even if the scenario expects it.
+            if (row.records.isEmpty() || index.column() == expected_column) return {};
+            const sim::scene::Colour harm = workspace_.theme().violation;
+            return QColor(harm.red, harm.green, harm.blue);
+        }
         case Qt::DisplayRole: break;
         default: return {};
     }

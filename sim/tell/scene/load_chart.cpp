@@ -53,6 +53,7 @@ public:
         const auto slices = static_cast<std::int64_t>(std::clamp(place_.width / 8, 10.0, 200.0));
         width_ = std::max<std::int64_t>(span_ / slices, 1);
         slices_ = slices_of(run);
+        reach_ = reach_of(run);
         double rate = 1, lag = 1;
         for (const std::vector<Slice>& shown : {slices_, slices_of(beside)})
             for (const Slice& one : shown) {
@@ -66,6 +67,7 @@ public:
 
     DrawList paint() {
         paint_head();
+        if (sum_.arrived > 0) paint_reach();
         paint_axes();
         paint_lag();
         paint_line(&Slice::arriving, theme_.leader, 2);
@@ -87,13 +89,25 @@ private:
         return later == points.begin() ? LoadPoint{} : *(later - 1);
     }
 
+    /// The time over which a rate is averaged. It needs some twenty records, or it would be a comb.
+    std::int64_t reach_of(LoadRun run) const {
+        const std::int64_t now = run.now.ns;
+        const std::int64_t twenty = now / std::max<std::int64_t>(at(run.points, now).done, 1) * 20;
+        return std::max(2 * width_, std::min(twenty, now / 4));
+    }
+
+    void paint_reach() {
+        easel_.text(
+            {rates_.centre().x, text_ * 2.2, rates_.width / 2, text_ * 1.1},
+            fmt::format(fmt::runtime(easel_.say({"averaged over {:.3f} s", "{:.3f} s 内的平均值"})),
+                        static_cast<double>(reach_) / one_second),
+            small(theme_.quiet, Align::right));
+    }
+
     std::vector<Slice> slices_of(LoadRun run) const {
         std::vector<Slice> slices;
         const std::int64_t now = run.now.ns;
-        // A rate needs some twenty records to be one: else it is a comb of single records.
-        const std::int64_t done = at(run.points, now).done;
-        const std::int64_t twenty = now / std::max<std::int64_t>(done, 1) * 20;
-        const std::int64_t reach = std::max(2 * width_, std::min(twenty, now / 4));
+        const std::int64_t reach = reach_of(run);
         for (std::int64_t end = width_; end - width_ < now; end += width_) {
             const std::int64_t to = std::min(end, now);
             const std::int64_t from = std::max<std::int64_t>(to - reach, 0);
@@ -220,6 +234,7 @@ private:
     Rect place_;         ///< of both charts
     Rect rates_, lags_;  ///< above, below
     std::int64_t span_ = 1, width_ = 1, rate_top_ = 1, lag_top_ = 1;
+    std::int64_t reach_ = 0;
     std::vector<Slice> slices_;
 };
 

@@ -310,7 +310,7 @@ TEST(Story, an_action_happens_on_both_sides_of_a_comparison) {
     EXPECT_TRUE(is_down("node:billing-2"));
     it.lines({"menu node:billing-3 crash/for-2s", "wait idle", "seek 5.2s", "wait idle"});
     EXPECT_TRUE(is_down("node:billing-3"));
-    it.lines({"seek 20s", "key V", "key O", "wait idle"});
+    it.lines({"key End", "key V", "key O", "wait idle"});
     EXPECT_EQ(gui::uiDump(it.window).count("\"mark:paused\""), 2);
 }
 
