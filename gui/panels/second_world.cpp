@@ -82,9 +82,10 @@ sim::scene::DrawList SecondWorld::stagePicture(sim::scene::Size size) {
     const sim::scene::Look shared = look(size);
     if (form_ == StageForm::overview) return sim::scene::overview(moment(), shared);
     if (form_ == StageForm::cluster) return sim::scene::stage(moment(), shared);
-    if (!ownership_) ownership_ = sim::scene::ownership_of(camera_->reader());
     const core::Instant beside = scale().time;
-    return sim::scene::ownership_chart(*ownership_, moment(), shared, beside);
+    const sim::scene::Moment now = moment();
+    if (!ownership_) ownership_ = sim::scene::ownership_of(camera_->reader());
+    return sim::scene::ownership_chart(*ownership_, now, shared, beside);
 }
 
 sim::scene::DrawList SecondWorld::logsPicture(sim::scene::Size size) {
