@@ -128,8 +128,9 @@ public:
             }
         unit_ = std::clamp(std::min(look.size.width / 40, look.size.height / 24), 9.0,
                            theme_.text * std::max(1.0, look.size.width / 1366));
-        const std::int64_t latest = std::max(moment.time, beside).ns;
-        for (int i = 0; tick_ * 6 < latest; ++i) tick_ = i % 3 == 1 ? tick_ * 5 / 2 : tick_ * 2;
+        // The axis leaves room after the cursor for the names of new owners.
+        const std::int64_t latest = std::max(moment.time, beside).ns / 10 * 11;
+        for (int i = 0; tick_ * 7 < latest; ++i) tick_ = i % 3 == 1 ? tick_ * 5 / 2 : tick_ * 2;
         end_ = std::max<std::int64_t>((latest + tick_ - 1) / tick_, 1) * tick_;
     }
 
@@ -207,7 +208,7 @@ private:
         easel_.text({left.x, left.bottom(), left.width, unit_ * 1.3},
                     say({"rebalances: {}", "重平衡 {} 次"}, rebalances), style(0.9, theme_.quiet));
         const std::string total =
-            say({"pauses: {}, {} in total", "暂停 {} 次，共 {}"}, pauses, pause_text(paused));
+            say({"pauses: {} ({} in total)", "暂停 {} 次，共 {}"}, pauses, pause_text(paused));
         const EntityIndex mark =
             easel_.entity(EntityKind::mark, "mark:paused", right,
                           say({"time without a consumer", "无人消费的时间"}), total);
@@ -231,7 +232,7 @@ private:
                                       partition_text(row.row->partition, moment_.view.names()),
                                       text_of(row.row->group)),
                           {card_.x, y, card_.width, height}, name_of(row),
-                          say({"{}; pauses: {}, {} in total", "{}；暂停 {} 次，共 {}"}, owner,
+                          say({"{}; pauses: {} ({} in total)", "{}；暂停 {} 次，共 {}"}, owner,
                               row.pauses.size(), pause_text(row.paused)));
         for (const Tenure& tenure : row.tenures) {
             const Rect bar{x_of(tenure.from), y, x_of(tenure.to) - x_of(tenure.from), height};
@@ -252,11 +253,26 @@ private:
                        {theme_.harm_tint, Hatch::diagonal, theme_.harm}, {theme_.harm, 1}, entity);
         }
         if (!has_text) return;
+        if (row.owner != trace::Name{}) paint_new_owner(row.tenures.back(), y + height / 2, entity);
         easel_.text({card_.x, y, bars_.x - card_.x, height}, name_of(row), style(0.9, theme_.quiet),
                     entity);
         easel_.text(
             {bars_.right(), y, card_.right() - bars_.right(), height}, pause_text(row.paused),
             style(0.9, row.pauses.empty() ? theme_.quiet : theme_.violation, Align::right), entity);
+    }
+
+    /// A bar that has only just begun gets its name on a tag after the cursor.
+    void paint_new_owner(const Tenure& tenure, double y, EntityIndex entity) {
+        const std::string member = text_of(tenure.member);
+        const TextStyle letters = style(0.85, theme_.on_light, Align::centre, true);
+        const double x = x_of(tenure.to);
+        if (x - x_of(tenure.from) >= unit_ * 1.2) return;
+        for (const std::string& name : {member, member.substr(member.rfind('-') + 1)}) {
+            const Rect tag{x + 7, y - unit_ * 0.55, text_width(name, letters) + unit_, unit_ * 1.1};
+            if (tag.right() > bars_.right()) continue;
+            easel_.box(tag, tag.height / 2, {colour_of(member)}, {}, entity);
+            return easel_.text(tag, name, letters, entity);
+        }
     }
 
     void paint_axis() {

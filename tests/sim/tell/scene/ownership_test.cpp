@@ -39,7 +39,7 @@ TEST(Ownership, shows_every_partition_and_nothing_after_the_cursor) {
     const Look look{light_theme(), "en", {682, 400}};
     const DrawList before = ownership_chart(rows, film.at(core::Instant{9'000'000'000}), look);
     ASSERT_NE(before.find("mark:paused"), nullptr);
-    EXPECT_EQ(before.find("mark:paused")->description, "pauses: 0, 0 s in total");
+    EXPECT_EQ(before.find("mark:paused")->description, "pauses: 0 (0 s in total)");
     for (int i = 0; i < 6; ++i)
         EXPECT_NE(before.find("mark:owner:orders/" + std::to_string(i) + "@billing"), nullptr);
     const DrawList after = ownership_chart(rows, film.at(core::Instant{11'000'000'000}), look);
