@@ -45,7 +45,7 @@ lesson:
   minutes: 7
   needs: [who-reads-what]
   terms: [consumer-group, partition, rebalance, generation, session-timeout, static-membership]
-  show: {views: [stage], nodes: [billing-1, billing-2, billing-3], metrics: [rebalances]}
+  show: {views: [ownership], nodes: [billing-1, billing-2, billing-3], metrics: [rebalances]}
   steps:
     - say:
         en: "Three billing consumers share six [[partition|partitions]], two each. Today all three are upgraded, one at a time."
@@ -100,8 +100,8 @@ lesson:
       hints:
         - {en: "A partition must be revoked before it can be reassigned. That takes two rounds.", zh: 分区要先交出来，别人才能接。这得分两轮。}
       reveal:
-        en: "More, because moving a partition takes two rounds. But they cost little: members keep consuming the partitions that don't move."
-        zh: 更多，因为换手要分两轮。但几乎无感：没换手的分区一直有人在处理。
+        en: "More: a partition that moves waits for two rounds, so its pause is longer. But partitions that don't move never pause."
+        zh: 更多：换手的分区要等两轮，暂停得更久。但没换手的分区一直有人在处理。
     - compare: static
       pace: express
       look: [rebalances, processed, dup-effect]
@@ -139,6 +139,7 @@ lesson:
         en: "Your turn. The members are static. With one action, make the group rebalance anyway."
         zh: 轮到你了（成员有固定名字）：只操作一次，照样让这个组重新分配。
       in: static
+      show: {views: [stage]}
       goal: {rebalances: ">= 2"}
       acts: {allow: [crash, pause, isolate], at.most: 1}
       hints:

@@ -1,6 +1,7 @@
 #include "sim/actions/other_settings.h"
 
 #include "sim/scenario/load.h"
+#include "sim/scenario/writer.h"
 
 #include <fmt/format.h>
 
@@ -152,6 +153,13 @@ private:
     std::vector<OtherSetting> found_;
 };
 
+/// An action is pinned to the number of an input in its own run. Another run numbers its inputs
+/// differently, so there only the time can count.
+void unpin(scenario::Scenario& scenario) {
+    for (scenario::Fault& fault : scenario.faults)
+        if (auto* at = std::get_if<scenario::AtInstant>(&fault.trigger)) at->step.reset();
+}
+
 }  // namespace
 
 std::vector<OtherSetting> other_settings(std::string_view entity, const Recording& recording) {
@@ -170,7 +178,21 @@ std::shared_ptr<const Recording> with_settings(const Recording& recording,
     auto changed = scenario::load(recording.save(), "the same run",
                                   {.variant = {}, .sets = sets, .seed = recording.scenario().seed});
     if (!changed) return nullptr;
+    unpin(*changed);
     return Recording::make(std::move(*changed), {}, go_on);
+}
+
+std::shared_ptr<const Recording> with_actions_of(const Recording& acted, scenario::Scenario other,
+                                                 const std::function<bool()>& go_on) {
+    other.faults.insert(other.faults.end(), acted.edits().begin(), acted.edits().end());
+    // Loading checks that the nodes which the actions name exist here too.
+    auto checked = scenario::load(scenario::to_yaml(other), "the same run",
+                                  {.variant = {}, .sets = {}, .seed = other.seed});
+    if (!checked) return nullptr;
+    unpin(*checked);
+    checked->variant = other.variant;
+    checked->variants = other.variants;
+    return Recording::make(std::move(*checked), {}, go_on);
 }
 
 }  // namespace brokerscope::sim

@@ -3,6 +3,7 @@
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/session/replay.h"
+#include "sim/session/run_harm.h"
 #include "sim/session/served_run.h"
 #include "sim/session/session.h"
 #include "sim/session/stored_run.h"
@@ -127,6 +128,7 @@ void Recording::read() {
     index_ = std::make_unique<TraceIndex>(reader);
     graph_ = std::make_unique<CausalGraph>(*index_);
     flights_ = Flights(reader);
+    harms_ = harms_of(scenario(), report_, reader);
     if (reader.size() > 0) end_ = reader.at(reader.size() - 1).time;
 }
 

@@ -4,7 +4,9 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/models/follow_model.h"
 #include "gui/models/verdict_model.h"
+#include "gui/panels/comparison.h"
 #include "gui/panels/pictures.h"
+#include "gui/panels/second_world.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QAbstractButton>
@@ -14,6 +16,7 @@
 #include <QFileInfo>
 #include <QFontInfo>
 #include <QLabel>
+#include <QLineEdit>
 #include <QTableWidget>
 #include <QTemporaryDir>
 
@@ -285,6 +288,55 @@ TEST(Story, the_disk_of_a_second_run_is_read_as_soon_as_it_is_shown) {
     it.lines({"open dup-lost-response", "wait idle", "click button:compare",
               "choose variant:idempotence", "wait idle", "key End", "key V", "key D", "wait idle"});
     EXPECT_EQ(gui::uiDump(it.window).count("\"mark:synced:orders/0@broker-1\""), 2);
+}
+
+TEST(Story, each_run_of_a_comparison_reaches_its_own_end) {
+    ScriptedWindow it;
+    it.lines({"open repl-unclean-election", "wait idle", "click button:compare",
+              "choose variant:clean", "wait idle", "key End", "wait idle"});
+    const sim::scene::Entity* score = it.window.world().second().stage().list().find("mark:score");
+    ASSERT_NE(score, nullptr);
+    EXPECT_TRUE(score->description.starts_with("acked 12, lost 0")) << score->description;
+}
+
+TEST(Story, an_action_happens_on_both_sides_of_a_comparison) {
+    ScriptedWindow it;
+    const auto is_down = [&](const char* node) {
+        return it.window.world().second().stage().list().find(node)->description.contains("down");
+    };
+    it.lines({"open group-rolling-restart", "wait idle", "seek 5s",
+              "menu node:billing-2 crash/for-2s", "wait idle", "click button:compare",
+              "choose variant:static", "wait idle", "seek 5.1s"});
+    EXPECT_TRUE(is_down("node:billing-2"));
+    it.lines({"menu node:billing-3 crash/for-2s", "wait idle", "seek 5.2s", "wait idle"});
+    EXPECT_TRUE(is_down("node:billing-3"));
+    it.lines({"key End", "key V", "key O", "wait idle"});
+    EXPECT_EQ(gui::uiDump(it.window).count("\"mark:paused\""), 2);
+}
+
+TEST(Story, another_setting_keeps_the_actions_and_an_export_has_both_sides) {
+    ScriptedWindow it;
+    it.lines({"open group-basics", "wait idle", "seek 5s", "menu node:broker-1 crash/for-2s",
+              "wait idle"});
+    auto* comparison = it.window.findChild<gui::Comparison*>();
+    ASSERT_NE(comparison, nullptr);
+    comparison->withSettings({"clients.shop.producer.\"linger.ms\"=100"},
+                             QStringLiteral("Lingering"));
+    it.lines({"wait idle", "seek 5.1s", "key Ctrl+E", "wait idle"});
+    const sim::scene::Entity* broker =
+        it.window.world().second().stage().list().find("node:broker-1");
+    ASSERT_NE(broker, nullptr);
+    EXPECT_TRUE(broker->description.contains("down since 5.000 s")) << broker->description;
+    const QTemporaryDir folder;
+    QFile file(folder.filePath(QStringLiteral("both.svg")));
+    auto* name = it.window.findChild<QLineEdit*>(QStringLiteral("exportFile"));
+    ASSERT_NE(name, nullptr);
+    name->setText(file.fileName());
+    it.line(QStringLiteral("click button:exportSave"));
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    const QByteArray svg = file.readAll();
+    EXPECT_TRUE(svg.contains(">what-if 1<") && svg.contains(">Lingering<"));
+    EXPECT_EQ(svg.count(">broker-2<"), 2);
 }
 
 TEST(Story, the_presenters_caption_is_at_least_32_pixels_high) {
