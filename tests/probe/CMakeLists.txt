@@ -7,10 +7,10 @@ file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/core/*.cpp ${PROJECT_SOURCE_DIR}/sim/*.cpp)
 foreach(unused
         "core/posix/"
-        "sim/(actions|audit|bench|cli|crash_test|fault_search|inspect|lesson|search|serve|tell|judge/cause|judge/view)/"
+        "sim/(actions|audit|bench|cli|crash_test|fault_search|inspect|lesson|sandbox|search|serve|tell|judge/cause|judge/view)/"
         "sim/scenario/(differences|schema|write)"
         "sim/run/(acts_from_outside|guest_recording)"
-        "sim/session/(confirmed|journal|recording|replay|served_run|session|stored_|trial|version)"
+        "sim/session/(confirmed|journal|recording|replay|run_harm|served_run|session|stored_|trial|version)"
         "sim/judge/trace/(carriers|causal_graph|schema_|stored_schema|trace_difference|trace_file|trace_index)")
     list(FILTER sources EXCLUDE REGEX "^${unused}")
 endforeach()
