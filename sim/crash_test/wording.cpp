@@ -211,9 +211,8 @@ Diagnosis diagnose(const TrialResult& trial, const Speech& say) {
 
 std::string describe_calm_ending(const Outcome& outcome, const Spec& spec, const Speech& say) {
     const std::string program = core::printable(spec.command.front());
-    std::string text =
-        say.fill("the program does not work without faults: {}.",
-                 "程序在没有故障时也不能工作：{}。", describe_ending(outcome, say));
+    std::string text = say.fill("the program does not work without faults: {}.",
+                                "程序在没有故障时也不能工作：{}。", describe_ending(outcome, say));
     switch (outcome.ending) {
         case Ending::cannot_start:
             return say.fill(
