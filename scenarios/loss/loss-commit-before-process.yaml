@@ -49,8 +49,8 @@ lesson:
       focus: ["owner(orders/0, billing)"]
       pace: express
     - say:
-        en: "After two charges, the consumer crashes, as in the lesson “A consumer crash during processing.”"
-        zh: 扣完两位顾客的款，程序宕机了，和“消费者处理到一半宕机”那一课一样。
+        en: "After two charges, the consumer crashes."
+        zh: 扣完两位顾客的款，程序宕机了。
       until: {node.crashed: {}}
       pace: express
     - ask:

@@ -200,5 +200,5 @@ lesson:
     en: "The backlog and its duration are scaled down 1,000 times. It is spread evenly over the partitions, no new orders arrive, and the database behind billing never slows down."
     zh: 积压量和耗时都缩小了 1000 倍。积压均匀分布在各个分区，不再有新订单，billing 背后的数据库也不会变慢。
   notes:
-    en: "Common misconceptions: more consumers always help; new partitions redistribute old records. On the board: drain time = backlog / (processing rate − arrival rate). Ask: when is it acceptable to skip the backlog by resetting the offsets to the end?"
-    zh: 常见误解：消费者越多越快；增加分区会重新分配旧消息。板书：消化时间 = 积压量 ÷（处理速度 − 到达速度）。可以追问：什么情况下可以把偏移量重置到末尾，直接跳过积压？
+    en: "Common misconceptions: more consumers always help; new partitions redistribute old records. On the board: drain time = backlog / (processing rate - arrival rate). Ask: when is it acceptable to skip the backlog by resetting the offsets to the end?"
+    zh: 常见误解：消费者越多越快；增加分区会重新分配旧消息。板书：消化时间 = 积压量 ÷（处理速度 - 到达速度）。可以追问：什么情况下可以把偏移量重置到末尾，直接跳过积压？

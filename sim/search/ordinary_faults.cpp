@@ -328,6 +328,12 @@ private:
             default: {
                 const std::string& client = dice_.pick(cast_.clients).family;
                 const std::int64_t percent = dice_.between(1, 100);
+                if (percent % 3 == 0)
+                    return administer(
+                        aim_.time(),
+                        fmt::format(
+                            "set-config: {{topic: {}, config: {{min.insync.replicas: {}}}}}",
+                            aim_.topic().name, 1 + percent % 2));
                 return administer(aim_.time(),
                                   fmt::format("set-quota: {{client: {}, request.percentage: {}}}",
                                               client, percent));

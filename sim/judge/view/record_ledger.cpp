@@ -125,7 +125,7 @@ public:
         const Place place = held.mapped().record;
         RecordLedger::Reader& reader = ledger_.readers_[held.mapped().reader];
         Record& record = ledger_.records_[place];
-        const RecordLedger::Effect effect{record.id, fact.offset, event_.node, event_.id};
+        RecordLedger::Effect effect{record.id, fact.offset, event_.node, event_.id};
         reader.effects[fact.partition].push_back(effect);
         if (!std::exchange(record.is_processed, true)) ++ledger_.processed_;
         Harm harm{.record = record.id,
@@ -143,11 +143,14 @@ public:
         end(place, [&](const Harm& one) {
             return one.kind == Kind::skipped && reader_of(one.node) == &reader;
         });
-        if (record.key == 0) return;
+        // A record on a retry topic keeps the place in the order that its original had.
+        const Record* origin = ledger_.record(ledger_.index_.origin(record.id));
+        if (origin == nullptr || origin->key == 0) return;
+        effect.record = origin->id;
         const auto [latest, is_first] =
-            reader.latest.try_emplace({record.id.client, record.key}, effect);
+            reader.latest.try_emplace({origin->id.client, origin->key}, effect);
         if (is_first) return;
-        if (latest->second.record < record.id) {
+        if (latest->second.record <= origin->id) {
             latest->second = effect;
             return;
         }

@@ -110,7 +110,7 @@ public:
         }
         for (const ReplicaLog::Gap& gap : row_.replica->log.gaps()) paint_gap(gap);
         paint_base();
-        if (row_.cut) paint_cut();
+        if (row_.cut) paint_cut(row_.cut->from, row_.cut->strength);
     }
 
 private:
@@ -287,11 +287,11 @@ private:
     }
 
     /// What was cut off: struck through, fading; no part of the log any more.
-    void paint_cut() {
-        const Colour ink = faded(theme_.ink, row_.cut->strength);
+    void paint_cut(core::Offset from, double strength) {
+        const Colour ink = faded(theme_.ink, strength);
         for (const LogBatch& batch : row_.replica->log.last_cut()) {
             for (core::Offset at = batch.base; at < batch.end(); ++at) {
-                if (at < row_.cut->from || !plan_.shows(at)) continue;
+                if (at < from || !plan_.shows(at)) continue;
                 const Rect rect = rect_of(at);
                 easel_.box(rect, 3 * plan_.scale, {},
                            {.colour = ink, .width = line(), .dash = Dash::dotted});

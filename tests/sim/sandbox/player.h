@@ -5,6 +5,7 @@
 #include "sim/sandbox/screen/screen.h"
 #include "sim/scenario/load.h"
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <initializer_list>

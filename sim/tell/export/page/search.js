@@ -1,19 +1,30 @@
 "use strict";
 // The lesson search of a course's home page. It queries the index that `lesson site` wrote, exactly
 // as sim/lesson/play/search_index.cpp and search_tokens.cpp do.
+
+/**
+ * @typedef {{terms: string[], weight: number}} Phrase
+ * @typedef {{lesson: string, weights: Record<string, number>, phrases: Phrase[], percent: number}} Entry
+ * @typedef {{vocabulary: Record<string, string>, stems: Record<string, number>,
+ *            rarity: Record<string, number>, entries: Entry[]}} Index
+ */
+
+/** @param {Index} index */
 globalThis.lessonSearch = (index) => {
   const vocabulary = new Map(Object.entries(index.vocabulary));
   const stems = new Map(Object.entries(index.stems).sort(([a], [b]) => (a < b ? -1 : 1)));
-  const isIdeograph = (token) => token > "\x7f";
+  const isIdeograph = (/** @type {string} */ token) => token > "\x7f";
 
+  /** @param {string} text */
   function tokensOf(text) {
     const token = /[A-Za-z0-9]+|[\x80-\u1fff\u2040-\u2fff\u3040-\ufeff\uff80-\u{10ffff}]/gu;
     return (text.match(token) || []).map((one) => (isIdeograph(one) ? one : one.toLowerCase()));
   }
 
+  /** @param {string} typed */
   function stemOf(typed) {
     let word = typed;
-    const replace = (ending, by = "") => {
+    const replace = (/** @type {string} */ ending, by = "") => {
       if (!word.endsWith(ending) || word.length - ending.length + by.length < 3) return false;
       word = word.slice(0, -ending.length) + by;
       return true;
@@ -25,6 +36,7 @@ globalThis.lessonSearch = (index) => {
     return word.length > 3 && /([a-z])\1$/.test(word) ? word.slice(0, -1) : word;
   }
 
+  /** @type {(one: string, other: string) => boolean} */
   function isOneTypoApart(one, other) {
     if (one.length < other.length) return isOneTypoApart(other, one);
     let same = 0;
@@ -35,6 +47,7 @@ globalThis.lessonSearch = (index) => {
     return a.slice(1) === b.slice(1) || a === b[1] + b[0] + b.slice(2);
   }
 
+  /** @type {(word: string, isLast: boolean) => string} */
   function meantBy(word, isLast) {
     const stem = stemOf(word);
     if (isIdeograph(word) || stems.has(stem)) return stem;
@@ -50,8 +63,10 @@ globalThis.lessonSearch = (index) => {
     return best;
   }
 
+  /** @type {(typed: string[]) => Set<string>} */
   function termsIn(typed) {
     const terms = new Set();
+    /** @type {string[]} */
     let run = [];  // of ideographs that the vocabulary does not have
     const endRun = () => {
       if (run.length === 1) terms.add(run[0]);
@@ -59,7 +74,7 @@ globalThis.lessonSearch = (index) => {
       run = [];
     };
     for (let at = 0; at < typed.length;) {
-      const key = (count) => typed.slice(at, at + count).join(" ");
+      const key = (/** @type {number} */ count) => typed.slice(at, at + count).join(" ");
       let count = Math.min(8, typed.length - at);
       while (count > 0 && !vocabulary.has(key(count))) --count;
       if (count === 0 && isIdeograph(typed[at])) {
@@ -75,6 +90,7 @@ globalThis.lessonSearch = (index) => {
     return terms;
   }
 
+  /** @type {(entry: Entry, asked: Set<string>) => number} */
   function scoreOf(entry, asked) {
     let score = 0;
     for (const term of asked)
@@ -88,7 +104,7 @@ globalThis.lessonSearch = (index) => {
   }
 
   // IDs of the lessons that answer the question, the best first.
-  return (asked) => {
+  return (/** @type {string} */ asked) => {
     const typed = tokensOf(asked);
     if (!typed.length) return [];
     const terms = termsIn(typed.map((word, i) => meantBy(word, i === typed.length - 1)));

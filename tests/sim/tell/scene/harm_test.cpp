@@ -19,7 +19,7 @@ namespace {
 
 constexpr const char* unclean_election =
     BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml";
-const Look wide_look{light_theme(), "en", {1366, 468}};
+Look wide_look() { return {light_theme(), "en", {1366, 468}}; }
 
 std::int64_t found_by(const Report& report, std::string_view check) {
     std::int64_t most = 0;
@@ -65,7 +65,7 @@ TEST(Harm, the_ledger_agrees_with_the_verdict) {
 
 TEST(Harm, lost_records_stay_in_their_place_and_are_counted) {
     Film film(unclean_election);
-    const DrawList list = stage(film.at(film.end()), wide_look);
+    const DrawList list = stage(film.at(film.end()), wide_look());
     EXPECT_EQ(list.find("mark:score")->description,
               "acked 12, lost 4, duplicated 0, out of order 0");
     double x = list.find("record:orders/0@broker-2#5")->bounds.x;
@@ -76,7 +76,7 @@ TEST(Harm, lost_records_stay_in_their_place_and_are_counted) {
         EXPECT_GT(next->bounds.x, x) << id;
         x = next->bounds.x;
     }
-    const DrawList rows = logs(film.at(film.end()), wide_look);
+    const DrawList rows = logs(film.at(film.end()), wide_look());
     ASSERT_NE(rows.find("mark:lost:shop/7"), nullptr);
     EXPECT_NEAR(rows.find("mark:lost:shop/7")->bounds.centre().x,
                 rows.find("record:orders/0@broker-2#6")->bounds.centre().x, 1);
@@ -84,7 +84,7 @@ TEST(Harm, lost_records_stay_in_their_place_and_are_counted) {
 
 TEST(Harm, neither_a_fault_nor_a_focus_nor_the_future_is_harm) {
     Film film(unclean_election);
-    Look look = wide_look;
+    Look look = wide_look();
     look.focus = {"node:broker-1"};
     EXPECT_FALSE(has_harm_colour(stage(film.behind("node.crashed"), look)));
     EXPECT_FALSE(has_harm_colour(logs(film.behind("node.crashed"), look)));
@@ -94,7 +94,7 @@ TEST(Harm, neither_a_fault_nor_a_focus_nor_the_future_is_harm) {
 TEST(Harm, a_record_out_of_order_is_marked) {
     Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/ordering/order-retry-inflight.yaml");
     for (const DrawList& list :
-         {stage(film.at(film.end()), wide_look), logs(film.at(film.end()), wide_look)})
+         {stage(film.at(film.end()), wide_look()), logs(film.at(film.end()), wide_look())})
         EXPECT_TRUE(std::ranges::any_of(list.entities, [](const Entity& entity) {
             return entity.kind == EntityKind::record && entity.description.contains("out of order");
         }));
