@@ -152,6 +152,8 @@ void TopBar::retranslate() {
 
 void TopBar::retheme() {
     const QColor ink = colourOf(workspace_.theme().ink);
+    // In a projector's large letters, the title needs the room. The File menu still has it.
+    sandbox_->setVisible(workspace_.theme().name != "projector");
     home_->setIcon(icon(Sign::home, ink));
     present_->setIcon(icon(Sign::present, ink));
     if (serve_ != nullptr) serve_->setIcon(icon(Sign::plug, ink));
