@@ -2,6 +2,7 @@
 // One run of a sandbox scenario, as far as it has been played. It stores no trace: only the present
 // state of the cluster, and an entry for each record.
 
+#include "core/trace/event_sink.h"
 #include "sim/judge/view/record_ledger.h"
 #include "sim/sandbox/model/traffic.h"
 
