@@ -1,6 +1,7 @@
 #include "sim/lesson/model/load.h"
 
 #include "sim/lesson/model/read_lesson.h"
+#include "sim/lesson/model/strings_in.h"
 #include "sim/lesson/model/written_text.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/load.h"
@@ -38,12 +39,6 @@ constexpr scenario::Key course_keys[] = {
     {"modules", &modules_shape, {}, "the modules, in order", true},
 };
 const Shape course_shape{.what = "a course", .keys = course_keys};
-
-std::vector<std::string> texts_in(const ShapedValue& list) {
-    std::vector<std::string> all;
-    for (const ShapedValue& item : list.items()) all.push_back(item.string());
-    return all;
-}
 
 }  // namespace
 
@@ -90,7 +85,7 @@ std::expected<Course, Diagnostics> load_course(std::string_view text, std::strin
         for (const ShapedValue& item : view["modules"].items())
             course.modules.push_back({item["id"].string(), scenario::read_text(item["title"]),
                                       scenario::read_text(item["question"]),
-                                      texts_in(item["lessons"]), texts_in(item["further"])});
+                                      strings_in(item["lessons"]), strings_in(item["further"])});
     }
     if (!diagnostics.empty()) return std::unexpected(std::move(diagnostics));
     return course;

@@ -1,5 +1,6 @@
 #include "sim/lesson/model/search_words.h"
 
+#include "sim/lesson/model/strings_in.h"
 #include "sim/lesson/model/written_text.h"
 #include "sim/scenario/document.h"
 #include "sim/scenario/shaped_value.h"
@@ -24,12 +25,6 @@ constexpr Key search_keys[] = {
 };
 const Shape search_shape{.what = "a search vocabulary", .keys = search_keys};
 
-std::vector<std::string> phrases_in(const ShapedValue& list) {
-    std::vector<std::string> all;
-    for (const ShapedValue& item : list.items()) all.push_back(item.string());
-    return all;
-}
-
 }  // namespace
 
 std::expected<SearchWords, Diagnostics> load_search_words(std::string_view text,
@@ -39,12 +34,12 @@ std::expected<SearchWords, Diagnostics> load_search_words(std::string_view text,
     if (const auto document = parse_document(text, 0, diagnostics)) {
         validate(*document, search_shape, diagnostics);
         const ShapedValue view(&*document, search_shape, document->place);
-        words.ignore = phrases_in(view["ignore"]);
-        words.broad = phrases_in(view["broad"]);
+        words.ignore = strings_in(view["ignore"]);
+        words.broad = strings_in(view["broad"]);
         for (const ShapedValue& group : view["synonyms"].items())
-            words.synonyms.push_back(phrases_in(group));
+            words.synonyms.push_back(strings_in(group));
         for (const NamedValue& entry : view["lessons"].own_entries())
-            words.lessons.emplace(*entry.name, phrases_in(entry.value));
+            words.lessons.emplace(*entry.name, strings_in(entry.value));
     }
     if (!diagnostics.empty()) return std::unexpected(std::move(diagnostics));
     return words;
