@@ -56,7 +56,7 @@ TEST(Search, puts_the_right_lesson_first) {
 }
 
 TEST(Search, the_web_page_ranks_the_same_after_every_keystroke) {
-    if (!node_succeeds("--version >/dev/null 2>&1")) GTEST_SKIP() << "needs Node.js";
+    ASSERT_TRUE(node_succeeds("--version >/dev/null 2>&1")) << "needs Node.js";
     const std::string path = testing::TempDir() + "search_test_" + std::to_string(getpid()) + ".js";
     std::ofstream script(path);
     script
