@@ -18,6 +18,7 @@ namespace {
 constexpr core::Duration wait_default = core::seconds(30);
 constexpr core::Duration look_interval = core::milliseconds(10);
 constexpr std::size_t history_max = 10'000;
+constexpr std::size_t cache_line = 64;
 
 }  // namespace
 
@@ -81,8 +82,10 @@ std::expected<void, std::string> ControlWaits::look_back(Wait& wait,
         return std::unexpected(fmt::format(
             R"(only the last {} events of a type are kept; "since" must be at least {})",
             history_max, history.last_dropped->value));
-    for (const trace::Event& event : history.events)
+    for (std::size_t i = 0; i < history.events.size(); ++i) {
+        const trace::Event& event = history.events[(history.oldest + i) % history.events.size()];
         if (event.id > after) count(wait, event);
+    }
     return {};
 }
 
@@ -111,11 +114,12 @@ void ControlWaits::count(Wait& wait, const trace::Event& event) {
 void ControlWaits::on_event(const trace::Event& event) {
     for (Wait& wait : waits_) count(wait, event);
     History& history = history_[event.payload.index()];
-    if (history.events.size() == history_max) {
-        history.last_dropped = history.events.front().id;
-        history.events.pop_front();
-    }
-    history.events.push_back(event);
+    if (history.events.size() < history_max) return history.events.push_back(event);
+    history.last_dropped = std::exchange(history.events[history.oldest], event).id;
+    history.oldest = (history.oldest + 1) % history_max;
+    // The ring is too large for the cache, and every event of the run passes through here.
+    const auto* next = reinterpret_cast<const std::byte*>(&history.events[history.oldest]);
+    for (std::size_t at = 0; at < sizeof event; at += cache_line) __builtin_prefetch(next + at);
 }
 
 /// Empty if the group has caught up.

@@ -46,7 +46,8 @@ private:
         std::vector<std::string> topics = {};
     };
     struct History {
-        std::deque<trace::Event> events;
+        std::deque<trace::Event> events;  ///< a ring, once it is full
+        std::size_t oldest = 0;
         std::optional<trace::EventId> last_dropped;
     };
 
