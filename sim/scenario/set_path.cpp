@@ -132,7 +132,7 @@ Node* child_of(Node& node, const std::string& part) {
 }
 
 /// Where a word stands for a map that the path goes through, as `hdd` does for `{like: hdd}`, makes
-/// it that map.
+/// it that map. Likewise, makes a list of a single item that the path names as item 0.
 void unfold_words(Node& document, const std::vector<std::string>& parts) {
     const Shape* shape = &scenario_shape;
     Node* node = &document;
@@ -143,6 +143,14 @@ void unfold_words(Node& document, const std::vector<std::string>& parts) {
             map.place = node->place;
             map.put(shape->word_key, node->place, *node);
             *node = std::move(map);
+        }
+        if (node->kind == Node::Kind::map && part == "0" && shape->item != nullptr &&
+            shape->value == nullptr) {
+            Node list;
+            list.kind = Node::Kind::sequence;
+            list.place = node->place;
+            list.items.push_back(std::move(*node));
+            *node = std::move(list);
         }
         if (node->kind == Node::Kind::sequence) {
             const auto at = parse_integer(part);

@@ -191,6 +191,12 @@ TEST(Load, settings_of_the_command_line_come_last) {
     EXPECT_EQ(scenario.seed, 42u);
 }
 
+TEST(Load, a_single_entry_is_item_0_of_its_list) {
+    const Scenario scenario = good(good_file, {.sets = {"clients.shop.send.0.count=3"}});
+    EXPECT_EQ(scenario.clients[0].producer->send.at(0).count, 3);
+    EXPECT_EQ(scenario.clients[0].producer->send.at(0).topic, "orders");
+}
+
 TEST(Load, a_setting_that_leads_nowhere_is_named) {
     EXPECT_THAT(errors_in(good_file, {.sets = {"clients.shop.sent.count=3", "faults.1.for=1s",
                                                "nonsense", "cluster.brokers=x"}}),
