@@ -1,20 +1,27 @@
 #include "sim/judge/cause/stalls.h"
 
 #include "sim/judge/cause/settings_in_force.h"
+#include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 namespace brokerscope::sim::cause {
 
 class StallFinder::Impl {
 public:
-    explicit Impl(const scenario::Scenario& scenario) : scenario_(scenario) {
+    explicit Impl(const scenario::Scenario& scenario)
+        : scenario_(scenario), has_transactions_(scenario::has_transactions(scenario)) {
         for (const scenario::Client& client : scenario.clients)
-            if (client.consumer) readers_[reader_name(client)].members.push_back(&client);
+            if (client.consumer) {
+                Reader& reader = readers_[reader_name(client)];
+                reader.members.push_back(&client);
+                reader.reads_committed |= scenario::reads_committed(client);
+            }
     }
 
     void set_names(const trace::NameTable& names) { names_ = &names; }
@@ -70,6 +77,7 @@ private:
     struct Reader {
         std::vector<const scenario::Client*> members;
         bool has_started = false;
+        bool reads_committed = false;
     };
     struct Reading {
         Reader* reader = nullptr;
@@ -81,6 +89,11 @@ private:
         std::int64_t unacknowledged = 0;
         Clock clock;
     };
+    /// A transaction marker, or an aborted batch.
+    struct Hidden {
+        std::int64_t end = 0;
+        bool is_marker = false;
+    };
     struct Log {
         core::LeaderEpoch epoch = core::no_leader_epoch;
         trace::Name leader;
@@ -88,6 +101,10 @@ private:
         Clock clock;
         std::map<trace::Name, Writing> writers;
         std::vector<Reading> readers;
+        /// What consumers are never given, and so do not wait for. The key is the first offset.
+        std::map<std::int64_t, Hidden> hidden;
+        /// The batches of each producer since its last marker: first offset and end.
+        std::map<core::ProducerId, std::map<std::int64_t, std::int64_t>> undecided;
     };
     struct Node {
         const scenario::Client* client = nullptr;
@@ -146,7 +163,15 @@ private:
         return &at->second;
     }
 
+    static void pass_hidden(const Log& log, Reading& reading) {
+        for (auto at = log.hidden.find(std::max(reading.next, log.start));
+             at != log.hidden.end() && at->second.end <= log.hw &&
+             (at->second.is_marker || reading.reader->reads_committed);
+             at = log.hidden.find(reading.next))
+            reading.next = at->second.end;
+    }
     void update(const Log& log, Reading& reading, bool progress) const {
+        pass_hidden(log, reading);
         const bool is_behind = log.hw > std::max(reading.next, log.start);
         set(reading.clock, reading.reader->has_started && (is_behind || !reading.failing.empty()),
             progress);
@@ -218,12 +243,27 @@ private:
         log->hw = fact.hw.value;
         log->end = fact.log_end_offset.value;
         log->start = std::min(log->start, log->end);
+        for (auto& [producer, batches] : log->undecided)
+            batches.erase(batches.lower_bound(log->end), batches.end());
         update(*log, progress);
     }
     void on(trace::Name node, const trace::BatchAppended& fact) {
         Log* log = log_of(fact.partition);
         if (log == nullptr || log->leader != node) return;
         log->end = fact.base_offset.value + fact.count;
+        log->hidden.erase(log->hidden.lower_bound(fact.base_offset.value), log->hidden.end());
+        if (fact.control)
+            log->hidden[fact.base_offset.value] = {.end = log->end, .is_marker = true};
+        else if (has_transactions_)
+            log->undecided[fact.producer_id][fact.base_offset.value] = log->end;
+        update(*log, false);
+    }
+    void on(trace::Name node, const trace::MarkerAppended& fact) {
+        Log* log = log_of(fact.partition);
+        if (log == nullptr || log->leader != node) return;
+        for (const auto& [first, end] : std::exchange(log->undecided[fact.producer_id], {}))
+            if (!fact.commit && first >= fact.first_offset.value && end <= fact.offset.value)
+                log->hidden[first] = {.end = end};
         update(*log, false);
     }
     void on(trace::Name node, const trace::HwAdvanced& fact) {
@@ -315,6 +355,7 @@ private:
     void on(trace::Name, const Other&) {}
 
     const scenario::Scenario& scenario_;
+    bool has_transactions_;
     const trace::NameTable* names_ = nullptr;
     std::map<std::string, Reader> readers_;
     std::map<trace::Name, Node> nodes_;

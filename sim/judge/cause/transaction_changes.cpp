@@ -5,6 +5,8 @@
 #include "sim/judge/cause/settings_in_force.h"
 #include "sim/scenario/transactions.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <vector>
 
@@ -102,6 +104,28 @@ void short_transactions(Draft& d) {
             set_producer(d, client, "transaction.timeout.ms", "10000");
 }
 
+/// A read_committed consumer gets a record only once its transaction has ended.
+void commit_every_record(Draft& d) {
+    using End = scenario::Transactions::End;
+    if (std::ranges::none_of(d.consumers, [](const Draft::Consumer& consumer) {
+            return scenario::reads_committed(*consumer.client);
+        }))
+        return;
+    for (const scenario::Client& client : d.scenario.clients) {
+        if (!client.producer || !is_transactional(d, client)) continue;
+        for (std::size_t i = 0; i < client.producer->send.size(); ++i) {
+            const scenario::Send& send = client.producer->send[i];
+            const bool is_short = (send.transactions.records == 1 || send.count == 1) &&
+                                  send.transactions.end != End::never;
+            if (is_short || std::ranges::count(d.topics, send.topic, &scenario::Topic::name) == 0)
+                continue;
+            d.set_key(Owner::application, client.family,
+                      fmt::format("{}send.{}.", client_path(client), i), "transaction",
+                      "{records: 1}", "");
+        }
+    }
+}
+
 constexpr ChangeRow transaction_rows[] = {
     {"read-committed", read_committed, {.key_order = 5, .repeated_effect = 9, .isolation = 9}},
     {"in-transaction", in_transaction, {.duplicate = 9, .redelivery = 5, .repeated_effect = 7}},
@@ -111,6 +135,7 @@ constexpr ChangeRow transaction_rows[] = {
     {"verification", verification, {.slow_read = 8, .atomicity = 8}},
     {"long-transactions", long_transactions, {.failure = 7}},
     {"short-transactions", short_transactions, {.slow_read = 5}},
+    {"commit-every-record", commit_every_record, {.slow_read = 8}},
 };
 
 }  // namespace

@@ -246,7 +246,8 @@ cluster:
   config: {transaction.partition.verification.enable: false}
   topics: {orders: {}, invoices: {}}
 clients:
-  shop: {producer: {transactional.id: shop}, send: {topic: orders}}
+  shop: {producer: {transactional.id: shop}, send: {topic: orders, count: 2}}
+  audit: {consumer: {isolation.level: read_committed}, assign: [orders/0]}
   billing:
     consumer: {group.id: billing}
     producer: {transactional.id: billing}

@@ -96,6 +96,40 @@ TEST(Stalls, ADeadMemberKeepsItsPartitionUntilItsSessionExpires) {
                 }));
 }
 
+/// `clock` keeps the run going for a minute.
+std::string transactional_shop(const std::string& send) {
+    return R"(
+cluster: {brokers: 1, topics: {orders: {}, ticks: {}}}
+clients:
+  clock: {send: {topic: ticks, count: 60, every: 1s}}
+  billing:
+    consumer: {auto.offset.reset: earliest, isolation.level: read_committed}
+    assign: [orders/0]
+    process: {takes: 1ms}
+  shop:
+    producer: {transactional.id: shop}
+    send: )" +
+           send + "\nexpect: {}\n";
+}
+
+TEST(Stalls, NobodyWaitsForAMarkerOrAnAbortedRecord) {
+    for (const std::string end : {"commit", "abort"}) {
+        const Stalled reader(
+            transactional_shop("{topic: orders, count: 3, transaction: {end: " + end + "}}"),
+            "billing");
+        EXPECT_EQ(reader.seconds(), 0) << end;
+    }
+}
+
+TEST(Stalls, ShorterTransactionsEndTheWaitForAnOpenOne) {
+    Stalled reader(transactional_shop("{topic: orders, count: 21, every: 1s}"), "billing");
+    EXPECT_EQ(reader.seconds(), 19);
+    const Preventions found = reader.run.preventions(harm_of(reader.stall));
+    ASSERT_FALSE(found.fixes.empty());
+    EXPECT_EQ(found.fixes.front().change.settings.at(0).set,
+              "clients.shop.send.0.transaction={records: 1}");
+}
+
 TEST(Stalls, AFailingRecordBlocksItsPartition) {
     Stalled group(
         two_workers("{fails: [{record: feeder/9, until: 40s}, {record: feeder/10, until: 40s}]}",
