@@ -476,12 +476,24 @@ PartitionRule rule_of_internal_topics(const scenario::Scenario& scenario) {
 std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
                                            trace::NameTable& names) {
     std::vector<PartitionRule> rules;
-    for (const scenario::Topic& topic : scenario.cluster.topics)
-        for (std::int32_t i = 0; i < topic.partitions_max(); ++i)
-            rules.push_back({{names.intern(topic.name), i},
-                             effective_min_isr(scenario, topic),
-                             topic_setting(scenario, topic, "unclean.leader.election.enable",
-                                           "false") == "true"});
+    scenario::Scenario declared;
+    declared.cluster = scenario.cluster;
+    declared.came.topic_settings = scenario.came.topic_settings;
+    const auto is_unclean = [](const scenario::Scenario& in, const scenario::Topic& topic) {
+        return topic_setting(in, topic, "unclean.leader.election.enable", "false") == "true";
+    };
+    const bool may_be_forced =
+        std::ranges::any_of(scenario.faults, asks_unclean_election, &scenario::Fault::action);
+    for (const scenario::Topic& topic : scenario.cluster.topics) {
+        PartitionRule rule{.partition = {names.intern(topic.name), 0},
+                           .min_insync_replicas = effective_min_isr(scenario, topic),
+                           .unclean_elections = is_unclean(scenario, topic),
+                           .declared = PartitionRule::Declared{effective_min_isr(declared, topic),
+                                                               is_unclean(declared, topic)},
+                           .may_be_forced = may_be_forced};
+        for (; rule.partition.index < topic.partitions_max(); ++rule.partition.index)
+            rules.push_back(rule);
+    }
     if (!scenario::has_transactions(scenario) && !scenario.came.outside) return rules;
     const core::TransactionConfig config =
         broker_options(scenario, scenario.cluster.brokers.front()).config.transaction;

@@ -78,10 +78,6 @@ Run::Run(scenario::Scenario scenario, RunOptions options)
         observers_.invariants().expect_no_eligible_leader_replicas();
     // Any program may ask for one, by ElectLeaders or by a setting.
     if (scenario_.came.outside) observers_.invariants().allow_unclean_elections();
-    for (const auto* faults : {&scenario_.faults, &options_.edits})
-        for (const scenario::Fault& fault : *faults)
-            if (asks_unclean_election(fault.action))
-                observers_.invariants().allow_unclean_elections();
     injector_ = std::make_unique<Injector>(
         world_, scenario_, records_, Operator::elect,
         [this](const scenario::Action& action, trace::EventId cause, std::function<void()> done) {
@@ -165,7 +161,6 @@ void Run::take(const GuestInput& input) {
 void Run::do_edit(const scenario::Fault& edit) {
     add_growth(scenario_, edit.action);
     set_rules();
-    if (asks_unclean_election(edit.action)) observers_.invariants().allow_unclean_elections();
     injector_->act(edit);
 }
 

@@ -118,11 +118,7 @@ public:
         invariants_.set_rules(partition_rules(scenario, names), rule_of_internal_topics(scenario));
         if (!scenario.cluster.fixes.has(core::Fix::kip_966))
             invariants_.expect_no_eligible_leader_replicas();
-        if (scenario.came.outside ||
-            std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) {
-                return asks_unclean_election(fault.action);
-            }))
-            invariants_.allow_unclean_elections();
+        if (scenario.came.outside) invariants_.allow_unclean_elections();
     }
 
     void on_event(const trace::Event& event);

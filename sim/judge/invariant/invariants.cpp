@@ -38,8 +38,27 @@ void Invariants::set_rules(const std::vector<PartitionRule>& rules, const Partit
             topic_rules_[rule.partition.topic] = rule;
             continue;
         }
-        model(rule.partition).min_insync_replicas = rule.min_insync_replicas;
-        model(rule.partition).unclean_elections = rule.unclean_elections;
+        may_be_forced_ |= rule.may_be_forced;
+        partition_rules_[rule.partition] = rule;
+        PartitionRule::Declared now{rule.min_insync_replicas, rule.unclean_elections};
+        if (rule.declared && !reconfigured_.contains(rule.partition.topic)) now = *rule.declared;
+        model(rule.partition).min_insync_replicas = now.min_insync_replicas;
+        model(rule.partition).unclean_elections = now.unclean_elections;
+    }
+}
+
+/// What an administrator does excuses nothing that happened before.
+void Invariants::on(const trace::Event&, const trace::FaultFired& fact) {
+    const std::string_view action = names_.text(fact.action);
+    if (action == "elect" && may_be_forced_) forced_.emplace(names_.text(fact.target));
+    if (action != "set-config") return;
+    reconfigured_.insert(fact.target);
+    for (const auto& [partition, rule] : partition_rules_) {
+        if (partition.topic != fact.target) continue;
+        PartitionModel& changed = model(partition);
+        changed.min_insync_replicas =
+            std::min(changed.min_insync_replicas, rule.min_insync_replicas);
+        changed.unclean_elections = rule.unclean_elections;
     }
 }
 
@@ -303,7 +322,8 @@ void Invariants::on(const trace::Event& event, const trace::LeaderElected& fact)
     model.set_isr(fact.isr);
     // Where nobody allowed it, an unclean election is the controller's mistake, and excuses
     // nothing.
-    if (fact.unclean && (model.unclean_elections || unclean_elections_))
+    if (fact.unclean &&
+        (model.unclean_elections || unclean_elections_ || forced_.contains(name(fact.partition))))
         model.is_led_uncleanly = true;
 }
 

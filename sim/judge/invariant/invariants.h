@@ -73,6 +73,15 @@ struct PartitionRule {
     trace::Partition partition;
     std::int32_t min_insync_replicas = 1;
     bool unclean_elections = false;  ///< a replica that was not in sync may be elected
+
+    struct Declared {
+        std::int32_t min_insync_replicas = 1;
+        bool unclean_elections = false;
+    };
+    /// If the values above come from a `set-config`: what holds until one fires for this topic.
+    std::optional<Declared> declared = std::nullopt;
+    /// A fault may ask for an unclean election, which is allowed wherever an `elect` has fired.
+    bool may_be_forced = false;
 };
 
 class Invariants {
@@ -86,7 +95,7 @@ public:
 
     /// `others`: of partitions that no rule names, as of __consumer_offsets.
     void set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others = {});
-    /// A person may ask for such an election too, whatever the configuration says.
+    /// Anywhere and at any time, whatever the configuration says, as a real program can ask.
     void allow_unclean_elections() { unclean_elections_ = true; }
     /// The controller lacks KIP-966, so it may elect a replica that lost data although another has
     /// it all.
@@ -285,6 +294,7 @@ private:
     std::string node_name(const trace::Event& event) const;
 
     void on(const trace::Event&, const trace::NodeStarted&);
+    void on(const trace::Event&, const trace::FaultFired&);
     void on(const trace::Event&, const trace::NodeStopped&);
     void on(const trace::Event&, const trace::NodeCrashed&);
     void end_process(trace::Name node);
@@ -330,6 +340,10 @@ private:
     std::array<std::optional<Promise>, invariant_names.size()> unjudged_;
     PartitionRule others_;
     std::map<trace::Name, PartitionRule> topic_rules_;
+    std::map<trace::Partition, PartitionRule> partition_rules_;
+    std::set<trace::Name> reconfigured_;  ///< topics for which a `set-config` has fired
+    bool may_be_forced_ = false;
+    std::set<std::string, std::less<>> forced_;  ///< partitions for which an `elect` has fired
     Circumstances circumstances_;
     CircumstanceFinder circumstance_finder_;
     RenumberingFinder renumbering_finder_;

@@ -130,6 +130,34 @@ TEST(Invariants, an_unclean_leader_may_replace_what_was_committed) {
     EXPECT_EQ(story.broken(), "");
 }
 
+/// What is broken by an unclean election, with `action` on `target` before or after it.
+std::string broken_with(std::string_view action, std::string_view target, bool comes_first) {
+    InvariantStory story;
+    story.invariants().set_rules({{.partition = story.partition(),
+                                   .unclean_elections = true,
+                                   .declared = PartitionRule::Declared{},
+                                   .may_be_forced = true}});
+    const trace::FaultFired fired{.action = story.name(action), .target = story.name(target)};
+    story.elect(1, 0, {1});
+    story.lead(1, 0, 0);
+    story.append(1, 0, 0, "a", trace::Role::leader);
+    story.commit(1, 1);
+    if (comes_first) story.emit("controller-1", fired);
+    story.elect(2, 1, {2}, true);
+    story.lead(2, 1, 0);
+    if (!comes_first) story.emit("controller-1", fired);
+    return story.broken();
+}
+
+TEST(Invariants, an_administrator_excuses_only_later_elections_of_that_partition) {
+    EXPECT_EQ(broken_with("set-config", "orders", true), "");
+    EXPECT_EQ(broken_with("set-config", "orders", false), "I-leader I-truehw");
+    EXPECT_EQ(broken_with("set-config", "payments", true), "I-leader I-truehw");
+    EXPECT_EQ(broken_with("elect", "orders/0", true), "");
+    EXPECT_EQ(broken_with("elect", "orders/0", false), "I-leader I-truehw");
+    EXPECT_EQ(broken_with("elect", "orders/1", true), "I-leader I-truehw");
+}
+
 TEST(Invariants, a_follower_that_commits_other_records) {
     InvariantStory story;
     story.elect(1, 0, {1});
