@@ -92,7 +92,7 @@ std::string_view error_of(const Fault& fault) {
     return fault.step.name == "InitProducerId" ? "COORDINATOR_LOAD_IN_PROGRESS" : "NOT_COORDINATOR";
 }
 
-std::vector<Fault> plan_faults(const std::vector<Step>& steps) {
+std::vector<Fault> plan_faults(const std::vector<Step>& steps, bool commits_on_timer) {
     std::map<std::pair<std::string, std::string>, int> counts;
     for (const Step& step : steps) ++counts[{step.name, step.topic}];
     const auto has = [&](const char* name) { return counts.contains({name, ""}); };
@@ -112,7 +112,8 @@ std::vector<Fault> plan_faults(const std::vector<Step>& steps) {
         for (std::size_t index = 0; index < kind_names.size(); ++index) {
             const auto kind = static_cast<FaultKind>(index);
             if (!fits(kind, name) || !applies(kind)) continue;
-            const auto aim = std::ranges::find(first_aims, Aim{kind, name}) - first_aims.begin();
+            auto aim = std::ranges::find(first_aims, Aim{kind, name}) - first_aims.begin();
+            if (commits_on_timer && kind == FaultKind::stall_then_kill) aim = -1;
             for (std::size_t round = 0; round < order.size(); ++round)
                 ranked.emplace(Rank{round, aim, step_rank, kind},
                                Fault{kind, {name, topic, order[round]}});

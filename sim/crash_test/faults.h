@@ -46,8 +46,9 @@ std::string name_of(const Fault& fault);
 std::string_view error_of(const Fault& fault);
 
 /// Every fault at each of `steps`. Each kind of step comes once before any comes again, and the
-/// faults that expose the most common bugs come first.
-std::vector<Fault> plan_faults(const std::vector<Step>& steps);
+/// faults that expose the most common bugs come first. A commit on a timer may overtake the
+/// processing of its records, so then that is tried before all else.
+std::vector<Fault> plan_faults(const std::vector<Step>& steps, bool commits_on_timer = false);
 
 /// A trial file names only a fault, never a program.
 std::string to_trial_file(const Fault& fault);

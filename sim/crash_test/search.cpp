@@ -17,6 +17,8 @@ namespace {
 /// loop.
 constexpr Seconds trial_limit = 30;
 constexpr int jobs_per_core_max = 6;
+/// A later first commit is probably automatic: auto.commit.interval.ms is 5 s by default.
+constexpr Seconds prompt_commit_max = 2;
 
 /// Programs mostly wait for their own timers, so a core can serve several.
 int jobs_for(const Reference& reference, const SearchOptions& options) {
@@ -43,7 +45,9 @@ public:
           reference_(std::move(reference)),
           pool_(pool),
           out_(options.out) {
-        faults_ = options.only ? std::vector{*options.only} : plan_faults(reference_.outcome.steps);
+        const bool commits_on_timer = reference_.plan.baseline.commit_delay > prompt_commit_max;
+        faults_ = options.only ? std::vector{*options.only}
+                               : plan_faults(reference_.outcome.steps, commits_on_timer);
         result_.reference = reference_.results;
         result_.steps = reference_.outcome.steps.size();
         result_.planned = faults_.size();
