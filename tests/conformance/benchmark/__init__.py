@@ -18,8 +18,9 @@ from programs import java_suites
 from programs.suite import output_of
 from rig.clusters import Cluster, ClusterError
 
-RECORDS, RECORD_BYTES, ROUND_TRIPS, ROUNDS = 2_000_000, 100, 5_000, 3
-SERVERS = ("serve", "kfake", "kafka")
+RECORDS, RECORD_BYTES, ROUND_TRIPS = 2_000_000, 100, 5_000
+# A round of Kafka takes minutes, and its figures are far from the others.
+ROUNDS = {"serve": 7, "kfake": 7, "kafka": 1}
 HEADER = """\
 | Server | Ready | Produce, records/s | Consume, records/s | Round trip | CPU time | Peak memory |
 | --- | --: | --: | --: | --: | --: | --: |"""
@@ -94,7 +95,7 @@ def measure(server: Cluster) -> Figures:
 
 
 def names(_: argparse.Namespace) -> list[str]:
-    return list(SERVERS)
+    return list(ROUNDS)
 
 
 def check(options: argparse.Namespace) -> list[str]:
@@ -105,9 +106,11 @@ def check(options: argparse.Namespace) -> list[str]:
         "kfake": lambda: Kfake(kfake),
         "kafka": lambda: JitKafka(options.jars),
     }
-    rounds: dict[str, list[Figures]] = {s: [] for s in SERVERS if fnmatchcase(s, options.only)}
-    for _ in range(ROUNDS):
+    rounds: dict[str, list[Figures]] = {s: [] for s in ROUNDS if fnmatchcase(s, options.only)}
+    for left in reversed(range(max(ROUNDS.values()))):
         for name, results in rounds.items():
+            if left >= ROUNDS[name]:
+                continue
             results.append(measure(servers[name]()))
             print(results[-1].row(name), file=sys.stderr)
     print(HEADER)

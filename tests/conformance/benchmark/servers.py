@@ -34,6 +34,9 @@ class Kfake(Cluster):
     def stop_broker(self, broker: int) -> None:
         raise NotImplementedError
 
+    def kill_broker(self, broker: int) -> None:
+        raise NotImplementedError
+
     def start_broker(self, broker: int) -> None:
         raise NotImplementedError
 

@@ -20,8 +20,16 @@ func main() {
 	}
 	// Kafka's admin client cannot read kfake's CreateTopics response, so the topics exist already.
 	load, ping := kfake.SeedTopics(3, "load"), kfake.SeedTopics(1, "ping")
-	if _, err := kfake.NewCluster(kfake.Ports(ports...), load, ping); err != nil {
+	cluster, err := kfake.NewCluster(kfake.Ports(ports...), load, ping)
+	if err != nil {
 		log.Fatal(err)
+	}
+	// Each broker leads one partition, as on the other servers. kfake draws leaders at random, and
+	// a producer needs fewer requests when two partitions share one.
+	for partition := range int32(len(ports)) {
+		if err := cluster.MoveTopicPartition("load", partition, partition); err != nil {
+			log.Fatal(err)
+		}
 	}
 	select {}
 }
