@@ -233,20 +233,14 @@ void TraceIndexBuilder::on(const trace::BatchRetried& fact) {
     batch(fact.batch).retried = place_;
 }
 /// Records move from one batch to another before either is sent (again).
+/// The part gets no origins: they are found through the whole batch, which has been sent. A
+/// producer can split the same records thousands of times (KAFKA-8350).
 void TraceIndexBuilder::on(const trace::BatchSplit& fact) {
     resolve_batch(fact.batch);
-    const Batch whole = batch(fact.batch);
+    BatchContents records = batch(fact.batch).records.part(fact.index, fact.count);
     Batch& part = batch(fact.into);
     part.retried = place_;
-    part.records = whole.records.part(fact.index, fact.count);
-    for (Origin origin : whole.origins) {
-        const PlacesInBatch kept =
-            PlacesInBatch{origin.index, origin.count}.in_part(fact.index, fact.count);
-        if (kept.count == 0) continue;
-        origin.index = kept.index;
-        origin.count = kept.count;
-        part.origins.push_back(origin);
-    }
+    part.records = std::move(records);
 }
 void TraceIndexBuilder::on(const trace::BatchAcknowledged& fact) { resolve_batch(fact.batch); }
 void TraceIndexBuilder::on(const trace::BatchFailed& fact) { resolve_batch(fact.batch); }
