@@ -33,7 +33,7 @@ faults:
 expect: {acked: 3, dup-effect: {charge: 1}, lost-effect: 0}
 variants:
   - name: insert-first
-    title: {en: "A unique key rejects the duplicate", zh: 由数据库拒绝第二次}
+    title: {en: "With a unique key", zh: 使用唯一键}
     set: {clients.billing.process.sink.inbox: insert-first}
     expect: {acked: 3, dup-effect: {charge: 0}, lost-effect: 0, reaches: [record.recognised]}
 lesson:

@@ -75,7 +75,7 @@ lesson:
           why: {en: "The controller can't tell that the request was sent before the restart.", zh: "控制器看不出这个请求是重启之前发出的。"}
       hints:
         - {en: "Does the request identify only the broker, or also which run of that broker?", zh: 请求里写的是哪个 Broker，还是它的哪一次启动？}
-      until: {node.crashed: {node: broker-1}}
+      until: {node.crashed: {node: broker-2}}
       focus: [orders/0, controller-1]
       pace: express
       reveal:

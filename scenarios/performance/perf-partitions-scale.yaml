@@ -86,7 +86,7 @@ lesson:
         - text: {en: "Nothing: the orders are the same", zh: 什么也没变快：订单还是那些}
           right: {metrics: {consume.throughput: "< 1500"}}
           why: {en: "The orders are the same, but now four consumers can process them.", zh: 订单没变，但现在四个人能同时做。}
-        - text: {en: "Billing: all four consumers have work", zh: 处理变快：四个成员都有活干}
+        - text: {en: "Billing: it charges more orders per second", zh: 处理变快：每秒扣款更多}
           right: {metrics: {consume.throughput: ">= 2500"}}
         - text: {en: "Sending: a batch holds more orders", zh: 发送变快：每批装得更多}
           right: {metrics: {batch.records.p50: ">= 50"}}
