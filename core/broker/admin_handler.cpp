@@ -5,7 +5,6 @@
 #include "core/metadata/identifiers.h"
 #include "core/protocol/alter_configs.h"
 #include "core/protocol/api_versions.h"
-#include "core/protocol/describe_quorum.h"
 #include "core/protocol/incremental_alter_configs.h"
 #include "core/protocol/init_producer_id.h"
 #include "core/protocol/metadata.h"
@@ -85,7 +84,6 @@ void AdminHandler::handle_api_versions(const Request& request) {
     } else {
         for (const Api& api : api_table())
             if (api.is_served_by_brokers() &&
-                (!api.is_for_quorums() || options_.voters.size() > 1) &&
                 (options_.advertises_transactions || !is_for_transactions(api.key)))
                 response.api_keys.push_back(version_range(api.key, release));
         if (options_.advertises_transactions)
@@ -123,8 +121,9 @@ void AdminHandler::make_topics(std::set<std::string> names) {
         topic.num_partitions = options_.config.num_partitions;
         topic.replication_factor = options_.config.default_replication_factor;
     }
-    controller_.send<CreateTopicsRequest>(
-        std::move(request), [this, names = std::move(names)](const Answer<CreateTopicsResponse>&) {
+    client_.send<CreateTopicsRequest>(
+        options_.controller_endpoint, std::move(request),
+        [this, names = std::move(names)](const Answer<CreateTopicsResponse>&) {
             for (const std::string& name : names) making_.erase(name);
         });
 }
@@ -158,40 +157,57 @@ void renew(DeleteTopicsRequest& body) {
 }
 
 template <typename Body>
-void AdminHandler::pass_on(const Request& request) {
+void AdminHandler::pass_on(const Request& request, const auto& timed_out) {
     auto body = responder_.read<Body>(request);
     if (!body) return;
     renew(*body);
     using Response = Body::Response;
-    Response failed = failed_response(*body, ErrorCode::request_timed_out);
+    Response failed = timed_out(*body);
     // Without any time, the request expires in the controller's queue (ControllerApis).
     if constexpr (requires { body->timeout_ms; })
         if (body->timeout_ms <= 0) return responder_.answer(request.id, failed);
-    controller_.send<Body>(*std::move(body), [this, id = request.id, failed = std::move(failed)](
-                                                 const Answer<Response>& answer) {
-        responder_.answer(id, answer ? *answer : failed);
-    });
+    client_.send<Body>(
+        options_.controller_endpoint, *std::move(body),
+        [this, id = request.id, failed = std::move(failed)](const Answer<Response>& answer) {
+            responder_.answer(id, answer ? *answer : failed);
+        });
 }
 
 void AdminHandler::handle_create_topics(const Request& request) {
-    pass_on<CreateTopicsRequest>(request);
+    pass_on<CreateTopicsRequest>(request, [](const CreateTopicsRequest& body) {
+        CreateTopicsResponse failed;
+        for (const auto& topic : body.topics) {
+            failed.topics.push_back(
+                {.name = topic.name, .error_code = ErrorCode::request_timed_out});
+            failed.topics.back().configs.emplace();
+        }
+        return failed;
+    });
 }
 
 void AdminHandler::handle_create_partitions(const Request& request) {
-    pass_on<CreatePartitionsRequest>(request);
+    pass_on<CreatePartitionsRequest>(request, [](const CreatePartitionsRequest& body) {
+        CreatePartitionsResponse failed;
+        for (const auto& topic : body.topics)
+            failed.results.push_back(
+                {.name = topic.name, .error_code = ErrorCode::request_timed_out});
+        return failed;
+    });
 }
 
 void AdminHandler::handle_delete_topics(const Request& request) {
-    pass_on<DeleteTopicsRequest>(request);
+    pass_on<DeleteTopicsRequest>(request, [](const DeleteTopicsRequest& body) {
+        DeleteTopicsResponse failed;
+        for (const auto& topic : body.topics)
+            failed.responses.push_back({topic.name, topic.topic_id, ErrorCode::request_timed_out});
+        return failed;
+    });
 }
 
 void AdminHandler::handle_elect_leaders(const Request& request) {
-    pass_on<ElectLeadersRequest>(request);
-}
-
-void AdminHandler::handle_describe_quorum(const Request& request) {
-    if (options_.voters.size() < 2) return responder_.close(request.id);
-    pass_on<DescribeQuorumRequest>(request);
+    pass_on<ElectLeadersRequest>(request, [](const ElectLeadersRequest&) {
+        return ElectLeadersResponse{.error_code = ErrorCode::request_timed_out};
+    });
 }
 
 void AdminHandler::handle_describe_quotas(const Request& request) {
@@ -201,14 +217,26 @@ void AdminHandler::handle_describe_quotas(const Request& request) {
 }
 
 void AdminHandler::handle_alter_quotas(const Request& request) {
-    pass_on<AlterClientQuotasRequest>(request);
+    pass_on<AlterClientQuotasRequest>(request, [](const AlterClientQuotasRequest& body) {
+        AlterClientQuotasResponse failed;
+        for (const auto& entry : body.entries)
+            failed.entries.push_back({ErrorCode::request_timed_out, std::nullopt, entry.entity});
+        return failed;
+    });
 }
 
 void AdminHandler::handle_alter_configs(const Request& request) {
+    const auto timed_out = []<class Body>(const Body& body) {
+        typename Body::Response failed;
+        for (const auto& resource : body.resources)
+            failed.responses.push_back({ErrorCode::request_timed_out, std::nullopt,
+                                        resource.resource_type, resource.resource_name});
+        return failed;
+    };
     if (request.id.api == ApiKey::alter_configs)
-        pass_on<AlterConfigsRequest>(request);
+        pass_on<AlterConfigsRequest>(request, timed_out);
     else
-        pass_on<IncrementalAlterConfigsRequest>(request);
+        pass_on<IncrementalAlterConfigsRequest>(request, timed_out);
 }
 
 }  // namespace brokerscope::core

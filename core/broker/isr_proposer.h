@@ -4,7 +4,6 @@
 // whole is sent again; what the controller says of one partition goes to that partition.
 
 #include "core/broker/broker.h"
-#include "core/broker/controller_channel.h"
 #include "core/broker/replica_manager.h"
 #include "core/client/network_client.h"
 #include "core/protocol/alter_partition.h"
@@ -17,8 +16,7 @@ namespace brokerscope::core {
 class IsrProposer {
 public:
     IsrProposer(Env& env, NetworkClient& client, const BrokerOptions& options,
-                ReplicaManager& replicas, std::function<BrokerEpoch()> own_epoch,
-                ControllerLocator* locator = nullptr);
+                ReplicaManager& replicas, std::function<BrokerEpoch()> own_epoch);
 
     /// Sends `proposal` as soon as nothing else is in flight; replaces an older one of the
     /// partition.
@@ -32,7 +30,7 @@ private:
     void on_answer(const Answer<AlterPartitionResponse>& answer);
     void on_verdicts(const AlterPartitionResponse& response);
 
-    ControllerChannel controller_;
+    NetworkClient& client_;
     const BrokerOptions& options_;
     ReplicaManager& replicas_;
     std::function<BrokerEpoch()> own_epoch_;

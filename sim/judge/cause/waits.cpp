@@ -124,11 +124,9 @@ private:
     }
 
     Waits of_controller(trace::Name who) {
-        const std::optional<trace::Name> voter = now_.voter_missing_from_majority();
-        const trace::Name whom = voter.value_or(now_.controller());
-        Waits trouble = of_process(who, whom);
+        Waits trouble = of_process(who, now_.controller());
         if (trouble.empty()) return {};
-        Wait controller = wait(voter ? For::quorum : For::controller, who, text(whom));
+        Wait controller = wait(For::controller, who, text(now_.controller()));
         controller.because = std::move(trouble);
         return {controller};
     }
