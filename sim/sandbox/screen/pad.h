@@ -1,9 +1,9 @@
 #pragma once
 // What every part of the sandbox's screen draws with, and the parts themselves.
 
-#include "sim/sandbox/screen/icons.h"
 #include "sim/sandbox/screen/words.h"
 #include "sim/tell/scene/cards.h"
+#include "sim/tell/scene/icons.h"
 
 #include <cstdint>
 #include <optional>
@@ -11,6 +11,9 @@
 #include <string_view>
 
 namespace brokerscope::sim::sandbox {
+
+using scene::draw_icon;
+using scene::Icon;
 
 using scene::Align;
 using scene::Colour;

@@ -15,6 +15,9 @@ struct FigureBar {
     std::string name;   ///< of the run
     std::string value;  ///< with its unit
     std::int64_t amount = 0;
+    std::size_t series = 0;  ///< bars of one measure have one color
+    bool is_new = false;     ///< the one that the lesson speaks of
+    bool is_open = false;    ///< its value is asked for: a dashed outline
     friend bool operator==(const FigureBar&, const FigureBar&) = default;
 };
 

@@ -61,13 +61,14 @@ std::vector<GroupReader> readers_of(const Moment& moment, trace::Partition parti
 }
 
 Colour band_of(std::size_t number) {
-    // Okabe and Ito's without those that say something of replicas.
-    static constexpr std::array<Colour, 6> bands{{{204, 121, 167},
+    // Okabe and Ito's without those that say something of replicas, in the hues of
+    // `Theme::members`.
+    static constexpr std::array<Colour, 6> bands{{{0, 158, 115},
+                                                  {204, 121, 167},
+                                                  {102, 70, 160},
                                                   {153, 153, 51},
-                                                  {0, 158, 115},
-                                                  {136, 34, 85},
                                                   {150, 150, 150},
-                                                  {102, 70, 160}}};
+                                                  {136, 34, 85}}};
     return bands[number % bands.size()];
 }
 

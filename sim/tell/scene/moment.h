@@ -17,6 +17,8 @@
 
 namespace brokerscope::sim::scene {
 
+struct RecordKeys;
+
 /// The cursor: an instant, and the cluster after the last event up to it.
 struct Moment {
     const scenario::Scenario& scenario;
@@ -52,6 +54,8 @@ struct Look {
     /// Logs are drawn as if they had at least this many records, so that two runs that are compared
     /// have the same scale.
     std::size_t places = 0;
+    /// If set, each record on the stage has the color of its key.
+    const RecordKeys* keys = nullptr;
 };
 
 }  // namespace brokerscope::sim::scene

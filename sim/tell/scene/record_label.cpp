@@ -46,6 +46,14 @@ std::string RecordLabels::of(std::string_view client, std::int64_t number) const
     return fmt::format("{}", number);
 }
 
+std::string effect_name(std::string_view effect, std::string_view language) {
+    static constexpr Bilingual effects[] = {
+        {"charge", "扣款"},  {"show", "显示"},    {"entry", "记账"},    {"mail", "发邮件"},
+        {"email", "发邮件"}, {"stock", "扣库存"}, {"points", "加积分"}, {"apply", "入账"}};
+    const auto* known = std::ranges::find(effects, effect, &Bilingual::en);
+    return std::string(known == std::end(effects) ? effect : known->in(language));
+}
+
 std::vector<LogCell> cells_of(const ReplicaView& replica, core::Offset from, core::Offset to,
                               const TraceIndex& index) {
     const ReplicaLog& log = replica.log;

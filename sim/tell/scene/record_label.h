@@ -27,6 +27,9 @@ private:
     std::vector<std::pair<std::string, std::string>> prefixes_;  // by client
 };
 
+/// A side effect's name in a language, if it is one of the library's; else as it is written.
+std::string effect_name(std::string_view effect, std::string_view language);
+
 /// A place in a replica's log, with what is there.
 struct LogCell {
     core::Offset offset;

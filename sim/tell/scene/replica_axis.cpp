@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <charconv>
 #include <map>
-#include <ranges>
 #include <set>
+#include <span>
 
 namespace brokerscope::sim::scene {
 
@@ -20,25 +20,23 @@ struct Extent {
     const ReplicaView* longest = nullptr;
 };
 
-/// The end of a log without the lost records that it still has, which go in their ghosts' places.
-core::Offset live_end(const Moment& moment, const ReplicaView& replica,
-                      const std::vector<Ghost>& ghosts) {
-    core::Offset end = replica.log_end;
-    for (const Ghost& ghost : std::views::reverse(ghosts))
-        if (ghost.offset + 1 == end && still_holds(moment, replica, ghost)) end = ghost.offset;
-    return end;
+/// Did one of them never have an offset, or has another record taken it?
+bool need_tray(const Moment& moment, trace::Partition partition, const std::vector<Ghost>& ghosts) {
+    const ReplicaView* log = moment.view.log_of(partition);
+    return std::ranges::any_of(ghosts,
+                               [&](const Ghost& ghost) { return ghost.offset < log->log_end; });
 }
 
-Extent extent_of(const Moment& moment, trace::Partition partition,
-                 const std::vector<Ghost>& ghosts) {
+/// `ghosts`: those that stay at their offsets.
+Extent extent_of(const Moment& moment, trace::Partition partition, std::span<const Ghost> ghosts) {
     Extent extent;
     for (const ReplicaView& replica : moment.view.replicas()) {
         if (replica.partition != partition) continue;
         extent.start = std::min(extent.start, replica.log_start);
-        const core::Offset end = live_end(moment, replica, ghosts);
-        if (extent.longest == nullptr || end > extent.end) extent.longest = &replica;
-        extent.end = std::max(extent.end, end);
+        if (extent.longest == nullptr || replica.log_end > extent.end) extent.longest = &replica;
+        extent.end = std::max(extent.end, replica.log_end);
     }
+    for (const Ghost& ghost : ghosts) extent.end = std::max(extent.end, ghost.offset + 1);
     extent.start = std::min(extent.start, extent.end);
     return extent;
 }
@@ -87,22 +85,12 @@ std::optional<std::size_t> ReplicaAxis::boundary(core::Offset offset) const {
     return static_cast<std::size_t>(std::ranges::lower_bound(shown, offset) - shown.begin());
 }
 
-std::size_t ReplicaAxis::column_of(std::size_t place) const {
-    return place +
-           static_cast<std::size_t>(
-               std::ranges::upper_bound(ghosts, shown[place], {}, &Ghost::before) - ghosts.begin());
-}
-
-std::size_t ReplicaAxis::column_of_ghost(std::size_t ghost) const {
-    return ghost + static_cast<std::size_t>(std::ranges::lower_bound(shown, ghosts[ghost].before) -
-                                            shown.begin());
-}
-
 std::size_t places_for_all(const Moment& moment, trace::Partition partition) {
     const std::vector<Ghost> ghosts = ghosts_of(moment, partition);
-    const Extent extent = extent_of(moment, partition, ghosts);
+    const std::size_t in_tray = need_tray(moment, partition, ghosts) ? ghosts.size() : 0;
+    const Extent extent = extent_of(moment, partition, std::span(ghosts).subspan(in_tray));
     return static_cast<std::size_t>(extent.end - extent.start) + (extent.start.value > 0 ? 2 : 1) +
-           ghosts.size();
+           in_tray;
 }
 
 std::size_t places_for_all(const Moment& moment) {
@@ -117,15 +105,19 @@ ReplicaAxis axis_of(const Moment& moment, const Look& look, trace::Partition par
                     std::size_t places) {
     ReplicaAxis axis;
     axis.ghosts = ghosts_of(moment, partition);
-    const Extent extent = extent_of(moment, partition, axis.ghosts);
-    // Ghosts get the places that the records do not need, and at least half.
-    const auto records =
-        std::max<std::size_t>(static_cast<std::size_t>(extent.end - extent.start), 1);
-    const std::size_t for_ghosts = std::max(places / 2, places - std::min(places, records));
-    axis.ghosts_hidden = axis.ghosts.size() - std::min(axis.ghosts.size(), for_ghosts);
-    axis.ghosts.erase(axis.ghosts.begin(),
-                      axis.ghosts.begin() + static_cast<std::ptrdiff_t>(axis.ghosts_hidden));
-    places -= axis.ghosts.size();
+    axis.has_tray = need_tray(moment, partition, axis.ghosts);
+    const Extent extent = extent_of(
+        moment, partition, std::span(axis.ghosts).first(axis.has_tray ? 0 : axis.ghosts.size()));
+    if (axis.has_tray) {
+        // The tray gets the places that the records do not need, and at least a third.
+        const auto records =
+            std::max<std::size_t>(static_cast<std::size_t>(extent.end - extent.start), 1);
+        const std::size_t tray = std::max(places / 3, places - std::min(places, records));
+        axis.ghosts_hidden = axis.ghosts.size() - std::min(axis.ghosts.size(), tray);
+        axis.ghosts.erase(axis.ghosts.begin(),
+                          axis.ghosts.begin() + static_cast<std::ptrdiff_t>(axis.ghosts_hidden));
+        places -= axis.ghosts.size();
+    }
     const auto count = static_cast<std::int64_t>(places);
     if (extent.end.value <= count || extent.end - extent.start <= count) {
         // Places that are to spare go to what was deleted; one of them before the free one.
@@ -139,12 +131,12 @@ ReplicaAxis axis_of(const Moment& moment, const Look& look, trace::Partition par
     std::vector<core::Offset> wanted;
     const std::string name =
         fmt::format("{}/{}", moment.view.names().text(partition.topic), partition.index);
-    add_meant(look.kept, name, wanted);
     add_meant(look.focus, name, wanted);
     for (const ReplicaView& replica : moment.view.replicas())
         if (replica.partition == partition && replica.log_end > replica.log_start)
             wanted.push_back(replica.log_end - 1);
     add_copies(moment, *extent.longest, wanted);
+    add_meant(look.kept, name, wanted);
     for (const Harm& harm : moment.harms)
         if (harm.kind == Harm::Kind::written_late && harm.partition == partition &&
             harm.holds_at(moment.view.last_event()))

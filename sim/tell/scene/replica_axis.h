@@ -6,8 +6,9 @@
 //                     that lie there twice always stay; then the newest
 //
 // The first place that is free shows where the next record will lie. Where all that a log holds has
-// room, so has the last of what was deleted from it. Lost records keep extra places, without an
-// offset, where the log continues without them.
+// room, so has the last of what was deleted from it. A lost record stays at its offset until
+// another record takes it. Then it moves to a tray after the last offset, so that no record is
+// displaced.
 
 #include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/moment.h"
@@ -23,10 +24,7 @@ struct ReplicaAxis {
     bool is_cut = false;              ///< there are records before the first
     std::vector<Ghost> ghosts{};      ///< the last ones, if not all have room
     std::size_t ghosts_hidden = 0;
-
-    /// Columns count ghosts too; places do not.
-    std::size_t column_of(std::size_t place) const;
-    std::size_t column_of_ghost(std::size_t ghost) const;
+    bool has_tray = false;  ///< the ghosts have places of their own, after the last offset
 
     std::optional<std::size_t> place_of(core::Offset offset) const;
     /// Left of which place (or behind the last) a boundary stands: what lies below it is left of

@@ -1,6 +1,7 @@
 #include "sim/tell/scene/stage.h"
 
 #include "sim/tell/scene/harm_marks.h"
+#include "sim/tell/scene/record_keys.h"
 #include "sim/tell/scene/stage_parts.h"
 #include "sim/tell/scene/text_metrics.h"
 #include "sim/tell/scene/timeline.h"
@@ -47,6 +48,20 @@ void StageParts::cell(Rect rect, std::string_view label, Brush fill, Pen pen,
     sketch.text(rect.inset(1), has_sign ? numbered(label) : std::string(label), style);
 }
 
+void StageParts::mark_key(Rect cell, const std::optional<RecordId>& record) {
+    if (look.keys == nullptr || !record) return;
+    const auto use = look.keys->records.find(*record);
+    if (use != look.keys->records.end()) draw_key(sketch, cell, use->second.key, theme());
+}
+
+Colour StageParts::node_card(Rect rect, bool down, bool waits) {
+    const Colour ground = down ? theme().frame : theme().panel;
+    const Pen edge = down || waits ? Pen{theme().edge, line() * 1.1, Dash::dashed}
+                                   : Pen{theme().link, line() * 0.8};
+    sketch.box(rect, std::min(layout.small * 0.9, rect.height * 0.3), {ground}, edge);
+    return ground;
+}
+
 TextStyle StageParts::shrunk(std::string_view text, TextStyle style, double width) const {
     constexpr double smallest = 0.8;
     const double wanted = text_width(text, style);
@@ -77,7 +92,7 @@ std::string state_within(const StageParts& parts, const NodeView* node, const Te
         case ProcessState::stopped: return std::string(parts.say({"stopped", "停止"}));
         case ProcessState::crashed:
             return std::string(node->power_lost ? parts.say({"no power", "断电"})
-                                                : parts.say({"down", "宕机"}));
+                                                : parts.say({"crashed", "宕机"}));
     }
     return state;
 }
@@ -111,7 +126,7 @@ std::string state_in_words(const StageParts& parts, const NodeView* node) {
         case ProcessState::stopped: return since({"stopped at {}", "于 {} 停止"});
         case ProcessState::crashed:
             return node->power_lost ? since({"no power since {}", "自 {} 断电"})
-                                    : since({"down since {}", "自 {} 宕机"});
+                                    : since({"crashed at {}", "于 {} 宕机"});
     }
     return {};
 }
@@ -126,23 +141,39 @@ bool is_meant(const std::set<std::string, std::less<>>& ids, const Entity& entit
     return ids.contains(fmt::format("partition:{}", replica.substr(0, replica.find('@'))));
 }
 
+/// The leader's, or the longest if there is no leader.
+bool is_main_replica(const StageParts& parts, const Entity& entity) {
+    return std::ranges::any_of(parts.moment.view.partitions(), [&](const PartitionView& one) {
+        const ReplicaView* log = parts.moment.view.log_of(one.partition);
+        return log != nullptr &&
+               entity.id == fmt::format("replica:{}/{}@{}", parts.name(one.partition.topic),
+                                        one.partition.index, parts.name(log->node));
+    });
+}
+
 }  // namespace
 
 void draw_rings(StageParts& parts) {
     const auto ring = [&](const Entity& entity, Emphasis why) {
         const auto [out, pen, outline] = ring_of(why, parts.theme(), parts.line());
         Rect rect = entity.bounds.inset(-out * parts.layout.scale);
+        if (entity.kind == EntityKind::node && why == Emphasis::focus)
+            rect = entity.bounds.inset(-1);
         // Above a replica's row stands its broker's name, and at its foot the offsets.
         if (entity.kind == EntityKind::replica) {
             rect.y = entity.bounds.y + pen.width / 2;
-            rect.height = entity.bounds.height + pen.width / 2;
+            rect.height = entity.bounds.height;
+            rect.x -= pen.width / 2;
+            rect.width += pen.width;
         }
         for (const Pen& stroke : {outline, pen}) {
             if (stroke.colour == transparent) continue;
             if (entity.kind == EntityKind::message)
                 parts.sketch.ellipse(rect, {}, stroke);
             else
-                parts.sketch.box(rect, 6 * parts.layout.scale, {}, stroke);
+                parts.sketch.box(rect,
+                                 (entity.kind == EntityKind::node ? 13 : 6) * parts.layout.scale,
+                                 {}, stroke);
         }
     };
     const Look& look = parts.look;
@@ -151,7 +182,10 @@ void draw_rings(StageParts& parts) {
         const Entity& entity = parts.list.entities[i];
         parts.sketch.belong(static_cast<EntityIndex>(i));
         if (is_meant(look.lit, entity)) ring(entity, Emphasis::lit);
-        if (is_meant(look.focus, entity)) ring(entity, Emphasis::focus);
+        // One ring is enough to point at a partition.
+        if (look.focus.contains(entity.id) ||
+            (is_meant(look.focus, entity) && is_main_replica(parts, entity)))
+            ring(entity, Emphasis::focus);
         if (is_meant(look.selected, entity)) ring(entity, Emphasis::selected);
     }
     parts.sketch.end();

@@ -1,6 +1,6 @@
 #pragma once
 // The cluster as everybody draws it: producers at the left, brokers with their logs in the middle,
-// consumers at the right, controllers above; what is on its way flies between them.
+// consumers at the right, the controller below the producers. Messages fly between them.
 //
 //   filled dot      a request, with the first letter of its name      hollow dot   its response
 //   cells beside it the records it carries                            + −          written, refused
@@ -9,7 +9,7 @@
 //   solid cell      below the high watermark                          dashed cell  above it
 //   bar below it    synced: it survives a power loss                  2 and an arc a second copy
 //   dashed with ×   acknowledged, but lost                            ←            out of order
-//   hatch           the process is down                               II           it is paused
+//   gray, dashed    the process is down                               II           it is paused
 //   a filled dot at a broker's name: a request that is kept there, whose, and until when
 
 #include "sim/tell/scene/draw_list.h"
@@ -39,6 +39,7 @@ struct StageLayout {
     double small = 13;
     bool tiles = false;  ///< too many brokers for their logs: little boxes
     std::vector<StagePlace> places;
+    Rect score{};  ///< of the counts of records; empty: there is no room for them
 
     const StagePlace* find(std::string_view node) const;
     std::size_t count(StageRole role) const;

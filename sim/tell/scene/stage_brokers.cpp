@@ -1,5 +1,6 @@
 // Brokers with their replicas, and controllers. See stage.h.
 
+#include "sim/tell/scene/icons.h"
 #include "sim/tell/scene/stage_parts.h"
 #include "sim/tell/scene/text_metrics.h"
 
@@ -9,6 +10,7 @@
 #include <array>
 #include <cmath>
 #include <optional>
+#include <span>
 #include <tuple>
 
 namespace brokerscope::sim::scene {
@@ -131,6 +133,14 @@ struct Waiting {
     bool for_quota = false;
 };
 
+/// Between the rise of the high watermark and the response, a Produce request waits for nothing.
+bool awaits_replicas(const StageParts& parts, trace::Name broker) {
+    return std::ranges::any_of(parts.moment.view.replicas(), [&](const ReplicaView& replica) {
+        return replica.node == broker && replica.role == ReplicaRole::leader &&
+               replica.hw < replica.log_end;
+    });
+}
+
 /// The clients that wait at a broker, as they stand on the stage.
 std::vector<Waiting> waiting_at(const StageParts& parts, std::string_view broker) {
     std::vector<Waiting> waiting;
@@ -141,7 +151,9 @@ std::vector<Waiting> waiting_at(const StageParts& parts, std::string_view broker
     for (const ThrottledClient& client : parts.moment.view.throttled())
         if (client.until > parts.moment.time) add(client.broker, {client.client, client.api, true});
     for (const ParkedView& kept : parts.moment.view.parked())
-        add(kept.broker, {kept.client, kept.api});
+        if (parts.name(kept.broker) == broker &&
+            (kept.api != core::ApiKey::produce || awaits_replicas(parts, kept.broker)))
+            add(kept.broker, {kept.client, kept.api});
     std::ranges::sort(waiting, {}, [&](const Waiting& kept) {
         const StagePlace* place = parts.layout.find(parts.name(kept.client));
         // Most readers wait for records most of the time: if room is short, that is left out.
@@ -209,8 +221,17 @@ void draw_state(StageParts& parts, const NodeView* node, Rect room, Colour groun
     if (room.width < parts.layout.small * 2) return;
     state = state_within(parts, node, style, room.width);
     style = parts.shrunk(state, style, room.width);
-    if (text_width(state, style) > room.width) return;  // the hatch says that it is gone
-    parts.plate(room, state, style, down, ground);
+    if (text_width(state, style) > room.width) return;  // the gray card says that it is gone
+    if (down) {
+        const double pad = parts.layout.small * 0.55;
+        const double width = text_width(state, style) + 2 * pad;
+        const double height = std::min(room.height, style.size * 1.5);
+        parts.sketch.box({room.right() - width, room.centre().y - height / 2, width, height},
+                         height / 2, {parts.theme().ink});
+        style.colour = parts.theme().ground;
+        room.x -= pad;
+    }
+    parts.sketch.text(room, state, style);
     const double left = room.right() - text_width(fit(state, style, room.width), style) - sign;
     draw_sign(parts, node, {left, room.centre().y - sign * 0.42}, sign, style.colour);
 }
@@ -222,6 +243,13 @@ DisksPlan draw_head(StageParts& parts, const StagePlace& place, const NodeView* 
     const bool down = is_down(node);
     const TextStyle name =
         parts.bold(parts.style(down ? ink_on(ground, parts.theme()) : parts.theme().ink));
+    if (head.width > parts.layout.small * 26) {
+        const double icon = parts.layout.text;
+        draw_icon(parts.sketch, down ? Icon::crash : Icon::broker,
+                  {head.x + icon / 2, head.centre().y}, icon, name.colour);
+        head.x += icon * 1.4;
+        head.width -= icon * 1.4;
+    }
     double wanted = std::min(text_width(place.node, name), head.width);
     parts.plate({head.x, head.y, wanted + 1, head.height}, place.node, name, down, ground);
     const bool fine = node != nullptr && node->state == ProcessState::up && !node->fenced;
@@ -268,11 +296,9 @@ void draw_broker(StageParts& parts, const StagePlace& place) {
     parts.sketch.begin(EntityKind::node, fmt::format("node:{}", place.node), place.rect, place.node,
                        fmt::format("broker, {}", state));
     draw_isolation(parts, place);
-    const Colour ground = down ? theme.offline : theme.panel;
-    Brush fill{ground};
-    if (down) fill = {ground, Hatch::diagonal, faded(theme.edge, 0.6)};
-    parts.sketch.box(place.rect, small * 0.6, fill, {theme.edge, parts.line()});
-    const Rect inner = place.rect.inset(small * 0.45);
+    const Colour ground = parts.node_card(place.rect, down);
+    const Rect inner{place.rect.x + small * 0.55, place.rect.y + small * 0.3,
+                     place.rect.width - small * 1.1, place.rect.height - small * 0.6};
     const double head = std::min(parts.layout.text * 1.4, inner.height);
     const DisksPlan disks =
         draw_head(parts, place, node,
@@ -293,11 +319,22 @@ void draw_broker(StageParts& parts, const StagePlace& place) {
             return is_spoken_of(parts, replica->partition);
         });
     double y = inner.y + head;
-    const double row =
-        (room - (all ? 0 : row_min)) / static_cast<double>(std::max<std::size_t>(shown, 1));
-    for (std::size_t i = 0; i < shown; ++i, y += row)
+    // Rows with offsets below their records are higher, so that all records are of one size.
+    const auto has_offsets = [&](const ReplicaView* replica) {
+        return !parts.look.together && parts.moment.view.log_of(replica->partition) == replica;
+    };
+    const double rows = room - (all ? 0 : row_min);
+    const auto count = static_cast<double>(std::max<std::size_t>(shown, 1));
+    const auto numbered =
+        static_cast<double>(std::ranges::count_if(std::span(replicas).first(shown), has_offsets));
+    double foot = offsets_height(parts);
+    if ((rows - foot * numbered) / count < small * 1.55) foot = 0;
+    for (std::size_t i = 0; i < shown; ++i) {
+        const double row = (rows - foot * numbered) / count + (has_offsets(replicas[i]) ? foot : 0);
         draw_replica(parts, *replicas[i],
                      {inner.x + small * 0.2, y, inner.width - small * 0.4, row});
+        y += row;
+    }
     if (all || room < row_min) return;
     parts.plate({inner.x + small * 0.2, y, inner.width, row_min},
                 parts.fill(shown > 0 ? Bilingual{"{} more partitions", "另有 {} 个分区"}
@@ -390,34 +427,11 @@ void draw_controllers(StageParts& parts) {
                                        active ? parts.say({"active controller", "当前控制器"})
                                               : parts.say({"controller", "controller"}),
                                        state_in_words(parts, node)));
-        const double point = r.height * 0.42;
-        const Colour ground = down ? theme.offline : theme.panel;
-        parts.sketch.polygon({{r.x, r.centre().y},
-                              {r.x + point, r.y},
-                              {r.right() - point, r.y},
-                              {r.right(), r.centre().y},
-                              {r.right() - point, r.bottom()},
-                              {r.x + point, r.bottom()}},
-                             {ground, down ? Hatch::diagonal : Hatch::none, faded(theme.edge, 0.6)},
-                             {theme.edge, parts.line() * (active ? 1.5 : 1)});
-        if (active) {
-            const double s = parts.layout.small * 0.5;
-            const Point c{r.centre().x, r.y - s * 1.25};
-            parts.sketch.polygon({{c.x - s * 1.3, c.y + s * 0.9},
-                                  {c.x - s * 1.5, c.y - s * 0.5},
-                                  {c.x - s * 0.6, c.y + s * 0.1},
-                                  {c.x, c.y - s},
-                                  {c.x + s * 0.6, c.y + s * 0.1},
-                                  {c.x + s * 1.5, c.y - s * 0.5},
-                                  {c.x + s * 1.3, c.y + s * 0.9}},
-                                 {theme.quiet});
-        }
-        parts.plate(
-            {r.x + point * 0.8, r.centre().y - parts.layout.small * 0.7, r.width - point * 1.6,
-             parts.layout.small * 1.4},
-            place.node,
-            parts.centred(parts.bold(parts.small(down ? ink_on(ground, theme) : theme.ink))), down,
-            ground);
+        const Colour ground = parts.node_card(r, down);
+        const TextStyle style =
+            parts.centred(parts.small(down ? ink_on(ground, theme) : theme.quiet));
+        const Rect words = r.inset(parts.layout.small * 0.25);
+        parts.sketch.text(words, place.node, parts.shrunk(place.node, style, words.width));
         parts.sketch.end();
     }
 }

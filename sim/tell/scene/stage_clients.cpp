@@ -1,6 +1,7 @@
 // Producers and consumers: what they have in their hands, and what they have brought to an end.
 
 #include "sim/judge/view/record_at.h"
+#include "sim/tell/scene/icons.h"
 #include "sim/tell/scene/membership.h"
 #include "sim/tell/scene/stage_column.h"
 #include "sim/tell/scene/text_metrics.h"
@@ -13,23 +14,6 @@
 namespace brokerscope::sim::scene {
 
 namespace {
-
-/// A box with a tip at one side: a producer points to the right, a consumer to the left.
-std::vector<Point> pill(const Rect& r, bool right, double tip) {
-    const double c = std::min(tip * 0.5, r.height * 0.25);  // the corners at the blunt side
-    std::vector<Point> points{{r.x + c, r.y},
-                              {r.right() - tip, r.y},
-                              {r.right(), r.centre().y},
-                              {r.right() - tip, r.bottom()},
-                              {r.x + c, r.bottom()},
-                              {r.x + c * 0.3, r.bottom() - c * 0.3},
-                              {r.x, r.bottom() - c},
-                              {r.x, r.y + c},
-                              {r.x + c * 0.3, r.y + c * 0.3}};
-    if (!right)
-        for (Point& p : points) p.x = r.x + r.right() - p.x;
-    return points;
-}
 
 const ProducerView* producer_of(const StageParts& parts, std::string_view id) {
     for (const ProducerView& one : parts.moment.view.producers())
@@ -45,8 +29,8 @@ std::vector<Chip> held_chips(const StageParts& parts, const ProducerView& produc
         Chip chip;
         const bool again = batch.attempt > 1;
         const auto known = static_cast<std::size_t>(std::clamp(batch.count, 0, 4));
-        chip.fill = {batch.in_flight ? theme.request : theme.panel};
-        chip.pen = {theme.request, parts.line() * (again ? 2.2 : 1),
+        chip.fill = {batch.in_flight ? theme.leader : theme.panel};
+        chip.pen = {theme.leader, parts.line() * (again ? 2.2 : 1),
                     batch.in_flight ? Dash::solid : Dash::dashed};
         if (again) chip.pen.colour = theme.out_of_sync;
         for (std::size_t i = 0; i < known && batch.count <= 4; ++i) {
@@ -55,17 +39,15 @@ std::vector<Chip> held_chips(const StageParts& parts, const ProducerView& produc
             chips.push_back(chip);
         }
         if (batch.count > 4) {
-            chip.label = fmt::format(
-                "{} +{}", parts.labels.of(parts.name(producer.node), batch.records.record_at(0)),
-                batch.count - 1);
+            chip.label = fmt::format("×{}", batch.count);
             chip.records = batch.count;
             chips.push_back(chip);
         }
     }
     for (const ErrandView& errand : producer.errands)
         chips.push_back({.label = parts.labels.of(parts.name(producer.node), errand.record.value),
-                         .fill = {theme.request},
-                         .pen = {theme.request, parts.line()}});
+                         .fill = {theme.leader},
+                         .pen = {theme.leader, parts.line()}});
     return chips;
 }
 
@@ -97,7 +79,7 @@ void fill_tables(Column& column, const scenario::Client& client) {
     for (const TableView& table : parts.moment.view.tables()) {
         if (parts.name(table.node) != client.id) continue;
         std::string text =
-            parts.fill({"table {}  ×{}", "表 {}  ×{}"},
+            parts.fill({"table {}: {}", "表 {}：{}"},
                        {std::string(parts.name(table.table)), fmt::format("{}", table.written)});
         if (table.undone > 0)
             text += parts.fill({"  undone {}", "  撤销 {}"}, {fmt::format("{}", table.undone)});
@@ -115,18 +97,20 @@ void fill_producer(Column& column, const scenario::Client& client) {
     if (client.producer->send.empty() || !std::ranges::all_of(client.producer->send, calls))
         column.text(fmt::format("acks={}", acks == config.end() ? "all" : acks->second),
                     parts.small(theme.quiet));
-    const double chips = chip_line(parts);
-    const double text = line_height(parts.small({}));
-    if (column.fits(chips + text) || !column.fits(text)) {
-        const Rect line = column.take(std::min(chips, column.room.height));
-        if (producer != nullptr && line.height >= chips * 0.99)
-            draw_chips(parts, line, held_chips(parts, *producer));
-    }
     fill_tables(column, client);
     if (producer == nullptr) return;
     column.text(counts_of(parts, *producer), parts.small(theme.ink));
     const std::string second = second_counts_of(parts, *producer);
     if (!second.empty()) column.text(second, parts.bold(parts.small(theme.ink)));
+    std::vector<Chip> held = held_chips(parts, *producer);
+    std::int64_t waiting = 0;
+    for (const Chip& chip : held) waiting += chip.records;
+    if (waiting == 0) return;
+    if (column.fits(chip_line(parts) + line_height(parts.small({}))))
+        column.text(parts.fill({"{} not acked yet", "{} 条尚未确认"}, {fmt::format("{}", waiting)}),
+                    parts.small(theme.quiet));
+    if (column.fits(chip_line(parts)))
+        draw_chips(parts, column.take(column.room.height), std::move(held));
 }
 
 /// `0.4 s`, `12 s`: one figure is enough for a lag.
@@ -140,7 +124,7 @@ std::string seconds_of(core::Duration span) {
 std::string commit_text(const StageParts& parts, const GroupPartitionView& owned,
                         std::optional<core::Offset> position) {
     if (position && commits_now(parts.moment, owned, *position))
-        return std::string(parts.say({"commit on its way", "提交在途中"}));
+        return std::string(parts.say({"commit in flight", "提交在途中"}));
     if (!owned.committed) return std::string(parts.say({"no offset committed", "尚未提交偏移量"}));
     std::string text =
         parts.fill({"committed {}", "已提交 {}"}, {fmt::format("{}", owned.committed->value)});
@@ -217,9 +201,12 @@ void fill_position(Column& column, const scenario::Client& client, const Consume
             {column.room.x, column.room.y, column.room.width, line_height(parts.small({}))},
             parts.fill({"position of {} in {}", "{} 在 {} 的消费位置"}, {client.id, partition}),
             parts.fill({"reads offset {} next", "下一个读取偏移量 {}"}, {next}));
-        column.text(parts.fill({"{}  next {}", "{}  下一个 {}"}, {partition, next}),
+        column.text(parts.fill({"{}  position {}", "{}  位置 {}"}, {partition, next}),
                     parts.small(theme.quiet));
         parts.sketch.end();
+    } else if (owned != nullptr && !column.fits(2 * line_height(parts.small({})))) {
+        return column.text(partition + ": " + commit_text(parts, *owned, {}),
+                           parts.small(theme.ink));
     } else {
         column.text(partition, parts.small(theme.quiet));
     }
@@ -263,8 +250,10 @@ void fill_consumer(Column& whole, const scenario::Client& client) {
         }
     std::vector<Chip> work;
     bool reads = false;
+    std::int64_t polled = 0;
     for (const ConsumedView& read : parts.moment.view.consumed()) {
         if (parts.name(read.node) != client.id) continue;
+        polled += read.polled;
         const GroupPartitionView* owned = owned_by(member, read.partition);
         if (member.group != nullptr && owned == nullptr && read.in_work.empty()) continue;
         if (read.position || !read.in_work.empty() || owned != nullptr) {
@@ -277,6 +266,9 @@ void fill_consumer(Column& whole, const scenario::Client& client) {
     // It may have its partitions and not know yet where to begin.
     if (!reads && !member.owned.empty() && !(is_low && partitions > 1))
         column.text(owned_list(parts, member), parts.small(theme.ink));
+    if (reads && client.consumer->process.effect.empty())
+        column.text(parts.fill({"polled {}", "已读取 {}"}, {fmt::format("{}", polled)}),
+                    parts.bold(parts.small(theme.ink)));
     if (!column.down && client.consumer->process.given && !work.empty() &&
         column.fits(chip_line(parts)))
         draw_chips(parts, column.take(chip_line(parts)), std::move(work));
@@ -321,22 +313,18 @@ void draw_client(StageParts& parts, const StagePlace& place, const scenario::Cli
     const bool waits = node == nullptr || node->state == ProcessState::unknown;
     const bool down = !waits && (is_down(node) || node->gave_up);
     const bool right = place.role == StageRole::producer;
-    const double tip = std::min(small * 1.5, place.rect.width * 0.1);
-    const Colour ground = down ? theme.offline : theme.panel;
     parts.sketch.begin(
         EntityKind::node, fmt::format("node:{}", place.node), place.rect, place.node,
         fmt::format("{}, {}",
                     right ? parts.say({"producer", "生产者"}) : parts.say({"consumer", "消费者"}),
                     client_in_words(parts, client, node)));
     draw_isolation(parts, place);
-    parts.sketch.polygon(pill(place.rect, right, tip),
-                         {ground, down ? Hatch::diagonal : Hatch::none, faded(theme.edge, 0.6)},
-                         {theme.edge, parts.line(), waits ? Dash::dashed : Dash::solid});
+    const Colour ground = parts.node_card(place.rect, down, waits);
     double band = 0;
     if (const Membership member = membership_of(parts.moment, place.node);
         !right && member.group != nullptr && !down) {
-        band = small * 0.5;
-        const double apart = std::min(small * 0.7, place.rect.height * 0.2);
+        band = small * 0.3;
+        const double apart = std::min(small * 0.9, place.rect.height * 0.2);
         parts.sketch.box(
             {place.rect.right() - band, place.rect.y + apart, band, place.rect.height - 2 * apart},
             band / 3, {band_of(member.number)}, {theme.edge, parts.line() * 0.6});
@@ -345,8 +333,8 @@ void draw_client(StageParts& parts, const StagePlace& place, const scenario::Cli
     const double two = line_height(parts.style({})) + line_height(parts.small({}));
     const bool low = place.rect.height - small * 0.8 < two;
     const double edge = small * (low ? 0.1 : 0.4);
-    Rect room{place.rect.x + (right ? 0 : tip) + small * 0.6, place.rect.y + edge,
-              place.rect.width - tip - small * 1.1 - band, place.rect.height - 2 * edge};
+    Rect room{place.rect.x + small * 0.6, place.rect.y + edge,
+              place.rect.width - small * 1.1 - band, place.rect.height - 2 * edge};
     Column column{parts, room, down, ground};
     const bool told = node != nullptr && (node->state != ProcessState::up || node->gave_up);
     std::string title = place.node;
@@ -361,6 +349,10 @@ void draw_client(StageParts& parts, const StagePlace& place, const scenario::Cli
             title = title.substr(number + 1);
         column.room.y += std::max(0.0, (room.height - line_height(named)) / 2);
     }
+    if (!low && text_width(title, named) + named.size * 1.6 < room.width)
+        draw_icon(parts.sketch, right ? Icon::producer : Icon::consumer,
+                  {room.right() - named.size * 0.7, room.y + line_height(named) / 2}, named.size,
+                  theme.quiet);
     column.text(title, named);
     if (told) {
         const TextStyle style = parts.bold(parts.small(theme.ink));
@@ -384,17 +376,14 @@ void draw_service(StageParts& parts, const StagePlace& place, const scenario::Se
     ServiceView counts;
     for (const ServiceView& one : parts.moment.view.services())
         if (parts.name(one.node) == service.id) counts = one;
-    const Colour ground = down ? theme.offline : theme.panel;
     const std::string waiting =
         parts.fill({"waiting {} of {}", "等待 {}，上限 {}"},
                    {fmt::format("{}", counts.open), fmt::format("{}", service.queue)});
     const std::string refused =
-        parts.fill({"refused {}", "拒绝 {}"}, {fmt::format("{}", counts.refused)});
+        parts.fill({"rejected {}", "拒绝 {}"}, {fmt::format("{}", counts.refused)});
     parts.sketch.begin(EntityKind::node, fmt::format("node:{}", place.node), place.rect, place.node,
                        fmt::format("{}, {}, {}", parts.say({"service", "服务"}), waiting, refused));
-    parts.sketch.box(place.rect, small * 0.6,
-                     {ground, down ? Hatch::diagonal : Hatch::none, faded(theme.edge, 0.6)},
-                     {theme.edge, parts.line(), waits ? Dash::dashed : Dash::solid});
+    const Colour ground = parts.node_card(place.rect, down, waits);
     Column column{parts, place.rect.inset(small * 0.5), down, ground};
     column.text(place.node, parts.bold(parts.style(theme.ink)));
     if (down) {
@@ -402,11 +391,12 @@ void draw_service(StageParts& parts, const StagePlace& place, const scenario::Se
         column.text(state_within(parts, node, style, column.room.width), style);
     }
     column.text(waiting, parts.small(theme.ink));
-    column.text(fmt::format("{} ×{}",
-                            service.effect.empty() ? parts.say({"done", "完成"})
-                                                   : std::string_view(service.effect),
-                            counts.done),
-                parts.bold(parts.small(theme.ink)));
+    column.text(
+        fmt::format("{}: {}",
+                    service.effect.empty() ? std::string(parts.say({"done", "完成"}))
+                                           : effect_name(service.effect, parts.look.language),
+                    counts.done),
+        parts.bold(parts.small(theme.ink)));
     if (counts.refused > 0) column.text(refused, parts.bold(parts.small(theme.ink)));
     parts.sketch.end();
 }

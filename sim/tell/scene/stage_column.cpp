@@ -5,6 +5,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <tuple>
 
 namespace brokerscope::sim::scene {
 
@@ -24,7 +27,7 @@ void Column::text(std::string_view what, TextStyle style) {
     const double height = line_height(style);
     if (!fits(height)) return;
     if (down) style.colour = ink_on(ground, parts.theme());
-    parts.plate(take(height), what, parts.shrunk(what, style, room.width), down, ground);
+    parts.sketch.text(take(height), what, parts.shrunk(what, style, room.width));
 }
 
 std::string_view Column::fitting(const TextStyle& style,
@@ -48,29 +51,39 @@ struct ChipSizes {
 
 ChipSizes sizes_of(const StageParts& parts, const std::vector<Chip>& chips) {
     const double small = parts.layout.small;
-    ChipSizes sizes{.side = small * 1.72, .width = small * 1.45, .step = 0};
+    ChipSizes sizes{.side = small * 1.72, .width = small * 1.6, .step = 0};
     for (const Chip& chip : chips)
-        sizes.width = std::max(sizes.width,
-                               text_width(chip.label, parts.bold(parts.small({}))) + small * 0.45);
+        sizes.width =
+            std::max(sizes.width,
+                     text_width(numbered(chip.label), parts.bold(parts.small({}))) + small * 0.3);
     sizes.step = sizes.width + small * 0.25;
     return sizes;
 }
 
-/// Leaves `most` of them, in their order: first those that are kept, then the last ones.
+/// Leaves `most` of them, in their order: those that are named, those that are kept, the last ones.
 void leave_out(std::vector<Chip>& chips, std::size_t most) {
-    std::size_t kept = 0;
-    for (const Chip& chip : chips) kept += chip.is_kept ? 1 : 0;
-    std::size_t others = most > kept ? most - kept : 0;
-    std::size_t still = std::min(kept, most);
+    std::vector<std::size_t> places(chips.size());
+    std::iota(places.begin(), places.end(), 0);
+    std::ranges::sort(places, std::greater{}, [&](std::size_t i) {
+        return std::tuple(chips[i].is_named, chips[i].is_kept, i);
+    });
+    places.resize(std::min(places.size(), most));
+    std::ranges::sort(places);
     std::vector<Chip> left;
-    for (std::size_t i = chips.size(); i-- > 0;) {
-        std::size_t& room = chips[i].is_kept ? still : others;
-        if (room == 0) continue;
-        --room;
-        left.push_back(std::move(chips[i]));
-    }
-    std::ranges::reverse(left);
+    left.reserve(places.size());
+    for (const std::size_t i : places) left.push_back(std::move(chips[i]));
     chips = std::move(left);
+}
+
+/// Does a lesson speak of the record at this offset, on whichever node?
+bool is_named(const Look& look, std::string_view partition, core::Offset offset) {
+    if (look.focus.empty() && look.kept.empty()) return false;
+    const std::string prefix = fmt::format("record:{}@", partition);
+    const std::string suffix = fmt::format("#{}", offset.value);
+    for (const auto* ids : {&look.focus, &look.kept})
+        for (auto id = ids->lower_bound(prefix); id != ids->end() && id->starts_with(prefix); ++id)
+            if (id->ends_with(suffix)) return true;
+    return false;
 }
 
 /// Whoever had a record in hand twice has two chips of it.
@@ -94,30 +107,31 @@ void draw_chips(StageParts& parts, Rect area, std::vector<Chip> chips, std::int6
     const ChipSizes sizes = sizes_of(parts, chips);
     const double high = std::min(chip_line(parts), area.height);
     const auto lines = static_cast<std::size_t>(std::max(1.0, area.height / high + 0.01));
-    std::size_t a_line = sizes.in(area.width);
-    double x = area.x;
+    const std::size_t a_line = sizes.in(area.width);
+    if (a_line == 0) return;
+    std::size_t skipped = 0;  // places that the count of those left out takes
     if (earlier > 0 || chips.size() > a_line * lines) {
         std::int64_t all = earlier;
         for (const Chip& chip : chips) all += chip.records;
         const TextStyle quiet = parts.small(parts.theme().ink);  // it may stand on grey
-        const double more =
-            text_width(fmt::format("+{} ", std::max<std::int64_t>(all, 100)), quiet);
-        a_line = sizes.in(area.width - more);
-        leave_out(chips, a_line * lines);
+        const double more = text_width(fmt::format("+{}", all), quiet);
+        skipped = std::min(a_line, static_cast<std::size_t>(std::ceil((more + 2) / sizes.step)));
+        leave_out(chips, a_line * lines - skipped);
         for (const Chip& chip : chips) all -= chip.records;
-        parts.sketch.text({x, area.y, more, high}, fmt::format("+{}", all), quiet);
-        x += more;
+        parts.sketch.text({area.x, area.y, std::min(more + 1, area.width), high},
+                          fmt::format("+{}", all), quiet);
     }
     const EntityIndex whole = parts.sketch.entity();
     for (std::size_t i = 0; i < chips.size(); ++i) {
-        const auto column = static_cast<double>(i % a_line);
-        const std::size_t lines_above = i / a_line;
+        const auto column = static_cast<double>((i + skipped) % a_line);
+        const std::size_t lines_above = (i + skipped) / a_line;
         const auto line = static_cast<double>(lines_above);
         const double side = std::min(sizes.side, high * 0.9);
-        const Rect place{x + column * sizes.step, area.y + line * high + (high - side) / 2,
+        const Rect place{area.x + column * sizes.step, area.y + line * high + (high - side) / 2,
                          sizes.width, side};
         if (!chips[i].id.empty()) begin_record(parts, chips[i], place);
         parts.cell(place, chips[i].label, chips[i].fill, chips[i].pen);
+        parts.mark_key(place, chips[i].record);
         if (const auto sign = chips[i].sign) mark_card(parts.sketch, place, *sign, parts.theme());
         parts.sketch.belong(whole);
     }
@@ -129,6 +143,8 @@ Chip chip_of(const StageParts& parts, const ConsumedView& read, core::Offset off
         fmt::format("{}/{}", parts.name(read.partition.topic), read.partition.index);
     Chip chip;
     chip.label = label_of(parts, record, offset);
+    chip.record = record;
+    chip.is_named = is_named(parts.look, partition, offset);
     chip.id = fmt::format("record:{}@{}#{}", partition, parts.name(read.node), offset.value);
     chip.name =
         fmt::format("{} @ {}", record ? to_string(*record, parts.moment.view.names()) : chip.label,

@@ -40,6 +40,8 @@ struct Chip {
     Pen pen;
     bool is_kept = false;  ///< where not all have room, it stays
     std::optional<HarmSign> sign{};
+    std::optional<RecordId> record{};
+    bool is_named = false;  ///< a lesson speaks of it, so it stays before any other
 };
 
 /// Height of a line of chips.

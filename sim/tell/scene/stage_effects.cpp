@@ -3,6 +3,7 @@
 // and another repeats, the customer pays twice.
 
 #include "sim/judge/view/record_at.h"
+#include "sim/tell/scene/membership.h"
 #include "sim/tell/scene/stage_column.h"
 #include "sim/tell/scene/text_metrics.h"
 
@@ -83,6 +84,7 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
                                .is_kept = true,
                                .sign = HarmSign::lost});
     }
+    const CardStyle own = member_card(theme, membership_of(parts.moment, client.id).number);
     const auto is_own = [&](std::string_view node) { return node == client.id; };
     each_effect(parts, *effect, is_own, [&](const auto& read, auto at, const auto& record) {
         const auto found = record ? times.find(*record) : times.end();
@@ -96,8 +98,8 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
         } else if (record && late.contains(*record)) {
             chip.sign = HarmSign::out_of_order;
         }
-        chip.fill = {chip.sign ? theme.harm_tint : theme.members[0]};
-        chip.pen = {chip.sign ? theme.harm : theme.edge, parts.line()};
+        chip.fill = {chip.sign ? theme.harm_tint : own.fill};
+        chip.pen = chip.sign ? Pen{theme.harm, parts.line()} : own.edge;
         chip.is_kept = chip.sign.has_value();
         done.chips.push_back(std::move(chip));
     });
@@ -151,8 +153,10 @@ double effects_height(const StageParts& parts, const scenario::Client& client, c
     const Done done = done_by(parts, client);
     const double text = line_height(parts.small({}));
     const double line = chip_line(parts);
-    const double left = room.height - text;  // a line for what it reads
-    for (std::size_t lines = std::min<std::size_t>(lines_of(parts, done.chips, room.width), 4);
+    // What it reads takes a line, and up to three before the chips get a third one.
+    const double left =
+        std::max(room.height - 3 * text, std::min(room.height - text, text + 2 * line));
+    for (std::size_t lines = std::min<std::size_t>(lines_of(parts, done.chips, room.width), 6);
          lines > 0; --lines)
         if (text + static_cast<double>(lines) * line <= left)
             return text + static_cast<double>(lines) * line;
@@ -164,13 +168,14 @@ void fill_effects(Column& column, const scenario::Client& client) {
     if (!client.consumer) return;
     StageParts& parts = column.parts;
     const Theme& theme = parts.theme();
-    const std::string& effect = client.consumer->process.effect;
+    const std::string effect = effect_name(client.consumer->process.effect, parts.look.language);
     const double line = line_height(parts.small({}));
     if (effect.empty() || !column.fits(line)) return;
     Done done = done_by(parts, client);
     const bool beside = in_one_line(parts, done, column.room.height);
     const std::string text = effect_in_words(parts, effect, done, column.room.width);
-    parts.sketch.begin(EntityKind::effect, fmt::format("effect:{}@{}", effect, client.id),
+    parts.sketch.begin(EntityKind::effect,
+                       fmt::format("effect:{}@{}", client.consumer->process.effect, client.id),
                        {column.room.x, column.room.y, column.room.width, column.room.height},
                        parts.fill({"effect {} of {}", "{}（{} 的业务效果）"}, {effect, client.id}),
                        fmt::format("{}: {}{}{}", effect, done.count,

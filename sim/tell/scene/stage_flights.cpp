@@ -4,6 +4,7 @@
 // goes to a little before the middle at the usual speed, stands there, and covers the rest just
 // before it arrives: its place says nothing about when that will be.
 
+#include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/stage_parts.h"
 #include "sim/tell/scene/text_metrics.h"
 #include "sim/tell/scene/way.h"
@@ -278,7 +279,7 @@ std::string written_in_words(const StageParts& parts, const Dot& dot) {
         std::ranges::none_of(dot.records, [](const std::string& one) { return one.empty(); });
     const std::string which = named ? fmt::format("{}", fmt::join(dot.records, ", "))
                                     : fmt::format("×{}", dot.records.size());
-    return parts.fill({"{} written", "{} 已写入"}, {which});
+    return parts.fill({"ack {}", "确认 {}"}, {named ? numbered(which) : which});
 }
 
 double cell_width(const StageParts& parts, const Dot& dot) {
@@ -329,14 +330,16 @@ void draw_load(StageParts& parts, const Dot& dot) {
     const double width = cell_width(parts, dot);
     Rect cell{dot.load_at->x, dot.load_at->y, width, dot.load_at->height};
     for (const std::string& label : dot.load) {
-        parts.cell(cell, label, {dot.request ? theme.panel : theme.in_sync},
-                   {theme.edge, parts.line()});
+        parts.cell(cell, label, {theme.leader}, {theme.panel, parts.line() * 0.6});
         cell.x += width + cell_gap(parts);
     }
 }
 
 void draw_note(StageParts& parts, Taken& taken, const Dot& dot, double radius) {
     std::string note;
+    // The letter alone does not say what the message is. Records beside it do.
+    if (dot.has_letter && dot.records.empty() && dot.sign == AnswerSign::none)
+        note = core::to_string(dot.api);
     if (dot.attempt > 1 && dot.request)
         note = parts.fill({"try {}", "第 {} 次"}, {fmt::format("{}", dot.attempt)});
     if (brings_word_only(dot) && dot.sign == AnswerSign::plus && !dot.records.empty())

@@ -63,25 +63,20 @@ std::string heading_of(const StageParts& parts, const ClientBlock& block, const 
 }
 
 struct ScorePart {
-    std::string text;
+    std::int64_t count = 0;
+    std::string_view words;
     Colour colour;
 };
 
-/// In one line, in letters small enough for all of it.
-void draw_score_line(StageParts& parts, Rect line, const ScorePart& first, const ScorePart& second,
-                     double size) {
-    const auto style = [&](const ScorePart& part) {
-        return TextStyle{
-            .size = size, .bold = part.colour != parts.theme().quiet, .colour = part.colour};
-    };
-    const auto width = [&] {
-        return text_width(first.text, style(first)) + size + text_width(second.text, style(second));
-    };
-    if (width() > line.width) size *= (line.width - 1) / width();
-    if (size < parts.layout.small * 0.7) return;
-    const double taken = parts.sketch.text(line, first.text, style(first)) + size;
-    parts.sketch.text({line.x + taken, line.y, line.width - taken, line.height}, second.text,
-                      style(second));
+/// A large number, and what it counts.
+void draw_score_part(StageParts& parts, Rect line, const ScorePart& part) {
+    const Colour colour = part.count > 0 ? part.colour : parts.theme().quiet;
+    const TextStyle number{.size = line.height * 0.86, .bold = part.count > 0, .colour = colour};
+    const double taken =
+        parts.sketch.text(line, fmt::format("{}", part.count), number) + parts.layout.small * 0.35;
+    const Rect rest{line.x + taken, line.y + line.height * 0.06, line.width - taken,
+                    line.height * 0.94};
+    parts.sketch.text(rest, part.words, parts.shrunk(part.words, parts.small(colour), rest.width));
 }
 
 }  // namespace
@@ -90,50 +85,65 @@ void draw_client_headings(StageParts& parts) {
     const Theme& theme = parts.theme();
     const double small = parts.layout.small;
     const TextStyle style = parts.bold(parts.small(theme.quiet));
-    for (const ClientBlock& block : client_blocks(parts)) {
+    const std::vector<ClientBlock> blocks = client_blocks(parts);
+    // One group's name above the members of several would be wrong.
+    const bool are_all_named = std::ranges::all_of(blocks, [&](const ClientBlock& block) {
+        return block.role != StageRole::consumer || block.room_above >= small * 1.9;
+    });
+    for (const ClientBlock& block : blocks) {
         if (block.room_above < 0) continue;  // in several columns, blocks would overlap
-        const double head = block.room_above >= small * 1.9 ? small * 1.35 : 0;
+        const double head = block.room_above >= small * 1.9 ? small * 1.6 : 0;
         const Rect& r = block.rect;
         if (!block.group.empty()) {
             const double pad = small * 0.35;
             parts.sketch.box(
                 {r.x - pad, r.y - head - pad * 0.5, r.width + 2 * pad, r.height + head + pad * 1.5},
-                small * 0.7, {theme.frame}, {theme.hairline, 1});
+                small, {theme.frame}, {theme.hairline, 1});
         }
         if (head > 0)
-            parts.sketch.text(
-                {r.x, r.y - head - small * (block.group.empty() ? 0.35 : 0.1), r.width, head * 0.9},
-                heading_of(parts, block, style), parts.centred(style));
+            parts.sketch.text({r.x, r.y - head - small * 0.1, r.width, small * 1.25},
+                              are_all_named || block.role != StageRole::consumer
+                                  ? heading_of(parts, block, style)
+                                  : std::string(parts.say({"Consumers", "消费者"})),
+                              parts.centred(style));
     }
 }
 
 void draw_score(StageParts& parts) {
     const Theme& theme = parts.theme();
-    const double small = parts.layout.small;
+    const Rect& room = parts.layout.score;
+    if (room.width < parts.layout.small * 4) return;
     std::int64_t acked = 0;
     for (const ProducerView& producer : parts.moment.view.producers()) acked += producer.acked;
     const HarmCounts harm = count_harm(parts.moment.harms, parts.moment.view.last_event());
-    const auto part = [&](Bilingual words, std::int64_t count, Colour colour) {
-        return ScorePart{parts.fill(words, {fmt::format("{}", count)}),
-                         count > 0 ? colour : theme.quiet};
-    };
-    const ScorePart all[] = {
-        part({"acked {}", "已确认 {}"}, acked, theme.ink),
-        part({"lost {}", "丢失 {}"}, harm.lost, theme.violation),
-        part({"duplicated {}", "重复 {}"}, harm.duplicated, theme.violation),
-        part({"out of order {}", "乱序 {}"}, harm.out_of_order, theme.violation)};
-    Rect room{small * 1.1, small * 0.4, small * 16, small * 3.3};
-    for (const StagePlace& place : parts.layout.places)
-        if (place.role == StageRole::controller)
-            room.width = std::min(room.width, place.rect.x - small * 0.5 - room.x);
-    if (room.width < small * 4) return;
     parts.sketch.begin(
         EntityKind::mark, "mark:score", room,
         std::string(parts.say({"records so far", "到目前为止的消息"})),
-        fmt::format("{}, {}, {}, {}", all[0].text, all[1].text, all[2].text, all[3].text));
-    draw_score_line(parts, {room.x, room.y, room.width, small * 1.9}, all[0], all[1], small * 1.5);
-    draw_score_line(parts, {room.x, room.y + small * 1.9, room.width, small * 1.4}, all[2], all[3],
-                    small);
+        parts.fill({"acked {}, lost {}, duplicated {}, out of order {}",
+                    "已确认 {}，丢失 {}，重复 {}，乱序 {}"},
+                   {fmt::format("{}", acked), fmt::format("{}", harm.lost),
+                    fmt::format("{}", harm.duplicated), fmt::format("{}", harm.out_of_order)}));
+    const std::size_t columns = room.width > parts.layout.small * 14 ? 2 : 1;
+    const Bilingual late = columns == 1 ? Bilingual{"out of order", "条乱序"}
+                           : harm.out_of_order == 1
+                               ? Bilingual{"record out of order", "条消息乱序"}
+                               : Bilingual{"records out of order", "条消息乱序"};
+    std::vector<ScorePart> all{
+        {acked, parts.say({"acked", "条已确认"}), theme.ink},
+        {harm.lost, parts.say({"lost after ack", "条确认后丢失"}), theme.violation},
+        {harm.duplicated, parts.say({"duplicated", "条重复"}), theme.violation}};
+    // Only the order within a partition or a key is counted, so a zero would claim too much.
+    if (harm.out_of_order > 0) all.push_back({harm.out_of_order, parts.say(late), theme.violation});
+    const double height = room.height / (columns == 2 ? 2 : 4);
+    const double first = columns == 2 ? room.width * 0.44 : room.width;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const std::size_t row = i / columns;
+        const double y = room.y + static_cast<double>(row) * height;
+        draw_score_part(parts,
+                        i % columns == 0 ? Rect{room.x, y, first, height}
+                                         : Rect{room.x + first, y, room.width - first, height},
+                        all[i]);
+    }
     parts.sketch.end();
 }
 

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
+#include <set>
 
 namespace brokerscope::sim::scene {
 
@@ -19,37 +20,45 @@ constexpr std::size_t rows_max = 6;  ///< more brokers than that are tiles
 
 struct Columns {
     double margin = 0;
-    double client = 0;    ///< width of a consumer
-    double producer = 0;  ///< width of a producer
-    double top = 0;       ///< of the controllers
-    Rect brokers;         ///< the middle, below them
+    bool has_top_row = false;  ///< for the controllers; a single one stands below the producers
+    Rect score;
+    Rect producers;
+    Rect brokers;
+    Rect consumers;
 };
 
 Columns columns_in(const scenario::Scenario& scenario, Size size, double small) {
     Columns columns;
-    columns.margin = small * 1.1;
-    columns.client = std::clamp(size.width * 0.17, small * 9, small * 16);
-    columns.top = columns.margin + small * 0.6;  // room for the crown
-    const double apart = size.width * 0.115;
-    // In half a window what brokers hold needs every pixel: producers have little to say, and only
-    // the lane of the controllers runs beside them.
-    const bool narrow = size.width < small * 48;
-    columns.producer = narrow ? std::min(columns.client, small * 7.2) : columns.client;
-    const double left =
-        columns.margin + columns.producer + (narrow ? std::min(apart, small * 3.2) : apart);
+    // In half a window the logs need every pixel, and producers have little to say.
+    const bool narrow = size.width < small * 60;
+    const double margin = columns.margin = small * (narrow ? 0.7 : 1.2);
+    const double edge = small * 0.6;
+    const double consumer = narrow ? std::clamp(size.width * 0.235, small * 9, small * 14)
+                                   : std::clamp(size.width * 0.19, small * 11, small * 19);
+    const double producer = narrow ? small * 7.6 : std::min(consumer, small * 14);
+    const double apart = narrow ? small * 2.8 : size.width * 0.09;
+    const double left = margin + producer + apart;
+    const std::size_t brokers = scenario.cluster.brokers.size();
     const bool has_readers =
         !scenario.services.empty() ||
         std::ranges::any_of(scenario.clients, [](const auto& one) { return !one.producer; });
     // Without consumers the right side holds only the lanes between brokers.
-    const double lanes =
-        small *
-        (2.3 * static_cast<double>(std::min(scenario.cluster.brokers.size(), rows_max)) - 1);
-    const double beside = columns.client + apart;
-    const double right =
-        columns.margin + (has_readers || !narrow ? beside : std::min(lanes, beside));
-    const double hexagon = small * 2.3;
-    const double top = columns.top + hexagon + std::max(small * 1.6, size.height * 0.04);
-    columns.brokers = {left, top, size.width - left - right, size.height - top - columns.margin};
+    const double lanes = small * 1.2 * static_cast<double>(std::min(brokers, rows_max));
+    const double right = margin + std::max(apart, lanes) + (has_readers || !narrow ? consumer : 0);
+    columns.has_top_row = scenario.cluster.controllers.size() > 1 || brokers > rows_max;
+    const double top = columns.has_top_row ? small * 5 : edge;
+    const double bottom = size.height - edge;
+    columns.brokers = {left, top, size.width - left - right, bottom - top};
+    const bool is_high = size.height >= small * 15;
+    if (is_high)
+        columns.score = {margin, edge * 0.7, left - margin - small * (narrow ? 0.4 : 1.6),
+                         small * (narrow ? 5.2 : 3.6)};
+    const double heading = small * 2;
+    const double first = columns.score.bottom() + (is_high ? heading : edge);
+    const double last = bottom - (columns.has_top_row ? 0 : small * 2.7);
+    columns.producers = {margin, first, producer, std::max(last - first, small)};
+    columns.consumers = {size.width - margin - consumer, edge + heading * 0.8, consumer,
+                         std::max(bottom - edge - heading * 0.8, small)};
     return columns;
 }
 
@@ -77,9 +86,18 @@ double rows_on_a_broker(const scenario::Scenario& scenario) {
     return std::clamp(std::ceil(replicas / brokers), 1.0, 4.0);
 }
 
-void place_controllers(StageLayout& layout, const scenario::Scenario& scenario, const Rect& brokers,
-                       double top) {
+void place_controllers(StageLayout& layout, const scenario::Scenario& scenario,
+                       const Columns& columns) {
     const auto& controllers = scenario.cluster.controllers;
+    const Rect& brokers = columns.brokers;
+    const double top = layout.small * 1.2;
+    if (!columns.has_top_row && !controllers.empty()) {
+        const double low = layout.small * 1.9;
+        const Rect place{columns.margin, brokers.bottom() - low,
+                         std::min(columns.producers.width, layout.small * 9), low};
+        layout.places.push_back({controllers[0].id, StageRole::controller, place, 0});
+        return;
+    }
     const TextStyle style{.size = layout.small, .bold = true};
     const double height = layout.small * 2.3;
     double widest = 0;
@@ -99,9 +117,9 @@ void place_stack(StageLayout& layout, const scenario::Scenario& scenario, Rect r
     const auto count = static_cast<double>(brokers.size());
     const double rows = rows_on_a_broker(scenario);
     const double head = layout.text * 1.45 + layout.small * 0.9;
-    const double gap_min = layout.small * 1.2;
+    const double gap_min = layout.small * 0.7;
     const double share = (room.height - gap_min * (count - 1)) / count;
-    const double row = std::clamp((share - head) / rows, layout.small * 1.6, layout.small * 5);
+    const double row = std::clamp((share - head) / rows, layout.small * 1.6, layout.small * 5.6);
     const double height = std::min(share, head + rows * row);
     const double gap =
         count > 1 ? std::clamp((room.height - height * count) / (count - 1), 0.0, layout.small * 7)
@@ -194,11 +212,18 @@ void place_clients(StageLayout& layout, const scenario::Scenario& scenario, Stag
     const auto& [names, lines] = side_of(scenario, role);
     if (names.empty()) return;
     const auto count = static_cast<double>(names.size());
-    const double gap = layout.small * 1.2;
+    std::set<std::string> groups;
+    for (const scenario::Client& client : scenario.clients)
+        if (role == StageRole::consumer && role_of(client) == role && client.consumer)
+            groups.insert(client.consumer->group());
+    // Each group needs a heading, or its members would seem to belong to the one above.
+    const bool has_headings = groups.size() > 1 && room.height / count > layout.small * 7;
+    const double gap = layout.small * (has_headings ? 2.1 : names.size() > 2 ? 0.6 : 0.9);
     if (room.height < count * (layout.small * 1.6 + gap) - gap)
         return place_many_clients(layout, names, role, room, spare);
     const double share = (room.height - gap * (count - 1)) / count;
-    const double height = std::min(share, layout.text * 1.4 + layout.small * lines);
+    const double more = role == StageRole::consumer ? 5.5 : 0;  // for the records it processed
+    const double height = std::min(share, layout.text * 1.4 + layout.small * (lines + more));
     const double step = height + std::clamp(share - height, gap, layout.small * 6);
     double y = room.y + (room.height - step * (count - 1) - height) / 2;
     for (std::size_t i = 0; i < names.size(); ++i, y += step)
@@ -221,7 +246,7 @@ double height_for(const scenario::Scenario& scenario, const Theme& theme) {
         const Side side = side_of(scenario, role);
         height = std::max(height, stacked(side.names.size(), text * 1.4 + small * side.lines));
     }
-    const double above = small * 8;  // controllers
+    const double above = small * (scenario.cluster.controllers.size() > 1 ? 8 : 4);
     return std::min(above + height, most);
 }
 
@@ -229,7 +254,7 @@ double height_for(const scenario::Scenario& scenario, const Theme& theme) {
 bool brokers_fit(const scenario::Scenario& scenario, Size size, double text, double small) {
     const Rect room = columns_in(scenario, size, small).brokers;
     const auto count = static_cast<double>(scenario.cluster.brokers.size());
-    const double share = (room.height - small * 1.2 * (count - 1)) / count;
+    const double share = (room.height - small * 0.7 * (count - 1)) / count;
     const double lines = std::min(rows_on_a_broker(scenario), 2.0);
     return room.width >= small * 16 && share >= text * 1.45 + small * (0.9 + 1.6 * lines);
 }
@@ -238,6 +263,12 @@ double scale_for(const scenario::Scenario& scenario, Size size, const Theme& the
     const double roomy = std::min(size.width / 1280, size.height / height_for(scenario, theme));
     double scale = std::clamp(roomy, 1.0, 3.0);
     if (scenario.cluster.brokers.size() > rows_max) return scale;
+    // Small text has 14 pixels wherever the picture is not crowded.
+    const bool is_airy =
+        size.width >= 1200 && size.height >= 330 &&
+        rows_on_a_broker(scenario) * static_cast<double>(scenario.cluster.brokers.size()) <= 6 &&
+        side_of(scenario, StageRole::consumer).names.size() <= 2;
+    if (is_airy) scale = std::max(scale, 14 / theme.small);
     while (scale > theme.least &&
            !brokers_fit(scenario, size, theme.text * scale, theme.small * scale))
         scale = std::max(scale - 0.05, theme.least);
@@ -257,7 +288,9 @@ std::vector<Point> lane_between(const StageLayout& layout, const StagePlace& a,
     const StagePlace& upper = down ? a : b;
     const StagePlace& lower = down ? b : a;
     const auto span = static_cast<double>(lower.order - upper.order);
-    const double lane = a.rect.right() + layout.small * (1.7 + 2.3 * (span - 1)) +
+    const bool narrow = layout.size.width < layout.small * 60;
+    const double lane = a.rect.right() +
+                        layout.small * (1.7 + 2.3 * (span - 1)) * (narrow ? 0.65 : 1) +
                         (span > 1 ? layout.small * 0.4 * static_cast<double>(upper.order) : 0);
     // Whoever lies further away comes in nearer to the middle.
     const double off = 0.42 - 0.24 / span;
@@ -279,6 +312,15 @@ std::vector<Point> trunk_between(const StageLayout& layout, const StagePlace& co
     const double y = broker.rect.y + layout.text * 0.95;
     const double from = controller.rect.centre().y;
     const double cut = layout.small * 0.6;
+    if (controller.rect.right() < trunk - cut) {
+        const double up = std::clamp(from - y, 0.0, 2 * cut) / 2;
+        return {{controller.rect.right(), from},
+                {trunk - cut, from},
+                {trunk, from - up},
+                {trunk, y + up},
+                {trunk + cut, y},
+                {broker.rect.x, y}};
+    }
     return {{controller.rect.x, from}, {trunk + cut, from}, {trunk, from + cut},
             {trunk, y - cut},          {trunk + cut, y},    {broker.rect.x, y}};
 }
@@ -359,21 +401,18 @@ StageLayout stage_layout(const scenario::Scenario& scenario, Size size, const Th
     layout.text = theme.text * layout.scale;
     layout.small = theme.small * layout.scale;
     const Columns columns = columns_in(scenario, size, layout.small);
-    const double margin = columns.margin;
-    const double client = columns.client;
-    place_controllers(layout, scenario, columns.brokers, columns.top);
+    layout.score = columns.score;
+    place_controllers(layout, scenario, columns);
     const Rect room = columns.brokers;
     layout.tiles = scenario.cluster.brokers.size() > rows_max;
     if (layout.tiles)
         place_tiles(layout, scenario, room);
     else
         place_stack(layout, scenario, room);
-    const double producer = columns.producer;
-    place_clients(layout, scenario, StageRole::producer, {margin, room.y, producer, room.height},
-                  (room.x - margin - producer) * 0.45);
-    place_clients(layout, scenario, StageRole::consumer,
-                  {size.width - margin - client, room.y, client, room.height},
-                  (size.width - room.right() - margin - client) * 0.45);
+    place_clients(layout, scenario, StageRole::producer, columns.producers,
+                  (room.x - columns.producers.right()) * 0.45);
+    place_clients(layout, scenario, StageRole::consumer, columns.consumers,
+                  (columns.consumers.x - room.right()) * 0.45);
     return layout;
 }
 

@@ -1,5 +1,5 @@
 // What the rare signs of the stage mean, for as long as they are in the picture. It goes where
-// nothing else is: above the consumers, or below the clients. See stage.h.
+// nothing else is: below or above the clients. See stage.h.
 
 #include "sim/tell/scene/stage_parts.h"
 #include "sim/tell/scene/text_metrics.h"
@@ -60,28 +60,36 @@ void draw_sign(StageParts& parts, const LegendRow& row, Point c) {
     }
 }
 
-/// The free places, in the order in which they are filled: to the right of the controllers, then
-/// below the clients.
+/// The free places, in the order in which they are filled: below and above the clients.
 std::vector<Rect> free_places(const StageLayout& layout) {
     const double small = layout.small;
-    const double right = layout.size.width - small * 1.1;
-    double left = right - small * 13;
-    double top = layout.size.height;
-    for (const StagePlace& place : layout.places)
-        if (place.role == StageRole::controller)
-            left = std::max(left, place.rect.right() + small);
-        else
-            top =
-                std::min(top, place.rect.y - small * (place.role == StageRole::broker ? 0.4 : 1.8));
-    std::vector<Rect> places{{left, small * 0.6, right - left, top - small * 0.6}};
+    const double edge = small * 0.4;
+    double left = layout.size.width;
+    double right = 0;
+    for (const StagePlace& place : layout.places) {
+        if (place.role != StageRole::broker) continue;
+        left = std::min(left, place.rect.x);
+        right = std::max(right, place.rect.right());
+    }
+    std::vector<Rect> places;
     for (const StageRole role : {StageRole::producer, StageRole::consumer}) {
-        const StagePlace* last = nullptr;
-        for (const StagePlace& place : layout.places)
-            if (place.role == role && (last == nullptr || place.rect.y > last->rect.y))
-                last = &place;
-        if (last == nullptr) continue;
-        const double y = last->rect.bottom() + small * 0.8;
-        places.push_back({last->rect.x, y, last->rect.width, layout.size.height - small * 0.4 - y});
+        const bool at_left = role == StageRole::producer;
+        Rect side = at_left
+                        ? Rect{small, layout.score.bottom() + edge, left - small * 1.4, 0}
+                        : Rect{right + small * 3.6, edge, layout.size.width - right - small * 4, 0};
+        double end = layout.size.height - edge;
+        double top = end;
+        double bottom = side.y;
+        for (const StagePlace& place : layout.places) {
+            if (at_left && place.role == StageRole::controller && place.rect.right() < left)
+                end = place.rect.y - edge * 0.5;
+            if (place.role != role) continue;
+            top = std::min(top, place.rect.y - small * 1.8);
+            bottom = std::max(bottom, place.rect.bottom() + small * 0.5);
+            if (!at_left) side = {place.rect.x, side.y, place.rect.width, 0};
+        }
+        places.push_back({side.x, bottom, side.width, end - bottom});
+        if (top < bottom) places.push_back({side.x, side.y, side.width, top - side.y});
     }
     return places;
 }

@@ -141,9 +141,11 @@ void draw_links(StageParts& parts) {
         const std::string& id = parts.list.entities.back().id;
         if (link.busy || link.there != Barrier::none || link.back != Barrier::none ||
             parts.look.selected.contains(id) || parts.look.focus.contains(id))
-            parts.sketch.polyline(
-                way, {quiet ? faded(theme.link, 0.6) : theme.link, parts.line() * (quiet ? 0.6 : 1),
-                      link.connected ? Dash::solid : Dash::dotted});
+            parts.sketch.polyline(way, {quiet       ? faded(theme.link, 0.6)
+                                        : link.busy ? theme.in_sync
+                                                    : theme.edge,
+                                        parts.line() * (quiet ? 0.6 : 1.5),
+                                        link.connected ? Dash::solid : Dash::dotted});
         const double middle = length_of(way) / 2;
         if (there || back) {
             draw_gap(parts, way, middle);

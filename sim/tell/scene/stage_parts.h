@@ -9,6 +9,7 @@
 #include "sim/tell/scene/stage.h"
 
 #include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -56,6 +57,10 @@ struct StageParts {
     /// A cell with a record's label in it; not an entity. `widest`: the label of its row that needs
     /// most room, so that all have letters of one size.
     void cell(Rect rect, std::string_view label, Brush fill, Pen pen, std::string_view widest = {});
+    /// The color of the record's key on its cell, if the picture shows keys.
+    void mark_key(Rect cell, const std::optional<RecordId>& record);
+    /// A node's card: white, or gray and dashed if it is down. Returns the color of its ground.
+    Colour node_card(Rect rect, bool down, bool waits = false);
 };
 
 /// How a node's process is, in words: `up`, `down since 0.700 s`. Empty: it has not begun.
@@ -77,6 +82,8 @@ bool is_routine(core::ApiKey api);
 void draw_links(StageParts& parts);
 void draw_controllers(StageParts& parts);
 void draw_brokers(StageParts& parts);
+/// What the offsets below a log take of its row.
+double offsets_height(const StageParts& parts);
 void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect);
 void draw_clients(StageParts& parts);
 /// The role above each kind of client, and the frame around a consumer group.

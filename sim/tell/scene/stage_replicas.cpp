@@ -1,8 +1,6 @@
 // A replica's row in its broker's box: what it is, its log, its high watermark, and who reads it.
 
-#include "sim/tell/scene/membership.h"
-#include "sim/tell/scene/replica_axis.h"
-#include "sim/tell/scene/stage_parts.h"
+#include "sim/tell/scene/stage_row.h"
 #include "sim/tell/scene/text_metrics.h"
 
 #include <fmt/format.h>
@@ -10,26 +8,11 @@
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <string>
 
 namespace brokerscope::sim::scene {
 
 namespace {
-
-constexpr std::string_view leader_word = "Leader";
-
-/// What a replica's cells look like.
-struct ReplicaLook {
-    Colour fill;
-    Dash edge = Dash::solid;
-    Hatch hatch = Hatch::none;
-    std::string role;  ///< `Leader`, `Follower, in sync`, `out of sync`, `offline`
-    core::Offset committed_end{};
-    std::string widest;            ///< label of its cells
-    std::vector<RecordId> late{};  ///< out of order in the log
-    bool has_no_power = false;
-};
 
 const PartitionView* decided(const StageParts& parts, const ReplicaView& replica) {
     return parts.moment.view.partition(replica.partition);
@@ -57,32 +40,11 @@ ReplicaLook look_of(const StageParts& parts, const ReplicaView& replica, const N
                     ? fmt::format("{}, epoch {}", leader_word, replica.epoch.value)
                     : std::string(leader_word)};
     if (is_in_isr(parts, replica, node))
-        return {theme.in_sync, Dash::solid, Hatch::none,
+        return {theme.follower, Dash::solid, Hatch::none,
                 std::string(parts.say({"Follower, in sync", "Follower, 同步"}))};
-    return {theme.out_of_sync, Dash::dotted, Hatch::none,
+    return {theme.frame, Dash::dotted, Hatch::none,
             std::string(parts.say({"out of sync", "不同步"}))};
 }
-
-/// Where the parts of a replica's row are.
-struct ReplicaRowPlan {
-    Rect rect;
-    Rect label;
-    Rect track;  ///< the log's place, as long as it may become
-    Rect info;
-    bool is_stacked = false;  ///< the label stands above the track, not beside it
-    double cell = 0;          ///< a cell's width
-    double step = 0;
-    ReplicaAxis axis;
-    double edge_of(std::size_t column) const {
-        return track.x + step * static_cast<double>(column);
-    }
-    double x_of(std::size_t place) const {
-        return edge_of(axis.column_of(place)) + (step - cell) / 2;
-    }
-    Rect card(std::size_t column, double height) const {
-        return {edge_of(column) + (step - cell) / 2, track.centre().y - height / 2, cell, height};
-    }
-};
 
 /// The longest replica of a partition: all replicas have its axis.
 const ReplicaView& longest_of(const StageParts& parts, const ReplicaView& replica) {
@@ -127,7 +89,7 @@ double watermark_width(const StageParts& parts) {
     for (const ReplicaView& replica : parts.moment.view.replicas())
         end = std::max(end, replica.log_end);
     return std::max(parts.layout.small * 4,
-                    text_width(fmt::format("HW {}", end.value), parts.small({})) + 1);
+                    text_width(fmt::format("LEO {}", end.value), parts.small({})) + 1);
 }
 
 struct Places {
@@ -142,8 +104,9 @@ Places places_in(const StageParts& parts, const ReplicaRowPlan& row, const Repli
     const double gap = small * 0.3;
     const double label = widest_label(parts, longest_of(parts, replica));
     const double wide =
-        std::max({std::min(row.rect.height * 0.66, small * 2.6), small * 1.9, label + small * 0.4});
-    const double narrow = std::max(small * 1.1, label + small * 0.25);
+        std::max({std::min(row.track.height * 0.8, small * 2.7), small * 1.9, label + small * 0.4});
+    const double narrow =
+        std::max(small * 1.1, label + small * (row.track.width > small * 26 ? 0.9 : 0.3));
     const auto fit = [&](double width, double apart) {
         return static_cast<std::size_t>(
             std::max(1.0, std::floor(row.track.width / (width + apart))));
@@ -158,6 +121,8 @@ Places places_in(const StageParts& parts, const ReplicaRowPlan& row, const Repli
     // Letters are a little smaller then; the place for the next record comes last.
     const double close = small * 0.12;
     const std::size_t closest = fit(label * 0.82 + 2.5, close);
+    // A log that has to be cut anyway keeps its labels at their full size.
+    if (all > closest + 1) return {most, gap};
     return {std::clamp(closest, most, std::max(all, most)), close};
 }
 
@@ -181,7 +146,13 @@ ReplicaRowPlan plan_row(const StageParts& parts, Rect rect, const ReplicaView& r
     ReplicaRowPlan row{.rect = rect};
     const bool is_wide = rect.width > small * 25;
     const double info = is_wide ? watermark_width(parts) + small * 0.4 : 0;
-    row.is_stacked = !is_wide && rect.height > small * 3.4;
+    const bool is_first =
+        !parts.look.together && parts.moment.view.log_of(replica.partition) == &replica;
+    if (is_first && rect.height - offsets_height(parts) >= small * 1.54) {
+        row.foot = offsets_height(parts);
+        rect.height -= row.foot;
+    }
+    row.is_stacked = !is_wide && rect.height > small * 3.2;
     if (row.is_stacked) {
         const double line = line_height(parts.small({}));
         row.label = {rect.x, rect.y, rect.width, line};
@@ -192,6 +163,7 @@ ReplicaRowPlan plan_row(const StageParts& parts, Rect rect, const ReplicaView& r
         row.track = {rect.x + label, rect.y, rect.width - label - info, rect.height};
     }
     row.info = {row.track.right() + small * 0.4, rect.y, info - small * 0.4, rect.height};
+    if (row.is_stacked) row.info = row.label;
     const Places places = places_in(parts, row, replica);
     row.axis = axis_of(parts.moment, parts.look, replica.partition, places.count);
     row.step = row.track.width / static_cast<double>(places.count);
@@ -199,20 +171,9 @@ ReplicaRowPlan plan_row(const StageParts& parts, Rect rect, const ReplicaView& r
     return row;
 }
 
-double offset_size(const StageParts& parts) { return std::max(parts.layout.small * 0.85, 11.0); }
-/// Figures have no letters below the line: they need less than a line.
-double offset_room(const StageParts& parts) { return offset_size(parts) * 0.85; }
-
-/// As high as looks good, or so that offsets have room below.
 double cell_height(const StageParts& parts, const ReplicaRowPlan& row) {
     const double small = parts.layout.small;
-    const double usual = std::min(row.track.height * 0.6, small * 2.5);
-    if (parts.look.together) return usual;
-    // A little more than they need, where there is more, leaves room for a frame round the row.
-    for (const double room : {offset_size(parts), offset_room(parts)})
-        if (const double lower = row.track.height - small * 0.7 - 2 * room; lower >= small * 1.7)
-            return std::min(usual, lower);
-    return usual;
+    return std::min(std::max(row.track.height - small * 0.5, row.track.height * 0.75), small * 2.8);
 }
 
 std::string in_words(const StageParts& parts, const ReplicaView& replica, const ReplicaLook& look,
@@ -248,11 +209,9 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
     Brush fill{committed ? look.fill : blend(faded(look.fill, 0.25), theme.panel)};
     if (look.hatch != Hatch::none) fill.colour = theme.panel;
     const double line = parts.line();
-    Pen pen{look.hatch != Hatch::none ? theme.edge : look.fill, line,
-            committed ? look.edge : Dash::dashed};
-    if (look.edge == Dash::dotted) pen.colour = theme.ink;
-    if (pen.dash == Dash::solid && look.hatch == Hatch::none)
-        pen.width *= 0.3;                                      // keeps cards apart
+    Pen pen{look.fill, line * 0.8, committed ? look.edge : Dash::dashed};
+    if (look.fill == theme.follower) pen.colour = theme.in_sync;
+    if (look.hatch != Hatch::none || look.edge == Dash::dotted) pen.colour = theme.edge;
     if (look.has_no_power && cell.offset >= replica.synced) {  // the page cache is gone
         fill.colour = theme.offline;
         pen.dash = Dash::dotted;
@@ -264,6 +223,7 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
                              pen);
     } else {
         parts.cell(rect, label_of(parts, cell), fill, pen, look.widest);
+        parts.mark_key(rect, cell.record);
     }
     if (cell.tombstone) {
         parts.has_tombstone = true;
@@ -301,28 +261,18 @@ void draw_deleted_places(StageParts& parts, const ReplicaView& replica, const Re
     }
 }
 
-/// Left of which column the high watermark is: directly after the record below it.
-std::optional<std::size_t> watermark_column(const StageParts& parts, const ReplicaView& replica,
-                                            const ReplicaAxis& axis) {
-    for (std::size_t i = 0; i < axis.ghosts.size(); ++i)
-        if (axis.ghosts[i].offset + 1 == replica.hw &&
-            still_holds(parts.moment, replica, axis.ghosts[i]))
-            return axis.column_of_ghost(i) + 1;
-    const auto place = axis.boundary(replica.hw);
-    if (!place || *place == 0) return place;
-    return axis.column_of(*place - 1) + 1;
-}
-
 void draw_watermark(StageParts& parts, const ReplicaView& replica, const ReplicaRowPlan& row,
                     bool is_offline) {
     const Theme& theme = parts.theme();
     const double small = parts.layout.small;
     const std::string where = where_is(parts, replica);
     const Colour colour = is_offline ? theme.quiet : theme.good;
-    if (const auto column = watermark_column(parts, replica, row.axis)) {
+    if (const auto column = row.axis.boundary(replica.hw)) {
         const double x = row.edge_of(*column);
-        const double top = row.track.y + row.track.height * 0.06;
-        const double bottom = row.track.bottom() - row.track.height * 0.06;
+        const double reach =
+            std::min(row.track.height / 2, cell_height(parts, row) / 2 + small * 0.6);
+        const double top = row.track.centre().y - reach;
+        const double bottom = row.track.centre().y + cell_height(parts, row) / 2 + 2;
         parts.sketch.begin(EntityKind::mark, fmt::format("mark:hw:{}", where),
                            {x - small * 0.4, top, small * 0.8, bottom - top},
                            parts.fill({"high watermark {} of {}", "高水位 {}（{}）"},
@@ -335,11 +285,6 @@ void draw_watermark(StageParts& parts, const ReplicaView& replica, const Replica
             {{x, top}, {x + small * 0.55, top + small * 0.3}, {x, top + small * 0.6}}, {colour});
         parts.sketch.end();
     }
-    if (row.info.width <= 0) return;
-    TextStyle style = parts.small(is_offline ? theme.quiet : theme.good);
-    if (is_offline) style.colour = ink_on(theme.offline, theme);
-    parts.sketch.text({row.info.x, row.rect.centre().y - small * 0.75, row.info.width, small * 1.5},
-                      fmt::format("HW {}", replica.hw.value), style);
 }
 
 std::string in_words(const StageParts& parts, const ReplicaView& replica, const ReplicaLook& look) {
@@ -348,111 +293,32 @@ std::string in_words(const StageParts& parts, const ReplicaView& replica, const 
                                   {fmt::format("{}", replica.synced.value)}));
 }
 
-/// The role, without its details if there is no room.
-std::string role_for(const ReplicaLook& look, const TextStyle& style, double width) {
-    if (text_width(look.role, style) <= width) return look.role;
-    return look.role.substr(0, look.role.find(','));
-}
-
-/// A chip in the colour of the replica's records, and its role in words where they have room.
-void draw_role(StageParts& parts, const ReplicaLook& look, Rect room, const TextStyle& style,
-               bool offline, Colour ground) {
-    const Theme& theme = parts.theme();
-    const double chip = parts.layout.small * 0.62;
-    parts.sketch.box({room.x, room.centre().y - chip / 2, chip, chip}, chip / 4,
-                     {look.fill, look.hatch, theme.edge}, {theme.edge, 1, look.edge});
-    room.x += chip * 1.6;
-    room.width -= chip * 1.6;
-    const std::string words = role_for(look, style, room.width);
-    const TextStyle letters = parts.shrunk(words, style, room.width);
-    // Where not even small letters have room the chip says it alone.
-    if (text_width(words, letters) > room.width) return;
-    parts.plate(room, words, letters, offline, ground);
-}
-
-/// The partition's name and what this replica is: one above the other, or in a line if it is low.
-void draw_label(StageParts& parts, const ReplicaView& replica, const ReplicaLook& look,
-                const ReplicaRowPlan& row, const std::string& partition) {
-    const Theme& theme = parts.theme();
-    const bool offline = look.hatch != Hatch::none;
-    const Colour ground = offline ? theme.offline : theme.panel;
-    TextStyle title = parts.small(offline ? ink_on(theme.offline, theme) : theme.ink);
-    TextStyle role = title;
-    role.bold = replica.role == ReplicaRole::leader;
-    const Rect& label = row.label;
-    const double line = line_height(title);
-    const double chip = parts.layout.small * 0.62;
-    if (!row.is_stacked && label.height >= 2 * line) {
-        const double top = label.centre().y - line;
-        parts.plate({label.x, top, label.width, line}, partition, title, offline, ground);
-        draw_role(parts, look, {label.x, top + line, label.width, line}, role, offline, ground);
-        return;
-    }
-    const double top = row.is_stacked ? label.y : label.centre().y - line / 2;
-    const TextStyle& name = row.is_stacked ? title : role;
-    parts.plate({label.x, top, label.width, line}, partition, name, offline, ground);
-    if (!row.is_stacked && (offline || !role.bold)) return;
-    const double x = label.x + text_width(partition, name) + chip * (row.is_stacked ? 1.6 : 0.6);
-    draw_role(parts, look, {x, top, label.right() - x, line}, role, offline, ground);
-}
-
-/// Each group that there may be has a place for a band at the right of a row.
-double room_for_readers(const StageParts& parts) {
-    std::set<std::string> groups;
-    for (const scenario::Client& client : parts.moment.scenario.clients)
-        if (client.consumer && !client.consumer->group().empty())
-            groups.insert(client.consumer->group());
-    return static_cast<double>(groups.size()) * parts.layout.small * 0.55;
-}
-
-/// Who of a group reads the partition: a band in that member's colour, at the leader, whom it asks.
-void draw_readers(StageParts& parts, trace::Partition partition, const std::string& name,
-                  Rect room) {
-    const double small = parts.layout.small;
-    const double height = std::min(room.height * 0.8, small * 2.5);
-    double x = room.right() - small * 0.4;
-    for (const GroupReader& reader : readers_of(parts.moment, partition)) {
-        const Rect band{x, room.centre().y - height / 2, small * 0.4, height};
-        parts.sketch.begin(EntityKind::mark, fmt::format("mark:reader:{}@{}", name, reader.client),
-                           band, parts.fill({"{} reads {}", "{} 读取 {}"}, {reader.client, name}),
-                           std::string(parts.say({"for its group", "代表它的组"})));
-        parts.sketch.box(band, band.width / 3, {band_of(reader.number)},
-                         {parts.theme().edge, parts.line() * 0.6});
-        parts.sketch.end();
-        x -= small * 0.55;
-    }
-}
-
 /// Offsets below the leader's log, as the other logs have the same axis. The picture of the logs
 /// has them already, where it stands below.
-void draw_offsets(StageParts& parts, const ReplicaView& replica, const ReplicaRowPlan& row,
-                  double track) {
+void draw_offsets(StageParts& parts, const ReplicaView& replica, const ReplicaRowPlan& row) {
     const TextStyle style{
-        .size = offset_size(parts), .align = Align::centre, .colour = parts.theme().quiet};
-    const double room = (row.track.height - track) / 2;
+        .size = row.foot * 0.95, .align = Align::centre, .colour = parts.theme().quiet};
     const std::string last = fmt::format("{}", row.axis.shown.back().value);
-    if (room < offset_room(parts) * 0.99 || text_width(last, style) > row.cell) return;
     const std::string where = where_is(parts, replica);
-    const Rect all{row.track.x, row.track.centre().y + track / 2, row.track.width, room};
+    const double below = cell_height(parts, row) / 2 + parts.layout.small * 0.3;
+    const Rect all{row.track.x, std::min(row.track.centre().y + below, row.track.bottom()),
+                   row.track.width, row.foot};
     parts.sketch.begin(EntityKind::mark, "mark:offsets:" + where, all,
                        parts.fill({"offsets of {}", "{} 的偏移量"}, {where}),
                        parts.fill({"{} to {}", "{} 到 {}"},
                                   {fmt::format("{}", row.axis.shown.front().value), last}));
-    for (std::size_t place = 0; place < row.axis.shown.size(); ++place)
-        parts.sketch.text({row.x_of(place), all.y, row.cell, style.size * 0.85},
+    // Where numbers are wider than their cells, every second one is written.
+    const double wide = text_width(last, style);
+    const std::size_t every = wide + 2 > row.step ? 2 : 1;
+    const double width = row.step * static_cast<double>(every);
+    for (std::size_t place = every - 1; place + every <= row.axis.shown.size() && wide <= width;
+         place += every)
+        parts.sketch.text({row.x_of(place) + (row.cell - width) / 2, all.y, width, all.height},
                           fmt::format("{}", row.axis.shown[place].value), style);
-    // The word goes below the role, where that leaves room for it.
     const TextStyle word{.size = style.size, .align = Align::right, .colour = style.colour};
-    const std::string_view offset = parts.say({"offset", "偏移量"});
-    const double wide = text_width(offset, word) + 1;
-    const Rect place{row.track.x - wide - 5, all.y, wide, style.size * 0.85};
-    if (!row.is_stacked && std::ranges::none_of(parts.list.items, [&](const Item& item) {
-            if (item.kind != Item::Kind::text || !item.rect.intersects(place)) return false;
-            return Rect{item.rect.x, item.rect.centre().y - item.style.size / 2,
-                        text_width(item.text, item.style), item.style.size}
-                .intersects(place.inset(-1.5));
-        }))
-        parts.sketch.text(place, offset, word);
+    if (!row.is_stacked && all.y >= row.label.centre().y + line_height(parts.small({})) - 3)
+        parts.sketch.text({row.label.x, all.y, row.label.width, all.height},
+                          parts.say({"offset", "偏移量"}), word);
     parts.sketch.end();
 }
 
@@ -478,9 +344,8 @@ void draw_cells(StageParts& parts, const ReplicaView& replica, const ReplicaLook
     std::vector<std::pair<const LogCell*, Rect>> drawn;
     for (const LogCell& cell : cells) {
         const auto place = row.axis.place_of(cell.offset);
-        const auto is_same = [&](const Ghost& ghost) { return ghost.record == cell.record; };
-        if (!place || std::ranges::any_of(row.axis.ghosts, is_same)) continue;
-        drawn.emplace_back(&cell, row.card(row.axis.column_of(*place), height));
+        if (!place) continue;
+        drawn.emplace_back(&cell, row.card(*place, height));
         draw_cell(parts, replica, look, cell, drawn.back().second);
     }
     for (const auto& [cell, rect] : drawn) {
@@ -499,18 +364,36 @@ void draw_cells(StageParts& parts, const ReplicaView& replica, const ReplicaLook
     }
 }
 
-/// A replica that has not truncated yet shows the record itself in its ghost's place.
+/// The tinted ground of the ghosts that have lost their offsets, with a word below it.
+void draw_tray(StageParts& parts, const ReplicaRowPlan& row) {
+    const Theme& theme = parts.theme();
+    Rect tray = row.card(row.axis.shown.size(), cell_height(parts, row));
+    tray.width += row.step * static_cast<double>(row.axis.ghosts.size() - 1);
+    parts.sketch.box(tray.inset(-2.5), 4, {theme.harm_tint}, {theme.harm, 1});
+    if (row.foot == 0) return;
+    const TextStyle style{
+        .size = row.foot * 0.95, .bold = true, .align = Align::centre, .colour = theme.violation};
+    const std::string_view all = parts.say(lost_words);
+    parts.sketch.text(
+        {tray.x, std::min(tray.bottom() + 5, row.track.bottom()), tray.width, row.foot},
+        text_width(all, style) <= tray.width ? all : parts.say({"lost", "丢失"}), style);
+}
+
+/// At their offsets where the replica has nothing; in the tray only on the leader's row.
 void draw_ghosts(StageParts& parts, const ReplicaView& replica, const ReplicaLook& look,
                  const ReplicaRowPlan& row) {
     const Theme& theme = parts.theme();
-    for (std::size_t i = row.axis.ghosts.size(); i-- > 0;) {
-        const Ghost& ghost = row.axis.ghosts[i];
-        const Rect rect = row.card(row.axis.column_of_ghost(i), cell_height(parts, row));
+    const ReplicaAxis& axis = row.axis;
+    if (axis.ghosts.empty() ||
+        (axis.has_tray && parts.moment.view.log_of(replica.partition) != &replica))
+        return;
+    if (axis.has_tray) draw_tray(parts, row);
+    for (std::size_t i = axis.ghosts.size(); i-- > 0;) {
+        const Ghost& ghost = axis.ghosts[i];
+        const auto place = axis.has_tray ? axis.shown.size() + i : axis.place_of(ghost.offset);
+        if (!place || (!axis.has_tray && ghost.offset < replica.log_end)) continue;
+        const Rect rect = row.card(*place, cell_height(parts, row));
         const LogCell cell{.offset = ghost.offset, .record = ghost.record};
-        if (still_holds(parts.moment, replica, ghost)) {
-            draw_cell(parts, replica, look, cell, rect);
-            continue;
-        }
         const std::string name = to_string(ghost.record, parts.moment.view.names());
         const bool is_many = i == 0 && row.axis.ghosts_hidden > 0;
         parts.sketch.begin(EntityKind::mark,
@@ -526,6 +409,8 @@ void draw_ghosts(StageParts& parts, const ReplicaView& replica, const ReplicaLoo
 }
 
 }  // namespace
+
+double offsets_height(const StageParts& parts) { return std::max(parts.layout.small * 0.95, 12.0); }
 
 void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
     const Theme& theme = parts.theme();
@@ -546,15 +431,13 @@ void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
                        parts.fill({"replica of {} on {}", "{} 在 {} 上的副本"},
                                   {partition, std::string(parts.name(replica.node))}),
                        in_words(parts, replica, look));
-    draw_label(parts, replica, look, row, partition);
-    const double track = cell_height(parts, row) + small * 0.7;
-    parts.sketch.box({row.track.x - small * 0.2, row.track.centre().y - track / 2,
-                      row.track.width + small * 0.2, track},
-                     small * 0.35, {theme.track}, {faded(theme.edge, 0.35), 1});
+    draw_row_label(parts, replica, look, row, partition);
+    for (std::size_t place = 0; place < row.axis.shown.size() && !offline; ++place)
+        if (row.axis.shown[place] >= replica.log_end)
+            parts.sketch.box(row.card(place, cell_height(parts, row)), small * 0.25, {theme.track});
     for (std::size_t place = 0; place < row.axis.shown.size(); ++place)
         for (int i = 0; i < 3 && row.axis.gap_before(place); ++i)
-            parts.sketch.circle({row.edge_of(row.axis.column_of(place)),
-                                 row.track.centre().y + (i - 1) * small * 0.4},
+            parts.sketch.circle({row.edge_of(place), row.track.centre().y + (i - 1) * small * 0.4},
                                 small * 0.11, {theme.quiet});
     parts.sketch.end();
     const std::vector<LogCell> cells = cells_on(parts, replica, row.axis);
@@ -565,8 +448,7 @@ void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
     draw_ghosts(parts, replica, look, row);
     draw_deleted_places(parts, replica, row, cells);
     draw_watermark(parts, replica, row, offline);
-    if (replica.role == ReplicaRole::leader && !offline && !parts.look.together)
-        draw_offsets(parts, replica, row, track);
+    if (row.foot > 0) draw_offsets(parts, replica, row);
     if (replica.role == ReplicaRole::leader && !offline)
         draw_readers(parts, replica.partition, partition,
                      {rect.right() - bands, rect.y, bands, rect.height});

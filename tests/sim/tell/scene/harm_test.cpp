@@ -63,14 +63,18 @@ TEST(Harm, the_ledger_agrees_with_the_verdict) {
     }
 }
 
-TEST(Harm, lost_records_stay_in_their_place_and_are_counted) {
+TEST(Harm, lost_records_are_counted_and_displace_no_record) {
     Film film(unclean_election);
     const DrawList list = stage(film.at(film.end()), wide_look());
     EXPECT_EQ(list.find("mark:score")->description,
               "acked 12, lost 4, duplicated 0, out of order 0");
-    double x = list.find("record:orders/0@broker-2#5")->bounds.x;
-    for (const char* id : {"mark:lost:shop/7:orders/0@broker-2",
-                           "mark:lost:shop/10:orders/0@broker-2", "record:orders/0@broker-2#6"}) {
+    // Offsets 6 and 7 were taken again, so the ghosts follow the log.
+    const auto x_of = [&](const char* id) { return list.find(id)->bounds.x; };
+    double x = x_of("record:orders/0@broker-2#5");
+    EXPECT_NEAR(x_of("record:orders/0@broker-2#6") - x, x - x_of("record:orders/0@broker-2#4"),
+                0.1);
+    for (const char* id : {"record:orders/0@broker-2#7", "mark:lost:shop/7:orders/0@broker-2",
+                           "mark:lost:shop/10:orders/0@broker-2"}) {
         const Entity* next = list.find(id);
         ASSERT_NE(next, nullptr) << id;
         EXPECT_GT(next->bounds.x, x) << id;
@@ -80,6 +84,14 @@ TEST(Harm, lost_records_stay_in_their_place_and_are_counted) {
     ASSERT_NE(rows.find("mark:lost:shop/7"), nullptr);
     EXPECT_NEAR(rows.find("mark:lost:shop/7")->bounds.centre().x,
                 rows.find("record:orders/0@broker-2#6")->bounds.centre().x, 1);
+}
+
+TEST(Harm, a_lost_record_stays_at_its_offset_until_another_takes_it) {
+    Film film(unclean_election);
+    const DrawList list = stage(film.behind("leader.started"), wide_look());
+    const Entity* ghost = list.find("mark:lost:shop/7:orders/0@broker-2");
+    ASSERT_NE(ghost, nullptr);
+    EXPECT_NEAR(ghost->bounds.x, list.find("record:orders/0@broker-1#6")->bounds.x, 1);
 }
 
 TEST(Harm, neither_a_fault_nor_a_focus_nor_the_future_is_harm) {

@@ -232,10 +232,11 @@ bool says(const DrawList& list, std::string_view text) {
 TEST(Stage, a_request_that_waits_stands_at_its_broker) {
     Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/life-of-a-record.yaml");
     const Look look{light_theme(), "en", sizes[0]};
-    const DrawList waits = stage(film.behind("hw.advanced"), look);
+    const DrawList waits = stage(film.behind("batch.appended", 2), look);
     EXPECT_TRUE(says(waits, "shop waits for replicas"));
     EXPECT_TRUE(says(waits, "billing waits for records"));
-    EXPECT_FALSE(says(stage(film.behind("batch.acknowledged"), look), "shop waits for replicas"));
+    for (const char* later : {"hw.advanced", "batch.acknowledged"})
+        EXPECT_FALSE(says(stage(film.behind(later), look), "shop waits for replicas")) << later;
 }
 
 TEST(Stage, an_effect_is_not_taken_for_that_of_another_record) {

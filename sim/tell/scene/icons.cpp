@@ -1,12 +1,12 @@
-#include "sim/sandbox/screen/icons.h"
+#include "sim/tell/scene/icons.h"
 
 #include <algorithm>
 
-namespace brokerscope::sim::sandbox {
+namespace brokerscope::sim::scene {
 
 namespace {
 
-using Stroke = std::vector<scene::Point>;
+using Stroke = std::vector<Point>;
 
 /// In a square from -10 to 10.
 std::vector<Stroke> strokes_of(Icon icon) {
@@ -54,10 +54,9 @@ std::vector<Stroke> strokes_of(Icon icon) {
 
 }  // namespace
 
-void draw_icon(scene::Sketch& sketch, Icon icon, scene::Point centre, double size,
-               scene::Colour colour) {
+void draw_icon(Sketch& sketch, Icon icon, Point centre, double size, Colour colour) {
     for (Stroke& stroke : strokes_of(icon)) {
-        for (scene::Point& point : stroke)
+        for (Point& point : stroke)
             point = {centre.x + point.x * size / 20, centre.y + point.y * size / 20};
         if (icon == Icon::play)
             sketch.polygon(std::move(stroke), {colour});
@@ -66,4 +65,4 @@ void draw_icon(scene::Sketch& sketch, Icon icon, scene::Point centre, double siz
     }
 }
 
-}  // namespace brokerscope::sim::sandbox
+}  // namespace brokerscope::sim::scene

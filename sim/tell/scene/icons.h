@@ -1,0 +1,32 @@
+#pragma once
+// The small line drawings on buttons and nodes.
+
+#include "sim/tell/scene/sketch.h"
+
+#include <cstdint>
+
+namespace brokerscope::sim::scene {
+
+/// The first seven are in the order of the sandbox's `Tool`.
+enum class Icon : std::uint8_t {
+    crash,
+    power,
+    isolate,
+    pause,
+    restart,
+    drop_request,
+    drop_response,
+    none,
+    play,
+    plus,
+    minus,
+    close,
+    tick,
+    broker,
+    producer,
+    consumer,
+};
+
+void draw_icon(Sketch& sketch, Icon icon, Point centre, double size, Colour colour);
+
+}  // namespace brokerscope::sim::scene

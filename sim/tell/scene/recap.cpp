@@ -1,0 +1,451 @@
+#include "sim/tell/scene/recap.h"
+
+#include "core/base/printable.h"
+#include "sim/tell/scene/harm_marks.h"
+#include "sim/tell/scene/recap_lines.h"
+#include "sim/tell/scene/record_label.h"
+#include "sim/tell/scene/timeline.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <tuple>
+#include <variant>
+
+namespace brokerscope::sim::scene {
+
+namespace {
+
+constexpr std::size_t listed_max = 40;  ///< records of a line that are looked up
+constexpr std::size_t list_bytes = 40;  ///< a longer list becomes a count
+
+// What a line weighs, before the bonuses. Failures outweigh progress.
+constexpr int stop_weight = 1000;
+constexpr int evidence_weight = 135;
+constexpr int harm_weight = 95;
+constexpr int new_bonus = 35;
+constexpr int node_bonus = 8;
+constexpr int repeat_penalty = 12;  ///< for each heavier line of the same kind
+
+// clang-format off
+constexpr std::pair<std::string_view, int> kind_weights[] = {
+    {"node.crashed", 80}, {"node.paused", 80}, {"node.stopped", 70}, {"application.stopped", 88},
+    {"node.started", 50}, {"node.resumed", 66}, {"fault.fired", 76}, {"fault.touched", 76},
+    {"fault.ended", 52}, {"disk.lost", 45}, {"disk.damaged", 80}, {"disk.failed", 80},
+    {"record.sent", 26}, {"batch.sent", 22}, {"batch.appended", 34}, {"batch.acknowledged", 40},
+    {"batch.retried", 68}, {"batch.failed", 84}, {"record.refused", 84}, {"alarm.raised", 86},
+    {"produce.handled", 90}, {"produce.answered", 78}, {"client.throttled", 84},
+    {"leader.elected", 72}, {"isr.shrunk", 56}, {"log.truncated", 74}, {"log.recovered", 78},
+    {"log.start.advanced", 64}, {"records.compacted", 64}, {"log.dir.failed", 78},
+    {"producers.expired", 70}, {"topic.deleted", 76}, {"tombstone.made", 66},
+    {"record.polled", 36}, {"record.processed", 44}, {"record.effect", 54}, {"position.reset", 56},
+    {"member.left", 64}, {"poll.overdue", 84}, {"group.rebalanced", 38}, {"offsets.committed", 50},
+    {"offsets.expired", 84}, {"commit.rejected", 86}, {"record.recognised", 90},
+    {"record.parked", 80}, {"row.written", 46}, {"row.undone", 80}, {"call.answered", 42},
+    {"call.refused", 82}, {"service.effect", 48}, {"txn.ended", 62}, {"txn.failed", 78},
+    {"txn.rejected", 80}, {"txn.skipped", 48}, {"marker.appended", 52},
+    {"producer.identified", 62},
+};
+// clang-format on
+
+int weight_of_kind(std::size_t kind) {
+    static const auto weights = [] {
+        std::array<int, trace::kind_count> all{};
+        for (std::size_t i = 0; i < all.size(); ++i)
+            for (const auto& [name, weight] : kind_weights)
+                if (name == trace::kind_names[i]) all[i] = weight;
+        return all;
+    }();
+    return weights[kind];
+}
+
+/// Records that an event is about: by their batch's content, or numbered from `first`.
+struct RecordSpan {
+    std::int64_t count = 0;
+    std::optional<trace::ContentHash> content{};
+    std::int32_t index = 0;
+    std::optional<RecordId> first{};
+};
+
+/// Events that share a line.
+struct EventGroup {
+    trace::Event last;
+    trace::EventId first_id;
+    core::Instant first_time;
+    int weight = 0;
+    std::int64_t events = 0;
+    std::int64_t count = 0;  ///< of records
+    std::vector<RecordId> records{};
+    RecordSpan last_span{};
+    trace::Name other{};
+    bool is_repetitive = false;  ///< the same records come again and again, as in retries
+};
+
+/// Whether an event gets a line, and what keeps its line apart from others of its kind and node.
+struct Sorting {
+    bool is_told = true;
+    std::int64_t apart = 0;
+    int extra = 0;
+};
+
+class RecapFold {
+public:
+    RecapFold(const RecapRun& run, const RecapSpan& span, std::string_view language)
+        : run_(run), span_(span), language_(language), names_(run.store.names()) {}
+
+    void apply(const trace::Event& event) {
+        remember(event);
+        if (event.time < core::Instant{0}) return;
+        const bool is_stop = span_.is_event && event.id == span_.until;
+        if (is_stop || std::ranges::find(span_.evidence, event.id) != span_.evidence.end()) {
+            singles_.push_back({event, event.id, event.time});
+            add(singles_.back(), event);
+            singles_.back().weight = is_stop ? stop_weight : evidence_weight;
+        }
+        const int weight = weight_of_kind(event.payload.index());
+        if (weight == 0) return;
+        // The client that sets up the cluster is not on the stage.
+        if (std::holds_alternative<trace::NodeStopped>(event.payload) ||
+            std::holds_alternative<trace::NodeStarted>(event.payload))
+            if (std::ranges::count(run_.scenario.node_ids(), names_.text(event.node)) == 0) return;
+        const Sorting sorting =
+            std::visit([&](const auto& fact) { return sort(event, fact); }, event.payload);
+        if (!sorting.is_told) return;
+        const auto key = std::tuple(event.payload.index(), event.node, sorting.apart);
+        auto group = groups_.find(key);
+        if (group == groups_.end())
+            group = groups_.emplace(key, EventGroup{event, event.id, event.time}).first;
+        group->second.weight = weight + sorting.extra;
+        add(group->second, event);
+    }
+
+    std::vector<Happening> finish() && {
+        std::vector<EventGroup*> groups;
+        for (auto& [key, group] : groups_) {
+            const auto is_same = [&](const EventGroup& one) {
+                return one.last.id == group.last.id;
+            };
+            if (group.events == 1 && std::ranges::any_of(singles_, is_same)) continue;
+            if (group.last.id > span_.since) group.weight += new_bonus;
+            if (std::ranges::find(span_.nodes, names_.text(group.last.node)) != span_.nodes.end())
+                group.weight += node_bonus;
+            groups.push_back(&group);
+        }
+        std::ranges::sort(groups, std::greater{}, [](const EventGroup* group) {
+            return std::pair(group->weight, group->last.id);
+        });
+        std::map<std::size_t, int> heavier;
+        for (EventGroup* group : groups)
+            group->weight -= repeat_penalty * heavier[group->last.payload.index()]++;
+        for (EventGroup& single : singles_) groups.push_back(&single);
+        std::vector<std::pair<trace::EventId, Happening>> lines;
+        for (const EventGroup* group : groups) {
+            if (group->weight <= 0) continue;
+            Happening line = happening_of(*group);
+            std::erase_if(lines, [&](const auto& other) {
+                return other.second.text == line.text && other.second.weight < line.weight;
+            });
+            lines.emplace_back(tells_state(*group) ? group->last.id : group->first_id,
+                               std::move(line));
+        }
+        add_harms(lines);
+        std::ranges::stable_sort(lines, {}, [](const auto& line) { return line.first; });
+        std::vector<Happening> happenings;
+        happenings.reserve(lines.size());
+        for (auto& line : lines) happenings.push_back(std::move(line.second));
+        return happenings;
+    }
+
+private:
+    /// What later events refer to only by a number.
+    void remember(const trace::Event& event) {
+        const trace::Payload& payload = event.payload;
+        if (const auto* sent = std::get_if<trace::RecordSent>(&payload)) {
+            const RecordSpan fresh{.first = RecordId{event.node, sent->record}};
+            RecordSpan& batch = batches_[{event.node, sent->batch}];
+            if (sent->index == 0) batch = fresh;
+            if (batch.first && batch.first->number.value + batch.count != sent->record.value)
+                batch.first.reset();
+            batch.count += sent->count;
+        } else if (const auto* batch = std::get_if<trace::BatchSent>(&payload)) {
+            const RecordSpan records{batch->count, batch->content};
+            batches_[{event.node, batch->batch}] = records;
+            requests_[{event.node, batch->partition, batch->correlation_id}] = records;
+        } else if (const auto* polled = std::get_if<trace::RecordPolled>(&payload)) {
+            const auto from = polls_.lower_bound({event.node, polled->partition, polled->offset});
+            polls_.erase(from, polls_.lower_bound({event.node, polled->partition,
+                                                   polled->offset + polled->count}));
+            polls_[{event.node, polled->partition, polled->offset}] = {
+                polled->count, polled->content, polled->index};
+        } else if (const auto* led = std::get_if<trace::LeaderStarted>(&payload)) {
+            leaders_[led->partition] = event.node;
+        } else if (const auto* fired = std::get_if<trace::FaultFired>(&payload)) {
+            actions_[fired->fault] = fired->action;
+        } else if (const auto* phase = std::get_if<trace::RunPhase>(&payload)) {
+            is_settling_ = phase->phase >= trace::Phase::settle;
+        }
+    }
+
+    template <class Fact>
+    RecordSpan records_in(trace::Name node, const Fact& fact) {
+        if constexpr (std::is_same_v<Fact, trace::RecordPolled>) {
+            return {fact.count, fact.content, fact.index};
+        } else if constexpr (std::is_same_v<Fact, trace::RecordsCompacted>) {
+            return {fact.to - fact.from, run_.index.as_sent(fact.content),
+                    static_cast<std::int32_t>(fact.from - fact.batch_offset)};
+        } else if constexpr (requires { fact.content, fact.count; }) {
+            return {fact.count, run_.index.as_sent(fact.content)};
+        } else if constexpr (requires { fact.record, fact.count; }) {
+            return {.count = fact.count, .first = RecordId{node, fact.record}};
+        } else if constexpr (requires { fact.record, fact.client; }) {
+            return {.count = 1, .first = RecordId{fact.client, fact.record}};
+        } else if constexpr (requires { fact.record; }) {
+            return {.count = 1, .first = RecordId{node, fact.record}};
+        } else if constexpr (requires { fact.batch; }) {
+            return batches_[{node, fact.batch}];
+        } else if constexpr (requires { fact.client, fact.partition, fact.correlation_id; }) {
+            return requests_[{fact.client, fact.partition, fact.correlation_id}];
+        } else if constexpr (requires { fact.worker; } ||
+                             std::is_same_v<Fact, trace::RecordParked>) {
+            const auto next = polls_.upper_bound({node, fact.partition, fact.offset});
+            if (next == polls_.begin()) return {1};
+            const auto& [where, polled] = *std::prev(next);
+            const auto& [reader, partition, offset] = where;
+            if (reader != node || partition != fact.partition) return {1};
+            return {1, polled.content,
+                    polled.index + static_cast<std::int32_t>(fact.offset - offset)};
+        } else {
+            return {};
+        }
+    }
+
+    std::optional<RecordId> record_of(const RecordSpan& span, std::int64_t nth) const {
+        if (span.content)
+            return run_.index.record_at(*span.content, span.index + static_cast<std::int32_t>(nth));
+        if (!span.first) return std::nullopt;
+        return RecordId{span.first->client, trace::RecordNumber{span.first->number.value + nth}};
+    }
+
+    void add(EventGroup& group, const trace::Event& event) {
+        group.last = event;
+        ++group.events;
+        std::visit(
+            [&]<class Fact>(const Fact& fact) {
+                group.last_span = records_in(event.node, fact);
+                if constexpr (requires { fact.error; })
+                    group.is_repetitive = fact.error != core::ErrorCode::none;
+                if constexpr (requires { fact.failed; }) group.is_repetitive = fact.failed;
+                if constexpr (requires { fact.fault; }) group.other = actions_[fact.fault];
+                if constexpr (std::is_same_v<Fact, trace::RecordPolled>)
+                    group.other = leaders_[fact.partition];
+            },
+            event.payload);
+        group.count += group.last_span.count;
+        for (std::int64_t i = 0; i < group.last_span.count && group.records.size() < listed_max;
+             ++i) {
+            const auto record = record_of(group.last_span, i);
+            if (!record) break;
+            if (group.is_repetitive && std::ranges::count(group.records, *record) > 0)
+                --group.count;
+            else
+                group.records.push_back(*record);
+        }
+    }
+
+    std::string_view action_of(std::int32_t fault) { return names_.text(actions_[fault]); }
+
+    template <class Fact>
+    Sorting sort(const trace::Event& event, const Fact& fact) {
+        Sorting sorting = sort_kind(event, fact);
+        if constexpr (requires { fact.partition; }) {
+            if (run_.scenario.topic(names_.text(fact.partition.topic)) == nullptr) return {false};
+            if constexpr (!requires { fact.worker; } && !requires { fact.batch; })
+                sorting.apart = (sorting.apart * 4096 + fact.partition.topic.value) * 4096 +
+                                fact.partition.index;
+        }
+        if constexpr (requires { fact.error; })
+            sorting.apart = sorting.apart * 512 + static_cast<std::int64_t>(fact.error);
+        if constexpr (requires { fact.role; })
+            sorting.is_told = sorting.is_told && fact.role == trace::Role::leader;
+        return sorting;
+    }
+
+    template <class Fact>
+    Sorting sort_kind(const trace::Event& event, const Fact& fact) {
+        using namespace core::trace;
+        if constexpr (std::is_same_v<Fact, NodeStarted>) {
+            return {event.time > core::Instant{0} && !is_settling_};
+        } else if constexpr (std::is_same_v<Fact, FaultFired>) {
+            return {has_own_line(names_.text(fact.action)), fact.fault};
+        } else if constexpr (std::is_same_v<Fact, FaultEnded>) {
+            return {has_own_line(action_of(fact.fault)) && !is_settling_,
+                    actions_[fact.fault].value};
+        } else if constexpr (std::is_same_v<Fact, FaultTouched>) {
+            const std::string_view action = action_of(fact.fault);
+            return {fact.what == Touched::message && (action == "lose" || action == "hold" ||
+                                                      action == "delay" || action == "answer"),
+                    fact.fault};
+        } else if constexpr (std::is_same_v<Fact, BatchSent>) {
+            return {true, fact.to.value * 2 + (fact.attempt > 1 ? 1 : 0)};
+        } else if constexpr (std::is_same_v<Fact, BatchFailed>) {
+            return {true, static_cast<std::int64_t>(fact.outcome)};
+        } else if constexpr (std::is_same_v<Fact, BatchAppended>) {
+            return {!fact.control};
+        } else if constexpr (std::is_same_v<Fact, ProduceHandled>) {
+            return {fact.duplicate};
+        } else if constexpr (std::is_same_v<Fact, ProduceAnswered>) {
+            return {fact.error != core::ErrorCode::none};
+        } else if constexpr (std::is_same_v<Fact, LeaderElected>) {
+            return {!fact.first, fact.epoch.value, fact.leader == core::no_broker ? 8 : 0};
+        } else if constexpr (std::is_same_v<Fact, LogRecovered>) {
+            return {fact.cut_bytes > 0};
+        } else if constexpr (std::is_same_v<Fact, RecordProcessed>) {
+            // The line of the side effect says the same.
+            const scenario::Client* client = run_.scenario.client(names_.text(event.node));
+            const bool has_effect =
+                client != nullptr && client->consumer && !client->consumer->process.effect.empty();
+            return {fact.failed || !has_effect, fact.failed ? 1 : 0, fact.failed ? 34 : 0};
+        } else if constexpr (std::is_same_v<Fact, PositionReset>) {
+            // Starting at 0 together with the run is no news.
+            const bool is_news =
+                fact.to.value > 0 || event.time > core::Instant{0} + core::seconds(7);
+            return {is_news, fact.to.value};
+        } else if constexpr (std::is_same_v<Fact, DiskLost>) {
+            return {names_.text(fact.file).ends_with(".log"), fact.file.value};
+        } else if constexpr (std::is_same_v<Fact, ProducerIdentified>) {
+            const bool is_first = identified_.insert(event.node).second;
+            return {true, static_cast<std::int64_t>(event.id.value), is_first ? -44 : 0};
+        } else if constexpr (std::is_same_v<Fact, ProducersExpired> ||
+                             std::is_same_v<Fact, LogStartAdvanced> ||
+                             std::is_same_v<Fact, RecordsCompacted>) {
+            return {leaders_[fact.partition] == event.node};  // followers do the same
+        } else if constexpr (std::is_same_v<Fact, TxnEnded> ||
+                             std::is_same_v<Fact, MarkerAppended>) {
+            return {true, fact.commit ? 1 : 0, fact.commit ? 0 : 14};
+        } else if constexpr (std::is_same_v<Fact, MemberLeft>) {
+            return {true, fact.client.value, fact.departure == Departure::left ? -14 : 0};
+        } else if constexpr (std::is_same_v<Fact, RowWritten>) {
+            return {true, fact.table.value};
+        } else if constexpr (std::is_same_v<Fact, CallAnswered>) {
+            return {true, fact.service.value, fact.error == core::ErrorCode::none ? 0 : 36};
+        } else if constexpr (requires { fact.group; }) {
+            return {true, fact.group.value};
+        } else {
+            return {};
+        }
+    }
+
+    /// A list if it is short, else a count with the first and the last.
+    std::string in_words(std::span<const RecordId> records, std::int64_t count,
+                         const std::optional<RecordId>& last) const {
+        const auto list = [&](std::span<const RecordId> some) {
+            return record_list(some, run_.scenario, names_);
+        };
+        if (std::ssize(records) == count && count > 0)
+            if (std::string all = list(records); all.size() <= list_bytes) return all;
+        const Bilingual words =
+            count == 1 ? Bilingual{"{} record", "{} 条消息"} : Bilingual{"{} records", "{} 条消息"};
+        std::string text = fmt::format(fmt::runtime(words.in(language_)), count);
+        if (records.empty() || !last) return text;
+        return fmt::format("{} ({} … {})", text, list(records.first(1)), list({&*last, 1}));
+    }
+
+    static std::string when(core::Instant first, core::Instant last) {
+        std::string from = clock_text(first);
+        const std::string to = clock_text(last);
+        if (from == to) return from;
+        if (from.ends_with(" s") && to.ends_with(" s")) from.resize(from.size() - 2);
+        return from + "–" + to;
+    }
+
+    /// Such a line tells only of its latest event, and has that event's time.
+    static bool tells_state(const EventGroup& group) {
+        const trace::Payload& last = group.last.payload;
+        return std::holds_alternative<trace::OffsetsCommitted>(last) ||
+               std::holds_alternative<trace::GroupRebalanced>(last) ||
+               std::holds_alternative<trace::LogStartAdvanced>(last);
+    }
+
+    Happening happening_of(const EventGroup& group) const {
+        const RecordSpan& span = group.last_span;
+        const auto last = span.count > 0 ? record_of(span, span.count - 1) : std::nullopt;
+        const RecapLine line{group.last, group.events, in_words(group.records, group.count, last),
+                             names_.text(group.other)};
+        return {
+            .when = when(tells_state(group) ? group.last.time : group.first_time, group.last.time),
+            .text = core::printable(line_of(line, run_, language_)),
+            .node = std::string(names_.text(group.last.node)),
+            .weight = group.weight};
+    }
+
+    void add_harms(std::vector<std::pair<trace::EventId, Happening>>& lines) const {
+        std::map<Harm::Kind, std::vector<const Harm*>> by_kind;
+        for (const Harm& harm : run_.harms)
+            if (harm.holds_at(span_.until)) by_kind[harm.kind].push_back(&harm);
+        for (const auto& [kind, harms] : by_kind) {
+            std::vector<RecordId> records;
+            for (const Harm* harm : harms) records.push_back(harm->record);
+            const Harm& last = *harms.back();
+            if (last.is_loss()) std::ranges::sort(records);
+            const std::string listed = in_words(records, std::ssize(records), records.back());
+            lines.emplace_back(
+                harms.front()->since,
+                Happening{.kind = Happening::Kind::harm,
+                          .when = when(harms.front()->time, last.time),
+                          .text = core::printable(line_of(kind, listed, language_)),
+                          .node = std::string(names_.text(last.node)),
+                          .weight = harm_weight + (last.since > span_.since ? new_bonus : 0)});
+        }
+    }
+
+    const RecapRun& run_;
+    const RecapSpan& span_;
+    std::string_view language_;
+    const trace::NameTable& names_;
+    std::map<std::tuple<std::size_t, trace::Name, std::int64_t>, EventGroup> groups_;
+    std::vector<EventGroup> singles_;
+    std::map<std::pair<trace::Name, trace::BatchNumber>, RecordSpan> batches_;
+    std::map<std::tuple<trace::Name, trace::Partition, std::int32_t>, RecordSpan> requests_;
+    std::map<std::tuple<trace::Name, trace::Partition, core::Offset>, RecordSpan> polls_;
+    std::map<trace::Partition, trace::Name> leaders_;
+    std::map<std::int32_t, trace::Name> actions_;
+    std::set<trace::Name> identified_;
+    bool is_settling_ = false;
+};
+
+}  // namespace
+
+std::vector<Happening> recap(const RecapRun& run, const RecapSpan& span,
+                             std::string_view language) {
+    if (span.until == trace::no_event) return {};
+    RecapFold fold(run, span, language);
+    TraceReader reader(run.store);
+    for (std::size_t place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        if (event.id > span.until) break;
+        fold.apply(event);
+    }
+    return std::move(fold).finish();
+}
+
+std::string record_list(std::span<const RecordId> records, const scenario::Scenario& scenario,
+                        const trace::NameTable& names) {
+    const RecordLabels labels(scenario);
+    std::string text;
+    for (std::size_t i = 0; i < records.size();) {
+        std::size_t end = i + 1;
+        while (end < records.size() && records[end].client == records[i].client &&
+               records[end].number.value == records[end - 1].number.value + 1)
+            ++end;
+        if (end - i == 2) --end;  // two records are no range
+        text += (text.empty() ? "" : ", ") + numbered(labels.of(records[i], names));
+        if (end - i > 1) text += fmt::format("–{}", records[end - 1].number.value);
+        i = end;
+    }
+    return text;
+}
+
+}  // namespace brokerscope::sim::scene

@@ -1,0 +1,282 @@
+#include "sim/tell/scene/recap_lines.h"
+
+#include "sim/tell/scene/record_label.h"
+#include "sim/tell/scene/sentence_writer.h"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+namespace brokerscope::sim::scene {
+
+namespace {
+
+/// `{}` is the fault's target.
+constexpr std::pair<std::string_view, Bilingual> fault_lines[] = {
+    {"cut", {"the network is cut: {}", "网络被切断：{}"}},
+    {"partition", {"the network splits: {}", "网络分区：{}"}},
+    {"one-way", {"the network fails in one direction: {}", "网络单向中断：{}"}},
+    {"isolate", {"{} loses its network", "{} 的网络断开"}},
+    {"slow", {"the network slows down: {}", "网络变慢：{}"}},
+    {"elect", {"an operator requests an election: {}", "运维人员发起选举：{}"}},
+    {"disk.full", {"the disk of {} is full", "{} 的磁盘已满"}},
+    {"disk.slow", {"the disk of {} slows down", "{} 的磁盘变慢"}},
+    {"disk.stall", {"the disk of {} stalls", "{} 的磁盘卡住"}},
+    {"cpu.slow", {"the CPU of {} slows down", "{} 的 CPU 变慢"}},
+    {"wipe", {"{} loses its disk", "{} 的磁盘数据全部丢失"}},
+    {"clock.skew", {"the clock of {} is set wrong", "{} 的时钟被调错"}},
+    {"clock.forward", {"all clocks skip ahead", "所有时钟快进"}},
+    {"add-partitions", {"an operator adds partitions: {}", "运维人员增加分区：{}"}},
+    {"reset-offsets", {"an operator resets offsets: {}", "运维人员重置偏移量：{}"}},
+    {"set-quota", {"an operator sets a quota: {}", "运维人员设置配额：{}"}},
+    {"set-config", {"an operator changes a setting: {}", "运维人员更改配置：{}"}},
+};
+
+const Bilingual* fault_line(std::string_view action) {
+    for (const auto& [word, line] : fault_lines)
+        if (word == action) return &line;
+    return nullptr;
+}
+
+/// Events about records name them as their cards do. Any other event has its usual sentence.
+struct RecapSentences : SentenceWriter {
+    const RecapLine& line;
+    const RecapRun& run;
+
+    /// `{0}` is the node and `{1}` the records.
+    template <class... Values>
+    std::string tell(Bilingual words, const Values&... values) const {
+        return say(words, node(), line.records, values...);
+    }
+    std::string times() const { return line.events > 1 ? fmt::format(" (×{})", line.events) : ""; }
+    std::string message(core::ApiKey api, trace::Kind kind, trace::Name from,
+                        trace::Name to) const {
+        return say(kind == trace::Kind::request
+                       ? Bilingual{"the {} request from {} to {}", "{} 请求（{} → {}）"}
+                       : Bilingual{"the {} response from {} to {}", "{} 响应（{} → {}）"},
+                   core::to_string(api), name(from), name(to));
+    }
+    std::string message(const trace::Message& fact) const {
+        return message(fact.api, fact.kind, fact.from, fact.to);
+    }
+    std::string message(trace::MessageId id) const {
+        const Flight* flight = run.flights.find(id);
+        if (flight == nullptr) return say({"a message", "一个报文"});
+        return message(flight->api, flight->kind, flight->from, flight->to);
+    }
+
+    template <class Fact>
+    std::string operator()(const Fact&) const {
+        return sentence_of(event, teller) + times();
+    }
+    std::string operator()(const trace::NodeStarted& fact) const {
+        return tell(fact.incarnation > 1 ? Bilingual{"{0} restarts", "{0} 重启"}
+                                         : Bilingual{"{0} starts", "{0} 启动"}) +
+               times();
+    }
+    std::string operator()(const trace::MessageSent& fact) const {
+        return say({"{} is in flight", "{}在途中"}, message(fact));
+    }
+    std::string operator()(const trace::MessageDelivered& fact) const {
+        return say({"{} arrives", "{}到达"}, message(fact));
+    }
+    std::string operator()(const trace::MessageLost& fact) const {
+        return say({"{} is lost", "{}丢失"}, message(fact));
+    }
+    std::string operator()(const trace::MessageHeld& fact) const {
+        return say({"{} is stuck in the network", "{}滞留在网络中"}, message(fact.message));
+    }
+    std::string operator()(const trace::FaultTouched& fact) const {
+        Bilingual words{"{} is stuck in the network", "{}滞留在网络中"};
+        if (line.other == "lose") words = {"{} is lost", "{}丢失"};
+        if (line.other == "delay") words = {"{} is delayed", "{}被延迟"};
+        if (line.other == "answer") words = {"{} is rejected", "{}被拒绝"};
+        return say(words, message(fact.message)) + times();
+    }
+    std::string operator()(const trace::FaultFired& fact) const {
+        const Bilingual* words = fault_line(name(fact.action));
+        if (words == nullptr) return sentence_of(event, teller);
+        std::string text = say(*words, name(fact.target));
+        for (const std::string_view colon : {": ", "："})
+            if (text.ends_with(colon)) text.resize(text.size() - colon.size());
+        return text;
+    }
+    std::string operator()(const trace::FaultEnded&) const {
+        const bool of_network = line.other == "cut" || line.other == "partition" ||
+                                line.other == "isolate" || line.other == "one-way";
+        return of_network ? say({"the network recovers", "网络恢复"})
+                          : say({"the {} fault ends", "{} 故障结束"}, line.other);
+    }
+    std::string operator()(const trace::RecordSent& fact) const {
+        if (line.events > 1) return tell({"{0} calls send() for {1}", "{0} 对 {1} 调用 send()"});
+        return tell({"{0} calls send(): {1} is in its buffer, for {2}",
+                     "{0} 调用 send()：{1} 进入缓冲区，发往 {2}"},
+                    in(fact.partition));
+    }
+    std::string operator()(const trace::RecordRefused& fact) const {
+        return tell({"send() fails immediately for {1}: {2}", "{1} 的 send() 立即失败：{2}"},
+                    core::to_string(fact.error));
+    }
+    std::string operator()(const trace::BatchSent& fact) const {
+        if (fact.attempt > 1)
+            return tell({"{0} resends {1} to {2}", "{0} 把 {1} 重发给 {2}"}, name(fact.to));
+        return tell({"{0} sends {1} to {2} in {3} batch{4}", "{0} 用 {3} 个批次把 {1} 发给 {2}"},
+                    name(fact.to), line.events, line.events == 1 ? "" : "es");
+    }
+    std::string operator()(const trace::BatchRetried& fact) const {
+        return tell({"{0} retries {1} after {2}", "{0} 遇到 {2}，重试 {1}"},
+                    core::to_string(fact.error)) +
+               times();
+    }
+    std::string operator()(const trace::BatchAcknowledged& fact) const {
+        if (fact.base_offset.value < 0)
+            return tell({"{0} counts {1} as delivered", "{0} 把 {1} 算作已送达"});
+        return tell({"{0} gets the ack for {1}", "{0} 收到 {1} 的确认"});
+    }
+    std::string operator()(const trace::BatchFailed& fact) const {
+        return tell(fact.outcome == trace::Outcome::failed
+                        ? Bilingual{"{0} gives up on {1}: {2}", "{0} 放弃 {1}：{2}"}
+                        : Bilingual{"{0} gives up on {1}, outcome unknown: {2}",
+                                    "{0} 放弃 {1}，结果不明：{2}"},
+                    core::to_string(fact.error));
+    }
+    std::string operator()(const trace::AlarmRaised&) const {
+        return tell({"{0} raises an alarm for {1}", "{0} 为 {1} 报警"});
+    }
+    std::string operator()(const trace::BatchAppended& fact) const {
+        if (fact.control) return sentence_of(event, teller);
+        const std::string what =
+            tell(fact.role == trace::Role::leader
+                     ? Bilingual{"{0} appends {1} to {2}", "{0} 把 {1} 写入 {2}"}
+                     : Bilingual{"{0} replicates {1} of {2}", "{0} 复制 {2} 的 {1}"},
+                 in(fact.partition));
+        if (line.events > 1) return what;
+        const std::string at =
+            say({"{} at offset {}", "{}，偏移量 {}"}, what, span(fact.base_offset, fact.count));
+        // Sequence numbers matter where a batch can come twice.
+        if (fact.base_sequence.value < 0 || run.scenario.faults.empty()) return at;
+        return say({"{} (producer ID {}, sequence {})", "{}（生产者 ID {}，序号 {}）"}, at,
+                   fact.producer_id.value, fact.base_sequence.value);
+    }
+    std::string operator()(const trace::RecordsCompacted& fact) const {
+        if (fact.to == fact.from && line.events == 1) return sentence_of(event, teller);
+        return tell({"{0} compacts {2} and removes {1}", "{0} 压实 {2}，清除 {1}"},
+                    in(fact.partition));
+    }
+    std::string operator()(const trace::TombstoneMade&) const {
+        return tell({"{0} sends {1} as a tombstone: its null value deletes its key",
+                     "{0} 发送墓碑消息 {1}：没有值，用来删除它的键"});
+    }
+    std::string operator()(const trace::GroupRebalanced&) const {
+        return sentence_of(event, teller);
+    }
+    std::string operator()(const trace::LogStartAdvanced&) const {
+        return sentence_of(event, teller);
+    }
+    std::string operator()(const trace::NodeStopped&) const {
+        return tell({"{0} shuts down", "{0} 关闭"}) + times();
+    }
+    std::string operator()(const trace::ProduceHandled& fact) const {
+        if (!fact.duplicate) return sentence_of(event, teller);
+        return tell({"{0} detects a duplicate by its sequence number: {1} is acked, not appended",
+                     "{0} 凭序号认出重复：确认 {1}，但不再写入"});
+    }
+    std::string operator()(const trace::ProduceAnswered& fact) const {
+        if (fact.error == core::ErrorCode::none)
+            return tell({"{0} acknowledges {1}", "{0} 确认 {1}"});
+        return tell({"{0} responds to {1} with {2}", "{0} 对 {1} 回复 {2}"},
+                    core::to_string(fact.error));
+    }
+    std::string operator()(const trace::RequestParked& fact) const {
+        return tell({"{0} holds the {2} request from {3} until it can respond",
+                     "{0} 留住 {3} 的 {2} 请求，直到能回复"},
+                    core::to_string(fact.api), name(fact.client));
+    }
+    std::string operator()(const trace::MemberLeft& fact) const {
+        if (fact.departure == trace::Departure::left) return sentence_of(event, teller) + times();
+        return say({"the coordinator removes {} from group {}", "协调者把 {} 移出组 {}"},
+                   name(fact.client), name(fact.group));
+    }
+    std::string operator()(const trace::OffsetsCommitted& fact) const {
+        return tell({"group {2} commits offset {3} of {4}, stored by its coordinator {0}",
+                     "组 {2} 提交 {4} 的偏移量 {3}，由协调者 {0} 保存"},
+                    name(fact.group), fact.offset.value, in(fact.partition));
+    }
+    std::string operator()(const trace::RecordPolled& fact) const {
+        return tell({"{0} polls {1}, fetched from {2}, the leader of {3}",
+                     "{0} poll 到 {1}，取自 {3} 的 leader {2}"},
+                    line.other, in(fact.partition));
+    }
+    std::string operator()(const trace::RecordTaken&) const {
+        return tell({"{0} starts to process {1}", "{0} 开始处理 {1}"});
+    }
+    std::string operator()(const trace::RecordProcessed& fact) const {
+        if (!fact.failed) return tell({"{0} processes {1}", "{0} 处理完 {1}"});
+        return tell({"{0} fails to process {1}", "{0} 处理 {1} 失败"}) + times();
+    }
+    std::string operator()(const trace::RecordEffect& fact) const { return effect(fact.effect); }
+    std::string operator()(const trace::ServiceEffect& fact) const { return effect(fact.effect); }
+    std::string effect(trace::Name what) const {
+        return tell({"{0} performs “{2}” for {1}", "{0} 为 {1} 执行“{2}”"},
+                    effect_name(name(what), teller.language));
+    }
+    std::string operator()(const trace::RecordRecognised&) const {
+        return tell(
+            {"{0} finds {1} in its deduplication table: skipped", "{0} 在去重表中认出 {1}：跳过"});
+    }
+    std::string operator()(const trace::RecordParked&) const {
+        return tell({"{0} parks {1} for later", "{0} 暂时搁置 {1}"});
+    }
+    std::string operator()(const trace::RowWritten& fact) const {
+        return tell({"{0} saves {1} in table {2}", "{0} 把 {1} 存入表 {2}"}, name(fact.table));
+    }
+    std::string operator()(const trace::RowUndone& fact) const {
+        return tell({"{0} rolls back {1} in table {2}", "{0} 在表 {2} 中撤销 {1}"},
+                    name(fact.table));
+    }
+    std::string operator()(const trace::CallMade& fact) const {
+        return tell({"{0} calls {2} for {1}", "{0} 为 {1} 调用 {2}"}, name(fact.service));
+    }
+    std::string operator()(const trace::CallAnswered& fact) const {
+        if (fact.error == core::ErrorCode::none)
+            return tell({"{0} gets a response from {2} for {1}", "{0} 收到 {2} 对 {1} 的响应"},
+                        name(fact.service));
+        return tell({"the call to {2} fails for {1}", "为 {1} 调用 {2} 失败"}, name(fact.service));
+    }
+    std::string operator()(const trace::CallRefused&) const {
+        return tell({"{0} is at capacity and rejects {1}", "{0} 已满，拒绝 {1}"});
+    }
+};
+
+Bilingual harm_line(Harm::Kind kind) {
+    switch (kind) {
+        case Harm::Kind::lost:
+            return {"acked, but not in the leader's log: {0}",
+                    "已确认，却不在 leader 的日志中：{0}"};
+        case Harm::Kind::skipped: return {"skipped, never processed: {0}", "被跳过，从未处理：{0}"};
+        case Harm::Kind::written_twice: return {"in the log again: {0}", "再次写入日志：{0}"};
+        case Harm::Kind::processed_twice: return {"processed again: {0}", "被再次处理：{0}"};
+        case Harm::Kind::written_late:
+            return {"in the log after records that were sent later: {0}",
+                    "在日志中排在更晚发送的消息之后：{0}"};
+        case Harm::Kind::processed_late:
+            return {"processed after later records with the same key: {0}",
+                    "在同一个键更晚的消息之后才被处理：{0}"};
+    }
+    UNREACHABLE("a harm without words");
+}
+
+}  // namespace
+
+bool has_own_line(std::string_view action) { return fault_line(action) != nullptr; }
+
+std::string line_of(const RecapLine& line, const RecapRun& run, std::string_view language) {
+    const Teller teller{run.store.names(), run.index, language};
+    return std::visit(RecapSentences{{line.last, teller}, line, run}, line.last.payload);
+}
+
+std::string line_of(Harm::Kind harm, const std::string& records, std::string_view language) {
+    return fmt::format(fmt::runtime(harm_line(harm).in(language)), records);
+}
+
+}  // namespace brokerscope::sim::scene
