@@ -142,14 +142,14 @@ private:
         std::vector<Entry> entries{
             {{"arrivals/s", "每秒到达"}, {"arrive/s", "到达/秒"}, last.arriving, theme_.leader},
             {{"processed/s", "每秒处理"}, {"done/s", "处理/秒"}, last.serving, theme_.consumer},
-            {{"waiting (lag)", "等待中（落后）"},
+            {{"not processed yet", "尚未处理"},
              {"waiting", "等待中"},
              static_cast<double>(waiting(sum_)),
              faded(theme_.offline, 0.8),
              true}};
         if (sum_.refused > 0)
-            entries.push_back({{"refused/s", "每秒拒绝"},
-                               {"refused/s", "拒绝/秒"},
+            entries.push_back({{"rejected/s", "每秒拒绝"},
+                               {"rejected/s", "拒绝/秒"},
                                last.refusing,
                                theme_.violation});
         bool brief = false;
@@ -255,17 +255,20 @@ std::vector<LoadPoint> load_points(const scenario::Scenario& scenario, TraceRead
     };
     std::vector<LoadPoint> points;
     LoadPoint sum;
-    // What failed and is tried again is one piece of work.
-    std::set<std::pair<trace::Partition, core::Offset>> failed;
+    // A record that is retried or redelivered is one piece of work.
+    std::set<std::pair<trace::Partition, core::Offset>> begun;
     const auto is_new_work = [&](const trace::RecordProcessed& fact) {
-        const std::pair place{fact.partition, fact.offset};
-        return fact.failed ? failed.insert(place).second : !failed.contains(place);
+        return begun.emplace(fact.partition, fact.offset).second;
     };
     for (std::size_t i = reader.lower_bound(core::Instant{}); i < reader.size(); ++i) {
         const trace::Event& event = reader.at(i);
         const auto* appended = std::get_if<trace::BatchAppended>(&event.payload);
         const auto* processed = std::get_if<trace::RecordProcessed>(&event.payload);
         const auto* polled = std::get_if<trace::RecordPolled>(&event.payload);
+        // New records take the offsets that a new leader lacks.
+        if (const auto* led = std::get_if<trace::LeaderStarted>(&event.payload))
+            begun.erase(begun.lower_bound({led->partition, led->log_end_offset}),
+                        begun.upper_bound({led->partition, core::Offset{INT64_MAX}}));
         if (appended != nullptr && appended->role == trace::Role::leader && !appended->control &&
             !names.text(appended->partition.topic).starts_with("__"))
             sum.arrived += appended->count;

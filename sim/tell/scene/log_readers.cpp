@@ -1,6 +1,7 @@
 #include "sim/tell/scene/log_readers.h"
 
 #include "sim/tell/scene/membership.h"
+#include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/text_metrics.h"
 
 #include <fmt/format.h>
@@ -161,7 +162,7 @@ private:
                 "{} {}×", moment_.view.names().text(row_.all[reading].consumed->node), often));
         const EntityIndex repeated = easel_.entity(
             EntityKind::effect, fmt::format("effect:{}@{}#{}", effect, id_, at.value), badge,
-            fmt::format("{} {}×", effect, times),
+            fmt::format("{} {}×", effect_name(effect, easel_.look().language), times),
             fmt::format("{}: {}",
                         say({"done more than once for this record", "对这条消息执行了不止一次"}),
                         fmt::join(by, ", ")));
@@ -187,7 +188,7 @@ private:
     std::string committed_text() const {
         const auto position = row_.position();
         if (position && commits_now(moment_, *row_.owned, *position))
-            return std::string(say({"commit on its way", "提交在途中"}));
+            return std::string(say({"commit in flight", "提交在途中"}));
         const auto& committed = row_.owned->committed;
         if (!committed)
             return std::string(plan_.is_narrow ? say({"committed –", "已提交 –"})
@@ -216,9 +217,10 @@ private:
             return easel_.text({upper.x, upper.y, upper.width, plan_.text * 1.25}, "—",
                                small(theme_.quiet), entity_);
         std::string first = position_text();
+        // Not "lag": Kafka's tools count that from the committed offset.
         if (const auto position = row_.position())
             first = and_also(std::move(first),
-                             fmt::format("{} {}", say({"lag", "落后"}),
+                             fmt::format("{} {}", say({"unread", "未读"}),
                                          std::max<std::int64_t>(plan_.leader_hw() - *position, 0)));
         easel_.text(upper, first, small(theme_.ink, true), entity_);
         std::size_t in_work = 0;

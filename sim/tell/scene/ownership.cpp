@@ -197,6 +197,13 @@ private:
             pauses += row.pauses.size();
             now += row.owner == trace::Name{} ? 1 : 0;
         }
+        std::size_t needless = 0;  // pauses after which the same member went on
+        for (const OwnedSoFar& row : rows_)
+            for (std::size_t i = 1; i < row.tenures.size(); ++i)
+                needless += row.tenures[i].member == row.tenures[i - 1].member &&
+                                    row.tenures[i].from > row.tenures[i - 1].to
+                                ? 1
+                                : 0;
         for (const GroupView& group : moment_.view.groups()) rebalances += group.rebalances;
         const Rect left{card_.x, card_.y, card_.width / 2, unit_ * 1.6};
         const Rect right{left.right(), left.y, left.width, left.height};
@@ -205,8 +212,12 @@ private:
                         ? say({"Consumer groups", "消费者组"})
                         : say({"Consumer group {}", "消费者组 {}"}, text_of(*groups_.begin())),
                     style(1.2, theme_.ink, Align::left, true));
-        easel_.text({left.x, left.bottom(), left.width, unit_ * 1.3},
-                    say({"rebalances: {}", "重平衡 {} 次"}, rebalances), style(0.9, theme_.quiet));
+        const Bilingual counts = pauses == 0
+                                     ? Bilingual{"rebalances: {}", "重平衡 {} 次"}
+                                     : Bilingual{"rebalances: {} · pauses without a new owner: {}",
+                                                 "重平衡 {} 次 · 没换所有者的暂停 {} 次"};
+        easel_.text({left.x, left.bottom(), left.width * 1.2, unit_ * 1.3},
+                    say(counts, rebalances, needless), style(0.9, theme_.quiet));
         const std::string total =
             say({"pauses: {} ({} in total)", "暂停 {} 次，共 {}"}, pauses, pause_text(paused));
         const EntityIndex mark =

@@ -95,10 +95,21 @@ private:
 
     // Layout
 
+    /// Brokers fetch the metadata log all the time. What they learn from it has marks of its own.
+    bool is_metadata_fetch(const trace::Event& event) const {
+        const trace::Message* message = as<trace::MessageSent>(event);
+        if (message == nullptr) message = as<trace::MessageDelivered>(event);
+        const auto& controllers = moment_.scenario.cluster.controllers;
+        return message != nullptr && message->api == core::ApiKey::fetch &&
+               std::ranges::find(controllers, name(message->from), &scenario::Controller::id) !=
+                   controllers.end();
+    }
+
     void lay_out(std::span<const trace::Event> story) {
         for (const trace::Event& event : story) {
             if (as<trace::BatchSent>(event) != nullptr) batches_.push_back(&event);
             if (!is_in_space_time(event) || as<trace::BatchSent>(event) != nullptr) continue;
+            if (is_metadata_fetch(event)) continue;
             if (rows_.empty() || rows_.back().time != event.time)
                 rows_.push_back({event.time, 0, {}});
             rows_.back().events.push_back(&event);
@@ -311,7 +322,9 @@ private:
         const double last_gap =
             std::max(0.5, 1 - step_ * 0.5 / std::max(std::abs(to->x - from->x), 1.0));
         // What is lost goes half a way: its words stand above, so that they do not hide the cross.
-        const double up = small_ * (lost ? 2 : 0.75);
+        // So do words that would cover most of their arrow.
+        const bool covers = width > std::abs(b.x - a.x) * 0.45;
+        const double up = small_ * (lost || covers ? 2 : 0.75);
         Rect plate = free_place(a, b, {width, small_ * 1.5}, up, over && !lost ? last_gap : 0.5);
         // Beside the columns' own lines and words.
         plate.x = std::max(std::min(from->x, to->x) + 2,
@@ -329,7 +342,8 @@ private:
             cross(b, colour, entity);
         else if (over)
             tip(a, b, colour, entity);
-        easel_.box(plate, 3, {.colour = faded(theme_.ground, 0.88)}, {}, entity);
+        if (!lost && !covers)
+            easel_.box(plate, 3, {.colour = faded(theme_.ground, 0.88)}, {}, entity);
         easel_.text(plate, what, style, entity);
     }
 
@@ -353,6 +367,15 @@ private:
 
     // What happens in nodes
 
+    std::string truncated(const trace::LogTruncated& cut) const {
+        if (cut.from - cut.to == 1)
+            return fmt::format(fmt::runtime(easel_.say({"truncates offset {}", "截掉偏移量 {}"})),
+                               cut.to.value);
+        return fmt::format(
+            fmt::runtime(easel_.say({"truncates offsets {}–{}", "截掉偏移量 {}–{}"})), cut.to.value,
+            cut.from.value - 1);
+    }
+
     void place_marks(const Row& row) {
         std::map<std::string_view, std::vector<const trace::Event*>> by_node;
         for (const trace::Event* event : row.events)
@@ -370,6 +393,9 @@ private:
             std::size_t graves = 0;  // these stand first
             for (const trace::Event* event : events) {
                 std::string word(word_of(*event).in(easel_.look().language));
+                if (const auto* cut = as<trace::LogTruncated>(*event);
+                    cut != nullptr && cut->to < cut->from)
+                    word = truncated(*cut);
                 if (std::ranges::find(words, word) != words.end()) continue;
                 const bool grave = is_notable(*event);
                 words.insert(

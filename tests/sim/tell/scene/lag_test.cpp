@@ -1,6 +1,7 @@
 // How far a group is behind is never less than nothing, whatever was committed, cut off or lost.
 
 #include "core/base/random.h"
+#include "sim/tell/scene/load_chart.h"
 #include "sim/tell/scene/logs.h"
 #include "sim/tell/scene/membership.h"
 #include "tests/sim/tell/scene/film.h"
@@ -97,6 +98,14 @@ TEST(Lag, is_never_negative_in_a_hundred_thousand_states) {
     }
     EXPECT_GT(behind, 1000);
     EXPECT_GT(unknown, 1000);
+}
+
+TEST(Lag, does_not_shrink_when_the_same_records_are_processed_again) {
+    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/groups/group-zombie-gc.yaml");
+    TraceReader reader(film.recording().store());
+    const LoadPoint sum = load_points(film.recording().scenario(), reader).back();
+    EXPECT_EQ(sum.arrived, 5);
+    EXPECT_EQ(sum.done, 5) << "each was charged twice";
 }
 
 }  // namespace

@@ -60,5 +60,16 @@ TEST_F(SpaceTimeTest, what_is_on_its_way_does_not_tell_whether_it_arrives) {
         }
 }
 
+TEST_F(SpaceTimeTest, a_truncation_names_its_offsets_and_metadata_fetches_are_left_out) {
+    Film unclean(BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml");
+    const Moment moment = unclean.behind("log.truncated");
+    const DrawList list = space_time(moment, look, story_up_to(unclean, moment));
+    EXPECT_TRUE(std::ranges::any_of(list.items, [](const Item& item) {
+        return item.text.starts_with("truncates offsets 6–9");
+    }));
+    for (const Entity& entity : list.entities)
+        EXPECT_FALSE(entity.name.starts_with("Fetch response: controller")) << entity.name;
+}
+
 }  // namespace
 }  // namespace brokerscope::sim::scene
