@@ -64,10 +64,10 @@ lesson:
       focus: ["owner(orders/0, billing)"]
       pace: express
     - ask:
-        en: "The consumer crashes right after the third charge. What does the group know about those three orders?"
-        zh: 第三位顾客刚扣完款，程序就宕机了。组知道这三笔吗？
+        en: "The consumer will crash right after the third charge. What will the group know about those three orders then?"
+        zh: 第三位顾客一扣完款，程序就会宕机。那时组知道这三笔吗？
       answers:
-        - text: {en: "Nothing: no offset is committed", zh: 不知道：还没有提交偏移量}
+        - text: {en: "Nothing at all", zh: 一无所知}
           right: true
         - text: {en: "That all three are done", zh: 知道，三笔已完成}
           why: {en: "The group never sees charges. They involve only billing and the bank.", zh: 谁告诉它呢？扣款是 billing 和银行之间的事。}

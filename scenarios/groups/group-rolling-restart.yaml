@@ -50,7 +50,7 @@ lesson:
     - say:
         en: "Three billing consumers share six [[partition|partitions]], two each. Today all three are upgraded, one at a time."
         zh: 三个 billing 程序分六个[[partition]]，一人两个。今天要给它们逐个换上新版本。
-      until: {position.reset: {}, nth: 6}
+      until: {offsets.committed: {group: billing}, nth: 25}
       pace: express
     - ask:
         en: "The first consumer leaves the group and shuts down. What do the other two do with their own partitions?"
@@ -64,7 +64,7 @@ lesson:
           why: {en: "It has left the group, so the group doesn't wait for it.", zh: 它已经退组，没有人会等它。}
       hints:
         - {en: "Watch the “orders/…” lines of the two remaining consumers.", zh: 注意留下的两个程序里“orders/…”那几行。}
-      until: {position.reset: {}, nth: 12}
+      until: {partition.acquired: {group: billing}, nth: 12}
       pace: express
       reveal:
         en: "They give up all their partitions and get a new assignment. This is an eager [[rebalance]]: the whole group stops until it completes."
@@ -77,7 +77,7 @@ lesson:
       hints:
         - {en: "A member that joins triggers a rebalance, just like one that leaves.", zh: 有人来和有人走一样，都会改变这个组。}
         - {en: "The first rebalance happened when the group formed.", zh: 第一次是组刚成立的时候。}
-      until: {position.reset: {}, nth: 42}
+      until: {partition.acquired: {group: billing}, nth: 42}
       pace: express
       reveal:
         en: "The group rebalances once when it forms, then twice per restart: when the member leaves and when it rejoins."

@@ -49,13 +49,13 @@ lesson:
       focus: ["owner(orders/0, billing)"]
       pace: express
     - say:
-        en: "After two charges, the consumer crashes."
-        zh: 扣完两位顾客的款，程序宕机了。
-      until: {node.crashed: {}}
+        en: "Billing has charged order 1. The other four orders are waiting in its memory."
+        zh: billing 扣完了订单 1 的款，其余四笔还在它的内存里等着。
+      until: {record.processed: {record: shop/1}}
       pace: express
     - ask:
-        en: "The other consumer takes over. Which order does it start with?"
-        zh: 另一个程序接手。它从哪一笔开始？
+        en: "After two charges, the consumer crashes, and the other consumer takes over. Which order does it start with?"
+        zh: 扣完两位顾客的款，程序宕机了，另一个程序接手。它从哪一笔开始？
       answers:
         - text: {en: "Order 1: no offset is committed", zh: 订单 1：什么都没提交}
           right: {dup-delivery: ">= 1"}
@@ -66,24 +66,17 @@ lesson:
         - text: {en: "Order 6, the next one to arrive", zh: 订单 6：下一笔新来的}
           right: {lost-effect: {charge: ">= 1"}}
       hints:
-        - {en: "Look at the crashed consumer's box. What is its committed offset?", zh: 看宕机程序的方框里，“已提交”后面是几？}
+        - {en: "Look at the first consumer's card. What is its committed offset?", zh: 看第一个程序的方框里，“已提交”后面是几？}
       until: {position.reset: {partition: orders/0}, nth: 2}
       pace: express
       reveal:
         en: "The next one to arrive. The group's [[committed-offset|committed offset]] is past all five orders, so no member reads them again."
         zh: 下一笔新来的。[[committed-offset]]告诉组：五笔都做完了，没有人会回头再看。
-    - ask:
-        en: "How many customers will never be charged?"
-        zh: 有几位顾客永远不会被扣款？
-      kind: number
-      answer: count(lost-effect, charge)
-      hints:
-        - {en: "The commit covered five orders. How many charges can you see?", zh: 提交了五笔。你能看到几次扣款？}
+    - say:
+        en: "{count(lost-effect, charge)} customers are never charged. They got their goods for free, and no application reports an error."
+        zh: "{count(lost-effect, charge)} 位顾客永远不会被扣款。货发了，款没收，而没有一个程序报错。"
       until: end
       pace: express
-      reveal:
-        en: "These customers got their goods for free, and no application reports an error."
-        zh: 货发了，款没收，而没有一个程序报错。
     - ask:
         en: "How could you detect the missing charges?"
         zh: 从哪里能看出少了东西？

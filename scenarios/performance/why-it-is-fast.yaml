@@ -87,16 +87,17 @@ lesson:
   minutes: 8
   needs: [one-by-one-or-by-the-box, the-same-bytes, the-laggard, more-partitions]
   terms: [record-batch, page-cache, fsync, partition, pull]
-  show: {views: [stage], nodes: [shop, billing, desk], metrics: [produce.throughput, consume.throughput]}
+  show: {views: [overview], nodes: [shop, billing, desk], metrics: [produce.throughput, consume.throughput]}
   table: true
   steps:
     - say:
-        en: "Every technique is on. The shop writes as fast as it can, and billing reads everything later. Another consumer, desk, waits for returns."
-        zh: 这里样样都开着。shop 全速写入，之后 billing 从头读完；柜台（desk）一直在等退货。
+        en: "Every technique is on. The shop writes as fast as it can, in large batches. Billing will read everything later."
+        zh: 这里样样都开着。shop 用很大的批次全速写入，之后 billing 从头读完。
       until: {batch.acknowledged: {record: shop/1}}
       focus: [shop]
       pace: express
     - compare: no-batches
+      show: {views: [stage]}
       pace: express
       focus: [shop]
       until: {batch.acknowledged: {record: shop/100}}
@@ -220,7 +221,7 @@ lesson:
       focus: [desk]
       look: [requests.fetch]
       ask:
-        en: "Desk is waiting for returns. Without long polling, the broker responds immediately even when it has no records. What increases?"
+        en: "Another consumer, desk, waits for returns. Without long polling, the broker responds even when it has no records. What increases?"
         zh: 柜台在等退货。现在没有退货 Broker 也立刻回答它。什么变多了？
       answers:
         - text: {en: "Nothing: there are no returns", zh: 什么也没多：没有退货}
