@@ -306,6 +306,7 @@ void MainWindow::onPresenter() {
     top_->setVisible(!presenting || sandbox() != nullptr);
     side_->setVisible(!presenting && !lesson_->active());
     bottom_->hide();
+    fitTimeline();
     if (presenting)
         showForNow(world_->shows());
     else if (world_->shows() == onePicture())

@@ -124,6 +124,7 @@ private:
     void makeSandbox();
     void onLessonOpened();
     void onLessonStep();
+    void fitTimeline();
     void onLessonClosed();
     void layOut();
     void restyle();

@@ -8,6 +8,7 @@
 #include "gui/lesson/teacher_window.h"
 #include "gui/panels/acting.h"
 #include "gui/panels/comparison.h"
+#include "gui/panels/notes_strip.h"
 #include "gui/panels/top_bar.h"
 #include "sim/lesson/publish/html_page.h"
 #include "sim/session/library.h"
@@ -74,12 +75,16 @@ void MainWindow::connectLesson() {
     });
     connect(lesson_, &LessonPanel::chartChanged, this,
             [this] { world_->showFigures(lesson_->chart()); });
+    connect(lesson_, &LessonPanel::notesChanged, &world_->notes(), &NotesStrip::showNotes);
     connect(lesson_, &LessonPanel::nextWanted, this, &MainWindow::openLesson);
     connect(lesson_, &LessonPanel::courseWanted, this, [this] {
         showStartPage();
         start_page_->showCourse();
     });
-    connect(lesson_, &LessonPanel::failed, this, [this](const QString& why) { say(why); });
+    connect(lesson_, &LessonPanel::failed, this, [this](const QString& why) {
+        if (!lesson_->active()) top_->setTitle({});
+        say(why);
+    });
     connect(lesson_, &LessonPanel::progressChanged, this, [this] {
         // Out of sight it would only cost time, at every step; it is refreshed before it is shown.
         if (start_page_ != nullptr && start_page_->isVisible()) start_page_->refresh();
@@ -169,7 +174,12 @@ void MainWindow::showWorld() {
     retranslate();
 }
 
-void MainWindow::openLesson(const QString& name) { lesson_->open(fromQt(name)); }
+void MainWindow::openLesson(const QString& name) {
+    lesson_->open(fromQt(name));
+    // A lesson with many long runs takes seconds, and its panel is not shown yet.
+    if (lesson_->active())
+        top_->setTitle(workspace_.say({"Preparing the lesson…", "正在准备课程……"}));
+}
 
 void MainWindow::openScenario(const QString& scenario, const QString& variant, bool paused) {
     if (lesson_->active()) lesson_->close();
@@ -197,6 +207,7 @@ void MainWindow::onLessonStep() {
     commands_.refresh();
     const auto* taken = lesson_->player();
     timeline_->setActing(taken != nullptr && taken->challenge() != nullptr);
+    fitTimeline();
     toast_->advance(60);  // what was said of the step before
     // What a person chose meanwhile stays until the lesson itself wants another view.
     if (const auto* player = lesson_->player()) {
@@ -224,9 +235,19 @@ void MainWindow::onLessonStep() {
         focusPicture();
 }
 
+/// On a low projector the stage needs the height, and only a challenge needs the timeline.
+void MainWindow::fitTimeline() {
+    constexpr int roomy = 900;
+    const auto* player = lesson_->player();
+    timeline_->setHidden(workspace_.presenter() && height() < roomy && player != nullptr &&
+                         player->challenge() == nullptr);
+}
+
 void MainWindow::onLessonClosed() {
     timeline_->setActing(false);
     lesson_->hide();
+    world_->notes().hideNotes();
+    fitTimeline();
     top_->setTitle({});
     if (!workspace_.presenter()) side_->show();
     commands_.refresh();

@@ -119,8 +119,8 @@ bool LessonPanel::eventFilter(QObject* watched, QEvent* event) {
 void LessonPanel::fitHeight() {
     if (window() == this) return;
     const bool large = workspace_.presenter();
-    const int share = window()->height() * (large ? 30 : 21) / 100;
-    setFixedHeight(std::clamp(share, large ? 260 : 184, large ? 400 : 230));
+    const int share = window()->height() * (large ? 27 : 21) / 100;
+    setFixedHeight(std::clamp(share, large ? 210 : 184, large ? 400 : 230));
 }
 
 const lesson::Library& LessonPanel::library() {
@@ -546,6 +546,7 @@ void LessonPanel::refresh() {
     note_.hands = hands(player_->step());
     note_.practising = practising_;
     view_->show(screen, note_);
+    Q_EMIT notesChanged(screen.notes_below, screen.notes_beside);
     showChart(screen.chart);
     workspace_.setFocus({screen.focus.begin(), screen.focus.end()},
                         {screen.kept.begin(), screen.kept.end()});

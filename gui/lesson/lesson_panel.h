@@ -113,6 +113,9 @@ Q_SIGNALS:
     void stepChanged();
     void comparisonChanged();
     void chartChanged();
+    /// What the strips below the pictures are to show.
+    void notesChanged(const sim::scene::StopNotes& first,
+                      const std::optional<sim::scene::StopNotes>& second);
     void progressChanged();
     /// The lesson that follows is asked for.
     void nextWanted(const QString& id);

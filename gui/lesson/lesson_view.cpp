@@ -36,6 +36,7 @@ QString name(const char* text) { return QString::fromLatin1(text); }
 LessonView::LessonView(Workspace& workspace, const sim::lesson::Glossary& glossary, QWidget* parent)
     : QWidget(parent), workspace_(workspace), glossary_(glossary) {
     setObjectName(name("lessonView"));
+    setAttribute(Qt::WA_StyledBackground);
     build();
     restyle(lettersForSize());
     const auto anew = [this] {
@@ -249,12 +250,15 @@ void LessonView::restyle(int letters) {
             "QPushButton#goOn:focus, QPushButton#next:focus, "
             "QPushButton#submit:focus"
             " { border-color: %6; }"
+            "QWidget#lessonView { background: %8; border-top: 1px solid %7; }"
+            "QScrollArea#lessonScroll, QScrollArea#lessonScroll > QWidget#qt_scrollarea_viewport,"
             "QWidget#lessonInside { background: transparent; }")
             .arg(letters_)
             .arg(caption)
             .arg(colour(colourOf(theme.quiet)), colour(accentOf(theme)),
                  colour(colourOf(theme.name == "dark" ? theme.ground : theme.on_dark)),
-                 colour(colourOf(theme.ink)), colour(hairlineOf(theme))));
+                 colour(colourOf(theme.ink)), colour(hairlineOf(theme)),
+                 colour(colourOf(theme.panel))));
     keepPlaces();
     updateGeometry();
 }

@@ -1,6 +1,7 @@
 brokerscope_library(gui/panels QT
     SOURCES acting.cpp bytes_panel.cpp commands.cpp comparison.cpp dialogs.cpp differences_panel.cpp
-            drag_bin.cpp events_panel.cpp follow_panel.cpp inspector_panel.cpp pictures.cpp
+            drag_bin.cpp events_panel.cpp follow_panel.cpp inspector_panel.cpp notes_strip.cpp
+            pictures.cpp
             promises_page.cpp second_world.cpp serve_bar.cpp story_html.cpp timeline_panel.cpp
             top_bar.cpp verdict_panel.cpp world_panel.cpp
     DEPENDS gui/widgets gui/models gui/canvas gui/engine sim/lesson/model sim/inspect sim/actions

@@ -21,11 +21,13 @@ SharedScale scaleOf(const sim::scene::Moment& first, const sim::scene::Moment& s
 }
 
 sim::scene::DrawList stagePicture(Workspace& workspace, sim::scene::Size size, bool together,
-                                  StageForm form, SharedScale scale) {
+                                  StageForm form, SharedScale scale,
+                                  const sim::scene::RecordKeys* keys) {
     if (!workspace.isOpen()) return ground(workspace, size);
     sim::scene::Look look = workspace.look(size);
     look.together = together;
     look.places = scale.places;
+    look.keys = keys;
     Playback& playback = *workspace.playback();
     if (form == StageForm::overview) return sim::scene::overview(playback.moment(), look);
     if (form == StageForm::ownership)

@@ -22,7 +22,8 @@ SharedScale scaleOf(const sim::scene::Moment& first, const sim::scene::Moment& s
 /// `together`: the logs stand below it.
 sim::scene::DrawList stagePicture(Workspace& workspace, sim::scene::Size size,
                                   bool together = false, StageForm form = StageForm::cluster,
-                                  SharedScale scale = {});
+                                  SharedScale scale = {},
+                                  const sim::scene::RecordKeys* keys = nullptr);
 sim::scene::DrawList spaceTimePicture(Workspace& workspace, sim::scene::Size size);
 /// `beside`: the other run of a comparison.
 sim::scene::DrawList loadPicture(Workspace& workspace, sim::scene::Size size,

@@ -75,6 +75,7 @@ sim::scene::Look SecondWorld::look(sim::scene::Size size) {
     sim::scene::Look look = workspace_.look(size);
     look.together = !stage_->isHidden() && !logs_->isHidden();
     look.places = scale().places;
+    look.keys = keys_;
     return look;
 }
 

@@ -1,6 +1,7 @@
 #include "gui/panels/world_panel.h"
 
 #include "gui/engine/text.h"
+#include "gui/panels/notes_strip.h"
 #include "gui/panels/second_world.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
@@ -27,9 +28,9 @@ std::string partitionName(trace::Partition partition, const sim::scene::Moment& 
            std::to_string(partition.index);
 }
 
-/// A title over a picture, and beside them another pair.
-void layOut(QWidget& panel, std::pair<QWidget*, QWidget*> left,
-            std::pair<QWidget*, QWidget*> right) {
+/// A title over a picture, next to them another pair, and below both the notes.
+void layOut(QWidget& panel, std::pair<QWidget*, QWidget*> left, std::pair<QWidget*, QWidget*> right,
+            QWidget* notes) {
     auto* table = new QGridLayout(&panel);
     table->setContentsMargins(0, 0, 0, 0);
     table->setHorizontalSpacing(1);
@@ -38,6 +39,7 @@ void layOut(QWidget& panel, std::pair<QWidget*, QWidget*> left,
     table->addWidget(right.first, 0, 1);
     table->addWidget(left.second, 1, 0);
     table->addWidget(right.second, 1, 1);
+    table->addWidget(notes, 2, 0, 1, 2);
     table->setRowStretch(1, 1);
     table->setColumnStretch(0, 1);
 }
@@ -56,9 +58,12 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
       disk_watch_(workspace.engine()),
       figures_(new Canvas(QStringLiteral("figures"), this)),
       second_(new SecondWorld(workspace, this)),
+      notes_(new NotesStrip(workspace, *stage_, second_->stage(), this)),
       first_title_(plainLabel(this)),
       second_title_(plainLabel(this)) {
-    layOut(*this, {first_title_, splitter_}, {second_title_, second_});
+    layOut(*this, {first_title_, splitter_}, {second_title_, second_}, notes_);
+    second_->setKeys(&notes_->keys(true));
+    connect(notes_, &NotesStrip::changed, this, &WorldPanel::placeNotes);
     for (QLabel* title : {first_title_, second_title_}) {
         title->setObjectName(QStringLiteral("title"));
         title->setContentsMargins(2 * grid, grid / 2, grid, 0);
@@ -80,7 +85,8 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
 
     const auto together = [this] { return !stage_->isHidden() && !logs_->isHidden(); };
     stage_->setSource([this, together](sim::scene::Size size) {
-        return stagePicture(workspace_, size, together(), form(), second_->scale());
+        return stagePicture(workspace_, size, together(), form(), second_->scale(),
+                            &notes_->keys(false));
     });
     logs_->setSource([this, together](sim::scene::Size size) {
         return logsPicture(workspace_, size, logs_view_, together(), second_->scale());
@@ -120,8 +126,15 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
             if (taker_) taker_(entity);
         });
     connect(&workspace_, &Workspace::pictureChanged, this, &WorldPanel::tellTimes);
+    watchWorkspace();
+}
+
+void WorldPanel::watchWorkspace() {
     connect(logs_, &Canvas::wheeled, this, &WorldPanel::scrollLogs);
-    connect(&workspace_, &Workspace::themeChanged, this, &WorldPanel::divide);
+    connect(&workspace_, &Workspace::themeChanged, this, [this] {
+        placeNotes();
+        divide();
+    });
     connect(&workspace_, &Workspace::focusChanged, this, &WorldPanel::followFocus);
     connect(&workspace_, &Workspace::opened, this, &WorldPanel::startAgain);
     connect(&workspace_, &Workspace::closed, this, &WorldPanel::startAgain);
@@ -148,7 +161,7 @@ void WorldPanel::setTitles(const QString& first, const QString& second) {
 void WorldPanel::showFigures(sim::scene::FigureChart chart) {
     if (chart == chart_) return;
     chart_ = std::move(chart);
-    figures_->setGeometry(rect());
+    placeNotes();
     figures_->setVisible(!chart_.bars.empty());
     figures_->raise();
     figures_->refresh();
@@ -279,8 +292,20 @@ void WorldPanel::divide() {
 
 void WorldPanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    figures_->setGeometry(rect());
+    placeNotes();
     divide();
+}
+
+/// A chart covers the notes only if there are none.
+void WorldPanel::placeNotes() {
+    const auto high = static_cast<int>(sim::scene::notes_height(
+        {static_cast<double>(width()), static_cast<double>(height())}, workspace_.theme()));
+    notes_->setFixedHeight(high);
+    layout()->activate();
+    figures_->setGeometry(0, 0, width(), height() - (notes_->isEmpty() ? 0 : high));
+    if (splitter_->height() != std::exchange(divided_, splitter_->height())) divide();
+    stage_->refresh();
+    second_->stage().refresh();
 }
 
 /// Whoever points at a partition, or at something in it, wants to see its log.

@@ -19,6 +19,7 @@ class QSplitter;
 
 namespace brokerscope::gui {
 
+class NotesStrip;
 class SecondWorld;
 
 class WorldPanel : public QWidget {
@@ -59,6 +60,8 @@ public:
     /// In place of the world: figures of several runs. Without bars the world comes back.
     void showFigures(sim::scene::FigureChart chart);
     Canvas& figures() { return *figures_; }
+    /// Below the pictures, while a lesson is open.
+    NotesStrip& notes() { return *notes_; }
     const sim::scene::LogsOptions& logsView() const { return logs_view_; }
     /// What is known of the disk that is shown. Pre: something is open.
     sim::scene::DiskShown diskShown() const;
@@ -74,7 +77,9 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    void watchWorkspace();
     void divide();
+    void placeNotes();
     StageForm form() const;
     void tellTimes();
     void choose(const QString& entity, Qt::KeyboardModifiers modifiers);
@@ -97,6 +102,7 @@ private:
     Canvas* figures_;  ///< over all of it, while there are any
     sim::scene::FigureChart chart_;
     SecondWorld* second_;
+    NotesStrip* notes_;
     QLabel* first_title_;
     QLabel* second_title_;
     QString first_name_;  ///< what the titles say beside the time
@@ -104,6 +110,7 @@ private:
     sim::scene::LogsOptions logs_view_;
     std::optional<sim::Sought> sought_;
     std::string disk_node_;  ///< whose disk is shown; empty: that of the first replica
+    int divided_ = 0;        ///< the height that the stage and the logs last shared
     Shows shows_ = Shows::both;
     std::function<bool(const QString&)> taker_;
 };

@@ -3,6 +3,7 @@
 #include "sim/lesson/challenge/challenge.h"
 #include "sim/lesson/challenge/exploration.h"
 #include "sim/lesson/lint/sight.h"
+#include "sim/lesson/lint/spoilers.h"
 #include "sim/lesson/lint/wording.h"
 #include "sim/lesson/model/contains.h"
 #include "sim/lesson/model/find_stop.h"
@@ -250,6 +251,17 @@ private:
                          fmt::format("the picture does not show the subject of this step ({})",
                                      unseen.what));
             last = unseen.step;
+        }
+        for (std::size_t i = 0; i < lesson_.steps.size(); ++i) {
+            const std::string spoiler = spoiler_in(prepared, i);
+            if (spoiler.empty()) continue;
+            const std::string what = fmt::format(
+                "the picture gives the answer away ({}): end the step before at an earlier event",
+                spoiler);
+            if (lesson_.is_own)
+                remark(lesson_.steps[i].place, what);
+            else
+                complain(lesson_.steps[i].place, what);
         }
     }
 

@@ -208,7 +208,7 @@ public:
                 // The presenter's layout has the logs alone then.
                 const bool has_logs =
                     !compared && wants_logs() &&
-                    (display.above.height == 0 || shows_logs(display, recording.scenario()));
+                    (display.theme == "projector" || shows_logs(display, recording.scenario()));
                 if (asking && asks_for_offset(*prepared_.lesson.steps[step_].question()) &&
                     !has_logs && !has_offsets(picture))
                     missing.emplace_back(
@@ -260,11 +260,11 @@ bool asks_for_offset(const Question& question) {
 
 std::span<const Display> displays() {
     static constexpr std::array<Display, 5> all{{
-        {"1280x800", "light", {1280, 500}, {1280, 298}, {639, 478}},
-        {"1366x768", "light", {1366, 468}, {1366, 278}, {682, 446}},
-        {"1024x768", "light", {1024, 468}, {1024, 278}, {511, 446}},
-        {"1920x1080", "light", {1920, 740}, {1920, 440}, {959, 428}},
-        {"presenter 1920x1080", "projector", {1920, 650}, {1920, 0}, {959, 620}},
+        {"1280x800", "light", {1280, 388}, {1280, 0}, {639, 366}},
+        {"1366x768", "light", {1366, 356}, {1366, 0}, {682, 334}},
+        {"1024x768", "light", {1024, 356}, {1024, 0}, {511, 334}},
+        {"1920x1080", "light", {1920, 594}, {1920, 356}, {959, 343}},
+        {"presenter 1920x1080", "projector", {1920, 574}, {1920, 0}, {959, 544}},
     }};
     return all;
 }

@@ -3,6 +3,8 @@
 #include "sim/lesson/model/find_stop.h"
 
 #include <algorithm>
+#include <set>
+#include <tuple>
 
 namespace brokerscope::sim::lesson {
 
@@ -36,7 +38,46 @@ std::optional<core::Instant> first_send(const Recording& recording) {
     return std::nullopt;
 }
 
+/// What the consumers did up to an instant: where they started, and which records had an effect.
+using Deed = std::tuple<std::string_view, std::size_t, core::Offset>;
+std::vector<std::pair<Deed, core::Instant>> deeds_in(const Recording& recording,
+                                                     core::Instant end) {
+    std::vector<std::pair<Deed, core::Instant>> deeds;
+    TraceReader reader(recording.store());
+    for (std::size_t place = reader.lower_bound(core::Instant{0}); place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        if (event.time > end) break;
+        const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
+        const auto* effect = std::get_if<trace::RecordEffect>(&event.payload);
+        if (reset != nullptr || effect != nullptr)
+            deeds.emplace_back(Deed{reader.names().text(event.node), event.payload.index(),
+                                    reset != nullptr ? reset->to : effect->offset},
+                               event.time);
+    }
+    return deeds;
+}
+
 }  // namespace
+
+core::Instant opening_of(const Recording& first, const Recording& second, core::Instant stop) {
+    const core::Instant start = first_send(second).value_or(core::Instant{0});
+    const core::Duration instant = core::nanoseconds(1);
+    const auto fault = first_trigger(second.scenario().faults, second);
+    if (!fault || *fault <= start || *fault > stop) return start < stop ? start : core::Instant{0};
+    core::Instant fork = *fault;
+    const auto ours = deeds_in(first, end_of(first).time);
+    const auto theirs = deeds_in(second, fork);
+    std::set<Deed> known;
+    for (const auto& [deed, time] : ours) known.insert(deed);
+    const auto differs =
+        std::ranges::find_if(theirs, [&](const auto& one) { return !known.contains(one.first); });
+    if (differs != theirs.end()) fork = differs->second;
+    // The same fault may come a little earlier in the first run.
+    if (const auto same = first_trigger(first.scenario().faults, first);
+        same && fork - *same < lead_max)
+        fork = std::min(fork, *same);
+    return std::max(start, fork - instant);
+}
 
 Stop opening_of(const Try& challenge, const Recording& undisturbed) {
     const Stop beginning = beginning_of(undisturbed);

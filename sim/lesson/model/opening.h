@@ -11,4 +11,9 @@ namespace brokerscope::sim::lesson {
 /// 0.
 Stop opening_of(const Try& challenge, const Recording& undisturbed);
 
+/// When the question of a comparison is asked: just before the second run's first fault, or before
+/// its consumers do anything that those of the first do not. Without a fault before `stop`, at the
+/// first send.
+core::Instant opening_of(const Recording& first, const Recording& second, core::Instant stop);
+
 }  // namespace brokerscope::sim::lesson

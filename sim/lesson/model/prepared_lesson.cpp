@@ -98,9 +98,15 @@ private:
             done.stop_beside = end_of(other);
         } else if (const auto stop = find_stop(*step.until, other)) {
             done.stop_beside = stop;
-            done.stop = at_time(stop->time, one);
+            done.stop = at_time(stop->time + head_start(one, other, stop->time), one);
         }
-        if (compare.question) judge(*compare.question, done, *second, done.stop_beside);
+        if (compare.question) {
+            const core::Instant fork =
+                opening_of(one, other, done.stop_beside.value_or(Stop{}).time);
+            done.opening = at_time(fork, one);
+            done.opening_beside = at_time(fork, other);
+            judge(*compare.question, done, *second, done.stop_beside);
+        }
         for (const std::string& name : compare.look)
             done.figures.push_back(figure(name, one, other));
         return done;
@@ -174,6 +180,18 @@ private:
                              value_named(wanted.metric, prepared_->runs[*other]->report()));
     }
 
+    /// How much earlier the second run sends its first batch, if the first run has sent none by
+    /// `stop`. An idempotent producer needs its ID first, and an empty picture compares nothing.
+    static core::Duration head_start(const Recording& one, const Recording& other,
+                                     core::Instant stop) {
+        scenario::EventMatch sent;
+        sent.kind = static_cast<trace::KindIndex>(trace::Payload(trace::BatchSent{}).index());
+        const auto first = find_event(sent, 1, one);
+        const auto second = find_event(sent, 1, other);
+        if (!first || !second || first->time <= stop || second->time > stop) return {};
+        return first->time - second->time;
+    }
+
     static Stop at_time(core::Instant time, const Recording& recording) {
         const Stop end = end_of(recording);
         if (time >= end.time) return end;
@@ -187,13 +205,13 @@ private:
         return {name, value_named(name, one.report()), value_named(name, other.report())};
     }
 
+public:
     static std::int64_t value_named(const std::string& name, const Report& report) {
         if (report.scopes.contains(name)) return found_by(name, "", report);
         if (scenario::find_metric_fault(name)) return count_named(report.counts, name);
         return find_metric(report.metrics, name).value_or(0);
     }
 
-public:
     /// What a check found, in a scope or altogether.
     static std::int64_t found_by(const std::string& name, const std::string& scope,
                                  const Report& report) {
@@ -243,6 +261,10 @@ void record_cells(const scenario::RecordName& record, const Recording& recording
 }
 
 }  // namespace
+
+std::int64_t figure_of(const std::string& name, const Recording& recording) {
+    return Preparation::value_named(name, recording.report());
+}
 
 std::vector<Finding> hold_against(const scenario::Expect& expect, const Recording& recording) {
     const Report& report = recording.report();

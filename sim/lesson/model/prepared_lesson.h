@@ -44,6 +44,9 @@ struct Finding {
 };
 std::vector<Finding> hold_against(const scenario::Expect& expect, const Recording& recording);
 
+/// A check, a count or a metric of the whole run.
+std::int64_t figure_of(const std::string& name, const Recording& recording);
+
 /// One figure of `look`, in both runs.
 struct Figure {
     std::string name;
@@ -70,6 +73,9 @@ struct PreparedStep {
     std::vector<std::string> points;  ///< ids of entities, any of which is right
     std::vector<Figure> figures;      ///< of a table: those of the steps before, too
     std::vector<Bar> bars;            ///< of its chart
+    /// Compare: where the two runs stand while its question is asked, before they go apart.
+    Stop opening{};
+    Stop opening_beside{};
 };
 
 struct PreparedLesson {

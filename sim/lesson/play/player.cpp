@@ -309,19 +309,28 @@ Target LessonPlayer::where_asked() const {
 }
 
 Target LessonPlayer::own_target() const {
+    const bool compares =
+        now() != nullptr && std::holds_alternative<Compare>(lesson().steps[step_].what);
     Target target;
     if (phase_ == Phase::finished) {
         target = at_step(prepared_->steps.size() - 1, true);
         target.open = true;
+    } else if (phase_ == Phase::asking && compares) {
+        // The question is about these two runs, not about the picture of the step before.
+        target = at_step(step_, true);
+        target.stop = now()->opening;
+        target.stop_beside = now()->opening_beside;
     } else if (phase_ == Phase::asking) {
         target = where_asked();
     } else if (phase_ == Phase::trying) {
-        target = at_step(step_, false);
+        // A setting applies to the whole run, so there is no moment to pick: show what is wrong.
+        target = at_step(step_, challenge()->allowed.empty());
         target.open = true;
     } else {
         target = at_step(step_, true);
         target.pace = lesson().steps[step_].pace;
     }
+    if (compares && lesson().steps[step_].question() != nullptr) target.begin = now()->opening;
     target.jump = jump_;
     return target;
 }

@@ -15,6 +15,7 @@
 #include "sim/lesson/challenge/challenge.h"
 #include "sim/lesson/challenge/exploration.h"
 #include "sim/tell/scene/figure_chart.h"
+#include "sim/tell/scene/stop_notes.h"
 
 #include <cstdint>
 #include <map>
@@ -31,8 +32,8 @@ enum class Phase : std::uint8_t { asking, going, told, trying, finished };
 /// Where the world is to be.
 struct Target {
     std::shared_ptr<const Recording> recording;
-    std::shared_ptr<const Recording> beside;  ///< compare, once it may be seen; else null
-    std::string variant, variant_beside;      ///< of the two, for their titles once they are told
+    std::shared_ptr<const Recording> beside;  ///< the second run of a comparison; else null
+    std::string variant, variant_beside;      ///< of the two, for their titles
     Stop begin;  ///< where playing starts, if the world is on another run
     Stop stop;   ///< where it stops; also the horizon: nothing behind it may be seen
     Stop stop_beside;
@@ -103,6 +104,11 @@ struct Screen {
     std::vector<std::string> settings, says;
     bool can_go_on = false;
     bool can_go_back = false;
+    /// For `scene::stop_notes`, below the picture. It is shown below a chart too, unless it is
+    /// empty.
+    scene::StopNotes notes_below;
+    /// Below the second run of a comparison. Without it, `notes_below` spans both pictures.
+    std::optional<scene::StopNotes> notes_beside;
 };
 
 /// What the person did in a step: for the file of progress.
@@ -189,9 +195,11 @@ private:
     Target at_step(std::size_t index, bool at_stop) const;
     bool judge_answer() const;
     bool is_held(std::string_view pointed) const;
-    /// The step whose chart stands on the screen: this one, once it is told, or the one before
-    /// while the next question is put, or the last word. Nothing: the world is there.
+    /// The step whose chart stands on the screen: this one, or the one before while a conceptual
+    /// question is put, or the last word. Nothing: the world is there.
     std::optional<std::size_t> charted() const;
+    void fill_chart(Screen& screen, std::string_view language) const;
+    void fill_strips(Screen& screen, const Glossary& glossary, std::string_view language) const;
     void fill_question(Screen& screen, const Cursor& cursor, const Glossary& glossary,
                        std::string_view language) const;
     void fill_challenge(Screen& screen, const Cursor& cursor, const Glossary& glossary,

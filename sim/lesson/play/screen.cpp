@@ -3,6 +3,7 @@
 #include "sim/lesson/model/challenge_words.h"
 #include "sim/lesson/model/contains.h"
 #include "sim/lesson/model/figure_value.h"
+#include "sim/lesson/play/notes.h"
 #include "sim/lesson/play/player.h"
 #include "sim/lesson/play/subject.h"
 #include "sim/tell/report/figure_text.h"
@@ -12,6 +13,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope::sim::lesson {
 
@@ -22,14 +24,20 @@ scene::FigureChart table_of(const PreparedStep& step, std::string_view language)
     const scene::Bilingual title{"How much slower or busier without each technique",
                                  "关掉它，慢了多少倍，或忙了多少倍"};
     scene::FigureChart table{.title = std::string(title.in(language)), .bars = {}};
-    for (const Figure& figure : step.figures) {
+    std::vector<std::string> measures;  // oldest first, so that each keeps its color
+    for (const Figure& figure : std::views::reverse(step.figures)) {
         const auto [less, more] = std::minmax(figure.first, figure.second);
         if (less <= 0) continue;
         const FigureRow row = row_of(figure, language);
         table.bars.push_back(
             {fmt::format("{}: {}, {} → {}", row.line, row.name, row.first, row.second),
              factor_text(more, less), more * 1000 / less});
+        if (!contains(measures, figure.name)) measures.push_back(figure.name);
+        table.bars.back().series =
+            static_cast<std::size_t>(std::ranges::find(measures, figure.name) - measures.begin());
+        table.bars.back().is_new = figure.line == step.figures.front().line;
     }
+    std::ranges::stable_sort(table.bars, std::greater{}, &scene::FigureBar::amount);
     return table;
 }
 
@@ -81,8 +89,54 @@ std::optional<std::size_t> LessonPlayer::charted() const {
     if (const std::size_t last = lesson().steps.size() - 1; now() == nullptr)
         return has_chart(last) ? std::optional(last) : std::nullopt;
     if (phase_ == Phase::told && has_chart(step_)) return step_;
-    if (phase_ == Phase::asking && step_ > 0 && has_chart(step_ - 1)) return step_ - 1;
+    if (phase_ != Phase::asking) return std::nullopt;
+    const Step& step = lesson().steps[step_];
+    if (step.chart && !step.until && std::holds_alternative<Ask>(step.what)) return step_;
+    if (step_ > 0 && has_chart(step_ - 1) && is_conceptual(step)) return step_ - 1;
     return std::nullopt;
+}
+
+void LessonPlayer::fill_chart(Screen& screen, std::string_view language) const {
+    const auto charted = this->charted();
+    if (!charted) return;
+    const PreparedStep& drawn = prepared_->steps[*charted];
+    const auto& chart = lesson().steps[*charted].chart;
+    screen.chart =
+        chart ? chart_of(*prepared_, drawn, *chart, language) : table_of(drawn, language);
+    if (!chart || phase_ != Phase::asking || *charted != step_) return;
+    // The question is about this chart. It has values only where an earlier chart had them.
+    for (std::size_t i = 0; i < drawn.bars.size(); ++i) {
+        const auto had_it = [&](const Step& step) {
+            return step.chart && step.chart->figure == chart->figure &&
+                   contains(step.chart->of, drawn.bars[i].variant);
+        };
+        if (std::ranges::none_of(std::span(lesson().steps).first(step_), had_it))
+            screen.chart.bars[i] = {
+                .name = screen.chart.bars[i].name, .value = "?", .is_open = true};
+    }
+}
+
+void LessonPlayer::fill_strips(Screen& screen, const Glossary& glossary,
+                               std::string_view language) const {
+    const std::size_t at = std::min(step_, lesson().steps.size() - 1);
+    const Step& step = lesson().steps[at];
+    // A chart that no run of this step leads to has nothing to do with the world behind it.
+    const bool has_run =
+        step.until || !std::holds_alternative<Ask>(step.what) || is_conceptual(step);
+    const bool is_table = lesson().has_table && !step.chart;
+    if (!screen.chart.bars.empty() &&
+        (!has_run || is_table || (std::holds_alternative<Say>(step.what) && !step.until) ||
+         charted().value_or(at) != at))
+        return;
+    fill_notes(screen,
+               {.prepared = *prepared_,
+                .step = at,
+                .phase = phase_,
+                .target = target(),
+                .is_yours = yours_ != nullptr,
+                .judged = judged_seen_ && judged_ ? &*judged_ : nullptr,
+                .sets = sets_},
+               glossary, language);
 }
 
 Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
@@ -94,14 +148,11 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
     screen.title = lesson().title.in(language);
     screen.can_go_back = step_ > 0 || (phase_ == Phase::told && now()->stop != now()->begin);
     screen.can_go_on = phase_ != Phase::asking && phase_ != Phase::finished;
-    if (const auto charted = this->charted()) {
-        const PreparedStep& drawn = prepared_->steps[*charted];
-        const auto& chart = lesson().steps[*charted].chart;
-        screen.chart =
-            chart ? chart_of(*prepared_, drawn, *chart, language) : table_of(drawn, language);
-    }
+    fill_chart(screen, language);
     if (now() == nullptr) {
         fill_end(screen, cursor, glossary, language);
+        if (!std::holds_alternative<Try>(lesson().steps.back().what))
+            fill_strips(screen, glossary, language);
         return screen;
     }
     const Step& step = lesson().steps[step_];
@@ -114,6 +165,7 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
         screen.caption = runs_of(say->text, &cursor, glossary, language);
     fill_question(screen, cursor, glossary, language);
     fill_challenge(screen, cursor, glossary, language);
+    fill_strips(screen, glossary, language);
     return screen;
 }
 
@@ -138,10 +190,9 @@ void LessonPlayer::fill_question(Screen& screen, const Cursor& cursor, const Glo
     if (question == nullptr) return;
     // A value in the question is that of the moment at which it was put, also when it is over.
     const Target asked = where_asked();
-    std::optional<StandingRun> then;
-    if (phase_ != Phase::asking) then.emplace(*asked.recording, asked.stop.event);
+    const StandingRun then(*asked.recording, asked.stop.event);
     const auto as_asked = [&](const Text& text) {
-        return runs_of(text, then ? &then->cursor : &cursor, glossary, language);
+        return runs_of(text, &then.cursor, glossary, language);
     };
     screen.question = as_asked(question->text);
     screen.kind = question->kind;

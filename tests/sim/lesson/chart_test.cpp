@@ -32,7 +32,11 @@ TEST(Chart, is_drawn_once_it_is_told_and_stays_for_the_next_question) {
     player.arrived();
     EXPECT_EQ(plain(screen_of(player).caption), "20 requests.");
     player.go_on();
-    EXPECT_TRUE(screen_of(player).chart.bars.empty()) << "the answer is not given away";
+    const scene::FigureChart asked = screen_of(player).chart;
+    ASSERT_EQ(asked.bars.size(), 2u);
+    for (const scene::FigureBar& bar : asked.bars)
+        EXPECT_EQ(bar, (scene::FigureBar{.name = bar.name, .value = "?", .is_open = true}))
+            << "the answer is not given away";
     player.answer({0});
     const scene::FigureChart chart = screen_of(player).chart;
     ASSERT_EQ(chart.bars.size(), 2u);

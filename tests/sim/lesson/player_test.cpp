@@ -124,9 +124,14 @@ TEST_F(Player, goes_back_to_the_stop_before_with_the_answer_kept) {
     EXPECT_EQ(player.target().stop, *the_prepared()->steps[0].stop);
 }
 
-TEST_F(Player, shows_the_second_run_only_after_the_answer) {
+TEST_F(Player, asks_a_comparison_with_both_runs_before_their_fault) {
     to_step(4);
-    EXPECT_EQ(player.target().beside, nullptr);
+    const Target asked = player.target();
+    ASSERT_EQ(asked.beside, the_prepared()->runs[1]);
+    const StandingRun second(*asked.beside, asked.stop_beside.event);
+    EXPECT_EQ(number_at(*parse_value("count(acked)"), second.cursor), 2);
+    EXPECT_TRUE(second.cursor.view.faults().empty());
+    EXPECT_EQ(asked.stop.time, asked.stop_beside.time);
     EXPECT_FALSE(screen().compares);
     player.answer({0});
     EXPECT_EQ(player.target().beside, the_prepared()->runs[1]);

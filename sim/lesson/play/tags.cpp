@@ -1,0 +1,200 @@
+#include "sim/lesson/play/tags.h"
+
+#include "core/base/printable.h"
+#include "sim/lesson/model/challenge_words.h"
+#include "sim/lesson/model/contains.h"
+#include "sim/lesson/model/figure_value.h"
+#include "sim/scenario/check_table.h"
+#include "sim/scenario/differences.h"
+#include "sim/tell/report/figure_words.h"
+#include "sim/tell/scene/bilingual.h"
+#include "sim/tell/scene/recap.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim::lesson {
+
+namespace {
+
+using scene::Bilingual;
+using scene::NoteTag;
+
+template <class... Values>
+std::string filled(Bilingual words, std::string_view language, const Values&... values) {
+    return fmt::format(fmt::runtime(words.in(language)), values...);
+}
+
+/// Kafka's name of a setting; for any other path, its last two parts: `threads.count`.
+std::string setting_name(std::string_view path) {
+    if (path.ends_with('"')) {
+        path.remove_suffix(1);
+        return std::string(path.substr(path.rfind('"') + 1));
+    }
+    const std::size_t last = path.rfind('.');
+    if (last == std::string_view::npos) return std::string(path);
+    const std::size_t before = path.rfind('.', last - 1) + 1;
+    const std::string_view parent = path.substr(before, last - before);
+    const bool says_nothing = parent == "producer" || parent == "consumer" || parent == "config" ||
+                              parent == "cluster" || parent == "process" ||
+                              parent.find_first_not_of("0123456789") == std::string_view::npos;
+    return std::string(path.substr(says_nothing ? last + 1 : before));
+}
+
+Bilingual commit_words(scenario::Commit::When when) {
+    using enum scenario::Commit::When;
+    switch (when) {
+        case automatic: return {"automatically", "自动"};
+        case after: return {"after processing", "在处理之后"};
+        case before: return {"before processing", "在处理之前"};
+        case stored: return {"after storing", "在存表之后"};
+        case with_output: return {"in its database", "到自己的数据库"};
+        case never: return {"never", "从不"};
+        case in_transaction: return {"in the transaction", "在事务中"};
+    }
+    UNREACHABLE("a commit without words");
+}
+
+void add_habits(Tags& tags, const scenario::Client& client, std::string_view language) {
+    const auto add = [&](Bilingual name, std::string value) {
+        add_tag(tags, {.name = filled(name, language, client.family), .value = std::move(value)});
+    };
+    if (!client.profile.empty() && client.profile != "java-4.1" &&
+        client.profile != scenario::Client::java)
+        add({"{} uses", "{} 使用"}, client.profile);
+    if (client.producer && client.producer->send.size() == 1)
+        if (const scenario::Send& send = client.producer->send.front();
+            send.count >= 20 && send.every > core::Duration{})
+            add({"{} sends every", "{} 发送间隔"}, time_words(send.every));
+    if (!client.consumer || !client.consumer->process.given) return;
+    const scenario::Process& process = client.consumer->process;
+    if (process.sink && process.sink->inbox != scenario::Sink::Inbox::none)
+        add({"{} has a", "{} 有"}, filled({"deduplication table", "去重表"}, language));
+    if (process.threads > 1)
+        add({"{} has", "{} 有"}, filled(process.threads_by == scenario::ThreadsBy::key
+                                            ? Bilingual{"{} threads, by key", "{} 个线程，按键分配"}
+                                            : Bilingual{"{} threads", "{} 个线程"},
+                                        language, process.threads));
+    if (!client.consumer->group().empty())
+        add({"{} commits", "{} 提交偏移量："}, filled(commit_words(process.commit.when), language));
+}
+
+std::string name_of_value(const Value& value, std::string_view language) {
+    const std::string partition = core::to_string(value.partition);
+    const std::string where = value.node.empty() ? partition : value.node;
+    using enum Value::Kind;
+    switch (value.kind) {
+        case leader: return filled({"leader of {}", "{} 的 leader"}, language, partition);
+        case isr: return filled({"ISR of {}", "{} 的 ISR"}, language, partition);
+        case hw: return filled({"high watermark of {}", "{} 的高水位"}, language, where);
+        case leo: return filled({"log end offset of {}", "{} 的日志末端"}, language, where);
+        case epoch: return filled({"leader epoch of {}", "{} 的 leader epoch"}, language, where);
+        case position: return filled({"position of {}", "{} 的消费位置"}, language, where);
+        case committed:
+            return filled({"committed offset of {}", "{} 已提交的偏移量"}, language, value.group);
+        case lag: return filled({"lag of {}", "{} 的积压"}, language, value.group);
+        case offset:
+            return filled({"offset of {}", "{} 的偏移量"}, language,
+                          scenario::to_string(value.record));
+        case count:
+        case figure: break;
+    }
+    return figure_words(value.name, language);
+}
+
+}  // namespace
+
+void add_tag(Tags& tags, NoteTag tag) {
+    tag.name = core::printable(tag.name);
+    tag.value = core::printable(tag.value);
+    const auto is_same = [&](const NoteTag& other) {
+        return other.name == tag.name && other.value == tag.value;
+    };
+    if (std::ranges::none_of(tags, is_same)) tags.push_back(std::move(tag));
+}
+
+void add_differences(Tags& tags, const scenario::Scenario& run, const scenario::Scenario& other,
+                     std::string_view text) {
+    constexpr std::size_t value_max = 28;
+    constexpr std::size_t settings_max = 3;
+    Tags found;
+    for (const scenario::Difference& one : scenario::differences(run, other)) {
+        const bool is_setting = one.path.starts_with("cluster.") ||
+                                one.path.starts_with("clients.") ||
+                                one.path.starts_with("services.");
+        const bool is_plumbing =
+            one.path.ends_with(".topic") || (one.second.empty() && one.first == "false");
+        // Lists and maps cannot be read in a tag; the variant's title describes them.
+        if (!is_setting || is_plumbing || one.first.empty() || one.first.size() > value_max ||
+            one.first.find_first_of("{[") != std::string::npos)
+            continue;
+        std::string value = one.first;
+        std::erase(value, '"');
+        add_tag(found, {NoteTag::Kind::change, setting_name(one.path) + "=", std::move(value)});
+    }
+    std::ranges::stable_partition(found, [&](const NoteTag& tag) {
+        return text.contains(std::string_view(tag.name).substr(0, tag.name.size() - 1));
+    });
+    found.resize(std::min(found.size(), settings_max));
+    for (NoteTag& tag : found) add_tag(tags, std::move(tag));
+}
+
+void add_background(Tags& tags, const Lesson& lesson, const scenario::Scenario& run,
+                    std::string_view text, std::string_view language) {
+    std::vector<const scenario::Settings*> all{&run.cluster.config};
+    for (const scenario::Topic& topic : run.cluster.topics) all.push_back(&topic.config);
+    for (const scenario::Client& client : run.clients) {
+        if (client.producer) all.push_back(&client.producer->config);
+        if (client.consumer) all.push_back(&client.consumer->config);
+    }
+    const auto add_settings = [&](const auto& is_wanted) {
+        for (const scenario::Settings* settings : all)
+            for (const auto& [name, value] : *settings)
+                if (is_wanted(name) &&
+                    std::ranges::find(tags, name + "=", &NoteTag::name) == tags.end())
+                    add_tag(tags, {.name = name + "=", .value = value});
+    };
+    add_settings([&](const std::string& name) { return text.contains(name); });
+    add_settings([&](const std::string& name) {
+        return name != "group.id" && contains(lesson.practice.settings, name);
+    });
+    for (const scenario::Client& client : run.clients) add_habits(tags, client, language);
+}
+
+NoteTag figure_tag(std::string_view name, std::int64_t value, std::string_view language) {
+    const bool is_harm = value > 0 && std::ranges::find(check_names, name) != check_names.end();
+    return {is_harm ? NoteTag::Kind::harm : NoteTag::Kind::figure, figure_words(name, language),
+            figure_text(name, value)};
+}
+
+void add_value(Tags& tags, Value value, const Cursor& cursor, std::string_view language) {
+    value.plus = 0;
+    value.beside = false;
+    if (value.kind == Value::Kind::count || value.kind == Value::Kind::figure) {
+        if (const auto number = number_at(value, cursor); number && !value.name.empty())
+            add_tag(tags, figure_tag(value.name, *number, language));
+        return;
+    }
+    if (std::string text = text_at(value, cursor, language); text != "—")
+        add_tag(tags, {NoteTag::Kind::figure, name_of_value(value, language), std::move(text)});
+}
+
+void add_keys(Tags& tags, const scene::RecordKeys& keys, const Recording& run,
+              trace::EventId event) {
+    constexpr std::size_t listed = 3;
+    for (std::size_t key = 0; key < keys.names.size(); ++key) {
+        std::vector<RecordId> records;
+        for (const auto& [record, use] : keys.records)
+            if (use.key == key && use.since <= event) records.push_back(record);
+        if (records.empty()) continue;
+        const bool is_cut = records.size() > listed;
+        records.resize(std::min(records.size(), listed));
+        add_tag(
+            tags,
+            {NoteTag::Kind::key, keys.names[key] + ":",
+             scene::record_list(records, run.scenario(), run.names()) + (is_cut ? " …" : ""), key});
+    }
+}
+
+}  // namespace brokerscope::sim::lesson

@@ -1,0 +1,137 @@
+// What a stop shows besides the cluster, and that it never shows an answer early.
+
+#include "sim/lesson/lint/spoilers.h"
+#include "sim/lesson/play/mentions.h"
+#include "sim/lesson/play/player.h"
+#include "tests/sim/lesson/lessons.h"
+
+#include <gmock/gmock.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim::lesson {
+namespace {
+
+using testing::Contains;
+using testing::HasSubstr;
+using testing::Not;
+
+Screen shown_by(const LessonPlayer& player) {
+    const Target target = player.own_target();
+    const StandingRun standing(*target.recording, target.stop.event);
+    return player.screen(standing.cursor, the_glossary(), "en");
+}
+
+std::vector<std::string> lines_in(const scene::StopNotes& notes) {
+    std::vector<std::string> lines;
+    for (const scene::Happening& one : notes.happenings) lines.push_back(one.text);
+    for (const scene::NoteTag& tag : notes.tags) lines.push_back(tag.name + "|" + tag.value);
+    return lines;
+}
+
+Lesson from_library(const char* file, std::string_view id) {
+    const std::string path = std::string(BROKERSCOPE_SOURCE_DIR "/scenarios/") + file;
+    const auto lessons = load_lessons(read_file(path), path).value();
+    return *std::ranges::find(lessons, id, &Lesson::id);
+}
+
+TEST(Notes, show_the_event_and_the_quoted_values_only_once_they_are_told) {
+    LessonPlayer player(the_prepared());
+    player.stand_at(1);
+    EXPECT_THAT(lines_in(shown_by(player).notes_below), Not(Contains(HasSubstr("retries"))));
+    player.pass();
+    EXPECT_TRUE(shown_by(player).notes_below.happenings.empty()) << "the run is still playing";
+    player.arrived();
+    const scene::StopNotes notes = shown_by(player).notes_below;
+    ASSERT_NE(notes.callout(), nullptr);
+    EXPECT_THAT(notes.callout()->text, testing::StartsWith("shop retries #3"));
+    EXPECT_EQ(notes.callout()->node, "shop");
+    EXPECT_THAT(lines_in(notes), Contains("retries|1"));
+}
+
+TEST(Notes, of_a_comparison_name_the_setting_first_and_the_results_last) {
+    LessonPlayer player(the_prepared());
+    player.stand_at(4);
+    const Screen asked = shown_by(player);
+    EXPECT_THAT(lines_in(asked.notes_below), Contains("enable.idempotence=|false"));
+    EXPECT_THAT(lines_in(asked.notes_beside.value_or(scene::StopNotes{})),
+                testing::AllOf(Contains("enable.idempotence=|true"),
+                               Not(Contains(HasSubstr("duplicate")))));
+    player.pass();
+    player.arrived();
+    const Screen told = shown_by(player);
+    EXPECT_THAT(lines_in(told.notes_below), Contains("duplicates in log|1"));
+    EXPECT_THAT(lines_in(told.notes_beside.value_or(scene::StopNotes{})),
+                testing::AllOf(Contains("duplicates in log|0"),
+                               Contains(HasSubstr("detects a duplicate"))));
+}
+
+TEST(Notes, of_a_solution_name_the_changed_setting_and_its_result) {
+    const auto prepared =
+        prepare(from_library("duplicates/dup-crash-before-commit.yaml", "crash-before-commit"))
+            .value();
+    LessonPlayer player(prepared);
+    player.stand_at(6);
+    const Try& attempt = *player.challenge();
+    player.choose_settings(attempt.solution_sets);
+    player.student_acted(
+        solve(attempt, with_settings(prepared->lesson, attempt, attempt.solution_sets).value()));
+    EXPECT_THAT(lines_in(shown_by(player).notes_below), Not(Contains(HasSubstr("3 → 1"))));
+    player.arrived();
+    EXPECT_THAT(lines_in(shown_by(player).notes_below),
+                testing::IsSupersetOf({"max.poll.records:|5 → 1", "duplicate effects|3 → 1"}));
+}
+
+TEST(Notes, of_a_conceptual_question_give_a_verdict_on_each_answer) {
+    Lesson lesson = the_lesson();
+    lesson.steps.resize(2);
+    lesson.steps[1].until.reset();
+    std::get<Ask>(lesson.steps[1].what).question.answers[1].right = Always{};
+    LessonPlayer player(prepare(lesson).value());
+    player.stand_at(1);
+    player.pass();
+    const std::vector<scene::Happening> lines = shown_by(player).notes_below.happenings;
+    ASSERT_EQ(lines.size(), 2U);
+    EXPECT_EQ(lines[0].kind, scene::Happening::Kind::wrong);
+    EXPECT_THAT(lines[0].text, HasSubstr("It would not know"));
+    EXPECT_EQ(lines[1].kind, scene::Happening::Kind::right);
+}
+
+TEST(Comparison, does_not_stop_before_the_first_run_has_sent_anything) {
+    const auto prepared =
+        prepare(from_library("basics/life-of-a-record.yaml", "life-of-a-record")).value();
+    const PreparedStep& step = prepared->steps[8];
+    const StandingRun left(*prepared->runs[step.run], step.stop.value_or(Stop{}).event);
+    EXPECT_EQ(number_at(parse_value("leo(orders/0)").value(), left.cursor), 3);
+    EXPECT_EQ(number_at(parse_value("count(acked)").value(), left.cursor), 0)
+        << "it waits for replicas";
+}
+
+TEST(Mentions, records_that_a_text_names_are_kept_in_the_picture) {
+    const Text text{.by_language = {{"en", parse_caption("Orders 1, 6 and 11 follow order 20; "
+                                                         "orders 3 to 5 and shop/8 take 100 ms.")
+                                               .value()}}};
+    const std::vector<const Text*> texts{&text};
+    std::vector<std::int64_t> numbers;
+    for (const Thing& thing : records_named(texts, the_prepared()->runs[0]->scenario()))
+        numbers.push_back(std::get<scenario::RecordName>(thing).number);
+    EXPECT_THAT(numbers, testing::ElementsAre(1, 3, 4, 5, 6, 8, 11, 20));
+    LessonPlayer player(the_prepared());
+    player.arrived();
+    EXPECT_THAT(shown_by(player).kept, Contains("record:orders/0@broker-1#2")) << "order 3";
+}
+
+TEST(Spoilers, an_answer_that_the_picture_already_shows_is_found) {
+    Lesson lesson = the_lesson();
+    lesson.steps.resize(4);
+    const auto sound = prepare(lesson).value();
+    for (std::size_t step = 0; step < 4; ++step) EXPECT_EQ(spoiler_in(*sound, step), "");
+    lesson.steps[0].until = lesson.steps[1].until = lesson.steps[2].until;
+    std::get<Ask>(lesson.steps[2].what).question.number = parse_value("count(dup-log)").value();
+    const auto late = prepare(lesson).value();
+    EXPECT_THAT(spoiler_in(*late, 1), HasSubstr("has already happened"));
+    EXPECT_EQ(spoiler_in(*late, 2), "the stage already counts 1");
+}
+
+}  // namespace
+}  // namespace brokerscope::sim::lesson
