@@ -57,7 +57,7 @@ lesson:
           right: {record.sent: {record: shop/200}}
           why: {en: "By default it blocks for up to a minute. With max.block.ms=0, it does not block at all.", zh: 默认会等，最多一分钟；设成 0 就一刻也不等。}
         - text: {en: "It returns immediately, and the order fails", zh: 马上返回，而这笔订单已经失败}
-          right: {record.refused: {}}
+          right: {record.refused: {}, nth: 3}
         - text: {en: "It evicts the oldest order from the buffer", zh: 把最早的订单挤出缓冲区}
           why: {en: "The producer never evicts a record to make space.", zh: 已经收下的，缓冲区不会扔掉。}
       hints:

@@ -277,9 +277,10 @@ private:
     Sorting sort_kind(const trace::Event& event, const Fact& fact) {
         using namespace core::trace;
         if constexpr (std::is_same_v<Fact, NodeStarted>) {
-            return {event.time > core::Instant{0} && !is_settling_};
+            return {event.time > core::Instant{0} && !is_settling_, fact.incarnation > 1 ? 1 : 0};
         } else if constexpr (std::is_same_v<Fact, FaultFired>) {
-            return {has_own_line(names_.text(fact.action)), fact.fault};
+            // What is done before the first record only sets the scene.
+            return {has_own_line(names_.text(fact.action)), fact.fault, batches_.empty() ? -34 : 0};
         } else if constexpr (std::is_same_v<Fact, FaultEnded>) {
             return {has_own_line(action_of(fact.fault)) && !is_settling_,
                     actions_[fact.fault].value};

@@ -226,10 +226,11 @@ void draw_state(StageParts& parts, const NodeView* node, Rect room, Colour groun
         const double pad = parts.layout.small * 0.55;
         const double width = text_width(state, style) + 2 * pad;
         const double height = std::min(room.height, style.size * 1.5);
-        parts.sketch.box({room.right() - width, room.centre().y - height / 2, width, height},
-                         height / 2, {parts.theme().ink});
+        const Rect pill{room.right() - width, room.centre().y - height / 2, width, height};
+        parts.sketch.box(pill, height / 2, {parts.theme().ink});
         style.colour = parts.theme().ground;
-        room.x -= pad;
+        parts.sketch.text(pill, state, parts.centred(style));
+        return;
     }
     parts.sketch.text(room, state, style);
     const double left = room.right() - text_width(fit(state, style, room.width), style) - sign;

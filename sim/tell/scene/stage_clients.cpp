@@ -340,8 +340,8 @@ void draw_client(StageParts& parts, const StagePlace& place, const scenario::Cli
     std::string title = place.node;
     const TextStyle named = parts.bold(low ? parts.small(theme.ink) : parts.style(theme.ink));
     if (room.height < 2 * line_height(parts.small({}))) {  // all in the one line that there is
-        const std::string whole =
-            title + "  " + owned_list(parts, membership_of(parts.moment, place.node));
+        const std::string owned = owned_list(parts, membership_of(parts.moment, place.node));
+        const std::string whole = owned.empty() ? title : title + "  " + owned;
         if (text_width(whole, named) <= room.width) title = whole;
         // `billing-17` of thirty: what tells it from the others stays.
         if (const std::size_t number = title.rfind('-');

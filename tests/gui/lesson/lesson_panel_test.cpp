@@ -160,9 +160,9 @@ TEST_F(LessonPanelTest, no_text_is_cut_on_a_small_screen) {
     };
     // By turns: each lesson once, each room many times.
     const Room rooms[] = {{{1024, 184}, false, "en"},
-                          {{1280, 260}, true, "zh"},
+                          {{1280, 210}, true, "zh"},
                           {{1024, 184}, false, "zh"},
-                          {{1280, 260}, true, "en"}};
+                          {{1280, 210}, true, "en"}};
     auto* scroll = panel.findChild<QScrollArea*>(QStringLiteral("lessonScroll"));
     std::size_t turn = 0;
     for (const lesson::Lesson& one : panel.library().lessons) {

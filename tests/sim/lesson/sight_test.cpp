@@ -9,6 +9,8 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <filesystem>
+#include <fstream>
 #include <regex>
 
 namespace brokerscope::sim::lesson {
@@ -47,12 +49,17 @@ TEST(Sight, what_has_no_room_is_missed) {
     EXPECT_FALSE(taken.missing.empty());
 }
 
-/// Three partitions a broker leave no room for offsets.
+/// Six more partitions on each broker leave no room for offsets.
 TEST(Sight, an_offset_that_is_asked_for_needs_offsets) {
-    const std::string path = BROKERSCOPE_SOURCE_DIR "/scenarios/basics/first-use.yaml";
-    const auto lessons = load_lessons(read_file(path), path);
-    ASSERT_TRUE(lessons);
+    std::string text = read_file(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/first-use.yaml");
+    text.insert(text.find("\nclients:"),
+                "\n  topics: {other: {partitions: 6, replication.factor: 3}}");
+    const std::string path = testing::TempDir() + "crowded-first-use.yaml";
+    std::ofstream(path) << text;
+    const auto lessons = load_lessons(text, path);
+    ASSERT_TRUE(lessons) << lessons.error().lines().front();
     PreparedLesson prepared = **prepare(lessons->front());
+    std::filesystem::remove(path);
     const auto complains = [&] {
         return std::ranges::any_of(unseen_in(prepared), [](const Unseen& unseen) {
             return unseen.what.ends_with(
