@@ -92,7 +92,8 @@ private:
             const bool moves =
                 lesson_.steps[i].until || std::holds_alternative<Compare>(lesson_.steps[i].what);
             if (!moves || step.beside.has_value() != (place_.target.beside != nullptr)) continue;
-            const Recording* own = place_.prepared.runs[second ? *step.beside : step.run].get();
+            const Recording* own =
+                place_.prepared.runs[second ? step.beside.value_or(0) : step.run].get();
             if (own == &run && (second ? step.stop_beside : step.stop) == stop) found = i;
         }
         return found;

@@ -318,7 +318,7 @@ private:
             return {names_.text(fact.file).ends_with(".log"), fact.file.value};
         } else if constexpr (std::is_same_v<Fact, ProducerIdentified>) {
             const bool is_first = identified_.insert(event.node).second;
-            return {true, static_cast<std::int64_t>(event.id.value), is_first ? -44 : 0};
+            return {!is_first, static_cast<std::int64_t>(event.id.value)};
         } else if constexpr (std::is_same_v<Fact, ProducersExpired> ||
                              std::is_same_v<Fact, LogStartAdvanced> ||
                              std::is_same_v<Fact, RecordsCompacted>) {

@@ -145,13 +145,12 @@ struct RecapSentences : SentenceWriter {
     }
     std::string operator()(const trace::BatchAppended& fact) const {
         if (fact.control) return sentence_of(event, teller);
-        const std::string what =
-            tell(fact.role == trace::Role::leader
-                     ? Bilingual{"{0} appends {1} to {2}", "{0} 把 {1} 写入 {2}"}
-                     : Bilingual{"{0} replicates {1} of {2}", "{0} 复制 {2} 的 {1}"},
-                 in(fact.partition));
+        std::string what = tell(fact.role == trace::Role::leader
+                                    ? Bilingual{"{0} appends {1} to {2}", "{0} 把 {1} 写入 {2}"}
+                                    : Bilingual{"{0} replicates {1} of {2}", "{0} 复制 {2} 的 {1}"},
+                                in(fact.partition));
         if (line.events > 1) return what;
-        const std::string at =
+        std::string at =
             say({"{} at offset {}", "{}，偏移量 {}"}, what, span(fact.base_offset, fact.count));
         // Sequence numbers matter where a batch can come twice.
         if (fact.base_sequence.value < 0 || run.scenario.faults.empty()) return at;

@@ -20,9 +20,12 @@ std::set<std::string> keys_written_in(const scenario::Scenario& scenario) {
     std::set<std::string> keys;
     for (const scenario::Client& client : scenario.clients) {
         if (!client.producer) continue;
-        for (const scenario::Send& send : client.producer->send)
-            for (std::int64_t n = 1; send.key && n <= std::min(send.count, keyed_records_max); ++n)
-                if (const auto key = send.key->expand(n)) keys.insert(*key);
+        for (const scenario::Send& send : client.producer->send) {
+            if (!send.key) continue;
+            const scenario::Template& pattern = *send.key;
+            for (std::int64_t n = 1; n <= std::min(send.count, keyed_records_max); ++n)
+                if (const auto key = pattern.expand(n)) keys.insert(*key);
+        }
     }
     return keys;
 }

@@ -266,7 +266,7 @@ void fill_consumer(Column& whole, const scenario::Client& client) {
     // It may have its partitions and not know yet where to begin.
     if (!reads && !member.owned.empty() && !(is_low && partitions > 1))
         column.text(owned_list(parts, member), parts.small(theme.ink));
-    if (reads && client.consumer->process.effect.empty())
+    if (reads && client.consumer && client.consumer->process.effect.empty())
         column.text(parts.fill({"polled {}", "已读取 {}"}, {fmt::format("{}", polled)}),
                     parts.bold(parts.small(theme.ink)));
     if (!column.down && client.consumer->process.given && !work.empty() &&

@@ -24,6 +24,7 @@ Screen shown_by(const LessonPlayer& player) {
 
 std::vector<std::string> lines_in(const scene::StopNotes& notes) {
     std::vector<std::string> lines;
+    lines.reserve(notes.happenings.size() + notes.tags.size());
     for (const scene::Happening& one : notes.happenings) lines.push_back(one.text);
     for (const scene::NoteTag& tag : notes.tags) lines.push_back(tag.name + "|" + tag.value);
     return lines;
