@@ -145,13 +145,13 @@ TEST(Story, who_looks_for_a_later_event_hears_where_the_list_ends) {
 TEST(Story, a_commit_on_its_way_is_seen) {
     ScriptedWindow it;
     it.lines({"open first-use", "wait idle", "seek 5.0305s", "expect no offset committed",
-              "refuse commit on its way", "seek 5.0307s", "expect commit on its way",
+              "refuse commit in flight", "seek 5.0307s", "expect commit on its way",
               "expect no offset committed",  // of the other partition
               "seek 5.0313s", "expect waits for its commit", "seek 5.035s",
-              "refuse commit on its way"});
+              "refuse commit in flight"});
     // Not for a single step does it look as if nothing were on its way.
     it.line(QStringLiteral("seek 5.0307s"));
-    for (int i = 0; i < 4; ++i) it.lines({"step 1", "expect commit on its way"});
+    for (int i = 0; i < 4; ++i) it.lines({"step 1", "expect commit in flight"});
 }
 
 TEST(Story, the_teacher_has_a_window_from_the_first_step_on) {
