@@ -1,4 +1,10 @@
+if(EMSCRIPTEN)
+    set(checksum crc32c_tables.cpp)
+else()
+    set(checksum crc32c.cpp)
+    set(checksum_library isal)
+endif()
 brokerscope_library(core/base
-    SOURCES api_key.cpp assert.cpp crc32c.cpp error_code.cpp hash.cpp printable.cpp random.cpp
+    SOURCES api_key.cpp assert.cpp ${checksum} error_code.cpp hash.cpp printable.cpp random.cpp
             releases.cpp types.cpp
-    LIBRARIES fmt::fmt isal)
+    LIBRARIES fmt::fmt ${checksum_library})

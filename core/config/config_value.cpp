@@ -4,7 +4,9 @@
 
 #include <fmt/format.h>
 
+#include <cerrno>
 #include <charconv>
+#include <cstdlib>
 #include <limits>
 
 namespace brokerscope::core {
@@ -103,8 +105,21 @@ std::string parsed_value(const ConfigKey& key, std::string_view text) {
 std::optional<double> parse_fraction(std::string_view text) {
     if (!text.empty() && std::string_view("dDfF").contains(text.back())) text.remove_suffix(1);
     text = without_plus(text);
+#ifdef __cpp_lib_to_chars
     double value = 0;
     const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+#else
+    // Emscripten's library has no from_chars for fractions, and no locale that could change strtod.
+    if (text.empty() || text.front() == '+' ||
+        text.find_first_not_of("0123456789.eE+-") != text.npos)
+        return std::nullopt;
+    const std::string terminated(text);
+    char* end = nullptr;
+    errno = 0;
+    const double value = std::strtod(terminated.c_str(), &end);
+    const char* const stop = text.data() + (end - terminated.c_str());
+    const auto error = static_cast<std::errc>(errno);
+#endif
     constexpr double largest = std::numeric_limits<double>::max();
     const bool is_finite = value >= -largest && value <= largest;
     if (error != std::errc{} || stop != text.data() + text.size() || !is_finite)

@@ -154,7 +154,8 @@ std::expected<ReadResult, LogError> Log::read_marked(const ReadRequest& request)
     result.base_offset = Offset{load_big_endian<std::int64_t>(bytes->data())};
     result.next_offset = marks_[count - 1].next;
     ASSERT(result.next_offset > request.start, "a reader that goes on would read this again");
-    segment->remember(result.next_offset, *position + std::min(whole, std::ssize(*bytes)));
+    segment->remember(result.next_offset,
+                      *position + std::min<std::int64_t>(whole, std::ssize(*bytes)));
     result.bytes = SharedBytes(std::move(*bytes));
     return result;
 }

@@ -268,6 +268,8 @@ void do_apart(std::uint64_t pieces, int workers,
     Crew(pieces, std::clamp(workers, 1, most), work).run(on_done);
 }
 
+bool workers_are_copies() { return true; }
+
 int workers_of_this_machine() {
     cpu_set_t set;
     if (::sched_getaffinity(0, sizeof set, &set) != 0) return 1;

@@ -68,7 +68,8 @@ public:
                         results[done->piece].emplace(unpack(done->died ? "" : done->text));
                     if (done->died)
                         own = {.is_valid = true, .symptoms = {{Kind::death, done->text}}};
-                    if (is_wanted(own)) found = std::min(found.value_or(done->piece), done->piece);
+                    if (is_wanted(own))
+                        found = std::min<std::uint64_t>(found.value_or(done->piece), done->piece);
                 }
                 is_stopped_ = is_stopped_ || (options_.go_on && !options_.go_on(runs_ + finished));
                 return !is_stopped_ && !settled();

@@ -7,6 +7,8 @@ file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/core/*.cpp ${PROJECT_SOURCE_DIR}/sim/*.cpp)
 foreach(unused
         "core/posix/"
+        "core/base/crc32c_tables"
+        "sim/(playback|web)/"
         "sim/(actions|audit|bench|cli|crash_test|fault_search|inspect|lesson|sandbox|search|serve|tell|judge/cause|judge/view)/"
         "sim/scenario/(differences|schema|write)"
         "sim/run/(acts_from_outside|guest_recording)"

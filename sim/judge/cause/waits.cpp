@@ -163,7 +163,8 @@ private:
         };
         const std::string least = in_force(scenario_, topic == nullptr ? scenario::Topic{} : *topic,
                                            "min.insync.replicas");
-        if (std::ssize(log.isr) < std::min(number_in(least), std::ssize(log.replicas))) {
+        if (std::ssize(log.isr) <
+            std::min<std::int64_t>(number_in(least), std::ssize(log.replicas))) {
             Wait few = wait(For::min_isr, log.leader, text(partition), {log.isr_changed, {}});
             few.partition = text(partition);
             few.setting = "min.insync.replicas";

@@ -22,8 +22,9 @@ std::optional<RecordId> parse_record(std::string_view text, const trace::NameTab
     if (slash == std::string_view::npos) return std::nullopt;
     const std::string_view digits = text.substr(slash + 1);
     std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(digits.begin(), digits.end(), number);
-    if (error != std::errc{} || end != digits.end() || number < 1) return std::nullopt;
+    const char* const last = digits.data() + digits.size();
+    const auto [end, error] = std::from_chars(digits.data(), last, number);
+    if (error != std::errc{} || end != last || number < 1) return std::nullopt;
     const trace::Name* client = names.find(text.substr(0, slash));
     if (client == nullptr) return std::nullopt;
     return RecordId{*client, trace::RecordNumber{number}};

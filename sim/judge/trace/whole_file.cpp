@@ -5,9 +5,11 @@
 #include <fmt/format.h>
 
 #include <fcntl.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#ifndef __EMSCRIPTEN__
+#include <sys/sendfile.h>
+#endif
 
 #include <cerrno>
 #include <csignal>
@@ -28,6 +30,9 @@ std::string temporary_name(const std::filesystem::path& place, int attempt) {
 
 /// Overwrites `place` with the contents of `source` and returns errno, or 0. Space is reserved
 /// first and signals wait, so that neither a full disk nor Ctrl-C leaves half a file.
+#ifdef __EMSCRIPTEN__
+int copy_over(int, const std::string&) { return ENOSYS; }  // files in memory can all be renamed
+#else
 int copy_over(int source, const std::string& place) {
     const off_t size = ::lseek(source, 0, SEEK_END);
     const int target = ::open(place.c_str(), O_WRONLY | O_CLOEXEC);
@@ -47,6 +52,7 @@ int copy_over(int source, const std::string& place) {
     ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
     return error;
 }
+#endif
 
 }  // namespace
 

@@ -102,6 +102,7 @@ private:
                 reached = done != nullptr && !done->text.empty();
                 return true;
             });
+        if (!workers_are_copies()) world_.reset();
         return reached;
     }
 

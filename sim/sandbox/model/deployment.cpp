@@ -67,7 +67,7 @@ std::string dropped_message(const Strike& strike) {
 int number_of(std::string_view node) {
     node.remove_prefix(node.find('-') + 1);
     int number = 0;
-    std::from_chars(node.begin(), node.end(), number);
+    std::from_chars(node.data(), node.data() + node.size(), number);
     return number;
 }
 

@@ -56,7 +56,7 @@ std::optional<Command> command_of(std::string_view control, const Deployment& de
         return Configure{place, settings};
     constexpr std::array<std::string_view, 5> things{"brokers", "topics", "producers", "groups",
                                                      "consumers"};
-    const auto* const thing = std::ranges::find(things, name);
+    const auto thing = std::ranges::find(things, name);
     if (thing == things.end()) return std::nullopt;
     Resize resize{static_cast<Resize::Of>(thing - things.begin()), value == "+", place,
                   chosen_group(topic, state), topic.settings};
