@@ -5,7 +5,7 @@ foreach(room config_files scenario events
         judge/trace judge/view judge/check judge/guarantee judge/invariant judge/metrics judge/verdict
         judge/cause
         tell/report tell/explain tell/scene tell/export
-        run session actions inspect serve search fault_search audit crash_test
+        run session actions playback inspect serve search fault_search audit crash_test
         lesson/model lesson/challenge lesson/play lesson/publish lesson/lint
         sandbox/model sandbox/screen
         bench cli)

@@ -24,27 +24,6 @@ namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-/// The picture that a lesson begins with: of several that exclude each other the first.
-WorldPanel::Shows viewOf(const std::vector<std::string>& views) {
-    bool stage = false;
-    bool logs = false;
-    for (const std::string& view : views) {
-        if (view == "space-time") return WorldPanel::Shows::space_time;
-        if (view == "metrics") return WorldPanel::Shows::load;
-        if (view == "disk") return WorldPanel::Shows::disk;
-        if (view == "overview") return WorldPanel::Shows::overview;
-        if (view == "ownership") return WorldPanel::Shows::ownership;
-        stage = stage || view == "stage";
-        logs = logs || view == "logs";
-    }
-    if (stage == logs) return WorldPanel::Shows::both;
-    return stage ? WorldPanel::Shows::stage : WorldPanel::Shows::logs;
-}
-
-}  // namespace
-
 void MainWindow::connectActing() {
     acting_ = new Acting(workspace_, *this);
     for (Canvas* canvas : world_->canvases()) acting_->watch(*canvas);
@@ -197,7 +176,7 @@ void MainWindow::onLessonOpened() {
     if (player != nullptr) top_->setTitle(toQt(player->lesson().title.in(workspace_.language())));
     if (player != nullptr) {
         lesson_views_ = player->lesson().views_at(player->step());
-        showForNow(viewOf(lesson_views_));
+        showForNow(sim::view_of(lesson_views_));
     }
     focusPicture();  // the one that had the keys may be hidden now
     followFile();
@@ -214,7 +193,7 @@ void MainWindow::onLessonStep() {
         const std::vector<std::string>& views = player->lesson().views_at(player->step());
         const WorldPanel::Shows picture = onePicture();
         if (views != lesson_views_ || (workspace_.presenter() && picture != lesson_picture_))
-            showForNow(viewOf(views));
+            showForNow(sim::view_of(views));
         lesson_views_ = views;
         // How it is found would answer the question.
         world_->findFocusOnDisk(player->phase() == sim::lesson::Phase::told);

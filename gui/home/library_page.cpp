@@ -7,6 +7,7 @@
 #include "sim/scenario/load.h"
 #include "sim/session/confirmed.h"
 #include "sim/session/library.h"
+#include "sim/tell/scene/library_groups.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -23,40 +24,10 @@ namespace brokerscope::gui {
 
 namespace {
 
-using sim::scene::Bilingual;
-
 constexpr int card_width_min = 340;
 
-struct GroupName {
-    std::string_view id;
-    Bilingual name;
-};
-/// In the order in which a course meets them.
-constexpr GroupName groups[] = {
-    {"basics", {"Basics", "基础"}},
-    {"ordering", {"Ordering", "顺序"}},
-    {"duplicates", {"Duplicates", "重复"}},
-    {"loss", {"Loss", "丢失"}},
-    {"durability", {"Durability and replication", "持久性与副本"}},
-    {"disk", {"Disk", "磁盘"}},
-    {"groups", {"Consumer groups", "消费者组"}},
-    {"offsets", {"Offsets", "偏移量"}},
-    {"idempotence", {"Idempotence", "幂等"}},
-    {"transactions", {"Transactions", "事务"}},
-    {"control-plane", {"Control plane", "控制面"}},
-    {"clients", {"Clients", "客户端"}},
-    {"performance", {"Performance", "性能"}},
-    {"patterns", {"Patterns", "模式"}},
-};
-
-std::size_t rankOf(std::string_view group) {
-    const auto at = std::ranges::find(groups, group, &GroupName::id);
-    return static_cast<std::size_t>(at - std::begin(groups));
-}
-
 QString groupName(const std::string& group, std::string_view language) {
-    const std::size_t rank = rankOf(group);
-    return rank < std::size(groups) ? toQt(groups[rank].name, language) : toQt(group);
+    return toQt(sim::scene::name_of_group(group, language));
 }
 
 QString lower(std::string_view text) { return toQt(text).toLower(); }
@@ -78,7 +49,8 @@ std::vector<LibraryCard> readLibraryCards() {
         cards.push_back({loaded->id, loaded->title, loaded->summary, loaded->group, loaded->teaches,
                          loaded->variants, confirmations.version_for(sim::fingerprint(*loaded))});
     }
-    std::ranges::stable_sort(cards, {}, [](const LibraryCard& card) { return rankOf(card.group); });
+    std::ranges::stable_sort(
+        cards, {}, [](const LibraryCard& card) { return sim::scene::rank_of_group(card.group); });
     return cards;
 }
 

@@ -3,33 +3,15 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/lesson/show_solution.h"
 #include "sim/lesson/play/solution.h"
+#include "sim/lesson/play/steering.h"
 
 #include <QScopedValueRollback>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include <algorithm>
 #include <utility>
 
 namespace brokerscope::gui {
 
 using lesson::Phase;
-
-/// First what the act does, as it happens; then quickly to what comes of it.
-void LessonPanel::playAct(const Position& end) {
-    Playback& playback = *workspace_.playback();
-    const auto& edits = playback.recording().edits();
-    core::Instant seen = playback.start();
-    if (!edits.empty()) seen = std::get<scenario::AtInstant>(edits.back().trigger).at;
-    if (workspace_.sharedRecording() == solution_)
-        seen = lesson::solution_acts_at(player_->prepared(), player_->step(), *solution_);
-    seen = seen + 3 * playback.hop();
-    if (playback.time() >= seen || seen >= end.time) return playback.playTo(end, express_pace);
-    sim::TraceReader reader(playback.recording().store());
-    const std::size_t behind = reader.lower_bound(seen + core::nanoseconds(1));
-    playback.playTo({behind == 0 ? trace::no_event : reader.at(behind - 1).id, seen}, 1);
-}
 
 /// A class has said what it would do: now it sees one way that works.
 bool LessonPanel::showSolution() {
@@ -88,25 +70,9 @@ void LessonPanel::changeSettings() {
 }
 
 sim::scenario::Text LessonPanel::refusal(std::string_view act, std::string_view entity) const {
-    const lesson::Try* challenge = player_ ? player_->challenge() : nullptr;
-    if (challenge == nullptr || player_->phase() != Phase::trying) return {};
-    if (std::ranges::find(challenge->allowed, act) == challenge->allowed.end())
-        return {{{"en", "Not allowed in this challenge."}, {"zh", "本次挑战不允许。"}}};
     const Playback* playback = workspace_.playback();
-    if (playback != nullptr && !lesson::may_strike(*challenge, entity, playback->view())) {
-        const std::string there = fmt::format("{}", fmt::join(challenge->on, ", "));
-        return {{{"en", fmt::format("This challenge allows actions only on {}.", there)},
-                 {"zh", fmt::format("本次挑战只允许作用于 {}。", there)}}};
-    }
-    if (playback == nullptr || player_->acts_done(playback->time()) < challenge->acts_max)
-        return {};
-    if (challenge->acts_max == 1)
-        return {{{"en", "You have used your one action. Press Ctrl+Z to undo it."},
-                 {"zh", "唯一的一次操作已经用掉。按 Ctrl+Z 撤销。"}}};
-    return {
-        {{"en", fmt::format("You have used all {} actions. Press Ctrl+Z to undo the last one.",
-                            challenge->acts_max)},
-         {"zh", fmt::format("{} 次操作已经用完。按 Ctrl+Z 撤销最后一次。", challenge->acts_max)}}};
+    if (!player_ || playback == nullptr) return {};
+    return lesson::refusal_of(*player_, *playback, act, entity);
 }
 
 }  // namespace brokerscope::gui

@@ -6,20 +6,14 @@
 #include "gui/lesson/setting_boxes.h"
 #include "gui/widgets/mistake_color.h"
 #include "gui/widgets/style.h"
-#include "sim/actions/acts.h"
-#include "sim/lesson/model/challenge_words.h"
 
 #include <QLabel>
 #include <QProgressBar>
 #include <QPushButton>
 
-#include <algorithm>
-
 namespace brokerscope::gui {
 
 using sim::lesson::Phase;
-using sim::lesson::QuestionKind;
-using sim::lesson::Runs;
 using sim::lesson::Screen;
 using sim::scene::Bilingual;
 
@@ -31,44 +25,8 @@ constexpr Bilingual how_to_act{
     "用时间线或 ← 和 → 键选好时刻，再右键点击对象，或用 Tab 或 ↑ 和 ↓ 选中后按 Shift+Enter。"
     "认为做不到就按 N。"};
 
-/// `record:orders/0@broker-1#2` for people: `order 3`.
-QString entityName(const QString& entity, const Workspace& workspace) {
-    QString id = entity.section(QLatin1Char(':'), 1);
-    if (!entity.startsWith(QStringLiteral("record:"))) return id;
-    const QString record = toQt(workspace.recordOf(fromQt(entity)));
-    if (!record.isEmpty() && id.startsWith(QStringLiteral("orders/")))
-        return workspace.say({"order %1", "订单 %1"}).arg(record.section(QLatin1Char('/'), -1));
-    if (!record.isEmpty()) return record;
-    const QString node = id.section(QLatin1Char('@'), 1).section(QLatin1Char('#'), 0, 0);
-    const QString offset = id.section(QLatin1Char('#'), 1);
-    const Bilingual place{"offset %2 on %1", "%1 上的偏移量 %2"};
-    return workspace.say(place).arg(node, offset);
-}
-
-/// What was pointed at, as what is right is called: who means a broker may click what lies on it.
-QString pointedAt(const Screen& screen, const Workspace& workspace) {
-    const bool nodes =
-        !screen.right_points.empty() && screen.right_points.front().starts_with("node:");
-    return entityName(toQt(nodes ? sim::node_under(screen.pointed) : screen.pointed), workspace)
-        .toHtmlEscaped();
-}
-
 QString coloured(const QString& text, QColor colour) {
     return QStringLiteral("<span style=\"color:%1\"><b>%2</b></span>").arg(colour.name(), text);
-}
-
-/// The number, or the things to point at, that were right; empty if it was a choice.
-QString rightOf(const Screen& screen, const Workspace& workspace) {
-    if (screen.kind == QuestionKind::number && screen.right_number)
-        return QString::number(*screen.right_number);
-    QString right;
-    if (screen.kind != QuestionKind::point) return right;
-    for (const std::string& point : screen.right_points) {
-        if (point.starts_with("record:") && !right.isEmpty()) break;
-        right += (right.isEmpty() ? QString() : QStringLiteral(", ")) +
-                 entityName(toQt(point), workspace).toHtmlEscaped();
-    }
-    return right;
 }
 
 }  // namespace
@@ -90,50 +48,30 @@ QString LessonView::tableOf(const Screen& screen) const {
     return QStringLiteral("<table cellpadding=0>%1</table>").arg(lines);
 }
 
-/// What was pointed at, and what is right unless that is it alone.
-QString LessonView::pointing(const Screen& screen, const QString& right) const {
-    const QString pointed = pointedAt(screen, workspace_);
-    if (!screen.right.value_or(false))
-        return say({"You chose %1. The correct answer is %2.", "你点了 %1，实际是 %2。"})
-            .arg(pointed, right);
-    if (screen.right_points.size() > 1)
-        return say({"You chose %1. The correct answers are %2.", "你点了 %1，对的有 %2。"})
-            .arg(pointed, right);
-    return say({"You chose %1.", "你点了 %1。"}).arg(pointed);
+QString LessonView::html(const std::vector<sim::lesson::Line>& lines) const {
+    using sim::lesson::Tone;
+    const sim::scene::Theme& theme = workspace_.theme();
+    QStringList rows;
+    for (const sim::lesson::Line& line : lines) {
+        QStringList phrases;
+        for (const auto& [runs, tone] : line) {
+            const QString text = html(runs);
+            phrases << (tone == Tone::good      ? coloured(text, colourOf(theme.good))
+                        : tone == Tone::mistake ? coloured(text, mistakeOf(theme))
+                        : tone == Tone::strong  ? QStringLiteral("<b>%1</b>").arg(text)
+                                                : text);
+        }
+        rows << phrases.join(QLatin1Char(' '));
+    }
+    return rows.join(QStringLiteral("<br>"));
 }
 
 void LessonView::showOutcome(const Screen& screen) {
-    const sim::scene::Theme& theme = workspace_.theme();
-    QString text;
-    if (screen.phase == Phase::going && screen.number)
-        text = say({"You answered %1.", "你答 %1。"}).arg(*screen.number);
-    if (screen.phase == Phase::going && !screen.pointed.empty())
-        text = say({"You chose %1.", "你点了 %1。"})
-                   .arg(entityName(toQt(screen.pointed), workspace_).toHtmlEscaped());
-    const QString right = screen.phase == Phase::told ? rightOf(screen, workspace_) : QString();
-    if (!right.isEmpty() && !screen.right)
-        text = say({"The correct answer is %1.", "是 %1。"}).arg(right);
-    if (screen.phase == Phase::told && screen.right) {
-        text =
-            *screen.right
-                ? coloured(say({"✓ Correct.", "✓ 你说对了。"}), colourOf(theme.good))
-                : coloured(say({"✗ Not quite.", screen.moved ? "✗ 结果并非如此。" : "✗ 不太对。"}),
-                           mistakeOf(theme));
-        if (screen.number && !right.isEmpty())
-            text += QStringLiteral(" ") +
-                    say({"You answered %1. The correct answer is %2.", "你答 %1，实际是 %2。"})
-                        .arg(*screen.number)
-                        .arg(right);
-        if (!screen.pointed.empty() && !right.isEmpty())
-            text += QStringLiteral(" ") + pointing(screen, right);
-        for (const sim::lesson::AnswerRow& row : screen.answers)
-            if (!row.why.empty()) text += QStringLiteral(" ") + html(row.why);
-    }
-    if (!screen.reveal.empty())
-        text += (text.isEmpty() ? QString() : QStringLiteral("<br>")) + html(screen.reveal);
-    if (!screen.debrief.empty())
-        text += (text.isEmpty() ? QString() : QStringLiteral("<br>")) + html(screen.debrief);
-    setText(outcome_, text);
+    const Playback* playback = workspace_.playback();
+    setText(outcome_, playback == nullptr ? QString()
+                                          : html(sim::lesson::outcome_lines(
+                                                screen, {playback->recording(), playback->view()},
+                                                workspace_.language())));
 
     const bool has_table = !screen.figures.empty() && !screen.figures.front().line.empty();
     if (has_table) {
@@ -157,51 +95,6 @@ void LessonView::showOutcome(const Screen& screen) {
     setText(side_, table);
 }
 
-QString LessonView::judgedText(const Screen& screen) const {
-    const sim::scene::Theme& theme = workspace_.theme();
-    if (!screen.judged) return {};
-    const sim::lesson::Judged& judged = *screen.judged;
-    // After a wrong "It cannot be done", the run is not the student's.
-    const Bilingual reached =
-        screen.explored.empty()
-            ? Bilingual{"✓ Goal reached.", "✓ 达成目标。"}
-            : Bilingual{"✓ This solution reaches the goal.", "✓ 这种解法达成了目标。"};
-    QString text = judged.reached ? coloured(say(reached), colourOf(theme.good))
-                                  : coloured(say({"✗ Not yet.", "✗ 还没达成。"}), mistakeOf(theme));
-    const std::string& language = workspace_.language();
-    for (const sim::lesson::Finding& finding : judged.goal)
-        text += QStringLiteral("<br>%1 %2")
-                    .arg(finding.holds ? coloured(QStringLiteral("✓"), colourOf(theme.good))
-                                       : coloured(QStringLiteral("✗"), mistakeOf(theme)),
-                         toQt(sim::lesson::goal_words(finding, language)).toHtmlEscaped());
-    const auto wordOf = [&](const std::string& act) {
-        return toQt(sim::lesson::act_words(act, language));
-    };
-    for (const sim::lesson::ActUse& act : judged.acts) {
-        if (act.vacuous)
-            text +=
-                QStringLiteral("<br>") + say({"This action had no effect and does not count: %1.",
-                                              "没有影响任何东西，不算数：%1。"})
-                                             .arg(wordOf(act.word));
-        if (!act.allowed)
-            text += QStringLiteral("<br>") +
-                    say({"Not allowed here: %1.", "这里不允许：%1。"}).arg(wordOf(act.word));
-    }
-    if (std::ranges::any_of(judged.acts, &sim::lesson::ActUse::is_undone))
-        text += QStringLiteral("<br>") +
-                (judged.shown_at ? say({"The view shows the moment before the cluster recovers.",
-                                        "画面停在一切恢复工作之前的那一刻。"})
-                                 : say({"All faults end when the run ends, so the view shows the "
-                                        "recovered cluster.",
-                                        "结束时一切都会恢复工作，画面显示的是那一刻。"}));
-    if (judged.used > judged.acts_max)
-        text += QStringLiteral("<br>") +
-                say({"Too many actions: you used %1, and the limit is %2.", "操作过多：%1 / %2。"})
-                    .arg(judged.used)
-                    .arg(judged.acts_max);
-    return text;
-}
-
 void LessonView::showChallenge(const Screen& screen, const LessonNote& note) {
     const bool exploring = note.explored >= 0;
     explored_->setVisible(exploring);
@@ -210,33 +103,10 @@ void LessonView::showChallenge(const Screen& screen, const LessonNote& note) {
         screen.phase == Phase::trying ? screen.choices : std::vector<sim::lesson::SettingChoice>(),
         screen.chosen, screen.acts_max);
     if (!screen.tries) return;
-    QString allowed;
-    for (const std::string& act : screen.allowed)
-        allowed += (allowed.isEmpty() ? QString() : QStringLiteral(" · ")) +
-                   toQt(sim::lesson::act_words(act, workspace_.language()));
-    if (!screen.choices.empty())
-        allowed += (allowed.isEmpty() ? QString() : QStringLiteral(" · ")) +
-                   say({"change a setting", "更改一项配置"});
-    QString text = say({"Allowed actions (at most %1): %2", "最多 %1 个操作：%2"})
-                       .arg(screen.acts_max)
-                       .arg(allowed);
-    // A claim that was refuted: the solution is playing, or has played.
-    const bool refuted = !screen.explored.empty() && (screen.being_judged || screen.judged);
-    if (refuted)
-        text =
-            QStringLiteral("%1 <b>%2</b>")
-                .arg(coloured(say({"✗ Not quite.", "✗ 不太对。"}), mistakeOf(workspace_.theme())),
-                     toQt(screen.explored).toHtmlEscaped());
-    if (screen.attempts == 0 && screen.phase == Phase::trying && !screen.being_judged &&
-        !screen.allowed.empty())
-        text += QStringLiteral("<br>") + say(how_to_act);
-    const QString judged = judgedText(screen);
-    if (!judged.isEmpty()) text += QStringLiteral("<br>") + judged;
-    if (exploring)
-        text += QStringLiteral("<br>") + note.exploring.toHtmlEscaped();
-    else if (!screen.explored.empty() && !refuted)
-        text += QStringLiteral("<br><b>%1</b>").arg(toQt(screen.explored).toHtmlEscaped());
-    setText(side_, text);
+    const std::string searching = fromQt(note.exploring);
+    const std::string& language = workspace_.language();
+    setText(side_, html(sim::lesson::challenge_lines(screen, how_to_act.in(language),
+                                                     exploring ? &searching : nullptr, language)));
 }
 
 void LessonView::showEnd(const Screen& screen) {

@@ -4,6 +4,7 @@
 #include "gui/lesson/glossary_page.h"
 #include "sim/lesson/play/practice.h"
 #include "sim/lesson/play/progress_file.h"
+#include "sim/lesson/play/steering.h"
 #include "sim/session/library.h"
 
 #include <QDir>
@@ -23,20 +24,7 @@ using lesson::Phase;
 
 namespace {
 
-constexpr double slow_pace = 1.0 / 3;
-
 QString progressFile() { return settingsFolder() + QStringLiteral("/progress.json"); }
-
-Position positionOf(const lesson::Stop& stop) { return {stop.event, stop.time}; }
-
-double factorOf(lesson::Pace pace) {
-    switch (pace) {
-        case lesson::Pace::slow: return slow_pace;
-        case lesson::Pace::normal: return 1;
-        case lesson::Pace::express: return LessonPanel::express_pace;
-    }
-    return 1;
-}
 
 }  // namespace
 
@@ -312,27 +300,10 @@ void LessonPanel::follow() {
     Playback* playback = workspace_.playback();
     if (playback == nullptr) return;
     watchPlayback();
-    const Position stop = positionOf(target.stop);
-    if (everything_ || target.open)
-        playback->clearHorizon();
-    else
-        playback->setHorizon(stop);
-    if (elsewhere && branchIsLessons(target)) playback->seek(positionOf(target.begin));
-
-    const bool goes = player_->phase() == Phase::going || player_->on_its_way();
-    if (player_->waits()) {
-        playback->playTo(stop, 1);
-    } else if (!goes || target.jump) {
-        if (!(playback->position() == stop)) playback->seek(stop);
-        playback->pause();
-        if (goes) onReachedStop();
-    } else if (playback->position() == stop) {
-        onReachedStop();
-    } else if (player_->on_its_way()) {
-        playAct(stop);
-    } else {
-        playback->playTo(stop, factorOf(target.pace));
-    }
+    const lesson::Steering how{.starts_over = elsewhere && branchIsLessons(target),
+                               .shows_all = everything_,
+                               .is_solution = workspace_.sharedRecording() == solution_};
+    if (lesson::steer(*player_, *playback, how)) onReachedStop();
 }
 
 std::string LessonPanel::branchName() const {
@@ -347,17 +318,12 @@ bool LessonPanel::branchIsLessons(const lesson::Target& target) const {
     return false;
 }
 
-bool LessonPanel::onItsWay() const {
-    return player_ && !player_->waits() &&
-           (player_->phase() == Phase::going || player_->on_its_way());
-}
+bool LessonPanel::onItsWay() const { return player_ && lesson::is_playing_to_stop(*player_); }
 
 void LessonPanel::onReachedStop() {
     if (!onItsWay()) return;
-    const Position stop = positionOf(player_->target().stop);
-    if (player_->on_its_way() && workspace_.playback()->time() < stop.time) return playAct(stop);
-    player_->arrived();
-    changed();
+    if (lesson::arrive(*player_, *workspace_.playback(), workspace_.sharedRecording() == solution_))
+        changed();
 }
 
 /// A person comes to a stop by single steps or by End, too.
@@ -492,11 +458,8 @@ bool LessonPanel::asksToPoint() const {
 }
 
 bool LessonPanel::offerPoint(const QString& entity) {
-    static constexpr const char* kinds[] = {"node:", "replica:", "record:", "partition:"};
-    bool is_thing = false;
-    for (const char* kind : kinds)
-        is_thing = is_thing || entity.startsWith(QLatin1StringView(kind));
-    if (!is_thing || !asksToPoint() || !player_->point(fromQt(entity))) return false;
+    const std::string id = fromQt(entity);
+    if (!lesson::can_be_an_answer(id) || !asksToPoint() || !player_->point(id)) return false;
     changed();
     return true;
 }
@@ -530,17 +493,8 @@ void LessonPanel::refresh() {
         if (note_.preparing || !note_.error.isEmpty()) view_->show(note_);
         return;
     }
-    // Values are those of the place where the lesson stands, wherever the person looks meanwhile.
-    const lesson::Target own = player_->own_target();
-    const lesson::Stop& stop = player_->phase() == Phase::going ? own.begin : own.stop;
-    lesson::StandingRun standing(*own.recording, stop.event);
-    std::optional<lesson::StandingRun> beside;
-    if (own.beside && player_->phase() == Phase::told) {
-        beside.emplace(*own.beside, own.stop_beside.event);
-        standing.cursor.beside = &beside->cursor;
-    }
     const lesson::Screen screen =
-        player_->screen(standing.cursor, library().glossary, workspace_.language());
+        lesson::screen_of(*player_, library().glossary, workspace_.language());
     if (const lesson::Lesson* next = library().next(player_->lesson().id))
         note_.next_title = toQt(next->title.in(workspace_.language()));
     note_.hands = hands(player_->step());
@@ -561,25 +515,14 @@ void LessonPanel::showChart(sim::scene::FigureChart chart) {
 RecordingPtr LessonPanel::beside() const { return player_ ? player_->target().beside : nullptr; }
 
 Position LessonPanel::besidePosition() const {
-    if (!player_) return {};
-    const lesson::Target target = player_->target();
     const Playback* playback = workspace_.playback();
-    if (target.beside == nullptr || playback == nullptr) return {};
-    const bool there = playback->position() == positionOf(target.stop);
-    if (there || playback->time() >= target.stop_beside.time) return positionOf(target.stop_beside);
-    sim::TraceReader reader(target.beside->store());
-    const std::size_t behind = reader.lower_bound(playback->time() + core::nanoseconds(1));
-    return {behind == 0 ? trace::no_event : reader.at(behind - 1).id, playback->time()};
+    return player_ && playback != nullptr ? lesson::position_beside(*player_, *playback)
+                                          : Position{};
 }
 
 QString LessonPanel::titleOf(bool second) const {
-    if (!player_) return {};
-    const lesson::Target target = player_->target();
-    const std::string& variant = second ? target.variant_beside : target.variant;
-    // The story, where the lesson began with it. One that began with a variant has not shown it.
-    if (variant.empty() && player_->lesson().variant.empty())
-        return workspace_.say({"Original run", "原来的情形"});
-    return toQt(lesson::title_of(player_->prepared(), variant, workspace_.language()));
+    return player_ ? toQt(lesson::title_of_run(*player_, second, workspace_.language()))
+                   : QString();
 }
 
 }  // namespace brokerscope::gui

@@ -33,9 +33,6 @@ class LessonPanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// Times the ordinary speed: what is only to be passed.
-    static constexpr double express_pace = 8;
-
     explicit LessonPanel(Workspace& workspace, QWidget* parent = nullptr);
     ~LessonPanel() override;
 
@@ -137,7 +134,6 @@ private:
     /// After everything that moved the player: world, texts, file.
     void changed();
     void follow();  // the world goes where the player wants it
-    void playAct(const Position& end);
     /// False: there is none, or somebody has acted, or it was asked for already.
     bool showSolution();
     void refresh();  // the texts, in the present language

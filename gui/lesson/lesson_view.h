@@ -4,7 +4,7 @@
 
 #include "gui/engine/workspace.h"
 #include "sim/lesson/model/glossary.h"
-#include "sim/lesson/play/player.h"
+#include "sim/lesson/play/outcome.h"
 
 #include <QWidget>
 
@@ -112,8 +112,7 @@ private:
     void showEnd(const sim::lesson::Screen& screen);
     void showButtons(const sim::lesson::Screen& screen, const LessonNote& note);
     QString tableOf(const sim::lesson::Screen& screen) const;
-    QString pointing(const sim::lesson::Screen& screen, const QString& right) const;
-    QString judgedText(const sim::lesson::Screen& screen) const;
+    QString html(const std::vector<sim::lesson::Line>& lines) const;
 
     Workspace& workspace_;
     const sim::lesson::Glossary& glossary_;

@@ -4,6 +4,7 @@
 #include "gui/widgets/choice_box.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
+#include "sim/lesson/play/outcome.h"
 
 #include <QGridLayout>
 #include <QLabel>
@@ -13,20 +14,6 @@
 namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// `clients.shop.producer."enable.idempotence"` for people: `shop: enable.idempotence`;
-/// `clients.billing.process.threads.by`: `billing: threads.by`.
-QString settingName(const std::string& path) {
-    const QString text = toQt(path);
-    if (!text.startsWith(u"clients."_s))
-        return text.endsWith(u'"') ? text.section(u'"', -2, -2) : text.section(u'.', -1);
-    const QString inner = text.section(u'.', 3).remove(u'"');
-    return text.section(u'.', 1, 1) + u": "_s + (inner.isEmpty() ? text.section(u'.', 2) : inner);
-}
-
-}  // namespace
 
 SettingBoxes::SettingBoxes(QWidget* parent) : QWidget(parent), rows_(new QGridLayout(this)) {
     rows_->setContentsMargins(0, 0, 0, 0);
@@ -71,7 +58,7 @@ void SettingBoxes::show(const std::vector<sim::lesson::SettingChoice>& settings,
         names_.clear();
         boxes_.clear();
         for (const sim::lesson::SettingChoice& setting : settings) {
-            auto* name = plainLabel(this, settingName(setting.path));
+            auto* name = plainLabel(this, toQt(sim::lesson::setting_name(setting.path)));
             auto* box = new ChoiceBox(this);
             box->setObjectName(u"set:"_s + name->text().section(u' ', -1));
             box->setAccessibleName(name->text());

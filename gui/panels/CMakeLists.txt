@@ -6,5 +6,5 @@ brokerscope_library(gui/panels QT
             top_bar.cpp verdict_panel.cpp world_panel.cpp
     DEPENDS gui/widgets gui/models gui/canvas gui/engine sim/lesson/model sim/inspect sim/actions
             sim/session sim/tell/scene sim/tell/explain sim/judge/guarantee sim/judge/view
-            sim/scenario
+            sim/playback sim/scenario
     LIBRARIES Qt6::Widgets fmt::fmt)

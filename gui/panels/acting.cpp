@@ -164,13 +164,8 @@ bool Acting::act(const std::string& entity, const std::string& id, const std::st
     return true;
 }
 
-/// A line in a program's box has no acts: the program has. The same where only acts on what a thing
-/// lies on may be done now, as in a challenge.
 std::string Acting::whoActs(const std::string& entity) const {
-    const std::string node = sim::node_under(entity);
-    const std::vector<Act> acts = actsOn(entity);
-    if (node == entity || std::ranges::any_of(acts, &Act::legal)) return entity;
-    return acts.empty() || std::ranges::any_of(actsOn(node), &Act::legal) ? node : entity;
+    return sim::target_of(entity, [this](std::string_view one) { return actsOn(one); });
 }
 
 bool Acting::actByKey(char key) {

@@ -7,6 +7,7 @@
 #include "gui/widgets/icons.h"
 #include "gui/widgets/style.h"
 #include "sim/lesson/model/prepared_lesson.h"
+#include "sim/playback/marks.h"
 #include "sim/tell/scene/event_sentence.h"
 #include "sim/tell/scene/visible.h"
 
@@ -228,26 +229,12 @@ void TimelinePanel::collectMarks() {
     seen.reached = std::max(seen.reached, playback.furthest());
     // By place, not by time: of the cursor's own instant some things may still be to come.
     sim::TraceReader& reader = playback.reader();
-    const std::size_t own_faults = workspace_.recording().scenario().faults.size();
     for (; seen.places < playback.place(); ++seen.places) {
-        const trace::Event& event = reader.at(seen.places);
-        auto kind = sim::scene::mark_of(event, reader.names());
-        if (!kind) continue;
-        // The faults of a person's acts have the numbers behind the scenario's.
-        const auto* fault = std::get_if<trace::FaultFired>(&event.payload);
-        if (fault != nullptr && std::cmp_greater_equal(fault->fault, own_faults))
-            kind = sim::scene::MarkKind::edit;
-        const std::string& language = workspace_.language();
-        std::string word(sim::scene::notable_word(event).in(language));
-        // "Fault" would say too little of what somebody did, and too much.
-        if (fault != nullptr)
-            word = sim::scene::sentence_of(
-                event, {reader.names(), workspace_.recording().index(), language});
-        seen.marks.push_back({.event = event.id,
-                              .time = event.time,
-                              .kind = *kind,
-                              .word = std::move(word),
-                              .branch = current});
+        auto mark = sim::timeline_mark(reader.at(seen.places), workspace_.recording(),
+                                       workspace_.language());
+        if (!mark) continue;
+        mark->branch = current;
+        seen.marks.push_back(std::move(*mark));
     }
     if (showsResults(workspace_) && !seen.violations) seen.violations = violations(current);
 }

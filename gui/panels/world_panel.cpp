@@ -262,30 +262,12 @@ void WorldPanel::divide() {
                            .form = form()});
         return;
     }
-    // As much as the rows of the logs need, in lines of text, and never so much that the stage
-    // could not show what brokers hold. If they do not both fit, the stage comes first.
-    const scenario::Scenario& scenario = workspace_.recording().scenario();
-    std::int32_t replicas = 1;
-    for (const scenario::Topic& topic : scenario.cluster.topics)
-        replicas = std::max(replicas, topic.replication_factor);
-    // One a partition and group, whoever of its members it is.
-    std::set<std::string> reading;
-    for (const scenario::Client& client : scenario.clients)
-        if (client.consumer)
-            reading.insert(client.consumer->group().empty() ? client.id : client.consumer->group());
-    const auto readers = static_cast<double>(std::clamp<std::size_t>(reading.size(), 1, 4));
-    const double line = workspace_.theme().text;
-    const auto most = static_cast<int>(line * (5.5 + 4.1 * replicas + 2.8 * readers));
-    const auto least = static_cast<int>(line * (3.6 + 2.06 * replicas + 2.2 * readers));
-    // In half the width a stage has to be higher.
-    const auto stage =
-        static_cast<int>(sim::scene::stage_height_least(scenario, workspace_.theme()) +
-                         (second_->comparing() ? 2 * line : 0));
-    const bool both = high >= stage + least;
+    const int logs = sim::logs_height(workspace_.recording().scenario(), workspace_.theme(), high,
+                                      second_->comparing());
+    const bool both = logs > 0;
     logs_->setVisible(both);
     second_->setShows({.stage = true, .logs = both});
     if (!both) return;
-    const int logs = std::min(std::clamp(high * 2 / 5, least, most), high - stage);
     splitter_->setSizes({high - logs, logs});
     second_->divide({high - logs, logs});
 }
@@ -312,20 +294,8 @@ void WorldPanel::placeNotes() {
 void WorldPanel::followFocus() {
     if (!workspace_.isOpen()) return;
     for (const std::string& id : workspace_.focus()) turnDisk(id);
-    const sim::scene::Moment moment = workspace_.playback()->moment();
-    const std::vector<trace::Partition> partitions = sim::scene::partitions_in_order(moment);
-    if (partitions.empty()) return;
-    const trace::Partition shown = logs_view_.partition.value_or(partitions.front());
-    std::optional<trace::Partition> other;
-    for (const std::string& id : workspace_.focus()) {
-        const std::string place = id.substr(id.find(':') + 1);
-        const std::string name = place.substr(0, place.find('@'));
-        for (const trace::Partition& partition : partitions) {
-            if (partitionName(partition, moment) != name) continue;
-            if (partition == shown) return;
-            if (!other) other = partition;
-        }
-    }
+    const auto other = sim::partition_in_focus(workspace_.playback()->moment(), workspace_.focus(),
+                                               logs_view_.partition);
     if (!other) return;
     logs_view_ = {.partition = other, .first = {}};
     logs_->refresh();
@@ -345,10 +315,8 @@ DiskShown WorldPanel::diskShown() const {
 
 void WorldPanel::turnDisk(std::string_view entity) {
     if (!workspace_.isOpen()) return;
-    std::string_view node = entity.substr(entity.find_last_of("@:") + 1);
-    node = node.substr(0, node.find('#'));
-    const auto& brokers = workspace_.recording().scenario().cluster.brokers;
-    if (std::ranges::find(brokers, node, &scenario::Broker::id) == brokers.end()) return;
+    const std::string_view node = sim::broker_of(entity, workspace_.recording().scenario());
+    if (node.empty()) return;
     disk_node_ = node;
     disk_->refresh();
     askForDisk();

@@ -6,6 +6,7 @@
 #include "gui/engine/disk_watch.h"
 #include "gui/engine/workspace.h"
 #include "gui/panels/pictures.h"
+#include "sim/playback/views.h"
 #include "sim/tell/scene/figure_chart.h"
 
 #include <QWidget>
@@ -25,16 +26,7 @@ class SecondWorld;
 class WorldPanel : public QWidget {
     Q_OBJECT
 public:
-    enum class Shows : std::uint8_t {
-        both,
-        stage,
-        logs,
-        space_time,
-        load,
-        disk,
-        overview,   ///< a producer, a log and a consumer, on the stage's canvas
-        ownership,  ///< who consumed which partition when, on the stage's canvas
-    };
+    using Shows = sim::View;
 
     explicit WorldPanel(Workspace& workspace, QWidget* parent = nullptr);
 

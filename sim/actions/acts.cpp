@@ -254,6 +254,14 @@ const Act* act_for_key(const std::vector<Act>& acts, char key) {
     return first;
 }
 
+std::string target_of(const std::string& entity,
+                      const std::function<std::vector<Act>(std::string_view)>& offered) {
+    const std::string node = node_under(entity);
+    const std::vector<Act> acts = offered(entity);
+    if (node == entity || std::ranges::any_of(acts, &Act::legal)) return entity;
+    return acts.empty() || std::ranges::any_of(offered(node), &Act::legal) ? node : entity;
+}
+
 std::string node_under(std::string_view entity) {
     const std::size_t at = entity.find('@');
     if (at == std::string_view::npos) return std::string(entity);

@@ -10,6 +10,7 @@
 #include "sim/judge/view/cluster_view.h"
 #include "sim/scenario/scenario.h"
 
+#include <functional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -54,6 +55,11 @@ bool is_on_one_message(const scenario::Action& action);
 /// `node:broker-2` for what lies on it (`replica:orders/0@broker-2`, `record:orders/0@broker-2#3`);
 /// any other entity as it is.
 std::string node_under(std::string_view entity);
+
+/// The entity whose actions are offered for a click on `entity`: the node under it, if only that
+/// has actions, or legal ones. `offered` is `acts_on` with the caller's own refusals.
+std::string target_of(const std::string& entity,
+                      const std::function<std::vector<Act>(std::string_view)>& offered);
 
 /// `delay` by this span, as the choices of a message's `delay` have it: a drag along the line.
 scenario::Action delay_message(std::int64_t message, core::Duration by);

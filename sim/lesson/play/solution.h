@@ -6,6 +6,9 @@
 #include "sim/lesson/model/prepared_lesson.h"
 
 #include <cstddef>
+#include <functional>
+#include <string>
+#include <string_view>
 
 namespace brokerscope::sim::lesson {
 
@@ -17,5 +20,15 @@ Exploration run_solution(const PreparedLesson& prepared, std::size_t step);
 /// settings.
 core::Instant solution_acts_at(const PreparedLesson& prepared, std::size_t step,
                                const Recording& solution);
+
+struct TestedClaim {
+    Exploration found;
+    bool is_solution = false;  ///< the counterexample is the lesson's own solution
+};
+
+/// Tests "It cannot be done": by the lesson's solution, or else by trying every allowed action.
+/// `go_on` gets the share that is done and, now and then, the same in words; false ends the search.
+TestedClaim test_claim(const PreparedLesson& prepared, std::size_t step, std::string_view language,
+                       const std::function<bool(double, const std::string&)>& go_on);
 
 }  // namespace brokerscope::sim::lesson

@@ -1,15 +1,14 @@
 // How fast the cursor moves while it plays: an ordinary hop in 1.2 s, slower round what is new,
 // quickly through gaps in which nothing is to be seen.
 
-#include "gui/engine/playback.h"
+#include "sim/playback/playhead.h"
 #include "sim/tell/scene/visible.h"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 #include <vector>
 
-namespace brokerscope::gui {
+namespace brokerscope::sim {
 
 namespace {
 
@@ -28,11 +27,17 @@ constexpr double way_seconds = 20;
 constexpr double way_seconds_slow = 40;
 constexpr double way_seconds_express = 6;
 
-double secondsOf(core::Duration duration) { return static_cast<double>(duration.ns) / 1e9; }
+/// Pre: it is not negative.
+core::Duration nearest_duration(double nanoseconds) {
+    const auto whole = static_cast<std::int64_t>(nanoseconds);
+    return core::Duration{nanoseconds - static_cast<double>(whole) < 0.5 ? whole : whole + 1};
+}
+
+double seconds_of(core::Duration duration) { return static_cast<double>(duration.ns) / 1e9; }
 
 /// The pace at which a way with these gaps (seconds of the screen at pace 1) ends in time: at least
 /// `pace`, and more where requests never cease, so that there is nothing to skip.
-double boundedPace(const std::vector<double>& gaps, double pace) {
+double bounded_pace(const std::vector<double>& gaps, double pace) {
     const double longest = pace > 1   ? way_seconds_express
                            : pace < 1 ? way_seconds_slow
                                       : way_seconds;
@@ -48,146 +53,124 @@ double boundedPace(const std::vector<double>& gaps, double pace) {
 }  // namespace
 
 /// Up to `end` the cursor moves at one rate (virtual seconds in a second).
-struct Playback::Stretch {
+struct Playhead::Stretch {
     core::Instant end;
     double rate = 0;
     bool skips = false;
     bool slow = false;
 };
 
-core::Duration Playback::virtually(double seconds) const {
-    return core::Duration{std::llround(static_cast<double>(hop_.ns) / hop_seconds_ * seconds)};
+core::Duration Playhead::virtually(double seconds) const {
+    return nearest_duration(static_cast<double>(hop_.ns) / hop_seconds_ * seconds);
 }
 
-void Playback::setHopSeconds(double seconds) {
+void Playhead::set_hop_seconds(double seconds) {
     const double to = std::clamp(seconds, hop_seconds_min, hop_seconds_max);
     if (to == hop_seconds_) return;
     hop_seconds_ = to;
     skipping_ = false;
-    Q_EMIT speedChanged();
+    on_speed_changed();
 }
 
-void Playback::setExpress(bool express) {
+void Playhead::set_express(bool express) {
     if (express == express_) return;
     express_ = express;
     skipping_ = false;
-    Q_EMIT speedChanged();
+    on_speed_changed();
 }
 
-void Playback::setReducedMotion(bool reduced) {
+void Playhead::set_reduced_motion(bool reduced) {
     reduced_motion_ = reduced;
     clock_ = time_;
 }
 
-double Playback::rate() const {
-    const double ordinary = secondsOf(hop_) / hop_seconds_ * pace_;
-    if (express_) return std::max(ordinary, secondsOf(timeLimit() - start_) / express_seconds);
+double Playhead::rate() const {
+    const double ordinary = seconds_of(hop_) / hop_seconds_ * pace_;
+    if (express_) return std::max(ordinary, seconds_of(time_limit() - start_) / express_seconds);
     if (skipping_) return skip_rate_;
     return slow_ ? ordinary * slow_factor : ordinary;
 }
 
-void Playback::play() {
-    if (playing_ || atEnd()) return;
+void Playhead::play() {
+    if (playing_ || at_end()) return;
     playing_ = true;
     clock_ = time_;
-    if (use_timer_) {
-        real_.start();
-        timer_.start();
-    }
-    Q_EMIT playingChanged(true);
+    on_playing_changed(true);
 }
 
-void Playback::stop() {
-    timer_.stop();
+void Playhead::stop() {
     skipping_ = false;
     slow_ = false;
     if (!playing_) return;
     playing_ = false;
-    Q_EMIT playingChanged(false);
+    on_playing_changed(false);
 }
 
-void Playback::pause() {
+void Playhead::pause() {
     const bool moving = skipping_ || slow_;
     to_stop_ = false;
     pace_ = 1;
     stop();
-    if (moving) Q_EMIT speedChanged();
+    if (moving) on_speed_changed();
 }
 
-void Playback::toggle() {
+void Playhead::toggle() {
     if (playing_)
         pause();
     else
         play();
 }
 
-void Playback::playTo(const Position& stop, double pace) {
-    setHorizon(stop);
+void Playhead::play_to(const Position& stop, double pace) {
+    set_horizon(stop);
     std::vector<double> gaps;
     core::Instant last = time_;
     for (auto next = std::lower_bound(visible_.begin(), visible_.end(), place_);
          next != visible_.end() && *next < place_limit_; ++next) {
         const core::Instant time = reader_.at(*next).time;
-        gaps.push_back(secondsOf(time - last) / secondsOf(hop_) * hop_seconds_);
+        gaps.push_back(seconds_of(time - last) / seconds_of(hop_) * hop_seconds_);
         last = time;
     }
-    pace_ = boundedPace(gaps, std::clamp(pace, 0.01, 100.0));
-    if (atEnd()) {
+    pace_ = bounded_pace(gaps, std::clamp(pace, 0.01, 100.0));
+    if (at_end()) {
         pause();
-        Q_EMIT reachedStop();
+        on_reached_stop();
         return;
     }
     to_stop_ = true;
     play();
 }
 
-void Playback::setTimer(bool on) {
-    use_timer_ = on;
-    if (!on) timer_.stop();
-    if (on && playing_) {
-        real_.start();
-        timer_.start();
-    }
-}
-
-void Playback::playFor(double seconds) {
-    const bool timed = std::exchange(use_timer_, false);
-    timer_.stop();
-    play();
-    advance(seconds);
-    use_timer_ = timed;
-}
-
 /// A message on its way that a watcher sees and that still moves: not one that is kept back.
-bool Playback::somethingFlies() const {
-    for (const sim::MessageView& flying : view().in_flight()) {
+bool Playhead::something_flies() const {
+    for (const MessageView& flying : view().in_flight()) {
         if (flying.held_by >= 0 || flying.sent + 2 * hop_ < time_) continue;
         trace::Event event;
         event.time = flying.sent;
         trace::MessageSent sent;
         static_cast<trace::Message&>(sent) = flying.message;
         event.payload = sent;
-        if (sim::scene::is_visible(event)) return true;
+        if (scene::is_visible(event)) return true;
     }
     return false;
 }
 
-core::Instant Playback::nextVisibleTime() const {
+core::Instant Playhead::next_visible_time() const {
     const auto next = std::lower_bound(visible_.begin(), visible_.end(), place_);
-    if (next == visible_.end() || *next >= place_limit_) return timeLimit();
-    sim::TraceReader& reader = const_cast<Playback*>(this)->reader_;
-    return std::min(reader.at(*next).time, timeLimit());
+    if (next == visible_.end() || *next >= place_limit_) return time_limit();
+    TraceReader& reader = const_cast<Playhead*>(this)->reader_;
+    return std::min(reader.at(*next).time, time_limit());
 }
 
 /// How the cursor moves from where it stands, and up to where it moves so.
-Playback::Stretch Playback::stretch() {
-    const double ordinary = secondsOf(hop_) / hop_seconds_ * pace_;
-    const core::Instant next = nextVisibleTime();
+Playhead::Stretch Playhead::stretch() {
+    const double ordinary = seconds_of(hop_) / hop_seconds_ * pace_;
+    const core::Instant next = next_visible_time();
     Stretch found{next, ordinary};
     if (skipping_ && clock_ < skip_end_) return {std::min(skip_end_, next), skip_rate_, true};
 
     const auto span = [ordinary](double seconds) {
-        return core::Duration{std::llround(ordinary * seconds * 1e9)};
+        return nearest_duration(ordinary * seconds * 1e9);
     };
     for (const core::Instant notable : first_notables_) {
         const core::Instant from = notable - span(slow_before);
@@ -204,15 +187,15 @@ Playback::Stretch Playback::stretch() {
         found.end = clock_;
         return found;
     }
-    if (secondsOf(next - clock_) > ordinary * gap_shortest && !somethingFlies()) {
+    if (seconds_of(next - clock_) > ordinary * gap_shortest && !something_flies()) {
         const bool slow_there =
             std::any_of(first_notables_.begin(), first_notables_.end(), [&](core::Instant notable) {
                 return notable >= next && notable - span(slow_before) < next;
             });
         const double lead = ordinary * skip_lead * (slow_there ? slow_factor : 1);
-        skip_end_ = next - core::Duration{std::llround(lead * 1e9)};
+        skip_end_ = next - nearest_duration(lead * 1e9);
         if (skip_end_ > clock_) {
-            skip_rate_ = secondsOf(skip_end_ - clock_) / skip_seconds;
+            skip_rate_ = seconds_of(skip_end_ - clock_) / skip_seconds;
             return {skip_end_, skip_rate_, true};
         }
     }
@@ -221,31 +204,31 @@ Playback::Stretch Playback::stretch() {
     return found;
 }
 
-void Playback::runExpress(double seconds) {
-    const double way = secondsOf(timeLimit() - start_) / express_seconds;
-    const double ordinary = secondsOf(hop_) / hop_seconds_;
-    const core::Duration on{std::llround(std::max(way, ordinary) * seconds * 1e9)};
-    const core::Instant to = std::min(clock_ + on, timeLimit());
+void Playhead::run_express(double seconds) {
+    const double way = seconds_of(time_limit() - start_) / express_seconds;
+    const double ordinary = seconds_of(hop_) / hop_seconds_;
+    const core::Duration on = nearest_duration(std::max(way, ordinary) * seconds * 1e9);
+    const core::Instant to = std::min(clock_ + on, time_limit());
     put(std::min(reader_.lower_bound(to + core::nanoseconds(1)), place_limit_), to);
 }
 
-void Playback::advance(double seconds) {
+void Playhead::advance(double seconds) {
     if (!playing_) return;
     const Position before = position();
     const bool was_skipping = skipping_;
     const bool was_slow = slow_;
-    if (express_) runExpress(seconds);
+    if (express_) run_express(seconds);
     // A stretch a visible event, and some more at the edges of slow motion: a bound for storms.
-    for (int i = 0; !express_ && seconds > 0 && !atEnd() && i < 10'000; ++i) {
+    for (int i = 0; !express_ && seconds > 0 && !at_end() && i < 10'000; ++i) {
         const Stretch now = stretch();
         skipping_ = now.skips;
         slow_ = now.slow;
-        const double needed = secondsOf(now.end - clock_) / now.rate;
+        const double needed = seconds_of(now.end - clock_) / now.rate;
         core::Instant to = now.end;
-        if (needed > seconds) to = clock_ + core::Duration{std::llround(seconds * now.rate * 1e9)};
+        if (needed > seconds) to = clock_ + nearest_duration(seconds * now.rate * 1e9);
         seconds -= std::max(needed, 0.0);
         std::size_t place = std::min(reader_.lower_bound(to + core::nanoseconds(1)), place_limit_);
-        const bool gliding = !reduced_motion_ || to >= timeLimit();
+        const bool gliding = !reduced_motion_ || to >= time_limit();
         if (gliding) {
             put(place, to);
         } else {
@@ -256,13 +239,13 @@ void Playback::advance(double seconds) {
         }
         clock_ = std::max(to, time_);
     }
-    const bool ended = atEnd();
-    if (position() != before) Q_EMIT moved();
-    if (skipping_ != was_skipping || slow_ != was_slow) Q_EMIT speedChanged();
+    const bool ended = at_end();
+    if (position() != before) on_moved();
+    if (skipping_ != was_skipping || slow_ != was_slow) on_speed_changed();
     if (!ended || !playing_) return;
     const bool reached = to_stop_;
     pause();
-    if (reached) Q_EMIT reachedStop();
+    if (reached) on_reached_stop();
 }
 
-}  // namespace brokerscope::gui
+}  // namespace brokerscope::sim

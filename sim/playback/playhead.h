@@ -1,0 +1,184 @@
+#pragma once
+// The cursor on a recording, and how it moves: steps, seeks, causes, and play at a humane pace.
+//
+// A position is what has been applied (entries of the trace) and a virtual instant not before the
+// last of them: messages fly between two events. It never passes the horizon. The pure heart is
+// `advance(real seconds)`; the host calls it for every frame while playing.
+// The picture is a function of position and speed only, however the cursor got there.
+
+#include "sim/judge/view/view_timeline.h"
+#include "sim/session/recording.h"
+#include "sim/tell/scene/load_chart.h"
+#include "sim/tell/scene/moment.h"
+#include "sim/tell/scene/ownership.h"
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace brokerscope::sim {
+
+/// Behind which event, and when. `event` is `no_event` before the first.
+struct Position {
+    trace::EventId event = trace::no_event;
+    core::Instant time;
+    friend bool operator==(const Position&, const Position&) = default;
+};
+
+class Playhead {
+public:
+    static constexpr double hop_seconds_default = 1.2;
+    static constexpr double hop_seconds_min = 0.15;
+    static constexpr double hop_seconds_max = 10;
+
+    /// Stands at the story's beginning (virtual time 0, the cluster is up), paused.
+    explicit Playhead(std::shared_ptr<const Recording> recording);
+    virtual ~Playhead() = default;
+    Playhead(const Playhead&) = delete;
+    Playhead& operator=(const Playhead&) = delete;
+
+    const Recording& recording() const { return *recording_; }
+    const std::shared_ptr<const Recording>& shared() const { return recording_; }
+    /// Shared with everything in the host's thread: an event that it returns is valid until the
+    /// next call of anybody.
+    TraceReader& reader() { return reader_; }
+
+    // Where the cursor stands.
+    Position position() const { return {event_, time_}; }
+    /// After everything up to and including `time`. The cursor stays where it is.
+    Position position_at(core::Instant time);
+    /// The latest visible event up to the cursor; null if there is none.
+    const trace::Event* last_visible();
+    core::Instant time() const { return time_; }
+    /// Entries of the trace that have been applied: places below it are the past.
+    std::size_t place() const { return place_; }
+    /// The first place of the story; what lies below is the boot.
+    std::size_t first_place() const { return first_place_; }
+    /// The cluster here; valid until the cursor moves.
+    const ClusterView& view() const { return timeline_.view(); }
+    /// What pictures are a function of; valid until the cursor moves.
+    scene::Moment moment();
+    /// The last events up to the cursor that have a place in the picture of space and time.
+    std::vector<trace::Event> story();
+    /// What arrived and was processed, of the whole run; made when it is first asked for.
+    scene::LoadRun load();
+    /// Who consumed which partition when, in the whole run; computed on first use.
+    const scene::Ownership& ownership();
+    bool at_start() const { return place_ <= first_place_ && time_ <= start_; }
+    /// At the horizon, or at the trace's end.
+    bool at_end() const;
+    core::Instant start() const { return start_; }
+    /// The furthest instant at which the cursor has been: what a timeline may show.
+    core::Instant furthest() const;
+
+    // Moving. True if the cursor moved. Each pauses.
+    /// To behind the next or the last visible event (sim/tell/scene/visible.h).
+    bool step_forward();
+    bool step_back();
+    /// To the next or the previous visible event that `fits`.
+    bool step_to(const std::function<bool(const trace::Event&)>& fits, bool forward);
+    /// Behind all that happened up to and including `time`.
+    bool seek(core::Instant time);
+    /// Behind the last entry with an id not above `event`.
+    bool seek(trace::EventId event);
+    bool seek(const Position& position);
+    /// Behind the first `place` entries of the trace.
+    bool seek_place(std::size_t place);
+    bool to_start();
+    bool to_end();
+    /// Behind the event from which the one at the cursor came; to the first that came from it.
+    bool to_cause();
+    bool to_effect();
+
+    // Playing.
+    void play();
+    void pause();
+    void toggle();
+    bool playing() const { return playing_; }
+    /// Plays to `stop`, which becomes the horizon, at `pace` times the ordinary speed, and pauses
+    /// there with `on_reached_stop`.
+    void play_to(const Position& stop, double pace = 1);
+    /// What one hop (the scenario's usual link latency) takes on the screen, in seconds.
+    double hop_seconds() const { return hop_seconds_; }
+    void set_hop_seconds(double seconds);
+    void slower() { set_hop_seconds(hop_seconds_ * 2); }
+    void faster() { set_hop_seconds(hop_seconds_ / 2); }
+    void default_speed() { set_hop_seconds(hop_seconds_default); }
+    /// The whole story in four seconds, whatever happens.
+    void set_express(bool express);
+    bool express() const { return express_; }
+    /// The cursor goes from one visible event to the next at the same pace; nothing glides.
+    void set_reduced_motion(bool reduced);
+    /// Passing a gap in which nothing visible happens: ▶▶ beside the true clock.
+    bool skipping() const { return skipping_; }
+    /// Near the first notable event of its kind in this run.
+    bool in_slow_motion() const { return slow_; }
+    /// Virtual seconds that pass in a second on the screen, as things are now.
+    double rate() const;
+    /// The virtual length of a hop.
+    core::Duration hop() const { return hop_; }
+    /// Moves on by so much time of the screen. Pure but for the cursor.
+    void advance(double seconds);
+
+    // What may be seen. Nothing behind the horizon is ever applied.
+    void set_horizon(const Position& horizon);
+    void clear_horizon();
+    std::optional<Position> horizon() const { return horizon_; }
+
+protected:
+    virtual void on_moved() {}
+    virtual void on_playing_changed(bool /*playing*/) {}
+    virtual void on_speed_changed() {}
+    /// The stop of `play_to`.
+    virtual void on_reached_stop() {}
+
+private:
+    struct Stretch;
+
+    void put(std::size_t place, core::Instant time);
+    bool jump(std::size_t place, core::Instant time);
+    core::Instant time_limit() const;
+    void find_visible();
+    void stop();
+    Stretch stretch();
+    bool something_flies() const;
+    core::Instant next_visible_time() const;
+    core::Duration virtually(double seconds) const;
+    void run_express(double seconds);
+
+    std::shared_ptr<const Recording> recording_;
+    TraceReader reader_;
+    TraceReader timeline_reader_;
+    ViewTimeline timeline_;
+    std::vector<std::uint32_t> visible_;         // places of what a person steps to, ascending
+    std::vector<core::Instant> first_notables_;  // of the first event of each notable kind
+    std::size_t place_ = 0;
+    std::size_t first_place_ = 0;
+    std::size_t place_limit_ = 0;  // by the horizon
+    trace::EventId event_ = trace::no_event;
+    core::Instant time_;
+    core::Instant clock_;  // beyond time_ only where motion is reduced
+    core::Instant start_;
+    core::Instant furthest_;
+    std::optional<Position> horizon_;
+    bool to_stop_ = false;
+    core::Duration hop_;
+    double hop_seconds_ = hop_seconds_default;
+    double pace_ = 1;
+    bool playing_ = false;
+    bool express_ = false;
+    bool skipping_ = false;
+    bool slow_ = false;
+    bool reduced_motion_ = false;
+    core::Instant skip_end_;
+    double skip_rate_ = 0;
+    std::optional<std::vector<scene::LoadPoint>> load_;
+    std::optional<scene::Ownership> ownership_;
+    std::vector<trace::Event> lately_;
+    core::Instant lately_from_;
+    std::size_t lately_place_ = SIZE_MAX;
+};
+
+}  // namespace brokerscope::sim
