@@ -11,6 +11,7 @@ namespace {
 
 constexpr double row_height_max = 136;
 constexpr double column_width_max = 300;
+constexpr double producer_width = 140;
 /// Above the brokers, for messages that pass them.
 constexpr double lane_height = 36;
 
@@ -121,17 +122,21 @@ void add_columns(const Pad& pad, Board& board) {
 
 void draw_topics(Pad& pad, const Board& board) {
     const std::vector<Topic>& topics = pad.sandbox.deployment().topics();
-    const double y = board.area.y;
+    const double y = board.steppers;
     const std::string name = pad.say("Topics", "主题");
-    pad.stepper({board.area.x, y, board.producers.width, 30}, "topics", name, name);
-    double x = board.area.x + board.producers.width + 10;
+    pad.stepper({board.area.x, y, producer_width, 30}, "topics", name, name);
+    double x = board.area.x + producer_width + 10;
     if (topics.size() == 1) return;
+    const double share = board.area.width / static_cast<double>(topics.size());
     for (std::size_t i = 0; i < topics.size(); ++i) {
         const Button tab{
             .id = fmt::format("topic:{}", i),
             .text = topics[i].name,
             .look = &topics[i] == &pad.topic ? Button::Look::chosen : Button::Look::flat};
-        pad.button({x, y, pad.width_of(tab), 30}, tab);
+        pad.button(board.is_upright
+                       ? Rect{board.area.x + share * static_cast<double>(i), y + 38, share, 34}
+                       : Rect{x, y, pad.width_of(tab), 30},
+                   tab);
         x += pad.width_of(tab);
     }
 }
@@ -157,6 +162,56 @@ void draw_row_labels(Pad& pad, const Board& board) {
         if (board.has_offsets())
             pad.sketch.text(board.footnote_at(labels.x, width, row), pad.say("offset", "偏移量"),
                             pad.quiet(14, Align::right));
+    }
+}
+
+/// `first` is the first column.
+void place_brokers(const Pad& pad, Board& board, Rect first, double row_height) {
+    const double width = first.width;
+    for (double x = first.x; Column & column : board.columns) {
+        column.rect = {x, first.y, width, first.height};
+        x += width + board.gutter;
+    }
+    if (row_height < 44 || width < 130) board.card = {24, 26};
+    board.has_cards = row_height >= 30 && width >= 100;
+    const auto count = static_cast<std::size_t>(std::max((width - 19) / board.pitch(), 0.0));
+    for (double y = first.y + Board::header; Row & row : board.rows) {
+        row.area = {first.x, y, board.columns.back().rect.right() - first.x, row_height};
+        y += row_height;
+        if (board.has_cards) row.slots = slots_of(pad, row, count);
+    }
+}
+
+Board lay_out_upright(const Pad& pad, Rect area) {
+    constexpr double label_width = 30;
+    Board board{.area = area, .is_upright = true};
+    add_rows(pad, board);
+    add_columns(pad, board);
+    const auto columns = static_cast<double>(board.columns.size());
+    const auto rows = static_cast<double>(board.rows.size());
+    const double row_height = std::min(86.0, 344 / rows);
+    board.producers = {area.x, area.y, area.width, 68};
+    board.labels = {area.x, board.producers.bottom() + lane_height - 2, label_width,
+                    Board::header + row_height * rows + 4};
+    board.gutter = columns > 4 ? 4 : 12;
+    const double width = (area.width - label_width + board.gutter) / columns - board.gutter;
+    place_brokers(pad, board, {board.labels.right(), board.labels.y, width, board.labels.height},
+                  row_height);
+    board.groups = {board.labels.right(), board.labels.bottom() + lane_height - 2,
+                    area.width - label_width,
+                    Board::header + std::min(row_height, 68.0) * rows + 4};
+    // Below the rows, a group shows its members that own nothing.
+    board.steppers = board.groups.bottom() + 36;
+    return board;
+}
+
+void draw_short_labels(Pad& pad, const Board& board) {
+    double last = 0;
+    for (const Row& row : board.rows) {
+        if (row.area.centre().y < last + 18) continue;
+        last = row.area.centre().y;
+        pad.sketch.text({board.area.x - 8, last - 9, board.labels.width + 4, 18},
+                        fmt::format("P{}", row.partition.index), pad.bold(14, Align::centre));
     }
 }
 
@@ -187,7 +242,7 @@ const Column* Board::column(std::string_view node) const {
 }
 
 Board lay_out(const Pad& pad, Rect area) {
-    Board board{.area = area};
+    Board board{.area = area, .steppers = area.y};
     add_rows(pad, board);
     add_columns(pad, board);
     const auto columns = static_cast<double>(board.columns.size());
@@ -203,7 +258,7 @@ Board lay_out(const Pad& pad, Rect area) {
     const double top = std::round(highest + (room - row_height * rows) / 2);
 
     const double group_width = groups > 2 ? 132 : is_crowded ? 168 : 206;
-    board.producers = {area.x, highest, 140, area.bottom() - highest};
+    board.producers = {area.x, highest, producer_width, area.bottom() - highest};
     board.groups = {area.right() - groups * (group_width + 10) + 10, top,
                     groups * (group_width + 10) - 10, height};
     const double left = board.producers.right() + (is_crowded ? 120 : 170);
@@ -214,18 +269,7 @@ Board lay_out(const Pad& pad, Rect area) {
     const double all = columns * (width + board.gutter) - board.gutter;
     const double first = std::round(left + (right - left - all) / 2);
     board.labels = {first - 116, top, 116, height};
-    for (double x = first; Column & column : board.columns) {
-        column.rect = {x, top, width, height};
-        x += width + board.gutter;
-    }
-    if (row_height < 44 || width < 130) board.card = {24, 26};
-    board.has_cards = row_height >= 30 && width >= 100;
-    const auto count = static_cast<std::size_t>(std::max((width - 19) / board.pitch(), 0.0));
-    for (double y = top + Board::header; Row & row : board.rows) {
-        row.area = {first, y, all, row_height};
-        y += row_height;
-        if (board.has_cards) row.slots = slots_of(pad, row, count);
-    }
+    place_brokers(pad, board, {first, top, width, height}, row_height);
     return board;
 }
 
@@ -237,6 +281,28 @@ void draw_board(Pad& pad, Rect area) {
     draw_brokers(pad, board);
     draw_groups(pad, board);
     draw_parcels(pad, board);
+}
+
+double stack_board(Pad& pad, Rect area) {
+    Board board = lay_out_upright(pad, area);
+    draw_short_labels(pad, board);
+    draw_producers(pad, board);
+    draw_brokers(pad, board);
+    // The groups repeat the rows, below the brokers.
+    Board lower = board;
+    const double height =
+        (board.groups.height - Board::header - 4) / static_cast<double>(board.rows.size());
+    for (double y = board.groups.y + Board::header; Row & row : lower.rows) {
+        row.area = {row.area.x, y, row.area.width, height};
+        y += height;
+    }
+    draw_groups(pad, lower);
+    draw_short_labels(pad, lower);
+    board.ports = std::move(lower.ports);
+    board.row_ports = std::move(lower.row_ports);
+    draw_topics(pad, board);
+    draw_parcels(pad, board);
+    return board.steppers + (pad.sandbox.deployment().topics().size() > 1 ? 82 : 40);
 }
 
 }  // namespace brokerscope::sim::sandbox

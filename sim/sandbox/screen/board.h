@@ -1,6 +1,7 @@
 #pragma once
 // Where things are on the board: producers on the left, brokers as columns, the partitions of one
-// topic as rows, and consumer groups on the right, level with the rows that they own.
+// topic as rows, and consumer groups on the right, level with the rows that they own. On a phone
+// the board is upright: producers above the brokers, and groups below them.
 
 #include "sim/sandbox/screen/pad.h"
 
@@ -38,6 +39,7 @@ struct Board {
     static constexpr double header = 40;
 
     Rect area;
+    bool is_upright = false;
     double gutter = 18;
     std::vector<Column> columns;
     std::vector<Row> rows;
@@ -47,6 +49,7 @@ struct Board {
     Rect labels;  ///< of the rows
     Rect producers;
     Rect groups;
+    double steppers = 0;  ///< the top of those for topics and groups
     /// Where messages enter and leave each client; a consumer has one for each row that it owns.
     std::map<std::string, Point, std::less<>> ports;
     std::map<std::pair<std::string, std::int32_t>, Point> row_ports;

@@ -221,9 +221,31 @@ private:
     std::vector<const Client*> idle_;
 };
 
+void draw_producer_controls(Pad& pad, Point at, double width) {
+    pad.button({at.x, at.y, width, 32},
+               {"key", pad.state.key.empty() ? pad.say("No key…", "没有键…")
+                                             : pad.say("Key: {}…", "键：{}…", pad.state.key)});
+    const std::string name = pad.say("Producers", "生产者");
+    pad.stepper({at.x, at.y + 38, width, 30}, "producers", name, name);
+}
+
+void draw_producers_in_a_row(Pad& pad, Board& board) {
+    constexpr double controls = 140;
+    const Rect& area = board.producers;
+    const double pitch =
+        std::min(206.0, (area.width - controls) / static_cast<double>(pad.topic.producers.size()));
+    for (double x = area.x; const Client& producer : pad.topic.producers) {
+        draw_producer(pad, {x, area.y, pitch - 6, area.height}, producer);
+        board.ports[producer.node] = {x + (pitch - 6) / 2, area.bottom()};
+        x += pitch;
+    }
+    draw_producer_controls(pad, {area.right() - controls, area.y}, controls);
+}
+
 }  // namespace
 
 void draw_producers(Pad& pad, Board& board) {
+    if (board.is_upright) return draw_producers_in_a_row(pad, board);
     const Rect& area = board.producers;
     const auto count = static_cast<double>(pad.topic.producers.size());
     constexpr double controls = 76;
@@ -236,11 +258,7 @@ void draw_producers(Pad& pad, Board& board) {
         board.ports[producer.node] = {area.right(), y + height / 2};
         y += height + 6;
     }
-    pad.button({area.x, y, area.width, 32},
-               {"key", pad.state.key.empty() ? pad.say("No key…", "没有键…")
-                                             : pad.say("Key: {}…", "键：{}…", pad.state.key)});
-    const std::string name = pad.say("Producers", "生产者");
-    pad.stepper({area.x, y + 38, area.width, 30}, "producers", name, name);
+    draw_producer_controls(pad, {area.x, y}, area.width);
 }
 
 void draw_groups(Pad& pad, Board& board) {
@@ -252,7 +270,7 @@ void draw_groups(Pad& pad, Board& board) {
         rect.x += rect.width + 10;
     }
     const std::string name = pad.say("Groups", "组");
-    pad.stepper({board.area.right() - 130, board.area.y, 130, 30}, "groups", name, name);
+    pad.stepper({board.area.right() - 130, board.steppers, 130, 30}, "groups", name, name);
 }
 
 }  // namespace brokerscope::sim::sandbox

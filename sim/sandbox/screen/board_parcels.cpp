@@ -89,6 +89,14 @@ private:
         return board_.has_cards ? board_.card_at(0, row, 0).centre().y : row.area.centre().y;
     }
 
+    /// On an upright board: continues through the lane below the brokers to a consumer.
+    Path downward(Path path, Point end) const {
+        const double lane = board_.groups.y - 17;
+        path.insert(path.end(),
+                    {{path.back().x, lane}, {end.x - 12, lane}, {end.x - 12, end.y}, end});
+        return path;
+    }
+
     Path to_producer(const Column& broker, const Row& row, std::string_view producer) const {
         const auto port = board_.ports.find(producer);
         if (port == board_.ports.end()) return {};
@@ -96,8 +104,9 @@ private:
         const double y = level(row);
         const double riser = end.x + 24;
         const Point start{broker.rect.x + 8, y};
-        if (&broker == &board_.columns.front()) return {start, {riser, y}, {riser, end.y}, end};
         const double gutter = broker.rect.x - board_.gutter / 2;
+        if (board_.is_upright) return {start, {gutter, y}, {gutter, lane_}, {end.x, lane_}, end};
+        if (&broker == &board_.columns.front()) return {start, {riser, y}, {riser, end.y}, end};
         return {start, {gutter, y}, {gutter, lane_}, {riser, lane_}, {riser, end.y}, end};
     }
 
@@ -105,6 +114,10 @@ private:
         const auto port = board_.row_ports.find({std::string(consumer), row.partition.index});
         if (port == board_.row_ports.end()) return {};
         const Point end = port->second;
+        if (board_.is_upright) {
+            const double side = broker.rect.right() + board_.gutter / 2;
+            return downward({{broker.rect.right() - 8, level(row)}, {side, level(row)}}, end);
+        }
         const Point start{broker.rect.right() - 8, end.y};
         const bool is_first_group = end.x < board_.groups.x + 20;
         if (&broker == &board_.columns.back() && is_first_group) return {start, end};
@@ -117,6 +130,7 @@ private:
         const auto port = board_.ports.find(consumer);
         if (port == board_.ports.end()) return {};
         const double x = broker.rect.right() - std::min(30.0, broker.rect.width / 2);
+        if (board_.is_upright) return downward({{x, broker.rect.bottom()}}, port->second);
         const double riser = port->second.x - 20;
         return {
             {x, broker.rect.y}, {x, lane_}, {riser, lane_}, {riser, port->second.y}, port->second};
@@ -169,7 +183,9 @@ void draw_pill(Pad& pad, const Board& board, Point at, const Parcel& parcel) {
                                                            : pad.say("committed", "已提交");
     const double lead = is_ack ? 16 : 0;
     const double width = scene::text_width(text, pad.bold(14)) + 20 + lead;
-    const Rect rect{std::max(at.x - width / 2, board.producers.right()), at.y - 13, width, 26};
+    const double leftmost = board.is_upright ? board.area.x : board.producers.right();
+    const Rect rect{std::max(std::min(at.x - width / 2, board.area.right() - width), leftmost),
+                    at.y - 13, width, 26};
     pad.sketch.box(rect, 13, {pad.theme.panel}, {pad.theme.ink, 1.5});
     if (is_ack) draw_icon(pad.sketch, Icon::tick, {rect.x + 16, at.y}, 14, pad.theme.good);
     pad.sketch.text({rect.x + 10 + lead, rect.y, width - 18 - lead, rect.height}, text,

@@ -181,4 +181,24 @@ void draw_callout(Pad& pad, Rect area) {
     }
 }
 
+double stack_callout(Pad& pad, Rect area) {
+    std::optional<Callout> callout = callout_of(pad);
+    if (!callout) return area.y;
+    callout->buttons.push_back({"dismiss", pad.say("Close", "关闭")});
+    Rect text{area.x + 12, area.y + 10, area.width - 24, 0};
+    const auto height_of = [&](const std::string& words, const scene::TextStyle& style) {
+        return static_cast<double>(scene::wrap(words, style, text.width).size()) * (style.size + 5);
+    };
+    area.height =
+        height_of(callout->headline, pad.bold(16)) + height_of(callout->detail, pad.plain(15)) + 68;
+    pad.sketch.begin(scene::EntityKind::mark, "mark:callout", area, callout->headline,
+                     callout->detail);
+    pad.sketch.box(area, 10, {pad.theme.attention_tint}, {pad.theme.attention, 2.5});
+    text.y = pad.paragraph(text, callout->headline, pad.bold(16));
+    text.y = pad.paragraph(text, callout->detail, pad.plain(15));
+    pad.sketch.end();
+    pad.button_row({text.x, text.y + 8, text.width, 40}, callout->buttons);
+    return area.bottom() + 10;
+}
+
 }  // namespace brokerscope::sim::sandbox

@@ -74,6 +74,26 @@ void Pad::button(Rect rect, Button button) {
     sketch.end();
 }
 
+void Pad::button_row(Rect rect, const std::vector<Button>& buttons) {
+    constexpr double gap = 6;
+    double spare = rect.width + gap;
+    for (const Button& one : buttons) spare -= width_of(one) + gap;
+    for (const Button& one : buttons) {
+        rect.width = width_of(one) + spare / static_cast<double>(buttons.size());
+        button(rect, one);
+        rect.x += rect.width + gap;
+    }
+}
+
+double Pad::paragraph(Rect area, const std::string& text, const scene::TextStyle& style) {
+    area.height = style.size + 5;
+    for (const std::string& line : scene::wrap(text, style, area.width)) {
+        sketch.text(area, line, style);
+        area.y += area.height;
+    }
+    return area.y;
+}
+
 void Pad::stepper(Rect rect, const std::string& id, const std::string& name,
                   const std::string& text) {
     const double side = rect.height;

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace brokerscope::sim::sandbox {
 
@@ -21,6 +22,7 @@ using scene::Point;
 using scene::Rect;
 
 inline constexpr double margin = 24;
+inline constexpr double upright_margin = 12;
 
 struct Button {
     enum class Look : std::uint8_t { plain, flat, chosen, dark };
@@ -44,6 +46,10 @@ struct Pad : Words {
     double width_of(const Button& button) const;
     /// A control that would be refused is drawn faint. It still takes a press, and says why.
     void button(Rect rect, Button button);
+    /// Buttons that share the width of `rect`.
+    void button_row(Rect rect, const std::vector<Button>& buttons);
+    /// Wraps `text` to the width of `area`, from its top. Returns the bottom of the last line.
+    double paragraph(Rect area, const std::string& text, const scene::TextStyle& style);
     /// Minus and plus for the control `id`, at the two ends of `rect`.
     void stepper(Rect rect, const std::string& id, const std::string& name,
                  const std::string& text);
@@ -70,6 +76,14 @@ void draw_board(Pad& pad, Rect area);
 void draw_callout(Pad& pad, Rect area);
 void draw_settings(Pad& pad, Rect area);
 void draw_transport(Pad& pad, Rect area);
+
+// The same parts for a phone. Each starts at the top of `area`, and returns where it ends.
+double stack_scoreboard(Pad& pad, Rect area);
+double stack_tools(Pad& pad, Rect area);
+double stack_board(Pad& pad, Rect area);
+double stack_callout(Pad& pad, Rect area);
+double stack_transport(Pad& pad, Rect area);
+double stack_settings(Pad& pad, Rect area);
 
 /// The timeline runs from time 0 to here. It grows in steps, so that its marks stand still.
 core::Instant timeline_end(const Sandbox& sandbox);

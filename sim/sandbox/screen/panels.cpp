@@ -113,18 +113,38 @@ std::vector<Setting> settings_of(const Pad& pad) {
     };
 }
 
+std::vector<Button> tools_of(const Pad& pad) {
+    std::vector<Button> buttons;
+    for (std::size_t i = 0; i < tool_ids.size(); ++i) {
+        const auto tool = static_cast<Tool>(i);
+        buttons.push_back(
+            {.id = std::string(tool_ids[i]),
+             .text = pad.tool(tool),
+             .icon = static_cast<Icon>(i),
+             .look = pad.state.tool == tool ? Button::Look::chosen : Button::Look::plain,
+             .name = fmt::format("{} ({})", pad.tool(tool), i + 1)});
+    }
+    return buttons;
+}
+
+std::vector<Score> scores_of(const Pad& pad) {
+    using scene::HarmSign;
+    const RecordLedger& ledger = pad.run.ledger();
+    const HarmCounts harm = pad.run.harm();
+    return {{"sent", pad.say("sent", "已发送"), ledger.sent()},
+            {"acked", pad.say("acked", "已确认"), ledger.acked()},
+            {"processed", pad.say("processed", "已处理"), ledger.processed()},
+            {"lost", pad.say("lost", "丢失"), harm.lost, HarmSign::lost},
+            {"duplicated", pad.say("duplicated", "重复"), harm.duplicated, HarmSign::duplicate},
+            {"out-of-order", pad.say("out of order", "乱序"), harm.out_of_order,
+             HarmSign::out_of_order}};
+}
+
 }  // namespace
 
 void draw_tools(Pad& pad, Rect area) {
     double x = area.x;
-    for (std::size_t i = 0; i < tool_ids.size(); ++i) {
-        const auto tool = static_cast<Tool>(i);
-        const Button button{
-            .id = std::string(tool_ids[i]),
-            .text = pad.tool(tool),
-            .icon = static_cast<Icon>(i),
-            .look = pad.state.tool == tool ? Button::Look::chosen : Button::Look::plain,
-            .name = fmt::format("{} ({})", pad.tool(tool), i + 1)};
+    for (const Button& button : tools_of(pad)) {
         const double width = pad.width_of(button) - 4;
         pad.button({x, area.y, width, 36}, button);
         x += width + 6;
@@ -135,18 +155,34 @@ void draw_tools(Pad& pad, Rect area) {
     pad.sketch.text(line, hint, is_refusal ? pad.bold(14) : pad.quiet());
 }
 
+double stack_tools(Pad& pad, Rect area) {
+    const std::vector<Button> tools = tools_of(pad);
+    pad.button_row({area.x, area.y, area.width, 40}, {tools.begin(), tools.begin() + 4});
+    pad.button_row({area.x, area.y + 46, area.width, 40}, {tools.begin() + 4, tools.end()});
+    const bool is_refusal = std::holds_alternative<Refusal>(pad.state.notice);
+    const double top = area.y + 90;
+    return std::max(top + 40, pad.paragraph({area.x, top, area.width, 0}, pad.hint(pad.state),
+                                            is_refusal ? pad.bold(14) : pad.quiet()));
+}
+
+double stack_scoreboard(Pad& pad, Rect area) {
+    const std::vector<Score> scores = scores_of(pad);
+    const auto width_of = [&](const Score& score) {
+        return std::max(score.harm ? 56.0 : 40.0, scene::text_width(score.name, pad.bold(14)) + 4);
+    };
+    double spare = area.width;
+    for (const Score& score : scores) spare -= width_of(score);
+    for (double x = area.x; const Score& score : scores) {
+        const double width = width_of(score) + spare / static_cast<double>(scores.size());
+        draw_score(pad, {x, area.y - 2, width, 60}, score);
+        x += width;
+    }
+    return area.y + 64;
+}
+
 void draw_scoreboard(Pad& pad, Rect area) {
     using scene::HarmSign;
-    const RecordLedger& ledger = pad.run.ledger();
-    const HarmCounts harm = pad.run.harm();
-    const std::vector<Score> scores{
-        {"sent", pad.say("sent", "已发送"), ledger.sent()},
-        {"acked", pad.say("acked", "已确认"), ledger.acked()},
-        {"processed", pad.say("processed", "已处理"), ledger.processed()},
-        {"lost", pad.say("lost", "丢失"), harm.lost, HarmSign::lost},
-        {"duplicated", pad.say("duplicated", "重复"), harm.duplicated, HarmSign::duplicate},
-        {"out-of-order", pad.say("out of order", "乱序"), harm.out_of_order,
-         HarmSign::out_of_order}};
+    const std::vector<Score> scores = scores_of(pad);
     const auto width_of = [&](const Score& score) {
         return std::max(score.harm ? 70.0 : 58.0, scene::text_width(score.name, pad.bold(14)) + 14);
     };
@@ -184,6 +220,25 @@ void draw_settings(Pad& pad, Rect area) {
         draw_setting(pad, {x, area.y + 10}, setting);
         x += width_of(pad, setting) + gap;
     }
+}
+
+double stack_settings(Pad& pad, Rect area) {
+    constexpr double row_height = 70;
+    constexpr double gap = 18;
+    const std::vector<Setting> settings = settings_of(pad);
+    std::vector<Point> places;
+    places.reserve(settings.size());
+    Point at{area.x, area.y + 10};
+    for (const Setting& setting : settings) {
+        if (at.x + width_of(pad, setting) > area.right()) at = {area.x, at.y + row_height};
+        places.push_back(at);
+        at.x += width_of(pad, setting) + gap;
+    }
+    const Rect ground{0, area.y, area.right() + area.x, at.y + row_height + 8 - area.y};
+    pad.sketch.box(ground, 0, {pad.theme.panel});
+    pad.sketch.line({0, area.y}, {ground.right(), area.y}, {pad.theme.hairline, 1});
+    for (std::size_t i = 0; i < settings.size(); ++i) draw_setting(pad, places[i], settings[i]);
+    return ground.bottom();
 }
 
 }  // namespace brokerscope::sim::sandbox

@@ -13,6 +13,7 @@ namespace {
 /// The layout needs this much. A smaller window shows it scaled down, and a much larger one up.
 constexpr scene::Size size_least{1280, 660};
 constexpr scene::Size size_most{1480, 780};
+constexpr double upright_width_least = 430;
 constexpr double notice_seconds = 10;
 constexpr core::Duration result_shown = core::seconds(15);
 /// A replay starts this long before the fault that matters.
@@ -21,7 +22,7 @@ constexpr core::Duration lead_in = core::seconds(3);
 std::size_t number_in(std::string_view id) {
     id.remove_prefix(id.find(':') + 1);
     std::size_t number = 0;
-    std::from_chars(id.begin(), id.end(), number);
+    std::from_chars(id.data(), id.data() + id.size(), number);
     return number;
 }
 
@@ -61,6 +62,19 @@ scene::DrawList Screen::draw(const scene::Theme& theme, std::string_view languag
     draw_callout(pad, callout);
     draw_settings(pad, settings);
     draw_transport(pad, transport);
+    return scene::scaled(std::move(list), factor);
+}
+
+scene::DrawList Screen::draw_upright(const scene::Theme& theme, std::string_view language,
+                                     double width) const {
+    const double factor = std::clamp(width / upright_width_least, 0.1, 1.0);
+    scene::DrawList list{.size = {width / factor, 0}, .ground = theme.ground};
+    Pad pad(list, theme, language, sandbox_, state_);
+    Rect rest{upright_margin, 8, list.size.width - 2 * upright_margin, 0};
+    for (const auto draw_part : {stack_scoreboard, stack_tools, stack_board, stack_callout,
+                                 stack_transport, stack_settings})
+        rest.y = draw_part(pad, rest);
+    list.size.height = rest.y;
     return scene::scaled(std::move(list), factor);
 }
 
@@ -242,7 +256,7 @@ Request Screen::press_button(std::string_view id) {
         state_.subject = Searching{};
         return is_searching ? Request::none : Request::search;
     }
-    if (const auto* const tool = std::ranges::find(tool_ids, id); tool != tool_ids.end()) {
+    if (const auto tool = std::ranges::find(tool_ids, id); tool != tool_ids.end()) {
         const auto chosen = static_cast<Tool>(tool - tool_ids.begin());
         state_.tool = state_.tool == chosen ? std::nullopt : std::optional(chosen);
     } else if (id == "cancel" && state_.tool) {
@@ -288,6 +302,15 @@ Request Screen::press(std::string_view entity, double across) {
     }
     const bool is_searching = std::holds_alternative<Searching>(state_.subject);
     return was_searching && !is_searching ? Request::stop_search : request;
+}
+
+void Screen::open(Script script, core::Instant now, core::Instant live) {
+    sandbox_.replace(std::move(script), now, live);
+    state_.is_playing = false;
+    state_.subject = {};
+    // Whoever follows a link to a moment is told about the harm up to there.
+    noticed_ = {};
+    notice_harm();
 }
 
 void Screen::show_search(std::uint64_t done) {

@@ -41,6 +41,9 @@ public:
 
     scene::DrawList draw(const scene::Theme& theme, std::string_view language,
                          scene::Size size) const;
+    /// The same for a phone: everything in one column, as tall as it needs to be.
+    scene::DrawList draw_upright(const scene::Theme& theme, std::string_view language,
+                                 double width) const;
     /// `seconds` of real time have passed. False if the picture is still the same.
     bool advance(double seconds);
     /// `entity` is an ID in the draw list, or one of the controls that only keys have:
@@ -48,6 +51,8 @@ public:
     /// `button:live`, `button:cancel`. `across` is where in the entity, from 0 to 1.
     Request press(std::string_view entity, double across = 0.5);
 
+    /// Shows another script at `now`, with the clock stopped.
+    void open(Script script, core::Instant now, core::Instant live);
     void set_key(std::string key) { state_.key = std::move(key); }
     void show_search(std::uint64_t done);
     void end_search(BreakResult result);

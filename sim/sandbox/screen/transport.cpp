@@ -88,6 +88,27 @@ private:
     std::vector<Rect> below_;
 };
 
+Button play_button(const Pad& pad) {
+    const bool is_playing = pad.state.is_playing;
+    return {.id = "play",
+            .icon = is_playing ? Icon::pause : Icon::play,
+            .look = Button::Look::dark,
+            .name = is_playing ? pad.say("Stop the clock (Space)", "停住时钟（空格）")
+                               : pad.say("Play (Space)", "播放（空格）")};
+}
+
+std::vector<Button> backward_buttons(const Pad& pad) {
+    return {{"rewind", pad.say("Rewind", "倒回"), Icon::restart},
+            {.id = "undo", .text = pad.say("Undo", "撤销"), .is_enabled = pad.sandbox.can_undo()}};
+}
+
+std::vector<Button> other_buttons(const Pad& pad) {
+    return {{"speed", pad.say("Speed {}×", "速度 {}×", speeds[pad.state.speed])},
+            {"reset", pad.say("Reset", "重置")},
+            {"save", pad.say("Save…", "保存…")},
+            {"break", pad.say("Break it for me", "帮我弄坏它"), Icon::none, Button::Look::dark}};
+}
+
 }  // namespace
 
 core::Instant timeline_end(const Sandbox& sandbox) {
@@ -101,26 +122,13 @@ void draw_transport(Pad& pad, Rect area) {
     pad.sketch.line({area.x, area.y}, {area.right(), area.y}, {pad.theme.hairline, 1});
     const double y = area.centre().y - 18;
     double left = area.x + margin;
-    const bool is_playing = pad.state.is_playing;
-    pad.button({left, y, 36, 36},
-               {.id = "play",
-                .icon = is_playing ? Icon::pause : Icon::play,
-                .look = Button::Look::dark,
-                .name = is_playing ? pad.say("Stop the clock (Space)", "停住时钟（空格）")
-                                   : pad.say("Play (Space)", "播放（空格）")});
+    pad.button({left, y, 36, 36}, play_button(pad));
     left += 36 + 8;
-    for (const Button& button : {Button{"rewind", pad.say("Rewind", "倒回"), Icon::restart},
-                                 Button{.id = "undo",
-                                        .text = pad.say("Undo", "撤销"),
-                                        .is_enabled = pad.sandbox.can_undo()}}) {
+    for (const Button& button : backward_buttons(pad)) {
         pad.button({left, y, pad.width_of(button), 36}, button);
         left += pad.width_of(button) + 8;
     }
-    const std::vector<Button> buttons{
-        {"speed", pad.say("Speed {}×", "速度 {}×", speeds[pad.state.speed])},
-        {"reset", pad.say("Reset", "重置")},
-        {"save", pad.say("Save…", "保存…")},
-        {"break", pad.say("Break it for me", "帮我弄坏它"), Icon::none, Button::Look::dark}};
+    const std::vector<Button> buttons = other_buttons(pad);
     const auto width_of = [&](const Button& one) {
         return one.id == "speed" ? 104 : pad.width_of(one);
     };
@@ -131,6 +139,21 @@ void draw_transport(Pad& pad, Rect area) {
         pad.button({right, y, width_of(button), 36}, button);
         right += width_of(button) + 8;
     }
+}
+
+double stack_transport(Pad& pad, Rect area) {
+    const Rect ground{0, area.y, area.right() + area.x, 168};
+    pad.sketch.box(ground, 0, {pad.theme.panel});
+    pad.sketch.line({0, area.y}, {ground.right(), area.y}, {pad.theme.hairline, 1});
+    pad.button({area.x, area.y + 11, 44, 44}, play_button(pad));
+    Timeline(pad, {area.x + 64, area.y + 3, area.width - 74, 60}).draw();
+    std::vector<Button> first = backward_buttons(pad);
+    std::vector<Button> second = other_buttons(pad);
+    first.push_back(second.front());
+    second.erase(second.begin());
+    pad.button_row({area.x, area.y + 70, area.width, 40}, first);
+    pad.button_row({area.x, area.y + 116, area.width, 40}, second);
+    return ground.bottom();
 }
 
 }  // namespace brokerscope::sim::sandbox
