@@ -8,6 +8,9 @@ set(made ${PROJECT_BINARY_DIR}/made)  # by the programs themselves, at every ins
 install(TARGETS brokerscope RUNTIME DESTINATION bin COMPONENT command)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/scenarios DESTINATION share/brokerscope COMPONENT command
     FILES_MATCHING PATTERN *.yaml)
+# The web app for `lesson site`, if `./dev web` has built it.
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/build/web/app/ DESTINATION share/brokerscope/web
+    COMPONENT command OPTIONAL)
 install(CODE "
     file(MAKE_DIRECTORY \"${made}\")
     execute_process(COMMAND \"$<TARGET_FILE:brokerscope>\" schema

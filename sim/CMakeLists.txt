@@ -7,7 +7,7 @@ foreach(room config_files scenario events
         tell/report tell/explain tell/scene tell/export
         run session actions playback inspect serve search fault_search audit crash_test
         lesson/model lesson/challenge lesson/play lesson/publish lesson/lint
-        sandbox/model sandbox/screen
+        sandbox/model sandbox/screen web
         bench cli)
     add_subdirectory(${room})
 endforeach()

@@ -10,9 +10,9 @@
 #include "sim/lesson/play/marks.h"
 #include "sim/lesson/play/progress_file.h"
 #include "sim/lesson/publish/handout.h"
+#include "sim/lesson/publish/live_site.h"
 #include "sim/lesson/publish/output_file.h"
 #include "sim/lesson/publish/page.h"
-#include "sim/lesson/publish/site.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
 
@@ -319,26 +319,41 @@ void keep_only(lesson::Course& course, const std::vector<std::string>& ids) {
 }
 
 int site(const Common& common, const OwnCourse& own, const std::string& folder,
-         const std::vector<std::string>& names) {
+         const std::vector<std::string>& names, bool wants_recorded) {
     auto library = library_told(own);
     if (!library) return exit_bad_input;
     const auto ids = ids_of(*library, names);
     if (!ids) return exit_bad_input;
     if (!ids->empty()) keep_only(library->course, *ids);
     Progress progress(common, "pages");
-    const lesson::Site site =
-        lesson::write_site(*library, folder, [&](double done, std::string_view at) {
-            progress.show(done, at);
-            return !was_interrupted();
-        });
+    const std::string app = wants_recorded ? "" : lesson::web_app_folder();
+    const auto go_on = [&](double done, std::string_view at) {
+        progress.show(done, at);
+        return !was_interrupted();
+    };
+    const lesson::Site site = app.empty() ? lesson::write_site(*library, folder, go_on)
+                                          : lesson::write_live_site(*library, app, folder);
     if (was_interrupted()) return exit_interrupted;
     for (const std::string& line : site.errors) report_error("brokerscope: " + line);
     if (!site.errors.empty()) return exit_bad_input;
-    if (common.json)
-        print_lesson_json({{"folder", folder}, {"lessons", site.lessons}, {"bytes", site.bytes}});
-    else if (!common.quiet)
-        print_row(fmt::format("Wrote {} lessons in two languages ({:.0f} MB). Open {}/index.html",
-                              site.lessons, static_cast<double>(site.bytes) / 1e6, folder));
+    if (common.json) {
+        print_lesson_json({{"folder", folder},
+                           {"lessons", site.lessons},
+                           {"bytes", site.bytes},
+                           {"recorded", app.empty()}});
+    } else if (!common.quiet) {
+        print_row(fmt::format(
+            "Wrote {} lessons in two languages ({:.0f} MB). {}", site.lessons,
+            static_cast<double>(site.bytes) / 1e6,
+            app.empty() ? fmt::format("Open {}/index.html", folder)
+                        : fmt::format("Put {0} on a web server, or try it with: python3 -m "
+                                      "http.server -d {0}",
+                                      folder)));
+        if (app.empty() && !wants_recorded)
+            print_row(
+                "These are recorded pages, because the web build is not installed. For the "
+                "sandbox and playable challenges, build it with ./dev web.");
+    }
     return exit_ok;
 }
 
@@ -419,8 +434,11 @@ void add_lesson(CLI::App& app, const Common& common, int& exit) {
     auto ids = std::make_shared<std::vector<std::string>>();
     sites->add_option("ID", *ids, "Lesson IDs or files (default: the whole course)");
     own->add_to(*sites);
-    sites->callback(
-        [&common, &exit, own, folder, ids] { exit = site(common, *own, *folder, *ids); });
+    auto recorded = std::make_shared<bool>(false);
+    sites->add_flag("--recorded", *recorded, "Write recorded pages, which need no web server");
+    sites->callback([&common, &exit, own, folder, ids, recorded] {
+        exit = site(common, *own, *folder, *ids, *recorded);
+    });
 
     CLI::App* tables =
         command->add_subcommand("marks", "Summarize students' answer files in a table");

@@ -12,7 +12,7 @@ lessons=(once-or-twice who-reads-what)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 
-"$brokerscope" --quiet lesson site "$folder/site" "${lessons[@]}"
+"$brokerscope" --quiet lesson site --recorded "$folder/site" "${lessons[@]}"
 browse() {
     HOME="$folder" "$chromium" --headless=new --no-sandbox --disable-gpu --user-data-dir="$folder/browser" \
         --virtual-time-budget=8000 --dump-dom "file://$folder/site/$1" 2>"$folder/errors"

@@ -103,15 +103,15 @@ TEST_F(LessonFiles, a_lessons_text_cannot_control_the_terminal) {
 
 TEST_F(LessonFiles, a_title_cannot_end_the_script_of_a_page) {
     write_lesson("mine.yaml", "mine", "<!--<script>");
-    ASSERT_EQ(run("lesson site pages mine.yaml").exit, 0);
+    ASSERT_EQ(run("lesson site --recorded pages mine.yaml").exit, 0);
     for (const std::string page : {"pages/index.html", "pages/mine.html"})
         EXPECT_FALSE(read(page).contains("<!--<script")) << page;
 }
 
 TEST_F(LessonFiles, paths_that_are_not_utf8_give_valid_pages_and_json) {
     write_lesson("caf\xe9.yaml", "mine", "Text");
-    for (const auto& [command, exit] :
-         {std::pair{"site 'caf\xe9' caf*.yaml", 0}, std::pair{"test --seeds 0 caf*.yaml", 1}}) {
+    for (const auto& [command, exit] : {std::pair{"site --recorded 'caf\xe9' caf*.yaml", 0},
+                                        std::pair{"test --seeds 0 caf*.yaml", 1}}) {
         const Output output = run(std::string("--json lesson ") + command);
         EXPECT_EQ(output.exit, exit) << output.text;
         EXPECT_THAT(output.text, Not(HasSubstr("\xe9")));
@@ -135,7 +135,7 @@ TEST_F(LessonFiles, no_output_overwrites_the_lesson_file) {
 
 TEST_F(LessonFiles, the_home_page_does_not_overwrite_a_lesson_named_index) {
     write_lesson("index.yaml", "index", "Text");
-    ASSERT_EQ(run("lesson site pages index.yaml").exit, 0);
+    ASSERT_EQ(run("lesson site --recorded pages index.yaml").exit, 0);
     EXPECT_TRUE(std::filesystem::exists(path("pages/index.en.html")));
     EXPECT_TRUE(read("pages/index.html").contains("index.en.html"));
 }

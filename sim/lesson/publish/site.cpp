@@ -2,6 +2,7 @@
 
 #include "sim/lesson/publish/html_page.h"
 #include "sim/lesson/publish/output_file.h"
+#include "sim/lesson/publish/page_names.h"
 #include "sim/lesson/publish/search_json.h"
 
 #include <fmt/format.h>
@@ -17,14 +18,6 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-std::string home_of(std::string_view language) {
-    return language == "zh" ? "zh.html" : "index.html";
-}
-std::string page_name(std::string_view id, std::string_view language) {
-    if (language == "zh") return fmt::format("{}.zh.html", id);
-    // The two home pages already have these names.
-    return fmt::format("{}{}.html", id, id == "index" || id == "zh" ? ".en" : "");
-}
 std::string_view other_than(std::string_view language) { return language == "zh" ? "en" : "zh"; }
 
 class SiteWriter {

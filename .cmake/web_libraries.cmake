@@ -1,0 +1,61 @@
+# The libraries of the web build, compiled to WebAssembly from the sources that .packaging/web/fetch.sh
+# downloads. Each target has the name that the native build links.
+
+enable_language(C)
+set(sources ${PROJECT_SOURCE_DIR}/build/tools/web-sources)
+set(headers ${PROJECT_BINARY_DIR}/include/libraries)
+if(NOT EXISTS ${sources})
+    message(FATAL_ERROR "${sources} is missing: run ./dev web")
+endif()
+
+function(web_library name)
+    cmake_parse_arguments(ARG "" "ALIAS" "SOURCES;EXCLUDE;HEADERS;DEFINITIONS" ${ARGN})
+    list(TRANSFORM ARG_SOURCES PREPEND ${sources}/)
+    list(TRANSFORM ARG_HEADERS PREPEND ${sources}/)
+    file(GLOB files ${ARG_SOURCES})
+    if(ARG_EXCLUDE)
+        list(FILTER files EXCLUDE REGEX ${ARG_EXCLUDE})
+    endif()
+    add_library(${name} STATIC ${files})
+    target_include_directories(${name} SYSTEM PUBLIC ${ARG_HEADERS})
+    target_compile_definitions(${name} PRIVATE ${ARG_DEFINITIONS})
+    target_compile_options(${name} PRIVATE -w)
+    set_target_properties(${name} PROPERTIES CXX_STANDARD 17)
+    if(ARG_ALIAS)
+        add_library(${ARG_ALIAS} ALIAS ${name})
+    endif()
+endfunction()
+
+web_library(fmt ALIAS fmt::fmt SOURCES fmtlib/src/format.cc HEADERS fmtlib/include)
+web_library(yaml-cpp SOURCES yaml-cpp/src/*.cpp HEADERS yaml-cpp/include)
+set_target_properties(yaml-cpp PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+web_library(zlib ALIAS ZLIB::ZLIB SOURCES zlib/*.c EXCLUDE /gz[a-z]*.c$ HEADERS zlib)
+web_library(lz4 SOURCES lz4/lib/*.c EXCLUDE lz4file HEADERS lz4/lib)
+web_library(zstd SOURCES libzstd/lib/common/*.c libzstd/lib/compress/*.c libzstd/lib/decompress/*.c
+    HEADERS libzstd/lib DEFINITIONS ZSTD_DISABLE_ASM ZSTD_TRACE=0)
+web_library(snappy SOURCES snappy/snappy.cc snappy/snappy-c.cc snappy/snappy-s*.cc HEADERS snappy
+    DEFINITIONS HAVE_BUILTIN_CTZ HAVE_BUILTIN_EXPECT)
+web_library(re2 SOURCES re2/re2/*.cc re2/util/rune.cc re2/util/strutil.cc EXCLUDE "filter|/set.cc"
+    HEADERS re2)
+# The first three options are Debian's, and change what a database writes to its disk or returns.
+web_library(sqlite3 ALIAS SQLite::SQLite3 SOURCES sqlite3/made/sqlite3.c HEADERS sqlite3/made
+    DEFINITIONS SQLITE_SECURE_DELETE SQLITE_LIKE_DOESNT_MATCH_BLOBS SQLITE_USE_URI=1
+                SQLITE_MUTEX_NOOP SQLITE_OMIT_LOAD_EXTENSION)
+add_library(Threads::Threads INTERFACE IMPORTED)
+
+# Snappy's own build would fill in this header.
+block()
+    file(STRINGS ${sources}/snappy/CMakeLists.txt project REGEX "^project")
+    string(REGEX MATCH "([0-9]+)[.]([0-9]+)[.]([0-9]+)" version "${project}")
+    set(PROJECT_VERSION_MAJOR ${CMAKE_MATCH_1})
+    set(PROJECT_VERSION_MINOR ${CMAKE_MATCH_2})
+    set(PROJECT_VERSION_PATCH ${CMAKE_MATCH_3})
+    set(HAVE_SYS_UIO_H_01 1)
+    configure_file(${sources}/snappy/snappy-stubs-public.h.in ${headers}/snappy-stubs-public.h)
+endblock()
+
+# Header-only libraries come from the system, without the system's other headers.
+foreach(library boost nlohmann)
+    file(CREATE_LINK /usr/include/${library} ${headers}/${library} SYMBOLIC)
+endforeach()
+include_directories(SYSTEM ${headers})

@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# assemble.sh BUILD TOOLS
+#
+# Makes BUILD/app from the engine in BUILD and the page in gui/web. It is the whole site except for the
+# course, which `brokerscope lesson site` adds.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+build=$1 tools=$2
+app=$build/app.part
+rm -rf "$app"
+mkdir "$app"
+
+.ci/install node gui/web/package.json "$tools/web-node"
+"$tools/web-node/node_modules/.bin/tsc" --project gui/web --outDir "$app"
+rm "$app/app.js" "$app/protocol.js"  # only types
+# A service worker is not a module in every browser, and some servers do not know the suffix .mjs.
+sed -i '/^export {};$/d' "$app/offline.js"
+sed -i 's/engine[.]mjs/engine.js/' "$app/worker.js"
+cp "$build/bin/engine.mjs" "$app/engine.js"
+gzip -9 --no-name <"$build/bin/engine.wasm" >"$app/engine.bin"
+cp gui/web/index.html gui/web/style.css "$app"
+cp .packaging/brokerscope.svg "$app/icon.svg"
+
+# The GUI's fonts, so that text is as wide as the engine has measured it. Only the characters that
+# Brokerscope itself uses are kept: the browser's own fonts have the others.
+find scenarios sim gui/web -type f -not -path '*/__pycache__/*' -print0 | xargs -0 cat |
+    iconv -c -f UTF-8 -t UTF-8 | LC_ALL=C tr -d '\000-\177' >"$build/characters.txt"
+for font in Sans-Regular.otf:sans Sans-Bold.otf:sans-bold Mono.ttf:mono; do
+    /usr/bin/python3 -m fontTools.subset "gui/fonts/Brokerscope${font%:*}" --unicodes=20-ff \
+        --text-file="$build/characters.txt" --flavor=woff --output-file="$app/${font#*:}.woff"
+done
+
+# The site contains these libraries, so it carries their licenses.
+emscripten=("$tools"/emscripten/lib/emscripten-*)
+tail --lines=+1 LICENSE gui/fonts/*.LICENSE.txt "$tools"/web-sources/*/debian/copyright \
+    "${emscripten[0]}"/{LICENSE,system/lib/libc/musl/COPYRIGHT,system/lib/libcxx/LICENSE.TXT} \
+    /usr/share/doc/{nlohmann-json3-dev,libboost-dev}/copyright >"$app/licenses.txt"
+
+# What the service worker keeps for use without a network.
+{ find "$app" -type f -not -name '*.txt' -printf '%f\n' | sort; echo course.bin; } >"$build/files.txt"
+mv "$build/files.txt" "$app"
+rm -rf "$build/app"
+mv "$app" "$build/app"

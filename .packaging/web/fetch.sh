@@ -1,0 +1,58 @@
+#!/usr/bin/env bash
+# fetch.sh FOLDER
+#
+# Puts what the web build needs into FOLDER, and nowhere else: Emscripten from conda-forge, and the sources
+# of the libraries from Debian 12. They are the versions that the native build links, so both builds
+# compress a batch to the same bytes. Does nothing that is already done.
+set -euo pipefail
+mkdir -p "$1"
+tools=$(realpath "$1")
+emscripten_version=4.0.9
+libraries=(fmtlib libzstd lz4 re2 snappy sqlite3 yaml-cpp zlib)
+
+fetch_emscripten() {
+    local installer
+    installer=$(command -v micromamba || command -v mamba || command -v conda) || {
+        cat >&2 <<TEXT
+dev: the web build needs Emscripten $emscripten_version from conda-forge, and micromamba to install it.
+Install micromamba (https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html),
+mamba or conda, and run ./dev web again.
+TEXT
+        exit 1
+    }
+    echo "installing: Emscripten $emscripten_version (2 GB) into $tools/emscripten" >&2
+    rm -rf "$tools/emscripten"
+    "$installer" create --yes --quiet --prefix "$tools/emscripten" --override-channels \
+        --channel conda-forge "emscripten=$emscripten_version" >/dev/null
+    echo "$emscripten_version" >"$tools/emscripten.installed"
+}
+
+# apt gets its own lists here, so the system needs no deb-src entry and stays as it is.
+fetch_sources() {
+    local work=$tools/web-sources.part name
+    echo "downloading the sources of: ${libraries[*]}" >&2
+    rm -rf "$work" "$tools/web-sources"
+    mkdir -p "$work/apt/lists/partial" "$work/apt/sources"
+    echo "deb-src [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg]" \
+        "${DEBIAN_MIRROR:-http://deb.debian.org/debian} bookworm main" >"$work/apt/sources.list"
+    local apt=(apt-get -qq -o "Dir::Etc::SourceList=$work/apt/sources.list"
+        -o "Dir::Etc::SourceParts=$work/apt/sources" -o "Dir::State::Lists=$work/apt/lists"
+        -o "Dir::Cache=$work/apt" -o "APT::Sandbox::User=$(id -un)")
+    "${apt[@]}" update
+    (cd "$work/apt" && "${apt[@]}" source --download-only "${libraries[@]}")
+    for name in "${libraries[@]}"; do
+        dpkg-source --no-check --no-copy -q -x "$work/apt/${name}_"*.dsc "$work/$name" >/dev/null
+    done
+    # Debian ships neither SQLite's single source file nor RE2's character tables: both are generated.
+    mkdir "$work/sqlite3/made"
+    make --silent -C "$work/sqlite3/made" -f ../main.mk TOP=.. BCC=cc sqlite3.c >/dev/null 2>&1
+    for name in casefold groups; do
+        (cd "$work/re2/re2" && /usr/bin/python3 -B "make_unicode_$name.py" >"unicode_$name.cc")
+    done
+    perl "$work/re2/re2/make_perl_groups.pl" >"$work/re2/re2/perl_groups.cc"
+    rm -rf "$work/apt"
+    mv "$work" "$tools/web-sources"
+}
+
+[ "$(cat "$tools/emscripten.installed" 2>/dev/null)" = "$emscripten_version" ] || fetch_emscripten
+[ -d "$tools/web-sources" ] || fetch_sources

@@ -1,0 +1,25 @@
+// What a page needs from the app around it, and what it offers in return.
+
+import type { Place, Question, Request } from './protocol.js'
+import type { Remote } from './remote.js'
+import type { Stage } from './stage.js'
+
+export interface App {
+  readonly remote: Remote
+  /** Sends a command to the engine's open page, and does what the reply asks for. */
+  command(request: Request): Promise<void>
+  /** Opens a place and adds it to the history. With `question`, its run is also explained. */
+  go(place: Place, question?: Question): Promise<void>
+  /** Shows the link to a place, and copies it. */
+  share(place: Place): Promise<void>
+  report(error: unknown): void
+}
+
+export interface Page {
+  element: HTMLElement
+  stage?: Stage
+  /** Whether it has used the key. */
+  onKey?(event: KeyboardEvent): boolean
+  /** Takes dropped files, instead of the app opening them. */
+  onFiles?(files: File[]): Promise<void>
+}

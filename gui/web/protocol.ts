@@ -1,0 +1,161 @@
+// The JSON that the engine (sim/web) takes and returns, and the messages to and from its worker.
+
+/** What a link holds. Times are nanoseconds of virtual time. */
+export interface Place {
+  sandbox?: string
+  scenario?: string
+  lesson?: string
+  text?: string
+  file?: string
+  variant?: string
+  step?: number
+  at?: number
+  live?: number
+}
+
+export interface Request { do: string, [argument: string]: unknown }
+
+// In items and entities, lengths are hundredths of a pixel, and colors are 0xRRGGBBAA.
+type Box = [x: number, y: number, width: number, height: number]
+export type Shape = [
+  kind: 0 | 1 | 2 | 3, ...Box, radius: number, fill: number, hatch: number, hatchColor: number,
+  pen: number, penWidth: number, dash: number, points: number[],
+]
+export type Label = [
+  kind: 4, ...Box, text: string, size: number, color: number, align: number, bold: number,
+  mono: number, strike: number,
+]
+export type Entity = [id: string, ...Box, name: string, description: string]
+
+export interface Pane {
+  x: number
+  y: number
+  scale: number
+  width: number
+  height: number
+  ground: number
+  items: (Shape | Label)[]
+  entities: Entity[]
+}
+
+export interface Playback {
+  clock: string
+  event: string
+  isPlaying: boolean
+  isAtStart: boolean
+  isAtEnd: boolean
+  speed: number
+  view: number
+  canUndo: boolean
+}
+
+export type Runs = { text: string, term: string }[]
+export type Line = { runs: Runs, tone: string }[]
+
+export interface Lesson {
+  title: string
+  phase: 'asking' | 'going' | 'told' | 'trying' | 'finished'
+  step: number
+  steps: number
+  caption: Runs
+  question: Runs
+  kind: 'choice' | 'several' | 'number' | 'point'
+  answers: { text: string, isChosen: boolean, isCorrect: boolean }[]
+  hints: Runs[]
+  hintsLeft: number
+  outcome: Line[]
+  challenge: Line[]
+  settings: { name: string, values: string[], chosen: number, isEnabled: boolean }[]
+  figures: { name: string, first: string, second: string, factor: string }[]
+  ending: { title: string, runs: Runs }[]
+  takesActions: boolean
+  attempts: number
+  isBeingJudged: boolean
+  isOnOwnRun: boolean
+  isStopMissing: boolean
+  canGoBack: boolean
+  next?: { id: string, title: string }
+}
+
+export interface Run {
+  title: string
+  summary: string
+  variant: string
+  variants: { id: string, title: string }[]
+  notice: string
+  hash: string
+  verdict: string
+  report: string
+}
+
+/** `lesson`, `run`, `place` and `answers` come only when they have changed. */
+export interface State {
+  isAiming?: boolean
+  playback?: Playback
+  lesson?: Lesson
+  run?: Run
+  place?: Place
+  answers?: string
+}
+
+export interface Frame { panes: Pane[], timeline: Pane[], isMoving: boolean, state: State }
+
+export interface Action {
+  id: string
+  title: string
+  meaning: string
+  whyNot: string
+  choices: { id: string, title: string }[]
+}
+
+export interface Question { check?: string, record?: string }
+
+/** What a command leaves for the page to do. */
+export interface Reply {
+  download?: { name: string, text?: string, path?: string, bytes?: Uint8Array<ArrayBuffer> }
+  ask?: { label: string, text: string }
+  menu?: { entity: string, actions: Action[] }
+  targets?: { entity: string, name: string, state: string }[]
+  go?: Place
+  explain?: Question
+}
+
+export interface Explanation {
+  summary: string
+  sections: {
+    title: string
+    sentences: { text: string, isDecisive: boolean, time?: string, event?: number }[]
+  }[]
+  others: { check: string, text: string }[]
+  text: string
+}
+
+export interface LessonCard {
+  id: string
+  title: string
+  question: string
+  minutes: number
+  isOptional: boolean
+  isFinished: boolean
+}
+
+export interface Course {
+  modules: { title: string, question: string, lessons: LessonCard[] }[]
+  name: string
+}
+
+export interface ScenarioCard { id: string, title: string, summary: string, group: string }
+export interface Term { id: string, name: string, text: string }
+export interface Audit { html: string, replays: { name: string, check: string, text: string }[] }
+
+export interface DroppedFile { path: string, bytes: Uint8Array }
+
+export type ToWorker =
+  | { module: WebAssembly.Module, files: Record<string, string> }
+  | { request: Request, file?: DroppedFile }
+
+/** The worker replies to its requests in order. */
+export type FromWorker =
+  | { reply: string, bytes?: Uint8Array<ArrayBuffer> }
+  | { part: number, text: string }
+  | { crash: string }

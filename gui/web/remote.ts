@@ -1,0 +1,88 @@
+// The page's end of the engine's worker.
+//
+// A busy worker receives no messages, and shared memory would need special headers. So long work
+// is canceled by replacing the worker.
+
+import type { DroppedFile, FromWorker, Reply, Request, ToWorker } from './protocol.js'
+
+/** The request was canceled, or the engine crashed. `Remote.onRestart` has been told. */
+export class Interrupted extends Error {}
+
+interface Waiting {
+  resolve(reply: unknown): void
+  reject(error: Error): void
+}
+
+/** The large files are stored compressed, because a plain web server does not compress. */
+async function download(name: string, format: CompressionFormat, type: string): Promise<Response> {
+  const response = await fetch(name)
+  if (!response.ok || !response.body) throw new Error(`${name}: HTTP ${response.status}`)
+  const body = response.body.pipeThrough(new DecompressionStream(format))
+  return new Response(body, { headers: { 'Content-Type': type } })
+}
+
+export class Remote {
+  /** `part` is negative if it is unknown. Without arguments: the work has ended. */
+  onProgress: (progress?: { part: number, text: string }) => void = () => {}
+  /** A new engine has started, with no page open. `crash` says why, unless it was canceled. */
+  onRestart: (crash?: string) => void = () => {}
+  private worker: Worker
+  private waiting: Waiting[] = []
+  /** A worker that crashes before its first reply would do so again. */
+  private hasReplied = false
+
+  private constructor(private readonly setup: ToWorker) {
+    this.worker = this.startWorker()
+  }
+
+  static async start(): Promise<Remote> {
+    const [module, files] = await Promise.all([
+      WebAssembly.compileStreaming(download('engine.bin', 'gzip', 'application/wasm')),
+      download('course.bin', 'deflate', 'application/json').then(response => response.json()),
+    ])
+    return new Remote({ module, files })
+  }
+
+  /** Rejects with the engine's message if the request fails. */
+  call<T = Reply>(request: Request, file?: DroppedFile): Promise<T> {
+    return new Promise((resolve, reject) => {
+      this.waiting.push({ resolve, reject })
+      this.worker.postMessage({ request, file } satisfies ToWorker)
+    })
+  }
+
+  restart(crash?: string): void {
+    this.worker.terminate()
+    this.worker = this.startWorker()
+    this.fail(new Interrupted())
+    this.onProgress()
+    this.onRestart(crash)
+  }
+
+  private fail(error: Error): void {
+    for (const one of this.waiting.splice(0)) one.reject(error)
+  }
+
+  private startWorker(): Worker {
+    const worker = new Worker('worker.js', { type: 'module' })
+    worker.onmessage = ({ data }) => { if (worker === this.worker) this.receive(data) }
+    worker.onerror = () => this.fail(new Error('worker.js did not start'))
+    this.hasReplied = false
+    worker.postMessage(this.setup)
+    return worker
+  }
+
+  private receive(message: FromWorker): void {
+    if ('part' in message) return this.onProgress(message)
+    if ('crash' in message) {
+      return this.hasReplied ? this.restart(message.crash) : this.fail(new Error(message.crash))
+    }
+    this.hasReplied = true
+    this.onProgress()
+    const reply = JSON.parse(message.reply) as Reply & { error?: string }
+    if (reply.download) reply.download.bytes = message.bytes
+    const waiting = this.waiting.shift()
+    if (reply.error === undefined) waiting?.resolve(reply)
+    else waiting?.reject(new Error(reply.error))
+  }
+}

@@ -1,0 +1,84 @@
+// The page of a run: its picture, and next to it what it is about, its verdict and its explanation.
+
+import { showSaving } from './actions.js'
+import type { App, Page } from './app.js'
+import { button, choice, fill, h } from './dom.js'
+import { say } from './preferences.js'
+import type { Explanation, Place, Question, Run } from './protocol.js'
+import { Stage } from './stage.js'
+import { Transport } from './transport.js'
+
+export class RunPage implements Page {
+  readonly element: HTMLElement
+  readonly stage: Stage
+  private readonly transport: Transport
+  private readonly bar = h('div', 'bar')
+  private readonly about = h('div')
+  private readonly explanation = h('div', 'explanation')
+
+  constructor(private readonly app: App, private readonly place: Place, question?: Question) {
+    this.stage = new Stage(app)
+    this.transport = new Transport(app, this.stage)
+    this.element = h('main', 'run', this.bar, this.stage.element, this.transport.element,
+      h('aside', { tabIndex: 0 }, this.about, this.explanation))
+    this.stage.onState = ({ playback, run }) => {
+      if (playback) this.transport.show(playback)
+      if (!run) return
+      this.show(run)
+      if (question) void this.explain(question)
+      question = undefined
+    }
+  }
+
+  onKey(event: KeyboardEvent): boolean {
+    return this.transport.onKey(event)
+  }
+
+  private show(run: Run): void {
+    document.title = `${run.title} · Brokerscope`
+    const variants = [{ id: '', title: say('Original run', '原来的情形') }, ...run.variants]
+    fill(this.bar,
+      h('h1', '', run.title),
+      run.variants.length > 0 && choice(
+        say('Variant', '变体'), variants.map(({ title }) => title),
+        variants.findIndex(({ id }) => id === run.variant),
+        chosen => void this.app.go({ ...this.place, variant: variants[chosen].id, at: 0 })),
+      button(say('Save…', '保存…'), () => showSaving(this.app, false)),
+      button(say('Explain', '解释'), () => void this.explain({}), 'primary'))
+    fill(this.about,
+      run.notice && h('p', 'error', run.notice),
+      h('p', '', run.summary),
+      h('details', '', h('summary', '', say('Verdict: ', '结论：'), h('b', '', run.verdict)),
+        h('pre', '', run.report)))
+    fill(this.explanation)
+  }
+
+  private async explain(question: Question): Promise<void> {
+    try {
+      const found = await this.app.remote.call<Explanation>({ do: 'explain', ...question })
+      fill(this.explanation,
+        h('p', 'summary', found.summary),
+        ...found.sections.filter(({ sentences }) => sentences.length > 0).flatMap(section =>
+          [h('h2', '', section.title), ...section.sentences.map(one => this.sentence(one))]),
+        found.others.length > 0 && h('h2', '', say('Other findings', '其他发现')),
+        ...found.others.map(({ check, text }) =>
+          button(text, () => void this.explain({ check }), 'sentence')),
+        h('details', '', h('summary', '', say('As text, with Kafka’s logs', '文本形式，含 Kafka 日志')),
+          h('pre', '', found.text)))
+      this.explanation.scrollIntoView({ block: 'start' })
+    } catch (error) {
+      this.app.report(error)
+    }
+  }
+
+  /** A sentence about an event goes to that event. */
+  private sentence(one: Explanation['sections'][number]['sentences'][number]): HTMLElement {
+    if (one.event === undefined) return h('p', 'sentence', one.text)
+    const onclick = () => {
+      void this.app.command({ do: 'seek', event: one.event })
+      this.stage.element.scrollIntoView({ block: 'nearest' })
+    }
+    return h('button', { className: one.isDecisive ? 'sentence decisive' : 'sentence', onclick },
+      one.time && h('small', '', one.time), one.text)
+  }
+}

@@ -1,0 +1,234 @@
+// The app around the pages: it follows the address, opens places and files, and recovers after the
+// engine was canceled or has crashed.
+
+import { showActions, showTargets } from './actions.js'
+import type { App, Page } from './app.js'
+import { auditPage } from './audit.js'
+import { coursePage, glossaryPage, libraryPage } from './catalog.js'
+import { askForText, closeDialog, ProgressBox, showDialog, showError } from './dialogs.js'
+import { h } from './dom.js'
+import { acceptDrops, checkSize, chooseFiles, saveFile } from './files.js'
+import { showHeader, type Tab } from './header.js'
+import { LessonPage } from './lesson.js'
+import { fragmentOf, placeOf } from './links.js'
+import { answersKey, look, say, stored } from './preferences.js'
+import type { DroppedFile, Place, Question, Reply, Request } from './protocol.js'
+import { Interrupted, type Remote } from './remote.js'
+import { RunPage } from './run.js'
+import { sandboxPage } from './sandbox.js'
+
+const listPages = new Map<string, [Tab, (app: App) => Page | Promise<Page>]>([
+  ['#course', ['course', coursePage]], ['#glossary', ['course', glossaryPage]],
+  ['#library', ['library', libraryPage]], ['#audit', ['audit', auditPage]],
+])
+/** Commands that take no time. Before any other, the place is noted, in case it is canceled. */
+const quickCommands = new Set(['seek', 'play', 'forward', 'backward', 'next', 'answer'])
+
+export class Shell implements App {
+  private readonly header = h('header')
+  private readonly progress = new ProgressBox(() => this.remote.restart())
+  private page?: Page
+  private fragment = '#sandbox'
+  /** Where the engine's page was last seen; undefined on a list page. */
+  private place?: Place
+  /** Where the user left the sandbox. */
+  private sandbox?: Place
+  private isRecovering = false
+
+  constructor(readonly remote: Remote) {
+    remote.onProgress = progress => this.progress.show(progress)
+    remote.onRestart = crash => void this.recover(crash)
+    document.body.prepend(this.header)
+    addEventListener('hashchange', () => void this.follow(location.hash))
+    addEventListener('storage', () => this.loadAnswers())
+    addEventListener('keydown', event => { if (this.takeKey(event)) event.preventDefault() })
+    acceptDrops(files => void this.openFiles(files).catch(this.report))
+  }
+
+  async start(): Promise<void> {
+    this.prepareEngine()
+    await this.follow(location.hash)
+  }
+
+  readonly report = (error: unknown): void => {
+    if (error instanceof Interrupted) return
+    showError(error instanceof Error ? error.message : String(error))
+  }
+
+  async command(request: Request): Promise<void> {
+    try {
+      if (!quickCommands.has(request.do)) void this.notePlace()
+      const reply = await this.remote.call(request)
+      this.page?.stage?.refresh()
+      await this.serve(reply)
+    } catch (error) {
+      this.report(error)
+    }
+  }
+
+  async go(place: Place, question?: Question, file?: DroppedFile) {
+    try {
+      this.fragment = await fragmentOf(await this.open(place, question, file))
+      history.pushState(null, '', this.fragment)
+    } catch (error) {
+      this.report(error)
+    }
+  }
+
+  async share(place: Place): Promise<void> {
+    if (place.file) {
+      throw new Error(say('A run with real clients does not fit in a link. Share its trace file.',
+        '有真实客户端参与的运行无法放进链接，请分享它的轨迹文件。'))
+    }
+    const link = new URL(await fragmentOf(place), location.href).href
+    const input = h('input', { value: link, readOnly: true, ariaLabel: say('Link', '链接') })
+    const status = h('p', 'quiet', say('Copy this link.', '请复制此链接。'))
+    showDialog(say('Link to this moment', '指向此刻的链接'), h('div', 'row', input), status)
+    input.select()
+    await navigator.clipboard?.writeText(link).then(
+      () => { status.textContent = say('Copied to the clipboard.', '已复制到剪贴板。') }, () => {})
+  }
+
+  private prepareEngine(): void {
+    document.documentElement.lang = look.language
+    document.documentElement.dataset.theme = look.theme
+    this.remote.call({ do: 'look', ...look }).catch(this.report)
+    this.loadAnswers()
+  }
+
+  /** Answers that cannot be read must not keep a student from the course. */
+  private loadAnswers(): void {
+    const text = stored(answersKey)
+    if (text) this.remote.call({ do: 'answers', text }).catch(() => {})
+  }
+
+  private async notePlace(): Promise<void> {
+    if (!this.page?.stage) return
+    const place = await this.remote.call<Place>({ do: 'place' }).catch(() => undefined)
+    this.place = place ?? this.place
+    if (place?.sandbox) this.sandbox = place
+  }
+
+  private async follow(fragment: string): Promise<void> {
+    closeDialog()
+    try {
+      await this.notePlace()
+      const list = listPages.get(fragment)
+      if (list) {
+        this.show(await list[1](this), list[0])
+        this.place = undefined
+      } else {
+        const place = await placeOf(fragment)
+        const resumes = place.sandbox === '' && this.sandbox
+        await this.open(resumes || place)
+        if (resumes) await this.command({ do: 'press', entity: 'button:play' })
+      }
+      this.fragment = fragment || '#sandbox'
+    } catch (error) {
+      if (error instanceof Interrupted) return
+      history.replaceState(null, '', this.fragment)
+      if (!this.page) await this.open({ sandbox: '' })
+      this.report(error)
+    }
+  }
+
+  /** If it fails, the page that was open continues. */
+  private async open(wanted: Place, question?: Question, file?: DroppedFile) {
+    void this.notePlace()
+    const before = this.page?.stage
+    before?.stop()
+    try {
+      const place = await this.remote.call<Place>({ do: 'open', place: wanted }, file)
+      this.showPlace(place, question)
+      return place
+    } catch (error) {
+      if (!(error instanceof Interrupted)) before?.start()
+      throw error
+    }
+  }
+
+  private showPlace(place: Place, question?: Question): void {
+    this.place = place
+    document.title = 'Brokerscope'
+    if (place.sandbox) this.show(sandboxPage(this), 'sandbox')
+    else if (place.lesson) this.show(new LessonPage(this), 'course')
+    else this.show(new RunPage(this, place, question), 'library')
+  }
+
+  private show(page: Page, tab: Tab): void {
+    this.page?.stage?.stop()
+    document.querySelector('main')?.remove()
+    this.page = page
+    showHeader(this.header, tab, {
+      open: () => chooseFiles(false, files => void this.openFiles(files).catch(this.report)),
+      share: page.stage && (() => void this.remote.call<Place>({ do: 'place' })
+        .then(place => this.share(place)).catch(this.report)),
+      lookChanged: () => {
+        this.page?.stage?.stop()
+        this.prepareEngine()
+        if (this.place) this.showPlace(this.place)
+        else void this.follow(this.fragment)
+      },
+    })
+    this.header.after(page.element)
+    page.element.tabIndex = -1
+    page.element.focus()
+    page.stage?.start()
+  }
+
+  private async serve({ download, ask, menu, targets, go, explain }: Reply): Promise<void> {
+    if (download) saveFile(download.name, download.bytes ?? download.text ?? '')
+    if (ask) askForText(ask.label, ask.text, text => void this.command({ do: 'enter', text }))
+    if (menu) showActions(this, menu)
+    if (targets) showTargets(this, targets)
+    if (go) await this.go(go, explain)
+  }
+
+  private async openFiles(files: File[]): Promise<void> {
+    if (files.length === 0) return
+    if (!this.page?.onFiles && files.some(({ name }) => name.endsWith('.properties'))) {
+      history.pushState(null, '', '#audit')
+      await this.follow('#audit')
+    }
+    if (this.page?.onFiles) return this.page.onFiles(files)
+    const [file] = files
+    await checkSize(file, true)
+    const path = `/files/${file.name.slice(-80)}`
+    const bytes = new Uint8Array(await file.arrayBuffer())
+    await this.go({ file: path }, undefined, { path, bytes })
+  }
+
+  /** If the place itself is what fails or takes too long, the second attempt is the sandbox. */
+  private async recover(crash?: string): Promise<void> {
+    const isLost = this.isRecovering || !this.page || this.place?.file
+    const place = isLost ? { sandbox: '' } : this.place
+    if (isLost) [this.fragment, this.sandbox] = ['#sandbox', undefined]
+    this.page?.stage?.stop()
+    this.prepareEngine()
+    history.replaceState(null, '', this.fragment)
+    if (crash !== undefined) {
+      showError(say('The simulation stopped: it ran out of memory, or hit a bug in Brokerscope.',
+        '模拟已停止：内存不足，或遇到了 Brokerscope 的缺陷。') + `\n${crash}`)
+    }
+    if (!place) return
+    this.isRecovering = true
+    try {
+      this.showPlace(await this.remote.call<Place>({ do: 'open', place }))
+      this.isRecovering = false
+    } catch (error) {
+      this.report(error)
+    }
+  }
+
+  private takeKey(event: KeyboardEvent): boolean {
+    const { key, target, altKey } = event
+    if (key === 'Escape' && this.progress.isShown) {
+      this.remote.restart()
+      return true
+    }
+    const isIn = (selector: string) => target instanceof Element && target.closest(selector)
+    if (altKey || isIn('dialog, input, textarea, select')) return false
+    if ((key === ' ' || key === 'Enter') && isIn('button:enabled, a, summary')) return false
+    return this.page?.onKey?.(event) ?? false
+  }
+}

@@ -1,0 +1,14 @@
+# The web app in headless Chromium. Without the app, which `./dev web` builds, these are skipped.
+function(browser_test name label script)
+    add_test(NAME web.${name} COMMAND node ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN})
+    set_tests_properties(web.${name} PROPERTIES LABELS ${label} SKIP_RETURN_CODE 77 TIMEOUT 3600
+        ENVIRONMENT BROKERSCOPE=$<TARGET_FILE:brokerscope>)
+endfunction()
+
+browser_test(sandbox web sandbox_test.mjs)
+browser_test(files web files_test.mjs)
+browser_test(lessons web lessons_test.mjs)
+browser_test(lessons.all sweep lessons_test.mjs all)
+browser_test(hashes web hashes_test.mjs)
+browser_test(hashes.all sweep hashes_test.mjs all)
+browser_test(speed bench speed_test.mjs)

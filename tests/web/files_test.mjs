@@ -1,0 +1,118 @@
+// Links and files in a browser: what is shared and saved opens again, and bad input gets a message.
+
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import path from 'node:path'
+import zlib from 'node:zlib'
+import {
+  assertFits, brokerscope, button, desktop, download, entity, phone, press, runTests, scratch,
+  sharedLink, shoot, startSite,
+} from './site.mjs'
+
+const markup = '<img src=x onerror=alert(1)>'
+brokerscope('lesson', 'new', 'mine.yaml')
+const lesson = fs.readFileSync(path.join(scratch, 'mine.yaml'), 'utf8')
+const site = await startSite('mine.yaml', 'once-or-twice')
+
+const packed = text => zlib.deflateRawSync(text).toString('base64url')
+const hashOf = text => text.match(/trace ([0-9a-f]{16})/)[1]
+const shownHash = async page => hashOf(await page.locator('aside pre').first().textContent())
+
+async function drop(page, name, content) {
+  await page.locator('header nav').waitFor()
+  await page.evaluate(([name, base64]) => {
+    const dataTransfer = new DataTransfer()
+    dataTransfer.items.add(new File([Uint8Array.from(atob(base64), c => c.charCodeAt(0))], name))
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }))
+  }, [name, Buffer.from(content).toString('base64')])
+}
+
+async function assertRefused(page, pattern) {
+  assert.match(await page.locator('dialog .error').textContent(), pattern)
+  await page.keyboard.press('Escape')
+  await entity(page, 'node:broker-1').waitFor()
+}
+
+await runTests(site, {
+  'a run with an action is the same in a link, a scenario and a trace': () =>
+    site.visit('#scenario=dup-lost-response&at=15000000', desktop, async page => {
+      const untouched = await shownHash(page)
+      await press(page, 'node:broker-2')
+      await page.locator('.entry', { hasText: /^Crash/ }).first().click()
+      if (await page.locator('dialog').count() > 0) await page.locator('.entry').first().click()
+      await button(page, 'Undo').waitFor()
+      await button(page, 'Pause').click()
+      await button(page, 'Play').waitFor()
+      const hash = await shownHash(page)
+      const clock = await page.locator('.event b').textContent()
+      assert.notEqual(hash, untouched)
+      const save = kind => download(page, async () => {
+        await button(page, 'Save…').click()
+        await page.locator('.entry', { hasText: kind }).click()
+      })
+      const [scenario, trace] = [await save(/^Scenario/), await save(/^Trace/)]
+      assert.equal(hashOf(brokerscope('replay', trace)), hash)
+      await page.goto(await sharedLink(page))
+      await button(page, 'Undo').waitFor({ state: 'hidden' })
+      assert.equal(await shownHash(page), hash)
+      assert.equal(await page.locator('.event b').textContent(), clock)
+      await page.getByRole('link', { name: 'Sandbox' }).click()
+      await entity(page, 'button:break').waitFor()
+      await drop(page, 'saved.trace', fs.readFileSync(trace))
+      assert.equal(await shownHash(page), hash)
+      assert.match(fs.readFileSync(scenario, 'utf8'), /crash: broker-2/)
+    }),
+
+  'a sentence of an explanation goes to its event': () =>
+    site.visit('#scenario=dup-lost-response', desktop, async page => {
+      await button(page, 'Explain').click()
+      await page.locator('.sentence', { hasText: 'again, at offset 3' }).click()
+      await page.locator('.event b', { hasText: '0.136 s' }).waitFor()
+      await shoot(page, 'explain')
+    }),
+
+  'a teacher\'s lesson is published, and opens when dropped': () =>
+    site.visit('#course', desktop, async page => {
+      await page.locator('a.card').first().waitFor()
+      assert.equal(await page.locator('a.card').count(), 2)
+      await page.locator('a.card').first().click()
+      await page.getByText('Step 1 of').waitFor()
+      assert.match(page.url(), /#lesson=mine$/)
+      await drop(page, 'other.yaml', lesson.replaceAll(/^( *title:).*$/gm, `$1 "${markup}"`))
+      await page.getByRole('heading', { name: markup }).waitFor()
+      assert.equal(await page.locator('main img').count(), 0)
+    }),
+
+  'bad links and files are refused, and the sandbox continues': () =>
+    site.visit('#text=not-base64!', desktop, async page => {
+      await assertRefused(page, /link is damaged/)
+      for (const [fragment, pattern] of [
+        [`text=${packed('#'.repeat(2 << 20))}`, /too large/],
+        [`text=${packed('scenario: x\nclutser: {}')}`, /link.yaml:2:1: .*"cluster"/],
+        [`sandbox=${packed('{"brokers":1000}')}`, /sandbox link is damaged/],
+        [`lesson=${encodeURIComponent(markup)}`, /no lesson "<img/],
+        ['scenario=group-basics&at=soon', /link is damaged/],
+      ]) {
+        await page.evaluate(hash => { location.hash = hash }, fragment)
+        await assertRefused(page, pattern)
+      }
+      await drop(page, 'big.yaml', '#'.repeat(2 << 20))
+      await assertRefused(page, /big.yaml is too large. The limit is 1 MiB/)
+      await drop(page, 'cut.trace', 'brktrace and nothing else')
+      await assertRefused(page, /^cut.trace/)
+    }),
+
+  'an audit finds the loss in a dropped file, and shows it': () =>
+    site.visit('', phone, async page => {
+      await drop(page, 'producer.properties', 'acks=1\n')
+      await page.getByLabel('File content').waitFor()
+      await shoot(page, 'audit-phone')
+      await button(page, 'Run the audit').tap()
+      await page.getByText(/Auditing: \d+ runs/).waitFor()
+      await page.frameLocator('iframe').getByText('acks=all').first().waitFor({ timeout: 900_000 })
+      await assertFits(page)
+      await shoot(page, 'audit-report-phone')
+      await button(page, 'Watch loss-one-broker').tap()
+      assert.match(await page.locator('.summary').textContent(), /was acknowledged to .* but is not in/)
+    }),
+})

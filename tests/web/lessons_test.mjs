@@ -1,0 +1,122 @@
+// Plays lessons to their end as a student does: three of them, those named, or `all`.
+
+import assert from 'node:assert/strict'
+import fs from 'node:fs'
+import {
+  assertFits, brokerscope, button, desktop, download, phone, runTests, shoot, startSite,
+} from './site.mjs'
+
+const site = await startSite()
+const state = page => page.locator('main.lesson[data-phase]').evaluate(main =>
+  ({ ...main.dataset, text: main.querySelector('.panel').textContent }))
+const click = (page, name) => page.locator('.buttons').getByRole('button', { name }).click()
+
+/** Any answer will do: a lesson continues after a wrong one. */
+async function answer(page) {
+  if (await page.locator('.answer').count() > 0) {
+    await page.locator('.answer').first().click()
+    if (await page.locator('.buttons .primary', { hasText: 'Submit' }).count() === 0) return
+    await page.keyboard.press('PageDown')
+  } else if (await page.locator('input[type=number]').count() > 0) {
+    await page.locator('input[type=number]').fill('3')
+    await page.keyboard.press('Enter')
+  } else {
+    await page.locator('[data-entity^="node:"], [data-entity^="record:"]').first().press('Enter')
+  }
+}
+
+/** This plays the lesson's solution, or proves that there is none. */
+const claimImpossible = page => click(page, 'It cannot be done')
+
+async function play(page, name, solve = claimImpossible) {
+  let told = 0
+  for (let now = await state(page); now.phase !== 'finished'; now = await state(page)) {
+    if (now.phase === 'told') {
+      assert.ok(now.text.length > 20, `step ${now.step} says nothing`)
+      told += 1
+    }
+    const isPlaying = now.phase === 'going' || now.text.endsWith('Show result')
+    if (!isPlaying) {
+      await assertFits(page)
+      await shoot(page, `${name}-${now.step}-${now.phase}`)
+    }
+    if (now.phase === 'asking') await answer(page)
+    else if (now.phase === 'trying' && !isPlaying) await solve(page)
+    // A step that is still playing may reach its stop first, and Next must not be pressed then.
+    else await page.evaluate(text => {
+      const panel = document.querySelector('.panel')
+      if (panel.textContent === text) panel.querySelector('.primary').click()
+    }, now.text)
+    await page.waitForFunction(text => document.querySelector('dialog .error') ||
+      document.querySelector('.panel').textContent !== text, now.text, { timeout: 900_000 })
+    assert.deepEqual(await page.locator('dialog .error').allTextContents(), [])
+  }
+  assert.ok(told > 0)
+  assert.notEqual(await page.locator('.caption').textContent(), '', 'there is no takeaway')
+  await shoot(page, `${name}-finished`)
+}
+
+/** Steps to the first Produce response, and drops it. */
+async function dropResponse(page) {
+  const event = page.locator('.event span')
+  for (let steps = 0; !/Produce response/.test(await event.textContent()); ++steps) {
+    assert.ok(steps < 40, 'no response came')
+    const before = await page.locator('.event').textContent()
+    await button(page, 'Next event').click()
+    await page.locator('.event').filter({ hasNotText: before }).waitFor()
+  }
+  await click(page, 'Take an action')
+  await shoot(page, 'targets')
+  await page.locator('.entry', { hasText: /Produce response/ }).click()
+  await shoot(page, 'actions')
+  await page.locator('.entry', { hasText: /^Drop/ }).first().click()
+  if (await page.locator('dialog').count() > 0) await page.locator('.entry').first().click()
+}
+
+const named = process.argv[2] !== 'all' ? process.argv.slice(2)
+  : [...brokerscope('lesson', 'list').matchAll(/^ {2}([a-z][\w-]*) /gm)].map(([, id]) => id)
+
+/** In one page, so that the course is loaded once. */
+const playNamed = () => site.visit('#course', desktop, async page => {
+  const failed = []
+  for (const id of named) {
+    await page.evaluate(() => { location.hash = 'glossary' })
+    await page.locator('dl').waitFor()
+    await page.evaluate(lesson => { location.hash = `lesson=${lesson}` }, id)
+    const error = await play(page, id).catch(String)
+    console.log(`        ${id}: ${error ?? 'finished'}`)
+    if (error) failed.push(id)
+  }
+  assert.deepEqual(failed, [])
+})
+
+await runTests(site, named.length > 0 ? { [`${named.length} lessons`]: playNamed } : {
+  'life-of-a-record, on a phone, from the course page': () =>
+    site.visit('#course', phone, async page => {
+      await page.getByRole('searchbox').waitFor()
+      await shoot(page, 'course-phone')
+      await page.getByRole('link', { name: /^Start/ }).tap()
+      await play(page, 'phone')
+    }),
+
+  'once-or-twice, with answers that a teacher can grade': () =>
+    site.visit('once-or-twice.html', desktop, async page => {
+      let challenges = 0
+      await play(page, 'once', () => (challenges++ === 0 ? dropResponse : claimImpossible)(page))
+      await page.getByRole('link', { name: 'Course' }).click()
+      await page.getByRole('searchbox').fill('duplicate after a retry')
+      await page.locator('section', { hasText: /^Lessons/ }).getByText('finished').waitFor()
+      await shoot(page, 'course-search')
+      await page.getByLabel('Your name').fill('Ada')
+      const file = await download(page, () => button(page, 'Save my answers').click())
+      const [mark] = JSON.parse(brokerscope('--json', 'lesson', 'marks', file))
+      const { steps } = JSON.parse(fs.readFileSync(file)).lessons['once-or-twice']
+      assert.deepEqual([mark.name, mark.finished], ['Ada', 1])
+      assert.ok(mark.answered > 0)
+      assert.ok(steps.some(step => step.attempts === 1 && step.reached), 'the action did not count')
+    }),
+
+  'pull-the-plug, in the dark theme': () =>
+    site.visit('#lesson=pull-the-plug', { ...desktop, colorScheme: 'dark' },
+      page => play(page, 'plug')),
+})

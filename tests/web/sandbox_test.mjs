@@ -1,0 +1,104 @@
+// The sandbox in a browser: with a mouse, a finger and keys alone; as a link; without a network.
+
+import assert from 'node:assert/strict'
+import {
+  assertFits, brokerscope, button, described, desktop, download, entity, phone, press, runTests,
+  sharedLink, shoot, startSite,
+} from './site.mjs'
+
+const site = await startSite()
+const callout = (page, text) => page.getByRole('status').filter({ hasText: text }).waitFor()
+
+await runTests(site, {
+  'a search finds a loss, which a link shows again and the run explains': async () => {
+    let link, lost
+    await site.visit('', desktop, async page => {
+      await press(page, 'button:break')
+      await callout(page, 'found a way')
+      await press(page, 'button:speed')
+      await described(page, 'button:score:lost', /lost, [1-9]/)
+      await press(page, 'button:play')
+      await described(page, 'button:play', /^Play/)
+      await shoot(page, 'sandbox-loss')
+      lost = await entity(page, 'button:score:lost').getAttribute('aria-label')
+      const saved = await download(page, () => press(page, 'button:save'))
+      assert.match(brokerscope('show', saved), /faults:/)
+      link = await sharedLink(page)
+    })
+    await site.visit(link, { ...phone, colorScheme: 'dark' }, async page => {
+      await described(page, 'button:score:lost', lost)
+      await shoot(page, 'sandbox-loss-phone-dark')
+      await press(page, 'button:explain')
+      assert.match(await page.locator('.summary').textContent(), /was acknowledged to .* but is not in/)
+      await assertFits(page)
+      await shoot(page, 'explain-phone-dark')
+    })
+  },
+
+  'a finger crashes a broker and adds another': () => site.visit('', phone, async page => {
+    await press(page, 'button:crash')
+    await described(page, 'button:crash', /selected/)
+    await press(page, 'node:broker-2')
+    await described(page, 'node:broker-2', /crashed/)
+    await assertFits(page)
+    await shoot(page, 'sandbox-phone')
+    await press(page, 'button:brokers:+')
+    await entity(page, 'node:broker-3').waitFor()
+    await shoot(page, 'sandbox-phone-settings')
+  }),
+
+  'keys alone crash a broker and undo it': () => site.visit('', desktop, async page => {
+    await entity(page, 'node:broker-1').waitFor()
+    await page.keyboard.press('1')
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Enter')
+    await described(page, 'node:broker-2', /crashed/)
+    await page.keyboard.press('Control+z')
+    await described(page, 'node:broker-2', /^Broker 2$/)
+  }),
+
+  'a canceled search leaves the cluster as it was': () => site.visit('', desktop, async page => {
+    // Nothing harms this cluster, so the search would run all of its seeds.
+    for (const control of ['brokers:+', 'idempotence:on']) {
+      await press(page, `button:${control}`)
+      await entity(page, 'node:broker-3').waitFor()
+    }
+    await described(page, 'button:acks:all', /selected/)
+    await press(page, 'button:break')
+    await button(page, 'Cancel').click()
+    await described(page, 'button:play', /^Play/)
+    await described(page, 'button:acks:all', /selected/)
+    await entity(page, 'node:broker-3').waitFor()
+  }),
+
+  'the language and the theme change in place': () => site.visit('', desktop, async page => {
+    await button(page, '中文').click()
+    await described(page, 'button:score:lost', /丢失/)
+    await button(page, '深色').click()
+    await page.waitForFunction(() => {
+      const canvas = document.querySelector('.stage canvas')
+      const [red, , , alpha] = canvas.getContext('2d').getImageData(2, 2, 1, 1).data
+      return alpha === 255 && red < 40
+    })
+    await shoot(page, 'sandbox-zh-dark')
+  }),
+
+  'the first load is at most 4 MB': () =>
+    site.visit('', { ...desktop, serviceWorkers: 'allow' }, async page => {
+      await page.evaluate(() => navigator.serviceWorker.ready)
+      const bytes = [...site.sent.values()].reduce((sum, size) => sum + size)
+      console.log(`        first load: ${bytes} bytes`)
+      assert.ok(bytes <= 4e6)
+    }),
+
+  // The server stays down, so this comes last.
+  'a second visit needs no server': () =>
+    site.visit('', { ...desktop, serviceWorkers: 'allow' }, async page => {
+      await page.evaluate(() => navigator.serviceWorker.ready)
+      site.stopServer()
+      await page.reload()
+      await page.getByRole('link', { name: 'Library' }).click()
+      await page.getByRole('link', { name: /dup-lost-response/ }).click()
+      await page.getByText('Verdict: as-expected').first().waitFor()
+    }),
+})
