@@ -13,6 +13,7 @@
 #include "sim/tell/scene/stage.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace brokerscope::sim::web {
 
@@ -135,18 +136,25 @@ scene::DrawList Viewer::picture(Reel& reel, View view, scene::Look look) {
 }
 
 void Viewer::add_panes(Frame& frame, Reel& reel, scene::Rect area, double scale) {
-    const double height = static_cast<int>(area.height / scale);
+    const scene::Size whole{area.width / scale, std::floor(area.height / scale)};
+    const scene::StopNotes* notes = notes_ ? &notes_->at(&reel == reel_.get() ? 0 : 1) : nullptr;
+    const double strip = notes != nullptr ? scene::notes_height(whole, *context_.theme) : 0;
+    const double height = whole.height - strip;
     const double below = view_ == View::both
                              ? logs_height(recording()->scenario(), *context_.theme,
                                            static_cast<int>(height), beside_ != nullptr)
                              : 0;
-    scene::Look part = look({area.width / scale, height - below});
+    const auto add = [&](double top, scene::DrawList list) {
+        frame.panes.push_back({{area.x, area.y + top * scale}, scale, std::move(list)});
+    };
+    scene::Look part = look({whole.width, height - below});
     part.together = below > 0;
-    frame.panes.push_back({{area.x, area.y}, scale, picture(reel, view_, part)});
-    if (below <= 0) return;
+    part.keys = notes != nullptr ? &notes->keys : nullptr;
+    scene::DrawList main = picture(reel, view_, part);
+    if (notes != nullptr) add(height, scene::stop_notes(*notes, look({whole.width, strip}), &main));
+    add(0, std::move(main));
     part.size.height = below;
-    frame.panes.push_back(
-        {{area.x, area.y + (height - below) * scale}, scale, picture(reel, View::logs, part)});
+    if (below > 0) add(height - below, picture(reel, View::logs, part));
 }
 
 Frame Viewer::frame(scene::Size size, scene::Size timeline) {
@@ -155,9 +163,11 @@ Frame Viewer::frame(scene::Size size, scene::Size timeline) {
     scene::Rect area{0, 0, std::max(size.width, 240.0), std::max(size.height, 200.0)};
     if (beside_ != nullptr && !is_narrow) area.width = static_cast<int>(area.width / 2);
     const double scale = std::min(1.0, area.width / layout_width_least);
-    if (is_narrow && (view_ == View::both || view_ == View::stage))
-        area.height = std::max(area.height, scale * scene::stage_height_least(
-                                                        recording()->scenario(), *context_.theme));
+    if (is_narrow && (view_ == View::both || view_ == View::stage)) {
+        double least = scene::stage_height_least(recording()->scenario(), *context_.theme);
+        if (notes_) least += scene::notes_height({area.width / scale, least}, *context_.theme);
+        area.height = std::max(area.height, scale * least);
+    }
     if (beside_ == nullptr) add_panes(frame, *reel_, area, scale);
     for (std::size_t side = 0; beside_ != nullptr && side < 2; ++side) {
         Reel& reel = side == 0 ? *reel_ : *beside_;

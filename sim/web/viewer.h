@@ -7,6 +7,7 @@
 #include "sim/playback/playhead.h"
 #include "sim/playback/views.h"
 #include "sim/tell/scene/logs.h"
+#include "sim/tell/scene/stop_notes.h"
 #include "sim/tell/scene/timeline.h"
 #include "sim/web/page.h"
 
@@ -62,6 +63,10 @@ public:
     /// `finds`: the disk view shows how a record in `focus` is looked up.
     void set_focus(EntityIds focus, EntityIds kept, bool finds);
     void set_refusal(Refusal refusal) { refusal_ = std::move(refusal); }
+    /// From then on, each run's picture has a strip with its notes below it.
+    void set_notes(scene::StopNotes first, scene::StopNotes second) {
+        notes_ = {std::move(first), std::move(second)};
+    }
 
     Frame frame(scene::Size size, scene::Size timeline);
     /// Moving in time, choosing a view, pressing on a picture, and listing actions. Nothing if
@@ -92,6 +97,7 @@ private:
     std::unique_ptr<Reel> reel_;
     std::unique_ptr<Reel> beside_;
     std::array<std::string, 2> titles_;
+    std::optional<std::array<scene::StopNotes, 2>> notes_;
     std::vector<std::pair<RecordingPtr, Position>> earlier_;
     View view_ = View::both;
     Future future_ = Future::shown;
