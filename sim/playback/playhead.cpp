@@ -23,6 +23,7 @@ core::Duration usual(const scenario::Latency& latency) {
 /// The latency of the scenario's usual link: the median, if links are given one by one.
 core::Duration usual_hop(const scenario::NetworkSpec& network) {
     std::vector<core::Duration> all;
+    all.reserve(network.links.size());
     for (const scenario::Link& link : network.links) all.push_back(usual(link.latency));
     if (all.empty()) all.push_back(usual(network.latency));
     std::sort(all.begin(), all.end());

@@ -53,11 +53,11 @@ public:
 
     Reply command(std::string_view name, const Json& request) override {
         if (name == "save" && request.at("kind") == "lesson") return download();
-        if (name == "press" && lesson::can_be_an_answer(request.at("entity").get<std::string>()) &&
-            player_.point(request.at("entity"))) {
-            follow();
-        } else if (name == "play" && !viewer_.playhead().playing() &&
-                   lesson::is_playing_to_stop(player_)) {
+        const std::string entity = request.value("entity", "");
+        const bool resumes =
+            name == "play" && !viewer_.playhead().playing() && lesson::is_playing_to_stop(player_);
+        if (resumes ||
+            (name == "press" && lesson::can_be_an_answer(entity) && player_.point(entity))) {
             follow();
         } else if (auto reply = viewer_.command(name, request)) {
             if (name == "look") describe();

@@ -54,7 +54,8 @@ public:
                       .seed = json.at("seed"),
                       .found = json.at("found"),
                       .steps = {}};
-        for (const Json& topic : list(json.at("topics"), topics_max))
+        check_list(json.at("topics"), topics_max);
+        for (const Json& topic : json.at("topics"))
             script.start.topics.push_back(setup(topic, script.start.brokers));
         if (!is_valid_) return std::nullopt;
         Deployment deployment(script);
@@ -81,9 +82,8 @@ private:
     std::size_t index(const Json& json) {
         return static_cast<std::size_t>(count(json, 0, topics_max));
     }
-    const Json& list(const Json& json, int most) {
+    void check_list(const Json& json, int most) {
         is_valid_ &= json.is_array() && !json.empty() && std::cmp_less_equal(json.size(), most);
-        return json;
     }
     template <class Enum>
     Enum word(const Json& json, const auto& words) {
@@ -106,7 +106,8 @@ private:
     TopicSetup setup(const Json& json, int brokers) {
         TopicSetup topic{settings(json.at(0)), count(json.at(1), 1, producers_max), {}};
         is_valid_ &= topic.settings.replication_factor <= brokers;
-        for (const Json& members : list(json.at(2), groups_max))
+        check_list(json.at(2), groups_max);
+        for (const Json& members : json.at(2))
             topic.groups.push_back(count(members, 0, consumers_max));
         return topic;
     }

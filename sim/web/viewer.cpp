@@ -50,13 +50,11 @@ void Viewer::show(RecordingPtr recording, core::Instant time) {
     if (reel_ != nullptr) {
         next->set_hop_seconds(reel_->hop_seconds());
         // A partition is a number in the names of one trace.
-        const trace::Name* topic =
-            logs_.partition ? next->recording().names().find(
-                                  reel_->recording().names().text(logs_.partition->topic))
-                            : nullptr;
-        logs_ = topic == nullptr
-                    ? scene::LogsOptions{}
-                    : scene::LogsOptions{trace::Partition{*topic, logs_.partition->index}, {}};
+        if (const auto shown = std::exchange(logs_, {}).partition) {
+            const std::string_view name = reel_->recording().names().text(shown->topic);
+            if (const trace::Name* topic = next->recording().names().find(name))
+                logs_.partition = trace::Partition{*topic, shown->index};
+        }
     }
     next->set_reduced_motion(context_.reduces_motion);
     if (time > next->start()) next->seek(time);
