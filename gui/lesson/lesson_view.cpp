@@ -223,7 +223,7 @@ void LessonView::connectButtons() {
 int LessonView::lettersForSize() const {
     if (workspace_.presenter())
         return static_cast<int>(26 *
-                                std::clamp(std::min(width() / 1920.0, height() / 324.0), 0.7, 2.0));
+                                std::clamp(std::min(width() / 1920.0, height() / 291.0), 0.7, 2.0));
     return static_cast<int>(15 *
                             std::clamp(std::min(width() / 1440.0, height() / 189.0), 1.0, 2.0));
 }

@@ -302,7 +302,8 @@ TEST(Story, each_run_of_a_comparison_reaches_its_own_end) {
 TEST(Story, an_action_happens_on_both_sides_of_a_comparison) {
     ScriptedWindow it;
     const auto is_down = [&](const char* node) {
-        return it.window.world().second().stage().list().find(node)->description.contains("down");
+        return it.window.world().second().stage().list().find(node)->description.contains(
+            "crashed at");
     };
     it.lines({"open group-rolling-restart", "wait idle", "seek 5s",
               "menu node:billing-2 crash/for-2s", "wait idle", "click button:compare",
@@ -326,7 +327,7 @@ TEST(Story, another_setting_keeps_the_actions_and_an_export_has_both_sides) {
     const sim::scene::Entity* broker =
         it.window.world().second().stage().list().find("node:broker-1");
     ASSERT_NE(broker, nullptr);
-    EXPECT_TRUE(broker->description.contains("down since 5.000 s")) << broker->description;
+    EXPECT_TRUE(broker->description.contains("crashed at 5.000 s")) << broker->description;
     const QTemporaryDir folder;
     QFile file(folder.filePath(QStringLiteral("both.svg")));
     auto* name = it.window.findChild<QLineEdit*>(QStringLiteral("exportFile"));
