@@ -145,7 +145,7 @@ TEST(Story, who_looks_for_a_later_event_hears_where_the_list_ends) {
 TEST(Story, a_commit_on_its_way_is_seen) {
     ScriptedWindow it;
     it.lines({"open first-use", "wait idle", "seek 5.0305s", "expect no offset committed",
-              "refuse commit in flight", "seek 5.0307s", "expect commit on its way",
+              "refuse commit in flight", "seek 5.0307s", "expect commit in flight",
               "expect no offset committed",  // of the other partition
               "seek 5.0313s", "expect waits for its commit", "seek 5.035s",
               "refuse commit in flight"});
