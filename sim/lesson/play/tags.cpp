@@ -27,7 +27,7 @@ std::string filled(Bilingual words, std::string_view language, const Values&... 
 }
 
 /// Kafka's name of a setting; for any other path, its last two parts: `threads.count`.
-std::string setting_name(std::string_view path) {
+std::string tag_name(std::string_view path) {
     if (path.ends_with('"')) {
         path.remove_suffix(1);
         return std::string(path.substr(path.rfind('"') + 1));
@@ -131,7 +131,7 @@ void add_differences(Tags& tags, const scenario::Scenario& run, const scenario::
             continue;
         std::string value = one.first;
         std::erase(value, '"');
-        add_tag(found, {NoteTag::Kind::change, setting_name(one.path) + "=", std::move(value)});
+        add_tag(found, {NoteTag::Kind::change, tag_name(one.path) + "=", std::move(value)});
     }
     std::ranges::stable_partition(found, [&](const NoteTag& tag) {
         return text.contains(std::string_view(tag.name).substr(0, tag.name.size() - 1));
