@@ -13,7 +13,6 @@
 #include "sim/tell/scene/stage.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace brokerscope::sim::web {
 
@@ -134,7 +133,8 @@ scene::DrawList Viewer::picture(Reel& reel, View view, scene::Look look) {
 }
 
 void Viewer::add_panes(Frame& frame, Reel& reel, scene::Rect area, double scale) {
-    const scene::Size whole{area.width / scale, std::floor(area.height / scale)};
+    const double rows = static_cast<int>(area.height / scale);
+    const scene::Size whole{area.width / scale, rows};
     const scene::StopNotes* notes = notes_ ? &notes_->at(&reel == reel_.get() ? 0 : 1) : nullptr;
     const double strip = notes != nullptr ? scene::notes_height(whole, *context_.theme) : 0;
     const double height = whole.height - strip;
