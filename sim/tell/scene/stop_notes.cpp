@@ -19,6 +19,15 @@ bool is_answer(const Happening& one) {
     return one.kind == Happening::Kind::right || one.kind == Happening::Kind::wrong;
 }
 
+/// A pointer from below would seem to mean another node.
+bool has_node_below(const Entity& node, const DrawList& picture) {
+    const double x = node.bounds.centre().x;
+    return std::ranges::any_of(picture.entities, [&](const Entity& other) {
+        return other.kind == EntityKind::node && other.bounds.y >= node.bounds.bottom() &&
+               other.bounds.x <= x && x < other.bounds.right();
+    });
+}
+
 class NotesPainter {
 public:
     NotesPainter(const StopNotes& notes, const Look& look, DrawList& list)
@@ -63,7 +72,7 @@ private:
         const Pen edge{is_harm ? theme_.harm : theme_.attention, 2};
         sketch_.begin(EntityKind::mark, "mark:callout", box, one.text, one.when);
         sketch_.box(box, unit_ * 0.6, fill, edge);
-        if (node != nullptr) {
+        if (node != nullptr && !has_node_below(*node, *above)) {
             const double tip = std::clamp(x, box.x + unit_ * 1.3, box.right() - unit_ * 1.3);
             const double half = unit_ * 0.55;
             sketch_.polygon({{tip - half, box.y + 1.5}, {tip, 1}, {tip + half, box.y + 1.5}}, fill);

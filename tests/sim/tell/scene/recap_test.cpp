@@ -48,6 +48,16 @@ TEST(Recap, the_event_of_the_stop_is_a_callout_below_its_node) {
     EXPECT_FALSE(draws(strip, "rejects")) << "that happens later";
 }
 
+TEST(Recap, the_callout_does_not_point_through_another_node) {
+    const StopNotes notes{.happenings = {{.text = "shop sends #1", .node = "shop", .weight = 1}}};
+    DrawList above{.entities = {{.id = "node:shop", .bounds = {20, 20, 100, 80}}}};
+    const std::size_t with_pointer = stop_notes(notes, strip_look(682), &above).items.size();
+    above.entities.push_back({.id = "node:controller-1", .bounds = {20, 200, 100, 30}});
+    const std::size_t without = stop_notes(notes, strip_look(682), &above).items.size();
+    EXPECT_LT(without, with_pointer);
+    EXPECT_EQ(without, stop_notes(notes, strip_look(682)).items.size());
+}
+
 TEST(Recap, shows_failures_that_leave_no_mark_on_the_stage) {
     struct Case {
         const char* file;
