@@ -112,9 +112,11 @@ void commit_every_record(Draft& d) {
         }))
         return;
     for (const scenario::Client& client : d.scenario.clients) {
-        if (!client.producer || !is_transactional(d, client)) continue;
-        for (std::size_t i = 0; i < client.producer->send.size(); ++i) {
-            const scenario::Send& send = client.producer->send[i];
+        if (!client.producer) continue;
+        const std::vector<scenario::Send>& sends = client.producer->send;
+        if (!is_transactional(d, client)) continue;
+        for (std::size_t i = 0; i < sends.size(); ++i) {
+            const scenario::Send& send = sends[i];
             const bool is_short = (send.transactions.records == 1 || send.count == 1) &&
                                   send.transactions.end != End::never;
             if (is_short || std::ranges::count(d.topics, send.topic, &scenario::Topic::name) == 0)

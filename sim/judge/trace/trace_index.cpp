@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <memory>
 
 namespace brokerscope::sim {
 
@@ -22,8 +23,8 @@ std::optional<RecordId> parse_record(std::string_view text, const trace::NameTab
     if (slash == std::string_view::npos) return std::nullopt;
     const std::string_view digits = text.substr(slash + 1);
     std::int64_t number = 0;
-    const char* const last = digits.data() + digits.size();
-    const auto [end, error] = std::from_chars(digits.data(), last, number);
+    const char* const last = std::to_address(digits.end());
+    const auto [end, error] = std::from_chars(std::to_address(digits.begin()), last, number);
     if (error != std::errc{} || end != last || number < 1) return std::nullopt;
     const trace::Name* client = names.find(text.substr(0, slash));
     if (client == nullptr) return std::nullopt;
