@@ -382,6 +382,12 @@ Allowance RunRecord::unfinished(std::span<const trace::Name> clients,
         if (node == controller || (is_server(node) && !is_available)) return endless(node);
     for (const DamagedFile& file : incidents.damaged_files)
         if (is_server(file.hit.node) && !is_available) return corrupted(file.hit, "");
+    // A partition whose replicas lost data can stay without a leader, although its brokers run.
+    for (std::size_t i = 0; i < losses_.size(); ++i)
+        if (losses_[i].cause == LogLoss::Cause::too_many_failures &&
+            losses_[i].event == trace::no_event &&
+            std::ranges::count(needed, losses_[i].partition) > 0)
+            return allowance_for(i);
     for (const trace::Name client : clients)
         if (incidents.busy_at_end.contains(client))
             return {because::still_busy_at_end, std::string(names.text(client))};

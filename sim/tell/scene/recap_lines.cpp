@@ -98,7 +98,7 @@ struct RecapSentences : SentenceWriter {
         if (words == nullptr) return sentence_of(event, teller);
         std::string text = say(*words, name(fact.target));
         for (const std::string_view colon : {": ", "："})
-            if (text.ends_with(colon)) text.resize(text.size() - colon.size());
+            if (text.ends_with(colon)) text.erase(text.size() - colon.size());
         return text;
     }
     std::string operator()(const trace::FaultEnded&) const {
