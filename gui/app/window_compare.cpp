@@ -9,6 +9,7 @@
 #include "gui/widgets/style.h"
 
 #include <QMenu>
+#include <QSplitter>
 #include <QTabWidget>
 
 namespace brokerscope::gui {
