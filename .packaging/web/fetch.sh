@@ -29,12 +29,19 @@ TEXT
 
 # apt gets its own lists here, so the system needs no deb-src entry and stays as it is.
 fetch_sources() {
-    local work=$tools/web-sources.part name
+    local work=$tools/web-sources.part name mirror
+    # shellcheck disable=SC2016  # apt expands this variable
+    mirror=${DEBIAN_MIRROR:-$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' \
+        'Codename: bookworm' | sort -u | head -n 1)}
+    if [ -z "$mirror" ]; then
+        echo "dev: apt knows no Debian 12 mirror; run apt-get update, or set DEBIAN_MIRROR to one" >&2
+        exit 1
+    fi
     echo "downloading the sources of: ${libraries[*]}" >&2
     rm -rf "$work" "$tools/web-sources"
     mkdir -p "$work/apt/lists/partial" "$work/apt/sources"
     echo "deb-src [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg]" \
-        "${DEBIAN_MIRROR:-http://deb.debian.org/debian} bookworm main" >"$work/apt/sources.list"
+        "$mirror bookworm main" >"$work/apt/sources.list"
     local apt=(apt-get -qq -o "Dir::Etc::SourceList=$work/apt/sources.list"
         -o "Dir::Etc::SourceParts=$work/apt/sources" -o "Dir::State::Lists=$work/apt/lists"
         -o "Dir::Cache=$work/apt" -o "APT::Sandbox::User=$(id -un)")
