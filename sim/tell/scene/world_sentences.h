@@ -84,6 +84,9 @@ struct WorldSentences : SentenceWriter {
                    fact.size, name(fact.file));
     }
     std::string operator()(const trace::DiskLost& fact) const {
+        if (name(fact.file).empty())
+            return say({"{} loses all {} bytes on its disk", "{} 丢失磁盘上全部 {} 字节"}, node(),
+                       fact.bytes);
         return say({"{} loses {} bytes of {}", "{} 丢失 {} 字节（{}）"}, node(), fact.bytes,
                    name(fact.file));
     }
