@@ -87,6 +87,10 @@ Allowance Allowances::unsent(trace::Name producer, const Case& one) const {
     if (one.partition != core::FlatMap::none) {
         if (Allowance deleted = topic_deleted(one)) return deleted;
         needed.push_back(name_of(one.partition));
+        // A transaction can neither begin nor end unless its coordinator can store that.
+        const auto& transactions = run_.history.transactions().all();
+        const auto own = std::ranges::find(transactions, producer, &Transaction::client);
+        if (own != transactions.end()) needed.push_back(state_partition(*own));
     }
     return run_.unfinished(std::array{producer}, needed);
 }
