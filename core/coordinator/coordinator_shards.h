@@ -31,11 +31,16 @@ public:
     void on_role(Context& context, Partition& partition) {
         if (partition.name().topic != topic_) return;
         const std::int32_t index = partition.name().partition;
-        if (!partition.is_leader()) {
-            if (const auto former = shards_.extract(index)) former.mapped()->resign();
-        } else if (!shards_.contains(index)) {
+        if (!partition.is_leader())
+            unload(partition);
+        else if (!shards_.contains(index))
             shards_.emplace(index, std::make_unique<Shard>(context, partition));
-        }
+    }
+
+    void unload(const Partition& partition) {
+        if (partition.name().topic != topic_) return;
+        if (const auto former = shards_.extract(partition.name().partition))
+            former.mapped()->resign();
     }
 
     /// Calls the shard's `check`, so that it can respond to what is committed now.

@@ -23,7 +23,12 @@ public:
           shards_(transaction_state_topic, std::move(partition_count)) {}
 
     /// A partition's role changed, or its high watermark moved; those of other topics are ignored.
-    void on_role(Partition& partition) { shards_.on_role(context_, partition); }
+    /// Unlike a group coordinator, it reloads in every leader epoch (`onElection` in
+    /// TransactionCoordinator.scala).
+    void on_role(Partition& partition) {
+        shards_.unload(partition);
+        shards_.on_role(context_, partition);
+    }
     void on_watermark(Partition& partition) { shards_.on_watermark(partition); }
     /// The process ends, so no request gets a response.
     void stop() { shards_.clear(); }
