@@ -490,7 +490,8 @@ std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
                            .unclean_elections = is_unclean(scenario, topic),
                            .declared = PartitionRule::Declared{effective_min_isr(declared, topic),
                                                                is_unclean(declared, topic)},
-                           .may_be_forced = may_be_forced};
+                           .may_be_forced = may_be_forced,
+                           .highest_min_isr_set = highest_min_isr_set(scenario, topic)};
         for (; rule.partition.index < topic.partitions_max(); ++rule.partition.index)
             rules.push_back(rule);
     }

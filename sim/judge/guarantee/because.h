@@ -142,6 +142,8 @@ inline constexpr std::string_view disk_broke_contract =
 inline constexpr std::string_view committed_records_lost = "committed records were lost";
 inline constexpr std::string_view too_many_replicas_failed =
     "at least min.insync.replicas replicas failed together, and one lost data";
+inline constexpr std::string_view minimum_raised =
+    "the leader committed records before it learned of a higher min.insync.replicas";
 inline constexpr std::string_view producer_expired =
     "the broker expired the producer's state (producer.id.expiration.ms)";
 inline constexpr std::string_view producer_deleted =

@@ -41,7 +41,8 @@ struct LogLoss {
     enum class Cause : std::uint8_t {
         unclean_election,  ///< allowed by the configuration, or forced by a fault
         too_many_failures,
-        defect,  ///< an invariant was violated
+        defect,          ///< an invariant was violated
+        minimum_raised,  ///< the controller and the leader had different min.insync.replicas
     };
     trace::Partition partition;
     Cause cause = Cause::defect;

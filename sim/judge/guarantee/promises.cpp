@@ -248,6 +248,18 @@ std::int32_t effective_min_isr(const Scenario& scenario, const scenario::Topic& 
         std::min<std::int64_t>(wanted, std::max<std::int64_t>(topic.replication_factor, 1)));
 }
 
+std::int32_t highest_min_isr_set(const Scenario& scenario, const scenario::Topic& topic) {
+    std::int64_t highest = 0;
+    const auto note = [&](const scenario::Action& action) {
+        const auto* change = std::get_if<scenario::SetConfig>(&action.what);
+        if (change != nullptr && change->topic == topic.name)
+            highest = std::max(highest, number_or(change->config, "min.insync.replicas", 0));
+        return false;
+    };
+    for (const scenario::Fault& fault : scenario.faults) may_be(fault.action, note);
+    return static_cast<std::int32_t>(std::min<std::int64_t>(highest, topic.replication_factor));
+}
+
 Promises promises_of(const Scenario& scenario) {
     const Terms terms(scenario);
     Promises promises;

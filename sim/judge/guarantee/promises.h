@@ -63,5 +63,7 @@ std::string topic_setting(const scenario::Scenario& scenario, const scenario::To
                           std::string_view name, std::string_view otherwise);
 /// min.insync.replicas as the broker applies it: never more than there are replicas.
 std::int32_t effective_min_isr(const scenario::Scenario& scenario, const scenario::Topic& topic);
+/// The highest effective value that a `set-config` gives it, or 0.
+std::int32_t highest_min_isr_set(const scenario::Scenario& scenario, const scenario::Topic& topic);
 
 }  // namespace brokerscope::sim

@@ -29,6 +29,7 @@ std::string_view directory_of(std::string_view path) {
 /// still has all committed records.
 void Invariants::PartitionModel::set_isr(const trace::BrokerList& members) {
     isr = members;
+    if (std::cmp_greater_equal(members.count, raised_minimum)) committed_below_raised = false;
     if (std::cmp_greater_equal(members.count, min_insync_replicas)) eligible.clear();
     for (const std::int32_t member : members.view()) eligible.insert(core::BrokerId{member});
 }
@@ -37,7 +38,7 @@ void Invariants::PartitionModel::set_isr(const trace::BrokerList& members) {
 /// their logs, and one of them has lost a part of it, that one may be all that is left to elect
 /// (KIP-966: whoever comes back so leaves the ISR and the ELR).
 bool Invariants::may_be_replaced(const PartitionModel& model) {
-    if (model.is_led_uncleanly) return true;
+    if (model.is_led_uncleanly || model.is_led_from_stale_elr) return true;
     std::int32_t in_doubt = 0;
     bool is_a_part_lost = false;
     for (const auto& [node, replica] : model.replicas) {
@@ -50,7 +51,7 @@ bool Invariants::may_be_replaced(const PartitionModel& model) {
 /// Too many failures excuse a leader only if it lost data itself, and no eligible replica that has
 /// all committed records was passed over.
 bool Invariants::may_lead_incomplete(const PartitionModel& model, const Replica& leader) const {
-    if (model.is_led_uncleanly) return true;
+    if (model.is_led_uncleanly || model.is_led_from_stale_elr) return true;
     if (!may_be_replaced(model) || !leader.lost_a_part) return false;
     if (!has_eligible_leader_replicas_) return true;
     return std::ranges::none_of(model.replicas, [&](const auto& entry) {
@@ -87,6 +88,7 @@ bool Invariants::is_exempt_by_loss(Invariant invariant, trace::Partition partiti
     if (!may_be_replaced(model)) return false;
     if (unjudged(invariant)) return true;
     std::string_view why = because::too_many_replicas_failed;
+    if (model.is_led_from_stale_elr) why = because::minimum_raised;
     if (model.is_led_uncleanly)
         why =
             model.unclean_elections ? because::unclean_election_enabled : because::unclean_election;

@@ -56,6 +56,8 @@ void Invariants::on(const trace::Event&, const trace::FaultFired& fact) {
     for (const auto& [partition, rule] : partition_rules_) {
         if (partition.topic != fact.target) continue;
         PartitionModel& changed = model(partition);
+        if (rule.highest_min_isr_set > rule.min_insync_replicas)
+            changed.raised_minimum = rule.highest_min_isr_set;
         changed.min_insync_replicas =
             std::min(changed.min_insync_replicas, rule.min_insync_replicas);
         changed.unclean_elections = rule.unclean_elections;
@@ -318,6 +320,9 @@ void Invariants::on(const trace::Event& event, const trace::LeaderElected& fact)
               fmt::format("the controller lowered the leader epoch from {} to {} for {}",
                           model.controller_epoch.value, fact.epoch.value, name(fact.partition)));
     model.controller_epoch = fact.epoch;
+    if (fact.leader != core::no_broker && model.committed_below_raised && !fact.unclean &&
+        std::ranges::count(model.isr.view(), fact.leader.value) == 0)
+        model.is_led_from_stale_elr = true;
     model.eligible_before = model.eligible;
     model.set_isr(fact.isr);
     // Where nobody allowed it, an unclean election is the controller's mistake, and excuses
@@ -433,6 +438,8 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
     const bool is_allowed = complete || may_lead_incomplete(model, replica);
     if (model.is_led_uncleanly)
         note_loss(event, fact.partition, model, replica, LogLoss::Cause::unclean_election);
+    else if (!complete && model.is_led_from_stale_elr)
+        note_loss(event, fact.partition, model, replica, LogLoss::Cause::minimum_raised);
     else if (!complete)
         note_loss(event, fact.partition, model, replica,
                   is_allowed ? LogLoss::Cause::too_many_failures : LogLoss::Cause::defect);
@@ -455,7 +462,7 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
         model.replaced_in = fact.epoch;
     }
     // Its log is the reference now, whatever was allowed.
-    model.is_led_uncleanly = false;
+    model.is_led_uncleanly = model.is_led_from_stale_elr = false;
     replica.mark_complete();
     // It may have advanced its high watermark in an earlier epoch, after it had been replaced.
     if (fact.hw > model.true_hw)
@@ -517,6 +524,7 @@ void Invariants::on(const trace::Event& event, const trace::HwAdvanced& fact) {
         for (; next != batches.end() && next->end() <= fact.hw; ++next)
             model.canonical.append(next->base, next->count, next->epoch, next->content);
         model.true_hw = fact.hw;
+        model.committed_below_raised |= std::cmp_less(model.isr.count, model.raised_minimum);
         check_members(event, fact.partition, model);
     }
     check_match(event, fact.partition, model, replica);

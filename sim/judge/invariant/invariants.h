@@ -82,6 +82,7 @@ struct PartitionRule {
     std::optional<Declared> declared = std::nullopt;
     /// A fault may ask for an unclean election, which is allowed wherever an `elect` has fired.
     bool may_be_forced = false;
+    std::int32_t highest_min_isr_set = 0;  ///< by a `set-config`
 };
 
 class Invariants {
@@ -240,6 +241,11 @@ private:
         bool unclean_elections = false;
         bool is_deleted = false;        ///< with its topic, which has not come back
         bool is_led_uncleanly = false;  ///< as is allowed: its next leader may lack anything
+        /// A min.insync.replicas that the controller may have and the leader not yet.
+        std::int32_t raised_minimum = 0;
+        bool committed_below_raised = false;  ///< since the ISR last had that size
+        bool is_led_from_stale_elr =
+            false;  ///< by a replica that left the ISR before such a commit
         std::map<std::pair<core::Offset, std::uint64_t>, std::uint64_t> producers_of;  // I-pid
         bool forgets_producers = false;  ///< replicas do so at times of their own
         /// By producer and its epoch: the sequence of its next record, as long as one leader leads.

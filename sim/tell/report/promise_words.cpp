@@ -123,6 +123,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::stopped_early, "运行在结束之前被停止"},
     {because::too_many_replicas_failed,
      "至少 min.insync.replicas 个副本同时故障，且有副本丢失了数据"},
+    {because::minimum_raised, "Leader 在得知 min.insync.replicas 已调高之前提交了消息"},
     {because::producer_expired, "broker 已让生产者的状态过期（producer.id.expiration.ms）"},
     {because::offsets_expired, "已提交的偏移量过期了（offsets.retention.minutes）"},
     {because::database_wiped, "应用的磁盘被清空了"},
