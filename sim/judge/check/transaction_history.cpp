@@ -56,7 +56,8 @@ bool TransactionHistory::has_marker_of_same_epoch(const Transaction& transaction
 }
 
 trace::EventId TransactionHistory::first_unanswered(trace::Name node) const {
-    trace::EventId first = trace::no_event;
+    const auto outlived = outlived_.find(node);
+    trace::EventId first = outlived == outlived_.end() ? trace::no_event : outlived->second;
     for (const auto& [request, sent] : unanswered_)
         if (std::get<0>(request) == node) first = std::min(first, sent);
     return first;
@@ -90,6 +91,9 @@ void TransactionHistory::on(const trace::Event& event, const trace::TxnEnded& fa
     all_[index].ended = event.id;
     all_[index].is_committed = fact.commit;
     std::erase(open_[event.node], index);
+    if (!outlived_.contains(event.node))
+        if (const trace::EventId sent = first_unanswered(event.node); sent != trace::no_event)
+            outlived_.emplace(event.node, sent);
 }
 
 void TransactionHistory::on(const trace::Event& event, const trace::TxnFailed& fact) {

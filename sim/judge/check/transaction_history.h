@@ -65,8 +65,8 @@ public:
     TransactionIndex offsets_at(const Place& place) const;
     /// Did a marker decide records of its own epoch? With transaction version 2, it was a late one.
     bool has_marker_of_same_epoch(const Transaction& transaction) const;
-    /// When the node sent its first request for a transaction that was never answered, and so may
-    /// have been handled at any later time. `no_event` if there is none.
+    /// When the node sent its first request for a transaction that got no response before that
+    /// transaction ended, and so may have been handled later. `no_event` if there is none.
     trace::EventId first_unanswered(trace::Name node) const;
     /// Brokers, and tools that abort a hanging transaction.
     const std::set<trace::Name>& marker_senders() const { return marker_senders_; }
@@ -102,6 +102,7 @@ private:
         opened_;
     std::set<std::pair<core::ProducerId, core::ProducerEpoch>> same_epoch_;
     std::map<std::tuple<trace::Name, trace::LinkId, std::int32_t>, trace::EventId> unanswered_;
+    std::map<trace::Name, trace::EventId> outlived_;  ///< the first that outlived a transaction
     std::set<trace::Name> marker_senders_;
     std::set<trace::Name> old_clients_;
 };

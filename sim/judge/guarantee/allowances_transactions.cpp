@@ -49,7 +49,11 @@ bool was_passed_over(const RunRecord& run, const GroupTerms& group, PartitionInd
     const std::array policies{run.name_of("earliest"), run.name_of("latest")};
     return !witness.offsets.empty() &&
            std::ranges::any_of(run.resets_of(group, partition), [&](const PositionReset& reset) {
-               return reset.event > witness.event && reset.policy != trace::Name{} &&
+               // A fenced member can still poll it from its buffer after the reset.
+               const bool is_behind =
+                   reset.event > witness.event ||
+                   (reset.from >= core::Offset{0} && reset.from <= witness.offsets.front());
+               return is_behind && reset.policy != trace::Name{} &&
                       std::ranges::count(policies, reset.policy) > 0 &&
                       reset.to > witness.offsets.front();
            });
