@@ -47,13 +47,13 @@
     API(47, offset_delete, OffsetDelete, 0, 0, never, 0, broker) \
     API(48, describe_client_quotas, DescribeClientQuotas, 0, 1, 1, never, broker) \
     API(49, alter_client_quotas, AlterClientQuotas, 0, 1, 1, never, both) \
-    UNSUPPORTED(52, vote, Vote) \
-    UNSUPPORTED(53, begin_quorum_epoch, BeginQuorumEpoch) \
-    UNSUPPORTED(54, end_quorum_epoch, EndQuorumEpoch) \
-    UNSUPPORTED(55, describe_quorum, DescribeQuorum) \
+    API(52, vote, Vote, 0, 2, 0, never, controller) \
+    API(53, begin_quorum_epoch, BeginQuorumEpoch, 0, 1, 1, never, controller) \
+    API(54, end_quorum_epoch, EndQuorumEpoch, 0, 1, 1, never, controller) \
+    API(55, describe_quorum, DescribeQuorum, 0, 2, 0, never, both) \
     API(56, alter_partition, AlterPartition, 2, 3, 0, never, controller) \
     UNSUPPORTED(58, envelope, Envelope) \
-    UNSUPPORTED(59, fetch_snapshot, FetchSnapshot) \
+    API(59, fetch_snapshot, FetchSnapshot, 0, 1, 0, never, controller) \
     API(60, describe_cluster, DescribeCluster, 0, 2, 0, never, broker) \
     API(61, describe_producers, DescribeProducers, 0, 0, 0, never, broker) \
     API(62, broker_registration, BrokerRegistration, 0, 4, 0, never, controller) \

@@ -65,6 +65,10 @@ enum class Mutant : std::uint8_t {
     // The applications
     inbox_without_key,      ///< the inbox takes the same record twice
     outbox_marked_at_once,  ///< a message counts as sent before anybody has it
+    // The controller quorum
+    votes_twice,               ///< a voter grants a second vote in the same epoch
+    commits_without_majority,  ///< a leader commits metadata that only it has stored
+    metadata_tail_kept,        ///< a follower keeps metadata records that its leader does not have
 };
 
 #ifdef BROKERSCOPE_MUTANTS

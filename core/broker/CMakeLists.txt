@@ -1,5 +1,6 @@
 brokerscope_library(core/broker
     SOURCES admin_handler.cpp broker.cpp broker_lifecycle.cpp config_queries.cpp
+            controller_channel.cpp
             coordinator_finder.cpp delete_records_handler.cpp describe_handler.cpp
             directory_assigner.cpp fetch_handler.cpp fetch_sessions.cpp group_handler.cpp
             isr_proposer.cpp log_cleaner.cpp marker_handler.cpp marker_sender.cpp

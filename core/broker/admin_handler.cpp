@@ -5,6 +5,7 @@
 #include "core/metadata/identifiers.h"
 #include "core/protocol/alter_configs.h"
 #include "core/protocol/api_versions.h"
+#include "core/protocol/describe_quorum.h"
 #include "core/protocol/incremental_alter_configs.h"
 #include "core/protocol/init_producer_id.h"
 #include "core/protocol/metadata.h"
@@ -84,6 +85,7 @@ void AdminHandler::handle_api_versions(const Request& request) {
     } else {
         for (const Api& api : api_table())
             if (api.is_served_by_brokers() &&
+                (!api.is_for_quorums() || options_.voters.size() > 1) &&
                 (options_.advertises_transactions || !is_for_transactions(api.key)))
                 response.api_keys.push_back(version_range(api.key, release));
         if (options_.advertises_transactions)
@@ -121,9 +123,8 @@ void AdminHandler::make_topics(std::set<std::string> names) {
         topic.num_partitions = options_.config.num_partitions;
         topic.replication_factor = options_.config.default_replication_factor;
     }
-    client_.send<CreateTopicsRequest>(
-        options_.controller_endpoint, std::move(request),
-        [this, names = std::move(names)](const Answer<CreateTopicsResponse>&) {
+    controller_.send<CreateTopicsRequest>(
+        std::move(request), [this, names = std::move(names)](const Answer<CreateTopicsResponse>&) {
             for (const std::string& name : names) making_.erase(name);
         });
 }
@@ -157,57 +158,40 @@ void renew(DeleteTopicsRequest& body) {
 }
 
 template <typename Body>
-void AdminHandler::pass_on(const Request& request, const auto& timed_out) {
+void AdminHandler::pass_on(const Request& request) {
     auto body = responder_.read<Body>(request);
     if (!body) return;
     renew(*body);
     using Response = Body::Response;
-    Response failed = timed_out(*body);
+    Response failed = failed_response(*body, ErrorCode::request_timed_out);
     // Without any time, the request expires in the controller's queue (ControllerApis).
     if constexpr (requires { body->timeout_ms; })
         if (body->timeout_ms <= 0) return responder_.answer(request.id, failed);
-    client_.send<Body>(
-        options_.controller_endpoint, *std::move(body),
-        [this, id = request.id, failed = std::move(failed)](const Answer<Response>& answer) {
-            responder_.answer(id, answer ? *answer : failed);
-        });
+    controller_.send<Body>(*std::move(body), [this, id = request.id, failed = std::move(failed)](
+                                                 const Answer<Response>& answer) {
+        responder_.answer(id, answer ? *answer : failed);
+    });
 }
 
 void AdminHandler::handle_create_topics(const Request& request) {
-    pass_on<CreateTopicsRequest>(request, [](const CreateTopicsRequest& body) {
-        CreateTopicsResponse failed;
-        for (const auto& topic : body.topics) {
-            failed.topics.push_back(
-                {.name = topic.name, .error_code = ErrorCode::request_timed_out});
-            failed.topics.back().configs.emplace();
-        }
-        return failed;
-    });
+    pass_on<CreateTopicsRequest>(request);
 }
 
 void AdminHandler::handle_create_partitions(const Request& request) {
-    pass_on<CreatePartitionsRequest>(request, [](const CreatePartitionsRequest& body) {
-        CreatePartitionsResponse failed;
-        for (const auto& topic : body.topics)
-            failed.results.push_back(
-                {.name = topic.name, .error_code = ErrorCode::request_timed_out});
-        return failed;
-    });
+    pass_on<CreatePartitionsRequest>(request);
 }
 
 void AdminHandler::handle_delete_topics(const Request& request) {
-    pass_on<DeleteTopicsRequest>(request, [](const DeleteTopicsRequest& body) {
-        DeleteTopicsResponse failed;
-        for (const auto& topic : body.topics)
-            failed.responses.push_back({topic.name, topic.topic_id, ErrorCode::request_timed_out});
-        return failed;
-    });
+    pass_on<DeleteTopicsRequest>(request);
 }
 
 void AdminHandler::handle_elect_leaders(const Request& request) {
-    pass_on<ElectLeadersRequest>(request, [](const ElectLeadersRequest&) {
-        return ElectLeadersResponse{.error_code = ErrorCode::request_timed_out};
-    });
+    pass_on<ElectLeadersRequest>(request);
+}
+
+void AdminHandler::handle_describe_quorum(const Request& request) {
+    if (options_.voters.size() < 2) return responder_.close(request.id);
+    pass_on<DescribeQuorumRequest>(request);
 }
 
 void AdminHandler::handle_describe_quotas(const Request& request) {
@@ -217,26 +201,14 @@ void AdminHandler::handle_describe_quotas(const Request& request) {
 }
 
 void AdminHandler::handle_alter_quotas(const Request& request) {
-    pass_on<AlterClientQuotasRequest>(request, [](const AlterClientQuotasRequest& body) {
-        AlterClientQuotasResponse failed;
-        for (const auto& entry : body.entries)
-            failed.entries.push_back({ErrorCode::request_timed_out, std::nullopt, entry.entity});
-        return failed;
-    });
+    pass_on<AlterClientQuotasRequest>(request);
 }
 
 void AdminHandler::handle_alter_configs(const Request& request) {
-    const auto timed_out = []<class Body>(const Body& body) {
-        typename Body::Response failed;
-        for (const auto& resource : body.resources)
-            failed.responses.push_back({ErrorCode::request_timed_out, std::nullopt,
-                                        resource.resource_type, resource.resource_name});
-        return failed;
-    };
     if (request.id.api == ApiKey::alter_configs)
-        pass_on<AlterConfigsRequest>(request, timed_out);
+        pass_on<AlterConfigsRequest>(request);
     else
-        pass_on<IncrementalAlterConfigsRequest>(request, timed_out);
+        pass_on<IncrementalAlterConfigsRequest>(request);
 }
 
 }  // namespace brokerscope::core

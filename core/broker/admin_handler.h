@@ -1,13 +1,14 @@
 #pragma once
 // What a broker answers without a partition: ApiVersions, Metadata, InitProducerId; and what it
 // passes on to the controller for its clients: CreateTopics, CreatePartitions, DeleteTopics,
-// ElectLeaders, AlterConfigs, IncrementalAlterConfigs, AlterClientQuotas.
+// ElectLeaders, AlterConfigs, IncrementalAlterConfigs, AlterClientQuotas, DescribeQuorum.
 //
 // Kafka wraps what it passes on into an Envelope, which carries the client's principal. There are
 // no principals here, so the request travels as itself, and the controller's answer comes back as
 // the broker's (docs/kafka-differences.md).
 
 #include "core/broker/broker.h"
+#include "core/broker/controller_channel.h"
 #include "core/broker/producer_ids.h"
 #include "core/broker/request.h"
 #include "core/client/network_client.h"
@@ -27,8 +28,9 @@ namespace brokerscope::core {
 class AdminHandler {
 public:
     AdminHandler(NetworkClient& client, const BrokerOptions& options, const MetadataImage& image,
-                 ProducerIds& producer_ids, Responder& responder)
-        : client_(client),
+                 ProducerIds& producer_ids, Responder& responder,
+                 ControllerLocator* locator = nullptr)
+        : controller_(client, options.controller_endpoint, locator),
           options_(options),
           image_(image),
           producer_ids_(producer_ids),
@@ -45,6 +47,7 @@ public:
     void handle_create_partitions(const Request& request);
     void handle_delete_topics(const Request& request);
     void handle_elect_leaders(const Request& request);
+    void handle_describe_quorum(const Request& request);
     void handle_describe_quotas(const Request& request);
     void handle_alter_quotas(const Request& request);
     /// AlterConfigs, and IncrementalAlterConfigs.
@@ -54,12 +57,11 @@ private:
     /// Topics that a client has asked for by name, and that are not there: the controller is to
     /// make them (AutoTopicCreationManager.scala).
     void make_topics(std::set<std::string> names);
-    /// Asks the controller for a client; `timed_out` makes from the request what the client hears
-    /// if no answer comes.
+    /// Forwards a client's request. If the controller does not respond, it has timed out.
     template <typename Body>
-    void pass_on(const Request& request, const auto& timed_out);
+    void pass_on(const Request& request);
 
-    NetworkClient& client_;
+    ControllerChannel controller_;
     const BrokerOptions& options_;
     const MetadataImage& image_;
     ProducerIds& producer_ids_;

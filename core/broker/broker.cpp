@@ -86,6 +86,7 @@ public:
     /// Markers and verifications wait for replication, so they do not share a connection either.
     NetworkClient marker_client_;
     NetworkClient verifier_client_;
+    ControllerLocator locator_;
     LogDirs logs_;
     MetadataObserver observer_;
     std::function<BrokerEpoch()> own_epoch_;
@@ -117,6 +118,8 @@ public:
 
 private:
     NetworkClientConfig client_config(std::string purpose) const;
+    MetadataObserverConfig observer_config();
+    ControllerLocator* locator() { return options_.voters.size() > 1 ? &locator_ : nullptr; }
     BrokerEpoch registered_epoch() const;
     GroupContext group_context();
     TransactionContext transaction_context();
@@ -157,18 +160,13 @@ Broker::Impl::Impl(Env& env, BrokerOptions options)
       heartbeat_client_(env, client_config("heartbeat")),
       marker_client_(env, client_config("markers")),
       verifier_client_(env, client_config("verifications")),
+      locator_(env.clock(), options_.request_timeout),
       logs_(env, log_directories(options_),
             {.config = options_.config.topic,
              .producer_id_expiration = options_.config.producer_id_expiration,
              .fixes = options_.fixes},
             [this](const LogDirectory& directory) { on_directory_failed(directory); }),
-      observer_(env, metadata_client_,
-                {.broker = options_.id,
-                 .controller = options_.controller,
-                 .controller_endpoint = options_.controller_endpoint,
-                 .cluster_id = options_.cluster_id,
-                 .request_timeout = options_.config.controller_quorum_request_timeout,
-                 .retry_backoff = options_.config.controller_quorum_retry_backoff},
+      observer_(env, metadata_client_, observer_config(),
                 [this](const MetadataImage&, const MetadataDelta& delta) { on_metadata(delta); }),
       own_epoch_([this] { return lifecycle_ ? lifecycle_->broker_epoch() : BrokerEpoch{-1}; }),
       replicas_(
@@ -184,9 +182,11 @@ Broker::Impl::Impl(Env& env, BrokerOptions options)
               .request_bytes = options_.config.socket_request_max_bytes,
               .release = options_.fixes.release()},
              quotas_, [this](const Request& request) { handle(request); }),
-      producer_ids_(env, client_, options_, own_epoch_),
-      proposer_(env, client_, options_, replicas_, own_epoch_),
-      assigner_(env, client_, options_, observer_.image(), [this] { return registered_epoch(); }),
+      producer_ids_(env, client_, options_, own_epoch_, locator()),
+      proposer_(env, client_, options_, replicas_, own_epoch_, locator()),
+      assigner_(
+          env, client_, options_, observer_.image(), [this] { return registered_epoch(); },
+          locator()),
       fetchers_({.env = env,
                  .client = client_,
                  .options = options_,
@@ -199,9 +199,9 @@ Broker::Impl::Impl(Env& env, BrokerOptions options)
       offsets_(replicas_, observer_.image(), queue_),
       deletions_(env, replicas_, observer_.image(), queue_),
       cleaner_(env, options_.config, replicas_, logs_),
-      admin_(client_, options_, observer_.image(), producer_ids_, queue_),
+      admin_(client_, options_, observer_.image(), producer_ids_, queue_, locator()),
       descriptions_(options_, observer_.image(), logs_, log_directories(options_), queue_),
-      finder_(client_, options_, observer_.image(), queue_),
+      finder_(client_, options_, observer_.image(), queue_, locator()),
       groups_(group_context(), [this] { return finder_.offsets_partitions(); }),
       group_requests_(env, groups_, observer_.image(), queue_),
       verifier_(env, verifier_client_, options_, observer_.image()),
@@ -249,6 +249,20 @@ NetworkClientConfig Broker::Impl::client_config(std::string purpose) const {
             .purpose = std::move(purpose)};
 }
 
+MetadataObserverConfig Broker::Impl::observer_config() {
+    return {
+        .broker = options_.id,
+        .controller = options_.controller,
+        .controller_endpoint = options_.controller_endpoint,
+        .cluster_id = options_.cluster_id,
+        .request_timeout = options_.config.controller_quorum_request_timeout,
+        .retry_backoff = options_.config.controller_quorum_retry_backoff,
+        .voters = options_.voters,
+        .on_leader = [this](const Voter* leader) {
+            locator_.set_leader(leader != nullptr ? std::optional{leader->endpoint} : std::nullopt);
+        }};
+}
+
 void Broker::Impl::start() {
     logs_.open();
     recover();
@@ -274,7 +288,8 @@ void Broker::Impl::join_cluster() {
         .registration_timeout = options_.config.initial_broker_registration_timeout,
         .previous_broker_epoch = logs_.previous_broker_epoch(),
         .log_dirs = logs_.online(),
-        .log_dir_failure_timeout = options_.config.log_dir_failure_timeout};
+        .log_dir_failure_timeout = options_.config.log_dir_failure_timeout,
+        .locator = locator()};
     if (options_.outside)
         config.listeners.push_back(
             {.name = std::string(outside_listener), .endpoint = options_.outside->advertised});
@@ -468,6 +483,7 @@ void Broker::Impl::handle(const Request& request) {
         case ApiKey::create_partitions: admin_.handle_create_partitions(request); return;
         case ApiKey::delete_topics: admin_.handle_delete_topics(request); return;
         case ApiKey::elect_leaders: admin_.handle_elect_leaders(request); return;
+        case ApiKey::describe_quorum: admin_.handle_describe_quorum(request); return;
         case ApiKey::describe_client_quotas: admin_.handle_describe_quotas(request); return;
         case ApiKey::alter_configs:
         case ApiKey::incremental_alter_configs: admin_.handle_alter_configs(request); return;

@@ -13,11 +13,13 @@
 #include "core/broker/listeners.h"
 #include "core/config/broker_config.h"
 #include "core/env/env.h"
+#include "core/metadata/voters.h"
 
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace brokerscope::core {
 
@@ -44,6 +46,8 @@ struct BrokerOptions {
     std::int16_t transaction_version = 2;
     /// Whether ApiVersions lists the APIs and the feature for transactions.
     bool advertises_transactions = true;
+    /// All controllers. Empty: `controller` is the only one.
+    std::vector<Voter> voters = {};
 };
 
 class MetadataImage;

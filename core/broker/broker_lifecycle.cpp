@@ -2,7 +2,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/hash.h"
-#include "core/client/network_client.h"
+#include "core/broker/controller_channel.h"
 #include "core/metadata/identifiers.h"
 #include "core/protocol/broker_heartbeat.h"
 #include "core/protocol/broker_registration.h"
@@ -44,7 +44,7 @@ public:
     Impl(Env& env, NetworkClient& client, BrokerLifecycleConfig config,
          std::function<Offset()> highest_metadata_offset, BrokerLifecycleListener listener)
         : env_(env),
-          client_(client),
+          controller_(client, config.controller_endpoint, config.locator),
           config_(std::move(config)),
           highest_metadata_offset_(std::move(highest_metadata_offset)),
           listener_(std::move(listener)),
@@ -153,8 +153,8 @@ private:
         request.rack = config_.rack;
         request.log_dirs = config_.log_dirs;
         request.previous_broker_epoch = config_.previous_broker_epoch.value;
-        client_.send<BrokerRegistrationRequest>(
-            config_.controller_endpoint, std::move(request),
+        controller_.send<BrokerRegistrationRequest>(
+            std::move(request),
             [this](const Answer<BrokerRegistrationResponse>& answer) { on_registered(answer); },
             options(false));
     }
@@ -186,8 +186,8 @@ private:
         being_told_ = offline_log_dirs_.size();
         const bool periodic =
             state_ == BrokerState::running && !has_failed_ && being_told_ == told_;
-        client_.send<BrokerHeartbeatRequest>(
-            config_.controller_endpoint, std::move(request),
+        controller_.send<BrokerHeartbeatRequest>(
+            std::move(request),
             [this](const Answer<BrokerHeartbeatResponse>& answer) { on_heartbeat(answer); },
             options(periodic));
     }
@@ -223,7 +223,7 @@ private:
     }
 
     Env& env_;
-    NetworkClient& client_;
+    ControllerChannel controller_;
     BrokerLifecycleConfig config_;
     std::function<Offset()> highest_metadata_offset_;
     BrokerLifecycleListener listener_;

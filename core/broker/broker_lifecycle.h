@@ -23,6 +23,7 @@
 
 namespace brokerscope::core {
 
+class ControllerLocator;
 class NetworkClient;
 
 enum class BrokerState : std::uint8_t {
@@ -51,6 +52,8 @@ struct BrokerLifecycleConfig {
     std::vector<Uuid> log_dirs;  ///< those that are online
     /// log.dir.failure.timeout.ms: a broker that could not tell of a failed one for so long ends.
     Duration log_dir_failure_timeout = seconds(30);
+    /// With several controllers, it replaces `controller_endpoint`. It outlives the lifecycle.
+    ControllerLocator* locator = nullptr;
 };
 
 /// What the broker does at the turns of its life. All run inside an input of the broker.

@@ -108,8 +108,8 @@ void CoordinatorFinder::make_topic(std::string_view name) {
                          {"unclean.leader.election.enable", "false"}};
     }
     // Whatever comes of it, the client asks again, and the metadata will tell.
-    client_.send<CreateTopicsRequest>(
-        options_.controller_endpoint, std::move(request),
+    controller_.send<CreateTopicsRequest>(
+        std::move(request),
         [this, name](const Answer<CreateTopicsResponse>&) { making_.erase(name); });
 }
 

@@ -4,6 +4,7 @@
 // made (AutoTopicCreationManager.scala).
 
 #include "core/broker/broker.h"
+#include "core/broker/controller_channel.h"
 #include "core/broker/request.h"
 #include "core/client/network_client.h"
 #include "core/metadata/metadata_image.h"
@@ -18,8 +19,12 @@ namespace brokerscope::core {
 class CoordinatorFinder {
 public:
     CoordinatorFinder(NetworkClient& client, const BrokerOptions& options,
-                      const MetadataImage& image, Responder& responder)
-        : client_(client), options_(options), image_(image), responder_(responder) {}
+                      const MetadataImage& image, Responder& responder,
+                      ControllerLocator* locator = nullptr)
+        : controller_(client, options.controller_endpoint, locator),
+          options_(options),
+          image_(image),
+          responder_(responder) {}
 
     void handle(const Request& request);
 
@@ -32,7 +37,7 @@ private:
                                               std::string_view listener);
     void make_topic(std::string_view name);
 
-    NetworkClient& client_;
+    ControllerChannel controller_;
     const BrokerOptions& options_;
     const MetadataImage& image_;
     Responder& responder_;

@@ -20,8 +20,9 @@ Duration wait_after(int failures) {
 
 DirectoryAssigner::DirectoryAssigner(Env& env, NetworkClient& client, const BrokerOptions& options,
                                      const MetadataImage& image,
-                                     std::function<BrokerEpoch()> own_epoch)
-    : client_(client),
+                                     std::function<BrokerEpoch()> own_epoch,
+                                     ControllerLocator* locator)
+    : controller_(client, options.controller_endpoint, locator),
       options_(options),
       image_(image),
       own_epoch_(std::move(own_epoch)),
@@ -81,9 +82,8 @@ void DirectoryAssigner::send() {
     std::erase_if(waiting_, [this](const auto& entry) { return !is_ours(entry.first); });
     if (waiting_.empty()) return;
     in_flight_ = std::exchange(waiting_, {});
-    client_.send<AssignReplicasToDirsRequest>(
-        options_.controller_endpoint, build(),
-        [this](const Answer<AssignReplicasToDirsResponse>& answer) { on_answer(answer); });
+    controller_.send<AssignReplicasToDirsRequest>(
+        build(), [this](const Answer<AssignReplicasToDirsResponse>& answer) { on_answer(answer); });
 }
 
 void DirectoryAssigner::on_answer(const Answer<AssignReplicasToDirsResponse>& answer) {

@@ -3,6 +3,7 @@
 // AssignReplicasToDirs in flight, with what has come together meanwhile (AssignmentsManager.java).
 
 #include "core/broker/broker.h"
+#include "core/broker/controller_channel.h"
 #include "core/client/network_client.h"
 #include "core/metadata/metadata_image.h"
 #include "core/protocol/assign_replicas_to_dirs.h"
@@ -16,7 +17,8 @@ namespace brokerscope::core {
 class DirectoryAssigner {
 public:
     DirectoryAssigner(Env& env, NetworkClient& client, const BrokerOptions& options,
-                      const MetadataImage& image, std::function<BrokerEpoch()> own_epoch);
+                      const MetadataImage& image, std::function<BrokerEpoch()> own_epoch,
+                      ControllerLocator* locator = nullptr);
 
     void assign(const TopicIdPartition& replica, const Uuid& directory);
     /// Moves the replicas of directories that are not among `configured` to one of `online` that
@@ -35,7 +37,7 @@ private:
     AssignReplicasToDirsRequest build() const;
     void on_answer(const Answer<AssignReplicasToDirsResponse>& answer);
 
-    NetworkClient& client_;
+    ControllerChannel controller_;
     const BrokerOptions& options_;
     const MetadataImage& image_;
     std::function<BrokerEpoch()> own_epoch_;

@@ -12,8 +12,9 @@ constexpr Duration retry_backoff = milliseconds(50);
 }  // namespace
 
 IsrProposer::IsrProposer(Env& env, NetworkClient& client, const BrokerOptions& options,
-                         ReplicaManager& replicas, std::function<BrokerEpoch()> own_epoch)
-    : client_(client),
+                         ReplicaManager& replicas, std::function<BrokerEpoch()> own_epoch,
+                         ControllerLocator* locator)
+    : controller_(client, options.controller_endpoint, locator),
       options_(options),
       replicas_(replicas),
       own_epoch_(std::move(own_epoch)),
@@ -65,9 +66,8 @@ void IsrProposer::send() {
     forget_stale();
     if (waiting_.empty()) return;
     in_flight_ = std::exchange(waiting_, {});
-    client_.send<AlterPartitionRequest>(
-        options_.controller_endpoint, build(),
-        [this](Answer<AlterPartitionResponse> answer) { on_answer(answer); });
+    controller_.send<AlterPartitionRequest>(
+        build(), [this](Answer<AlterPartitionResponse> answer) { on_answer(answer); });
 }
 
 void IsrProposer::on_answer(const Answer<AlterPartitionResponse>& answer) {

@@ -4,6 +4,7 @@
 // whole is sent again; what the controller says of one partition goes to that partition.
 
 #include "core/broker/broker.h"
+#include "core/broker/controller_channel.h"
 #include "core/broker/replica_manager.h"
 #include "core/client/network_client.h"
 #include "core/protocol/alter_partition.h"
@@ -16,7 +17,8 @@ namespace brokerscope::core {
 class IsrProposer {
 public:
     IsrProposer(Env& env, NetworkClient& client, const BrokerOptions& options,
-                ReplicaManager& replicas, std::function<BrokerEpoch()> own_epoch);
+                ReplicaManager& replicas, std::function<BrokerEpoch()> own_epoch,
+                ControllerLocator* locator = nullptr);
 
     /// Sends `proposal` as soon as nothing else is in flight; replaces an older one of the
     /// partition.
@@ -30,7 +32,7 @@ private:
     void on_answer(const Answer<AlterPartitionResponse>& answer);
     void on_verdicts(const AlterPartitionResponse& response);
 
-    NetworkClient& client_;
+    ControllerChannel controller_;
     const BrokerOptions& options_;
     ReplicaManager& replicas_;
     std::function<BrokerEpoch()> own_epoch_;

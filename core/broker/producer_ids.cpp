@@ -13,8 +13,11 @@ constexpr std::int64_t prefetch_share = 10;
 }  // namespace
 
 ProducerIds::ProducerIds(Env& env, NetworkClient& client, const BrokerOptions& options,
-                         std::function<BrokerEpoch()> own_epoch)
-    : env_(env), client_(client), options_(options), own_epoch_(std::move(own_epoch)) {}
+                         std::function<BrokerEpoch()> own_epoch, ControllerLocator* locator)
+    : env_(env),
+      controller_(client, options.controller_endpoint, locator),
+      options_(options),
+      own_epoch_(std::move(own_epoch)) {}
 
 std::expected<ProducerId, ErrorCode> ProducerIds::next() {
     if (next_ == end_ && spare_start_ < spare_end_) {
@@ -31,8 +34,7 @@ std::expected<ProducerId, ErrorCode> ProducerIds::next() {
 void ProducerIds::ask() {
     if (asking_ || env_.clock().now() < ask_again_at_) return;
     asking_ = true;
-    client_.send<AllocateProducerIdsRequest>(
-        options_.controller_endpoint,
+    controller_.send<AllocateProducerIdsRequest>(
         {.broker_id = options_.id.value, .broker_epoch = own_epoch_().value},
         [this](Answer<AllocateProducerIdsResponse> answer) { on_answer(answer); });
 }

@@ -4,6 +4,7 @@
 // there is none, producers are told COORDINATOR_LOAD_IN_PROGRESS and ask again.
 
 #include "core/broker/broker.h"
+#include "core/broker/controller_channel.h"
 #include "core/client/network_client.h"
 #include "core/protocol/allocate_producer_ids.h"
 
@@ -15,7 +16,7 @@ namespace brokerscope::core {
 class ProducerIds {
 public:
     ProducerIds(Env& env, NetworkClient& client, const BrokerOptions& options,
-                std::function<BrokerEpoch()> own_epoch);
+                std::function<BrokerEpoch()> own_epoch, ControllerLocator* locator = nullptr);
 
     /// Error: COORDINATOR_LOAD_IN_PROGRESS.
     std::expected<ProducerId, ErrorCode> next();
@@ -25,7 +26,7 @@ private:
     void on_answer(const Answer<AllocateProducerIdsResponse>& answer);
 
     Env& env_;
-    NetworkClient& client_;
+    ControllerChannel controller_;
     const BrokerOptions& options_;
     std::function<BrokerEpoch()> own_epoch_;
     std::int64_t next_ = 0;

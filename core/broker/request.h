@@ -59,7 +59,8 @@ public:
         const std::int32_t throttle_time_ms = throttle(to, frame.size());
         if (throttle_time_ms > 0) {
             Body told = instead;
-            told.throttle_time_ms = throttle_time_ms;
+            if constexpr (requires { told.throttle_time_ms; })
+                told.throttle_time_ms = throttle_time_ms;
             frame = encode_response(header, told, to.version);
         }
         answer_bytes(to, std::move(frame), quiet && throttle_time_ms == 0);

@@ -15,13 +15,6 @@ ConfigResult read_assignors(BrokerConfig& config, const ConfigKey& key, std::str
     return parse_assignors(key.name, known, text, config.group.consumer_assignors);
 }
 
-/// Whose fetches of the metadata fail for so long turns to another controller. With one there is
-/// none, in Kafka either: the value is judged, and changes nothing.
-ConfigResult read_fetch_timeout(BrokerConfig&, const ConfigKey& key, std::string_view text) {
-    Duration nobody_asks;
-    return read_value(key, text, nobody_asks);
-}
-
 /// `/data/a/` and `data/a` are one directory, below the node's root.
 std::string_view without_slashes(std::string_view path) {
     while (path.starts_with('/') || path.starts_with(' ')) path.remove_prefix(1);
@@ -114,9 +107,12 @@ constexpr auto rows = std::to_array<ConfigRow<BrokerConfig>>({
     {"controller.quorum.append.linger.ms", milliseconds, "25"},
     {"controller.quorum.auto.join.enable", boolean, "false"},
     {"controller.quorum.bootstrap.servers", text, ""},
-    {"controller.quorum.election.backoff.max.ms", milliseconds, "1000"},
-    {"controller.quorum.election.timeout.ms", milliseconds, "1000"},
-    {"controller.quorum.fetch.timeout.ms", milliseconds, "2000", read_fetch_timeout, 1, INT32_MAX},
+    {"controller.quorum.election.backoff.max.ms", milliseconds, "1000",
+     field<&BrokerConfig::controller_quorum_election_backoff_max>, 0, INT32_MAX},
+    {"controller.quorum.election.timeout.ms", milliseconds, "1000",
+     field<&BrokerConfig::controller_quorum_election_timeout>, 0, INT32_MAX},
+    {"controller.quorum.fetch.timeout.ms", milliseconds, "2000",
+     field<&BrokerConfig::controller_quorum_fetch_timeout>, 1, INT32_MAX},
     {"controller.quorum.request.timeout.ms", milliseconds, "2000",
      field<&BrokerConfig::controller_quorum_request_timeout>, 1, INT32_MAX},
     {"controller.quorum.retry.backoff.ms", milliseconds, "20",
@@ -215,14 +211,18 @@ constexpr auto rows = std::to_array<ConfigRow<BrokerConfig>>({
      field<&BrokerConfig::max_incremental_fetch_session_cache_slots>, 0, INT32_MAX},
     {"max.request.partition.size.limit", count, "2000"},
     {"metadata.log.dir", text, "", read_metadata_log_dir},
-    {"metadata.log.max.record.bytes.between.snapshots", bytes, "20971520"},
-    {"metadata.log.max.snapshot.interval.ms", milliseconds, "3600000"},
+    {"metadata.log.max.record.bytes.between.snapshots", bytes, "20971520",
+     field<&BrokerConfig::metadata_log_max_record_bytes_between_snapshots>, 1, INT64_MAX},
+    {"metadata.log.max.snapshot.interval.ms", milliseconds, "3600000",
+     field<&BrokerConfig::metadata_log_max_snapshot_interval>, 0, INT64_MAX},
     {"metadata.log.segment.bytes", bytes, "1073741824"},
     {"metadata.log.segment.ms", milliseconds, "604800000"},
     {"metadata.max.idle.interval.ms", milliseconds, "500",
      field<&BrokerConfig::metadata_max_idle_interval>, 0, INT32_MAX},
-    {"metadata.max.retention.bytes", bytes, "104857600"},
-    {"metadata.max.retention.ms", milliseconds, "604800000"},
+    {"metadata.max.retention.bytes", bytes, "104857600",
+     field<&BrokerConfig::metadata_max_retention_bytes>, -1, INT64_MAX},
+    {"metadata.max.retention.ms", milliseconds, "604800000",
+     field<&BrokerConfig::metadata_max_retention>, -1, INT64_MAX},
     {"metric.reporters", text, "org.apache.kafka.common.metrics.JmxReporter"},
     {"metrics.num.samples", count, "2"},
     {"metrics.recording.level", choice, "INFO", known, INT64_MIN, INT64_MAX, "INFO|DEBUG|TRACE"},

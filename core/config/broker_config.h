@@ -65,6 +65,14 @@ struct BrokerConfig {
     std::int32_t socket_request_max_bytes = 104'857'600;
     Duration unclean_leader_election_interval = milliseconds(300'000);
     TransactionConfig transaction = {};
+    // These have an effect only with several controllers.
+    Duration controller_quorum_election_backoff_max = milliseconds(1'000);
+    Duration controller_quorum_election_timeout = milliseconds(1'000);
+    Duration controller_quorum_fetch_timeout = milliseconds(2'000);
+    std::int64_t metadata_log_max_record_bytes_between_snapshots = 20'971'520;
+    Duration metadata_log_max_snapshot_interval = milliseconds(3'600'000);  ///< zero: never by time
+    std::int64_t metadata_max_retention_bytes = 104'857'600;                ///< negative: no limit
+    Duration metadata_max_retention = milliseconds(604'800'000);            ///< negative: no limit
 
     /// Where the metadata log lies.
     std::string metadata_directory() const {

@@ -1,12 +1,10 @@
 #pragma once
-// The controller: keeper of the metadata log, and the one who decides who leads.
+// A controller: one voter of the quorum that stores the metadata log.
 //
-// It answers Kafka's own requests on its port (9093): ApiVersions, BrokerRegistration,
-// BrokerHeartbeat, AlterPartition, CreateTopics, CreatePartitions, DeleteTopics, ElectLeaders,
-// AlterConfigs, IncrementalAlterConfigs, AlterClientQuotas, AllocateProducerIds, and the Fetch by
-// which brokers follow the metadata log. Every decision is a run of records, appended to the log
-// and applied to the image in one input; the answer leaves after that. A quorum of one commits what
-// it appended; `MetadataLog` is the seam at which a quorum of several takes its place.
+// The leader of the quorum is the active controller. It turns each request (BrokerRegistration,
+// AlterPartition, CreateTopics and so on) into records, and responds once a majority has stored
+// them. The other voters replicate the log and respond with NOT_CONTROLLER. A single controller is
+// its own majority, so it decides, commits and responds in one input.
 
 #include "core/base/error_code.h"
 #include "core/base/fixes.h"
@@ -14,10 +12,12 @@
 #include "core/config/broker_config.h"
 #include "core/env/env.h"
 #include "core/metadata/metadata_image.h"
+#include "core/metadata/voters.h"
 
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace brokerscope::core {
 
@@ -28,30 +28,40 @@ struct ControllerOptions {
     std::string cluster_id;
     Fixes fixes;
     BrokerConfig config;  ///< server.properties
+    /// All controllers, including this one. Empty: this is the only one.
+    std::vector<Voter> voters = {};
 };
 
 class Controller final : public Handler {
 public:
     /// `env` outlives the controller.
     Controller(Env& env, ControllerOptions options);
+    /// For an `env` that wraps that of the node, and lives as long as the controller.
+    Controller(std::unique_ptr<Env> env, ControllerOptions options);
     ~Controller() override;
 
     void on_start() override;
+    void on_connected(ConnectionId connection) override;
     void on_accepted(ConnectionId connection, std::int32_t port) override;
     void on_frame(ConnectionId connection, Frame frame) override;
     void on_closed(ConnectionId connection, CloseReason reason) override;
     void on_shutdown() override;
 
+    /// The committed metadata, as far as this controller knows it.
     const MetadataImage& image() const;
+    /// The offset up to which `image` reflects the log.
+    Offset applied_offset() const;
 
     /// Makes `leader` the leader of `partition`, which no request of Kafka can ask for. A replica
     /// out of the ISR only if `unclean`. Call it inside an input of this node. Errors:
     /// UNKNOWN_TOPIC_OR_PARTITION; ELECTION_NOT_NEEDED if it leads already;
-    /// ELIGIBLE_LEADERS_NOT_AVAILABLE if it is no replica, not active, or not in sync.
+    /// ELIGIBLE_LEADERS_NOT_AVAILABLE if it is no replica, not active, or not in sync;
+    /// NOT_CONTROLLER. Success means that the decision is appended, not that it is committed.
     ErrorCode elect(const TopicPartition& partition, BrokerId leader, bool unclean);
 
 private:
     class Impl;
+    std::unique_ptr<Env> own_env_;
     std::unique_ptr<Impl> impl_;
 };
 

@@ -1,23 +1,29 @@
 #pragma once
-// The inside of the controller: its parts, and the one way in which a decision becomes true.
+// The inside of the controller: its parts, and the one way in which a decision takes effect.
 //
-//   request ─▶ pure decision (records) ─▶ append to the log, synced ─▶ fold into the image, tell
-//           ─▶ answer; parked fetches of the log; timers that depend on the image
+//   request ─▶ pure decision (records) ─▶ append to the log and to the working image
+//           ─▶ a majority has them ─▶ apply to the committed image ─▶ respond
 //
-// Requests of one connection are served one at a time, in order. Only a Fetch that finds nothing is
-// parked; those behind it on its connection wait.
+// The next decision builds on the working image without waiting. A controller that loses the
+// leadership discards that image, and fails the waiting requests with NOT_CONTROLLER.
+//
+// Requests of one connection are served one at a time, in order. While one waits for a commit, or a
+// Fetch waits for records, those after it on its connection wait too.
 
 #include "core/controller/broker_sessions.h"
+#include "core/controller/committed_metadata.h"
 #include "core/controller/controller.h"
 #include "core/controller/periodic_task.h"
 #include "core/controller/replication_control.h"
 #include "core/protocol/message.h"
 #include "core/raft/metadata_fetches.h"
 #include "core/raft/metadata_log.h"
+#include "core/raft/raft_driver.h"
 
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace brokerscope::core {
@@ -28,11 +34,13 @@ public:
 
     void start();
     void shut_down();
+    void on_connected(ConnectionId connection);
     void on_accepted(ConnectionId connection);
     void on_frame(ConnectionId connection, Frame frame);
-    void on_closed(ConnectionId connection);
+    void on_closed(ConnectionId connection, CloseReason reason = CloseReason::orderly);
     ErrorCode elect(const TopicPartition& partition, BrokerId leader, bool unclean);
-    const MetadataImage& image() const { return image_; }
+    const MetadataImage& image() const { return committed_ ? committed_->image() : image_; }
+    Offset applied_offset() const { return committed_ ? committed_->end() : Offset{}; }
 
 private:
     /// Frames that a connection may have waiting; a peer that sends more is cut off.
@@ -40,7 +48,7 @@ private:
 
     struct Connection {
         std::deque<Frame> waiting;
-        bool parked = false;  ///< its Fetch waits for news
+        bool parked = false;  ///< its current request waits for a commit or for records
     };
     struct Request {
         ConnectionId connection;
@@ -48,13 +56,25 @@ private:
         const SharedBytes& frame;
         std::size_t body_at = 0;
     };
+    struct DeferredResponse {
+        Offset committed_at;  ///< the high watermark that releases it
+        ConnectionId connection;
+        RequestHeader header;
+        SharedBytes request;
+        Bytes response;
+        bool quiet = false;
+    };
 
     // Life.
     void recover_step();
+    void join_quorum();
+    /// Acts on whatever the quorum has changed: the leadership and the high watermark.
+    void follow_quorum();
     void become_active();
+    void become_standby();
+    bool release_committed();
     /// Our log, or what is in it, is unusable: a controller that goes on would lie.
     void give_up();
-    bool replay();
     MetadataRecords bootstrap_records() const;
 
     // Requests.
@@ -62,8 +82,12 @@ private:
     void dispatch(const Request& request);
     template <class Message, class Handle>
     void handle(const Request& request, Handle&& handle);
+    /// Responds once everything that was appended so far is committed.
     template <class Response>
     void answer(const Request& request, const Response& response, bool quiet = false);
+    template <class Response>
+    void answer_now(const Request& request, const Response& response, bool quiet = false);
+    void resume(ConnectionId connection);
     void send(ConnectionId connection, const RequestHeader& header, Bytes bytes, bool quiet);
     void close(ConnectionId connection);
 
@@ -80,7 +104,13 @@ private:
     void alter_configs(const Request& request);
     void allocate_producer_ids(const Request& request);
     void assign_replicas_to_dirs(const Request& request);
-    void fetch(const Request& request);
+
+    // The requests of the quorum, which every voter serves.
+    void dispatch_to_quorum(const Request& request);
+    template <class Message>
+    void serve_in_quorum(const Request& request);
+    void describe_quorum(const Request& request);
+    void fetch(const Request& request, const RaftFetch& asked, Duration max_wait);
     void answer_fetch(const ParkedFetch& fetch);
     void unpark(const std::vector<ParkedFetch>& fetches);
     void serve_resumed();
@@ -91,8 +121,8 @@ private:
                                         const std::vector<Uuid>& offline_log_dirs);
     ErrorCode check_broker(std::int32_t broker, std::int64_t epoch) const;
 
-    /// Makes `records` durable and true. False: we are no controller any more, say nothing.
-    bool commit(const MetadataRecords& records);
+    /// Appends `records` and applies them to the working image. False: the process is exiting.
+    bool propose(const MetadataRecords& records);
 
     // What happens by itself.
     bool fence_stale_broker();
@@ -104,23 +134,38 @@ private:
     Env& env_;
     const ControllerOptions options_;
     std::unique_ptr<MetadataLog> log_;
-    MetadataImage image_;
+    // These three exist from the end of recovery on.
+    std::optional<CommittedMetadata> committed_;
+    std::optional<Raft> raft_;
+    std::optional<RaftDriver> driver_;
+    MetadataImage image_;  ///< of the active controller: includes what is not committed yet
+    std::deque<DeferredResponse> deferred_;
     ReplicationControl replication_;
     BrokerSessions sessions_;
     MetadataFetches fetches_;
     std::map<ConnectionId, Connection> connections_;
-    /// Their Fetch was answered while another request was decided: what waits behind it comes
+    /// Their request was answered while another request was decided: what waits behind it comes
     /// after that, never inside.
     std::deque<ConnectionId> resumed_;
     /// Behind the last record that changed something: what lies there is no news.
     Offset news_end_;
+    bool running_ = false;
     bool active_ = false;
+    LeaderEpoch active_epoch_;
     Timer step_;
     PeriodicTask session_check_;
     Timer idle_;
     PeriodicTask balance_;
     PeriodicTask unclean_;
     Timer fetch_deadline_;
+    Timer shutdown_deadline_;
 };
+
+template <class Response>
+void Controller::Impl::answer_now(const Request& request, const Response& response, bool quiet) {
+    send(request.connection, request.header,
+         encode_response({request.header.correlation_id}, response, request.header.api_version),
+         quiet);
+}
 
 }  // namespace brokerscope::core

@@ -11,6 +11,7 @@
 #include "core/protocol/api_versions.h"
 #include "core/protocol/broker_heartbeat.h"
 #include "core/protocol/broker_registration.h"
+#include "core/protocol/controller_errors.h"
 #include "core/protocol/create_partitions.h"
 #include "core/protocol/create_topics.h"
 #include "core/protocol/elect_leaders.h"
@@ -44,8 +45,7 @@ void Controller::Impl::dispatch(const Request& request) {
         case ApiKey::alter_client_quotas: return alter_client_quotas(request);
         case ApiKey::allocate_producer_ids: return allocate_producer_ids(request);
         case ApiKey::assign_replicas_to_dirs: return assign_replicas_to_dirs(request);
-        case ApiKey::fetch: return fetch(request);
-        default: return close(request.connection);
+        default: return dispatch_to_quorum(request);
     }
 }
 
@@ -55,14 +55,21 @@ void Controller::Impl::handle(const Request& request, Handle&& handle) {
     const auto body =
         decode_request_body<Message>(request.frame, request.body_at, request.header.api_version);
     if (!body) return close(request.connection);
+    if constexpr (Message::api != ApiKey::api_versions)
+        if (!active_) return answer_now(request, failed_response(*body, ErrorCode::not_controller));
     handle(*body);
 }
 
 template <class Response>
 void Controller::Impl::answer(const Request& request, const Response& response, bool quiet) {
-    send(request.connection, request.header,
+    // Also without records of its own, it may reveal a decision that could still be rolled back.
+    const Offset end = log_->log_end_offset();
+    if (end <= committed_->end()) return answer_now(request, response, quiet);
+    connections_.at(request.connection).parked = true;
+    deferred_.push_back(
+        {end, request.connection, request.header, request.frame,
          encode_response({request.header.correlation_id}, response, request.header.api_version),
-         quiet);
+         quiet});
 }
 
 void Controller::Impl::api_versions(const Request& request) {
@@ -83,14 +90,15 @@ void Controller::Impl::api_versions(const Request& request) {
     }
     handle<ApiVersionsRequest>(request, [&](const ApiVersionsRequest&) {
         for (const Api& api : api_table())
-            if (api.is_served_by_controllers()) list(api.key);
-        for (const auto& [name, level] : image_.features()) {
+            if (api.is_served_by_controllers() && !(api.is_for_quorums() && raft_->is_only_voter()))
+                list(api.key);
+        for (const auto& [name, level] : image().features()) {
             if (level == 0) continue;
             response.supported_features.push_back({name, 1, level});
             response.finalized_features.push_back({name, level, 1});
         }
         response.finalized_features_epoch = (log_->log_end_offset() - 1).value;
-        answer(request, response);
+        answer_now(request, response);
     });
 }
 
@@ -106,7 +114,7 @@ void Controller::Impl::register_broker(const Request& request) {
         response.error_code = outcome.error;
         if (outcome.error == ErrorCode::none) {
             if (outcome.new_incarnation) sessions_.begin(BrokerId{body.broker_id}, true, now);
-            if (!commit(records)) return;
+            if (!propose(records)) return;
             response.broker_epoch = outcome.epoch.value;
         }
         answer(request, response);
@@ -161,7 +169,7 @@ BrokerControlState Controller::Impl::settle_heartbeat(BrokerId broker,
     replication_.on_directories_offline(broker, offline_log_dirs, records);
     const Offset end = log_->log_end_offset() + std::ssize(records);
     sessions_.touch(broker, next, report, end, now);
-    if (commit(records)) expect_tasks();
+    if (propose(records)) expect_tasks();
     return next;
 }
 
@@ -179,7 +187,7 @@ void Controller::Impl::alter_partitions(const Request& request) {
         if (error == ErrorCode::none)
             response = replication_.alter_partitions(body, request.header.api_version, records);
         response.error_code = error;
-        if (commit(records)) answer(request, response);
+        if (propose(records)) answer(request, response);
     });
 }
 
@@ -190,14 +198,14 @@ void Controller::Impl::assign_replicas_to_dirs(const Request& request) {
         const ErrorCode error = check_broker(body.broker_id, body.broker_epoch);
         if (error == ErrorCode::none) response = replication_.assign_directories(body, records);
         response.error_code = error;
-        if (commit(records)) answer(request, response);
+        if (propose(records)) answer(request, response);
     });
 }
 
 void Controller::Impl::create_topics(const Request& request) {
     handle<CreateTopicsRequest>(request, [&](const CreateTopicsRequest& body) {
         // A stream an epoch: a controller that starts again must not draw the same ids once more.
-        RandomStream& ids = env_.random(fmt::format("topic-ids/{}", log_->epoch().value));
+        RandomStream& ids = env_.random(fmt::format("topic-ids/{}", active_epoch_.value));
         RandomStream& placement = env_.random("placement");
         const TopicCreator creator{
             .image = image_,
@@ -209,7 +217,7 @@ void Controller::Impl::create_topics(const Request& request) {
             .settings = &options_.config.settings};
         MetadataRecords records;
         const CreateTopicsResponse response = core::create_topics(creator, body, records);
-        if (commit(records)) answer(request, response);
+        if (propose(records)) answer(request, response);
     });
 }
 
@@ -218,7 +226,7 @@ void Controller::Impl::create_partitions(const Request& request) {
         MetadataRecords records;
         const CreatePartitionsResponse response =
             core::create_partitions(image_, body, env_.random("placement"), records);
-        if (commit(records)) answer(request, response);
+        if (propose(records)) answer(request, response);
     });
 }
 
@@ -226,7 +234,7 @@ void Controller::Impl::delete_topics(const Request& request) {
     handle<DeleteTopicsRequest>(request, [&](const DeleteTopicsRequest& body) {
         MetadataRecords records;
         const DeleteTopicsResponse response = core::delete_topics(image_, body, records);
-        if (commit(records)) answer(request, response);
+        if (propose(records)) answer(request, response);
     });
 }
 
@@ -234,7 +242,7 @@ void Controller::Impl::elect_leaders(const Request& request) {
     handle<ElectLeadersRequest>(request, [&](const ElectLeadersRequest& body) {
         MetadataRecords records;
         const ElectLeadersResponse response = replication_.elect_leaders(body, records);
-        if (commit(records)) answer(request, response);
+        if (propose(records)) answer(request, response);
     });
 }
 
@@ -244,7 +252,7 @@ void Controller::Impl::alter_configs(const Request& request) {
         MetadataRecords records;
         const auto response = core::alter_configs(
             {image_, options_.config.topic, replication_.elr_enabled()}, body, records);
-        if (commit(records)) answer(request, response);
+        if (propose(records)) answer(request, response);
     });
 }
 
@@ -253,7 +261,7 @@ void Controller::Impl::alter_client_quotas(const Request& request) {
         MetadataRecords records;
         const AlterClientQuotasResponse response =
             core::alter_client_quotas(image_.client_quotas(), body, records);
-        if (commit(records)) answer(request, response);
+        if (propose(records)) answer(request, response);
     });
 }
 
@@ -265,64 +273,14 @@ void Controller::Impl::allocate_producer_ids(const Request& request) {
         if (response.error_code == ErrorCode::none && first > INT64_MAX - producer_id_block)
             response.error_code = ErrorCode::unknown_server_error;
         if (response.error_code == ErrorCode::none) {
-            if (!commit({ProducerIdsRecord{body.broker_id, body.broker_epoch,
-                                           first + producer_id_block}}))
+            if (!propose({ProducerIdsRecord{body.broker_id, body.broker_epoch,
+                                            first + producer_id_block}}))
                 return;
             response.producer_id_start = first;
             response.producer_id_len = producer_id_block;
         }
         answer(request, response);
     });
-}
-
-void Controller::Impl::fetch(const Request& request) {
-    handle<FetchRequest>(request, [&](const FetchRequest& body) {
-        LookedAt looked = look_at_fetch(body, *log_, options_.node_id, options_.cluster_id);
-        if (!looked.fetch) return answer(request, looked.refusal);
-        ParkedFetch fetch = std::move(*looked.fetch);
-        fetch.connection = request.connection;
-        fetch.header = request.header;
-        if (fetch.offset < log_->log_end_offset() || body.max_wait_ms <= 0)
-            return answer_fetch(fetch);
-        fetch.deadline = env_.clock().now() + milliseconds(body.max_wait_ms);
-        connections_.at(request.connection).parked = true;
-        fetches_.park(std::move(fetch));
-        fetch_deadline_.arm_at(fetches_.next_deadline());
-    });
-}
-
-void Controller::Impl::answer_fetch(const ParkedFetch& fetch) {
-    const auto response = fetch_response(fetch, *log_, options_.node_id);
-    if (!response) return give_up();
-    const bool quiet = fetch.offset >= news_end_;
-    send(fetch.connection, fetch.header,
-         encode_response({fetch.header.correlation_id}, *response, fetch.header.api_version),
-         quiet);
-}
-
-void Controller::Impl::unpark(const std::vector<ParkedFetch>& fetches) {
-    for (const ParkedFetch& fetch : fetches) {
-        answer_fetch(fetch);
-        connections_.at(fetch.connection).parked = false;
-        resumed_.push_back(fetch.connection);
-    }
-}
-
-void Controller::Impl::serve_resumed() {
-    while (!resumed_.empty()) {
-        const ConnectionId next = resumed_.front();
-        resumed_.pop_front();
-        serve(next);
-    }
-}
-
-void Controller::Impl::complete_fetches() { unpark(fetches_.take_below(log_->log_end_offset())); }
-
-void Controller::Impl::on_fetch_deadline() {
-    unpark(fetches_.take_due(env_.clock().now()));
-    serve_resumed();
-    if (const Instant next = fetches_.next_deadline(); next != Instant::never())
-        fetch_deadline_.arm_at(next);
 }
 
 }  // namespace brokerscope::core

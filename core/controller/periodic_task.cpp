@@ -21,6 +21,11 @@ PeriodicTask::PeriodicTask(Clock& clock, Duration period, std::function<bool()> 
 
 void PeriodicTask::begin() { round_ = clock_.now() + period_; }
 
+void PeriodicTask::end() {
+    wanted_ = Instant::never();
+    timer_.disarm();
+}
+
 void PeriodicTask::expect(Instant moment) {
     if (moment >= wanted_) return;
     wanted_ = moment;

@@ -19,6 +19,8 @@ public:
 
     /// The controller is active from now on.
     void begin();
+    /// It is not active any more.
+    void end();
     /// There is something to do from `moment` on, if not earlier; never: there is not.
     void expect(Instant moment);
     bool is_expected() const { return wanted_ != Instant::never(); }

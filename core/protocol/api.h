@@ -45,6 +45,12 @@ struct Api {
 
     constexpr bool is_served_by_brokers() const { return listeners != ApiListeners::controller; }
     constexpr bool is_served_by_controllers() const { return listeners != ApiListeners::broker; }
+    /// These are advertised only by a cluster with several controllers.
+    constexpr bool is_for_quorums() const {
+        return key == ApiKey::vote || key == ApiKey::begin_quorum_epoch ||
+               key == ApiKey::end_quorum_epoch || key == ApiKey::describe_quorum ||
+               key == ApiKey::fetch_snapshot;
+    }
     /// A release older than the default has the default's versions.
     constexpr std::int16_t version_max_in(Release release) const {
         std::int16_t max = version_max;

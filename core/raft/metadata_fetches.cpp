@@ -1,45 +1,15 @@
 #include "core/raft/metadata_fetches.h"
 
+#include "core/raft/raft_wire.h"
+
 #include <algorithm>
 
 namespace brokerscope::core {
 
 namespace {
 
-using AskedPartition = FetchResponse::PartitionData;
-
-/// A response about the metadata partition, in which `partition` is still to be filled.
-FetchResponse response_with(AskedPartition partition) {
-    FetchResponse response;
-    auto& topic = response.responses.emplace_back();
-    topic.topic = metadata_topic;
-    topic.topic_id = metadata_topic_id;
-    topic.partitions.push_back(std::move(partition));
-    return response;
-}
-
-AskedPartition asked_partition_of(const MetadataLog& log, BrokerId leader) {
-    AskedPartition partition;
-    partition.high_watermark = log.log_end_offset().value;
-    partition.last_stable_offset = partition.high_watermark;
-    partition.log_start_offset = 0;
-    partition.current_leader = {leader.value, log.epoch().value};
-    partition.records = SharedBytes{};
-    return partition;
-}
-
-/// The only partition that can be fetched here; nullptr if the request asks for anything else.
-const FetchRequest::FetchPartition* asked_partition(const FetchRequest& request) {
-    if (request.topics.size() != 1) return nullptr;
-    const auto& topic = request.topics.front();
-    if (topic.topic != metadata_topic && topic.topic_id != metadata_topic_id) return nullptr;
-    if (topic.partitions.size() != 1 || topic.partitions.front().partition != 0) return nullptr;
-    return &topic.partitions.front();
-}
-
-ErrorCode check_epoch(std::int32_t told, LeaderEpoch epoch) {
-    if (told < 0 || told == epoch.value) return ErrorCode::none;
-    return told < epoch.value ? ErrorCode::fenced_leader_epoch : ErrorCode::unknown_leader_epoch;
+RaftResponse response_of_only_voter(const MetadataLog& log, BrokerId leader) {
+    return {.leader = leader, .epoch = log.epoch(), .high_watermark = log.log_end_offset()};
 }
 
 }  // namespace
@@ -47,64 +17,61 @@ ErrorCode check_epoch(std::int32_t told, LeaderEpoch epoch) {
 LookedAt look_at_fetch(const FetchRequest& request, const MetadataLog& log, BrokerId leader,
                        std::string_view cluster_id) {
     LookedAt looked;
-    if (request.cluster_id && *request.cluster_id != cluster_id) {
+    const auto fetch = from_wire(request);
+    if (!fetch) looked.refusal.error_code = ErrorCode::invalid_request;
+    if (request.cluster_id && *request.cluster_id != cluster_id)
         looked.refusal.error_code = ErrorCode::inconsistent_cluster_id;
+    if (!fetch || looked.refusal.error_code != ErrorCode::none) return looked;
+    RaftResponse response = response_of_only_voter(log, leader);
+    const auto [last_epoch, offset] = fetch->log_end;
+    if (fetch->epoch >= LeaderEpoch{0} && fetch->epoch != log.epoch()) {
+        response.error = fetch->epoch < log.epoch() ? ErrorCode::fenced_leader_epoch
+                                                    : ErrorCode::unknown_leader_epoch;
+    } else if (offset < Offset{0}) {
+        response.error = ErrorCode::offset_out_of_range;
+    } else if (const auto end = log.find_divergence(offset, last_epoch)) {
+        response.diverging = {end->epoch, end->end};
+    } else {
+        looked.fetch.emplace();
+        looked.fetch->offset = offset;
+        looked.fetch->bytes_max = fetch->bytes_max;
+        looked.fetch->request = *fetch;
         return looked;
     }
-    const auto* asked = asked_partition(request);
-    if (asked == nullptr) {
-        looked.refusal.error_code = ErrorCode::invalid_request;
-        return looked;
-    }
-    AskedPartition partition = asked_partition_of(log, leader);
-    partition.error_code = check_epoch(asked->current_leader_epoch, log.epoch());
-    if (partition.error_code == ErrorCode::none && asked->fetch_offset < 0)
-        partition.error_code = ErrorCode::offset_out_of_range;
-    if (partition.error_code != ErrorCode::none) {
-        looked.refusal = response_with(std::move(partition));
-        return looked;
-    }
-    const Offset offset{asked->fetch_offset};
-    const LeaderEpoch last{std::max(asked->last_fetched_epoch, 0)};
-    if (const auto end = log.find_divergence(offset, last)) {
-        partition.diverging_epoch = {end->epoch.value, end->end.value};
-        looked.refusal = response_with(std::move(partition));
-        return looked;
-    }
-    looked.fetch.emplace();
-    looked.fetch->offset = offset;
-    looked.fetch->bytes_max = std::max(std::min(request.max_bytes, asked->partition_max_bytes), 1);
+    to_wire(response, looked.refusal);
     return looked;
 }
 
 std::expected<FetchResponse, LogError> fetch_response(const ParkedFetch& fetch,
                                                       const MetadataLog& log, BrokerId leader) {
-    AskedPartition partition = asked_partition_of(log, leader);
+    RaftResponse response = response_of_only_voter(log, leader);
     if (fetch.offset < log.log_end_offset()) {
-        auto read = log.read(fetch.offset, fetch.bytes_max);
-        if (!read) return std::unexpected(read.error());
-        partition.records = std::move(read->bytes);
+        auto batches = log.read_batches(fetch.offset, fetch.bytes_max);
+        if (!batches) return std::unexpected(batches.error());
+        response.bytes = *std::move(batches);
     }
-    return response_with(std::move(partition));
+    FetchResponse wire;
+    to_wire(response, wire);
+    return wire;
+}
+
+std::vector<ParkedFetch> MetadataFetches::take_with_news(const Raft& raft) {
+    return take_if([&](const ParkedFetch& fetch) { return raft.has_news_for(fetch.request); });
 }
 
 std::vector<ParkedFetch> MetadataFetches::take_below(Offset log_end) {
-    std::vector<ParkedFetch> taken;
-    for (auto at = parked_.begin(); at != parked_.end();) {
-        if (at->second.offset >= log_end) {
-            ++at;
-            continue;
-        }
-        taken.push_back(std::move(at->second));
-        at = parked_.erase(at);
-    }
-    return taken;
+    return take_if([&](const ParkedFetch& fetch) { return fetch.offset < log_end; });
 }
 
 std::vector<ParkedFetch> MetadataFetches::take_due(Instant now) {
+    return take_if([&](const ParkedFetch& fetch) { return fetch.deadline <= now; });
+}
+
+std::vector<ParkedFetch> MetadataFetches::take_if(
+    const std::function<bool(const ParkedFetch&)>& is_ready) {
     std::vector<ParkedFetch> taken;
     for (auto at = parked_.begin(); at != parked_.end();) {
-        if (at->second.deadline > now) {
+        if (!is_ready(at->second)) {
             ++at;
             continue;
         }

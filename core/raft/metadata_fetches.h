@@ -5,7 +5,9 @@
 #include "core/protocol/fetch.h"
 #include "core/protocol/message.h"
 #include "core/raft/metadata_log.h"
+#include "core/raft/raft.h"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -20,6 +22,7 @@ struct ParkedFetch {
     Offset offset;
     std::int64_t bytes_max = 0;
     Instant deadline;
+    RaftFetch request = {};
 };
 
 /// The outcome of looking at a request: a fetch to be answered from the log, or an answer that
@@ -29,8 +32,8 @@ struct LookedAt {
     FetchResponse refusal;
 };
 
-/// Judges a request in the order of KafkaRaftClient.handleFetchRequest: cluster, partition, epoch,
-/// divergence, offset. Pre: `log` leads as `leader`.
+/// This and `fetch_response` serve a log that is written without a `Raft`.
+/// Pre: `log.become_leader(leader)` has succeeded.
 LookedAt look_at_fetch(const FetchRequest& request, const MetadataLog& log, BrokerId leader,
                        std::string_view cluster_id);
 
@@ -45,11 +48,14 @@ public:
     void forget(ConnectionId connection) { parked_.erase(connection); }
     /// Takes those that wait below `log_end`, in the order of their connections.
     std::vector<ParkedFetch> take_below(Offset log_end);
+    std::vector<ParkedFetch> take_with_news(const Raft& raft);
     std::vector<ParkedFetch> take_due(Instant now);
     /// Instant::never() if none waits.
     Instant next_deadline() const;
 
 private:
+    std::vector<ParkedFetch> take_if(const std::function<bool(const ParkedFetch&)>& is_ready);
+
     std::map<ConnectionId, ParkedFetch> parked_;
 };
 

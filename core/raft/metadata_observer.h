@@ -4,15 +4,18 @@
 //
 // Fetches are Kafka's own (KIP-595): replica id and epoch of the broker, last fetched epoch; the
 // answer waits at the controller until there is news or 500 ms are over. Only records below the
-// high watermark that the controller tells are applied.
+// high watermark that the controller tells are applied. With several controllers, it tries them
+// in turn until one names the leader, and fetches a snapshot if the leader asks for that.
 
 #include "core/base/types.h"
 #include "core/env/env.h"
 #include "core/metadata/metadata_image.h"
+#include "core/metadata/voters.h"
 
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace brokerscope::core {
 
@@ -25,6 +28,10 @@ struct MetadataObserverConfig {
     std::string cluster_id;
     Duration request_timeout = milliseconds(2000);  ///< controller.quorum.request.timeout.ms
     Duration retry_backoff = milliseconds(20);      ///< controller.quorum.retry.backoff.ms
+    /// All controllers. Empty: `controller` is the only one.
+    std::vector<Voter> voters = {};
+    /// Called when it learns of a new epoch or its leader. The voter is nullptr if there is none.
+    std::function<void(const Voter*)> on_leader = [](const Voter*) {};
 };
 
 class MetadataObserver {

@@ -37,8 +37,9 @@ StorageResult<QuorumState> load_quorum_state(Storage& storage, std::string_view 
     const std::string_view text = as_text(*bytes);
     const auto leader = number_behind(text, "leaderId");
     const auto epoch = number_behind(text, "leaderEpoch");
-    if (!leader || !epoch || *epoch < 0) return std::unexpected(StorageError::io);
-    return QuorumState{BrokerId{*leader}, LeaderEpoch{*epoch}};
+    const auto voted = number_behind(text, "votedId");
+    if (!leader || !epoch || !voted || *epoch < 0) return std::unexpected(StorageError::io);
+    return QuorumState{BrokerId{*leader}, LeaderEpoch{*epoch}, BrokerId{*voted}};
 }
 
 StorageResult<void> store_quorum_state(Storage& storage, std::string_view directory,
@@ -46,9 +47,9 @@ StorageResult<void> store_quorum_state(Storage& storage, std::string_view direct
     const std::string path = fmt::format("{}/{}", directory, file_name);
     const std::string next = path + ".tmp";
     const std::string text =
-        fmt::format(R"({{"leaderId":{},"leaderEpoch":{},"votedId":-1,"votedDirectoryId":"{}",)"
+        fmt::format(R"({{"leaderId":{},"leaderEpoch":{},"votedId":{},"votedDirectoryId":"{}",)"
                     R"("data_version":1}})",
-                    state.leader.value, state.epoch.value, to_string(Uuid{}));
+                    state.leader.value, state.epoch.value, state.voted.value, to_string(Uuid{}));
     auto file = storage.open(next, OpenMode::create_or_open);
     if (!file) return std::unexpected(file.error());
     if (auto done = (*file)->truncate(0); !done) return done;

@@ -16,6 +16,7 @@ namespace brokerscope::core {
 struct QuorumState {
     BrokerId leader = no_broker;
     LeaderEpoch epoch{0};
+    BrokerId voted = no_broker;  ///< the candidate that got this node's vote in `epoch`
     friend bool operator==(const QuorumState&, const QuorumState&) = default;
 };
 

@@ -9,6 +9,7 @@
 #include "core/trace/client_events.h"
 #include "core/trace/cluster_events.h"
 #include "core/trace/group_events.h"
+#include "core/trace/quorum_events.h"
 #include "core/trace/transaction_events.h"
 #include "core/trace/world_events.h"
 
@@ -39,7 +40,9 @@ using Payload = std::variant<
     LogStartAdvanced, LogShrunk, RecordsCompacted, TombstoneMade, BatchRecompressed, DiskDamaged,
     LogDirFailed, ReplicaOffline, DiskFailed, ClientThrottled, RequestRejected, TxnBegun,
     TxnOffsetSent, TxnEnding, TxnEnded, TxnFailed, TxnChanged, TxnPartitionAdded, TxnRejected,
-    TxnOpened, TxnOffsetStored, MarkerAppended, MarkerRejected, LsoChanged, TxnSkipped>;
+    TxnOpened, TxnOffsetStored, MarkerAppended, MarkerRejected, LsoChanged, TxnSkipped,
+    VoterChanged, VoteCast, QuorumElected, ControllerActivated, MetadataAppended, MetadataCommitted,
+    SnapshotWritten, SnapshotLoaded>;
 
 struct Event {
     EventId id;

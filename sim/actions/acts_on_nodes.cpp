@@ -29,6 +29,7 @@ bool may_name(const NodeRefs& refs, const Situation& now, std::string_view node)
             case Kind::coordinator:
             case Kind::rack: return broker;
             case Kind::controller:
+            case Kind::standby:
             case Kind::controllers: return !broker && !client;
             case Kind::owner:
             case Kind::clients: return client;
@@ -396,7 +397,10 @@ void add_scale(const Situation& now, const scenario::Client& client, std::vector
 
 /// Why nobody could change which topics there are.
 Text undecided_reason(const Situation& now) {
-    if (now.is_up(now.scenario.cluster.controllers.front().id)) return {};
+    const auto& controllers = now.scenario.cluster.controllers;
+    const auto running =
+        std::ranges::count_if(controllers, [&](const auto& one) { return now.is_up(one.id); });
+    if (running * 2 > std::ssize(controllers)) return {};
     return words("This action needs a running controller.", "没有正在运行的控制器来决定。");
 }
 

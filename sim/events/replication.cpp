@@ -141,6 +141,7 @@ void Replication::on(const trace::Event& event, const trace::HwLowered& fact) {
 }
 
 void Replication::on(const trace::Event& event, const trace::LogTruncated& fact) {
+    if (names_.text(fact.partition.topic) == "__cluster_metadata") return;
     Replica& cut = replica(change(fact.partition), event.node);
     cut.log_end = fact.to;
     // A follower that is behind its leader's log start offset starts over there.

@@ -49,6 +49,11 @@ void Roles::on_event(const trace::Event& event) {
         replicas_[follower->partition].insert(broker_id(event.node).value);
     } else if (const auto* leader = std::get_if<trace::LeaderStarted>(&event.payload)) {
         replicas_[leader->partition].insert(broker_id(event.node).value);
+    } else if (const auto* won = std::get_if<trace::QuorumElected>(&event.payload)) {
+        const auto winner = std::ranges::find(controllers_, event.node);
+        if (winner == controllers_.end() || won->epoch < active_epoch_) return;
+        active_ = static_cast<std::size_t>(winner - controllers_.begin());
+        active_epoch_ = won->epoch;
     } else if (const auto* acquired = std::get_if<trace::PartitionAcquired>(&event.payload)) {
         owners_[{acquired->group, acquired->partition}] = event.node;
     } else if (const auto* revoked = std::get_if<trace::PartitionRevoked>(&event.payload)) {
@@ -145,7 +150,13 @@ void Roles::add(std::vector<trace::Name>& to, const NodeRef& ref,
             }
             return;
         }
-        case Kind::controller: return put(controllers_.front());
+        case Kind::controller: return put(active_controller());
+        case Kind::standby: {
+            const auto rank = static_cast<std::size_t>(ref.rank);
+            const std::size_t index = rank <= active_ ? rank - 1 : rank;
+            if (index < controllers_.size()) put(controllers_[index]);
+            return;
+        }
         case Kind::brokers:
         case Kind::controllers:
         case Kind::clients:
@@ -163,6 +174,14 @@ std::vector<trace::Name> Roles::resolve(const scenario::NodeRefs& refs,
                                         core::RandomStream* random) const {
     std::vector<trace::Name> nodes;
     for (const NodeRef& ref : refs) add(nodes, ref, random);
+    for (std::size_t i = 0; i < controllers_.size(); ++i) {
+        const std::string& host = scenario_.cluster.controllers[i].broker;
+        if (host.empty()) continue;
+        const trace::Name broker = names_.intern(host);
+        const bool has_broker = std::ranges::count(nodes, broker) > 0;
+        const bool has_controller = std::ranges::count(nodes, controllers_[i]) > 0;
+        if (has_broker != has_controller) nodes.push_back(has_broker ? controllers_[i] : broker);
+    }
     return nodes;
 }
 

@@ -24,6 +24,7 @@ public:
 
     /// The nodes that `refs` names at this moment, each once, in the order written; a role that
     /// nobody has names none. `random` draws `any(...)`; null: any of the group will do, so all.
+    /// In combined mode, a broker and its controller are one process, so each names both.
     std::vector<core::trace::Name> resolve(const scenario::NodeRefs& refs,
                                            core::RandomStream* random) const;
     /// Is `node` one of them?
@@ -34,6 +35,8 @@ public:
     core::BrokerId broker_id(core::trace::Name broker) const;
     const std::vector<core::trace::Name>& brokers() const { return brokers_; }
     const std::vector<core::trace::Name>& controllers() const { return controllers_; }
+    /// The latest leader of the controller quorum, even if it has failed since.
+    core::trace::Name active_controller() const { return controllers_[active_]; }
     const std::vector<core::trace::Name>& clients() const { return clients_; }
 
 private:
@@ -49,6 +52,8 @@ private:
     core::trace::NameTable& names_;
     std::vector<core::trace::Name> brokers_, controllers_, clients_;
     std::vector<std::int32_t> broker_ids_;  // beside brokers_
+    std::size_t active_ = 0;                // index in controllers_
+    core::LeaderEpoch active_epoch_ = core::no_leader_epoch;
     std::map<core::trace::Partition, std::int32_t> leaders_;
     std::map<core::trace::Partition, std::set<std::int32_t>> replicas_;
     /// Which member has a partition, by (group, partition).

@@ -2,10 +2,10 @@
 
 #include "core/base/corrections.h"
 #include "core/broker/broker.h"
-#include "core/controller/controller.h"
 #include "core/metadata/client_quotas.h"
 #include "core/protocol/coordinator_partition.h"
 #include "sim/judge/guarantee/promises.h"
+#include "sim/run/controllers.h"
 #include "sim/run/guests.h"
 #include "sim/scenario/bootstrap.h"
 #include "sim/scenario/client_config.h"
@@ -88,18 +88,32 @@ void apply(Config& config, const scenario::Settings& settings) {
     }
 }
 
-core::Endpoint controller_endpoint(const scenario::Scenario& scenario) {
-    return {scenario.cluster.controllers.front().id, controller_port};
+std::vector<core::Endpoint> controller_endpoints(const scenario::Scenario& scenario) {
+    std::vector<core::Endpoint> endpoints;
+    for (const scenario::Controller& controller : scenario.cluster.controllers)
+        endpoints.push_back({controller.id, controller_port});
+    return endpoints;
 }
 
-core::ControllerOptions controller_options(const scenario::Scenario& scenario) {
-    core::ControllerOptions options;
-    options.node_id = scenario.cluster.controllers.front().node_id;
-    options.port = controller_port;
-    options.cluster_id = cluster_id;
-    options.fixes = scenario.cluster.fixes;
-    apply(options.config, scenario.cluster.config);
-    return options;
+std::vector<core::Voter> voters_of(const scenario::Scenario& scenario) {
+    std::vector<core::Voter> voters;
+    for (const scenario::Controller& controller : scenario.cluster.controllers)
+        voters.push_back({controller.node_id, {controller.id, controller_port}});
+    return voters;
+}
+
+std::vector<core::ControllerOptions> controller_options(const scenario::Scenario& scenario) {
+    std::vector<core::ControllerOptions> all;
+    for (const scenario::Controller& controller : scenario.cluster.controllers) {
+        core::ControllerOptions& options = all.emplace_back();
+        options.node_id = controller.node_id;
+        options.port = controller_port;
+        options.cluster_id = cluster_id;
+        options.fixes = scenario.cluster.fixes;
+        options.voters = voters_of(scenario);
+        apply(options.config, scenario.cluster.config);
+    }
+    return all;
 }
 
 core::BrokerOptions broker_options(const scenario::Scenario& scenario,
@@ -111,7 +125,8 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
     options.port = broker_port;
     if (!broker.rack.empty()) options.rack = broker.rack;
     options.controller = scenario.cluster.controllers.front().node_id;
-    options.controller_endpoint = controller_endpoint(scenario);
+    options.controller_endpoint = controller_endpoints(scenario).front();
+    options.voters = voters_of(scenario);
     options.fixes = scenario.cluster.fixes;
     apply(options.config, broker.config);
     // A small cluster would not get its offsets topic with Kafka's three copies.
@@ -150,12 +165,10 @@ std::unique_ptr<core::Broker> make_broker(World& world, core::Env& env,
 
 void add_servers(World& world, const scenario::Scenario& scenario, const Outside* outside) {
     const CpuModel cpu = cpu_of(scenario.cluster.cpu);
-    for (const scenario::Controller& controller : scenario.cluster.controllers)
-        world.add_node({.name = controller.id,
-                        .make =
-                            [options = controller_options(scenario)](core::Env& env) {
-                                return std::make_unique<core::Controller>(env, options);
-                            },
+    std::vector<MakeProcess> makers = controller_makers(world, controller_options(scenario));
+    for (std::size_t i = 0; i < makers.size(); ++i)
+        world.add_node({.name = scenario.cluster.controllers[i].id,
+                        .make = std::move(makers[i]),
                         .cpu = cpu,
                         .disk = disk_of(scenario.cluster.disk)});
     for (std::size_t i = 0; i < scenario.cluster.brokers.size(); ++i) {
@@ -344,9 +357,9 @@ void add_nodes(World& world, const scenario::Scenario& scenario, std::uint64_t s
         if (client.quota != scenario::Quota{})
             tasks.orders.push_back({quota_request({client.id}, client.quota), {}});
     world.add_node({.name = "admin",
-                    .make = [controller = controller_endpoint(scenario),
+                    .make = [controllers = controller_endpoints(scenario),
                              brokers = broker_endpoints(scenario), &tasks](core::Env& env) {
-                        return std::make_unique<Admin>(env, controller, brokers, tasks);
+                        return std::make_unique<Admin>(env, controllers, brokers, tasks);
                     }});
 }
 

@@ -38,9 +38,17 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
     std::optional<trace::Name> impaired;
     for (const auto& [from, to] : impairments.links)
         if (is_server(from) && is_server(to)) impaired = from;
-    for (const auto* nodes : {&impairments.degraded, &impairments.down})
-        for (const trace::Name node : *nodes)
-            if (is_server(node)) impaired = node;
+    for (const trace::Name node : impairments.degraded)
+        if (is_server(node)) impaired = node;
+    // Controllers that are down excuse nothing while a majority of them runs.
+    const auto& controllers = scenario.cluster.controllers;
+    const auto is_voter = [&](trace::Name node) {
+        return std::ranges::count(controllers, names.text(node), &scenario::Controller::id) > 0;
+    };
+    const bool has_quorum =
+        std::ranges::count_if(impairments.down, is_voter) * 2 < std::ssize(controllers);
+    for (const trace::Name node : impairments.down)
+        if (is_voter(node) ? !has_quorum : is_server(node)) impaired = node;
     const bool had_time = scenario.settle == scenario::Settle::all;
     if (const auto topic = topic_left_without_leader(scenario, invariants); topic && !impaired)
         return invariants.leave_unjudged(Invariant::conv,

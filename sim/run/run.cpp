@@ -1,8 +1,8 @@
 #include "sim/run/run.h"
 
 #include "core/broker/broker.h"
-#include "core/controller/controller.h"
 #include "sim/judge/guarantee/allowances.h"
+#include "sim/run/controllers.h"
 #include "sim/run/convergence.h"
 #include "sim/run/disk_audit.h"
 #include "sim/run/process_of.h"
@@ -112,9 +112,7 @@ void Run::set_rules() {
 }
 
 void Run::look_at_topics() {
-    const auto* controller =
-        process_of<core::Controller>(world_, world_.node(scenario_.cluster.controllers.front().id));
-    if (guests_->topics().look(controller == nullptr ? nullptr : &controller->image())) set_rules();
+    if (guests_->topics().look(committed_metadata(world_, scenario_.cluster))) set_rules();
 }
 
 bool Run::expects_programs() const {
@@ -196,6 +194,10 @@ void Run::begin_boot() {
 }
 
 std::string Run::missing_at_boot() const {
+    if (scenario_.cluster.controllers.size() > 1 &&
+        !kinds_seen_[*trace::kind_index(trace::ControllerActivated::kind_name)])
+        return "the controllers elected no leader in 10 s; check the links and the latency between "
+               "them, and controller.quorum.election.timeout.ms";
     std::string missing = boot_.missing();
     const auto* admin = process_of<Admin>(world_, world_.node("admin"));
     if (admin != nullptr && !admin->is_done())
@@ -234,13 +236,12 @@ void Run::begin_audit() {
     disks_.end();
     impairments_ = injector_->impairments();
     const trace::EventId began = enter(trace::Phase::audit);
-    const auto* controller =
-        process_of<core::Controller>(world_, world_.node(scenario_.cluster.controllers.front().id));
+    const core::MetadataImage* metadata = committed_metadata(world_, scenario_.cluster);
     const bool settings_can_change =
         guests_ ||
         std::ranges::any_of(judged_scenario().faults, changes_settings, &scenario::Fault::action);
-    if (!settings_can_change || controller == nullptr ||
-        !excuse_cleared_elr(controller->image(), observers_.invariants()))
+    if (!settings_can_change || metadata == nullptr ||
+        !excuse_cleared_elr(*metadata, observers_.invariants()))
         judge_convergence(scenario_, impairments_, world_.names(), began, world_.now(),
                           observers_.invariants());
     for (const scenario::Broker& broker : scenario_.cluster.brokers)

@@ -340,6 +340,13 @@ std::optional<NodeRef> parse_role(const Call& call, std::string& why) {
         node.kind = Kind::controller;
         return node;
     }
+    if (call.name == "standby" && arguments.size() <= 1) {
+        const auto rank = arguments.empty() ? 1 : parse_integer(arguments[0]).value_or(0);
+        if (rank >= 1 && rank <= 4)
+            return NodeRef{.kind = Kind::standby, .rank = static_cast<std::int32_t>(rank)};
+        why = "standby controllers are numbered from 1 to 4";
+        return std::nullopt;
+    }
     if (call.name == "any" && arguments.size() == 1) {
         node.kind = Kind::any;
         node.name = std::string(arguments[0]);
@@ -445,6 +452,7 @@ std::string to_string(const NodeRef& node) {
             return node.rank == 1 ? fmt::format("follower({})", partition)
                                   : fmt::format("follower({}, {})", partition, node.rank);
         case Kind::controller: return "controller()";
+        case Kind::standby: return fmt::format("standby({})", node.rank);
         case Kind::any: return fmt::format("any({})", node.name);
         case Kind::brokers: return "brokers";
         case Kind::controllers: return "controllers";

@@ -167,6 +167,12 @@ bool DeclaredNames::check_node(const NodeRef& node, Place place) const {
         case Kind::coordinator: return check_group(node.name, place);
         case Kind::owner:
             return check_partition(node.partition, place) && check_group(node.name, place);
+        case Kind::standby:
+            if (node.rank < std::ssize(scenario_.cluster.controllers)) return true;
+            diagnostics_.add(place, fmt::format("{} needs at least {} controllers; raise "
+                                                "cluster.controllers",
+                                                to_string(node), node.rank + 1));
+            return false;
         case Kind::any:
         case Kind::controller:
         case Kind::brokers:
@@ -185,7 +191,8 @@ bool DeclaredNames::check_broker(const NodeRef& node, Place place) const {
     const bool is_controller = std::ranges::any_of(
         scenario_.cluster.controllers, [&](const Controller& c) { return c.id == node.name; });
     const bool wrong = node.kind == Kind::controller || node.kind == Kind::controllers ||
-                       node.kind == Kind::clients || node.kind == Kind::owner ||
+                       node.kind == Kind::standby || node.kind == Kind::clients ||
+                       node.kind == Kind::owner ||
                        (node.kind == Kind::any && node.name != "broker") ||
                        (node.kind == Kind::id && (is_client || is_controller || is_service));
     if (!wrong) return true;

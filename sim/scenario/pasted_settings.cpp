@@ -104,10 +104,32 @@ private:
     std::vector<std::string> broker_names_;
 };
 
+/// With several controllers, `process.roles: broker,controller` means `controllers: {combined: N}`.
+/// With one it is ignored, because it is often pasted from a development broker.
+void translate_process_roles(Node& document) {
+    Node* const cluster = document.find("cluster");
+    Node* const config = cluster != nullptr ? cluster->find("config") : nullptr;
+    const Node* const roles = config != nullptr ? config->find("process.roles") : nullptr;
+    if (roles == nullptr || !roles->scalar.contains("broker") ||
+        !roles->scalar.contains("controller"))
+        return;
+    Node* const controllers = cluster->find("controllers");
+    if (controllers == nullptr || controllers->scalar == "1") return;
+    if (controllers->kind == Node::Kind::scalar) {
+        Node combined;
+        combined.kind = Node::Kind::map;
+        combined.place = controllers->place;
+        combined.entries.push_back({"combined", controllers->place, *controllers});
+        *controllers = std::move(combined);
+    }
+    std::erase_if(config->entries, [](const Entry& entry) { return entry.key == "process.roles"; });
+}
+
 }  // namespace
 
 std::vector<IgnoredSetting> keep_modeled_settings(Node& document, const Shape& shape,
                                                   Diagnostics& diagnostics) {
+    translate_process_roles(document);
     SettingSorter sorter(document, diagnostics);
     sorter.walk(document, shape, "");
     return std::move(sorter.ignored);

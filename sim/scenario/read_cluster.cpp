@@ -1,4 +1,5 @@
 #include "core/config/broker_config.h"
+#include "sim/scenario/read_controllers.h"
 #include "sim/scenario/readers.h"
 #include "sim/scenario/scalar_source.h"
 #include "sim/scenario/settings.h"
@@ -82,7 +83,7 @@ public:
                 view["config"].place(),
                 fmt::format("{} has no effect before version 4.3", assignment_interval));
         brokers(view["brokers"]);
-        cluster_.controllers.push_back({"controller-1", core::BrokerId{3'001}});
+        cluster_.controllers = read_controllers(view, cluster_, diagnostics_);
         cluster_.cpu = read_cpu(view["cpu"]);
         cluster_.network.latency = view["network"]["latency"].latency();
         cluster_.network.bandwidth = view["network"]["bandwidth"].bandwidth();

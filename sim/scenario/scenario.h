@@ -44,6 +44,8 @@ struct Broker {
 struct Controller {
     std::string id;                ///< `controller-1`
     core::BrokerId node_id{3001};  ///< 3000 + the 1 of controller-1
+    /// In combined mode, the broker in whose process it runs; empty: it runs on its own.
+    std::string broker = {};
     friend bool operator==(const Controller&, const Controller&) = default;
 };
 

@@ -13,7 +13,8 @@ namespace {
 constexpr std::string_view hidden_value = "(hidden)";
 
 bool is_always_ignored(core::ConfigRole role, std::string_view name) {
-    if (!is_known_setting(role, name)) return false;
+    // With several controllers, process.roles selects combined mode.
+    if (!is_known_setting(role, name) || name == "process.roles") return false;
     const SettingClass found = classify_setting(role, "librdkafka-2.0", name, "a list, or a map");
     return found.kind == SettingClass::Kind::no_bearing && found.name.empty();
 }

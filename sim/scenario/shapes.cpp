@@ -91,12 +91,16 @@ const Shape brokers_shape{.what = "a number of brokers, or a list of them",
                           .items_least = 1,
                           .items_most = 100};
 
-constexpr Words one_controller[] = {"1"};
-constexpr Words quorums[] = {"3", "5"};
+const Shape voters_shape{
+    .what = "a number of controllers", .scalar = Form::integer, .least = 1, .most = 5};
+constexpr Key controllers_keys[] = {
+    {"combined", &voters_shape, {}, "how many of the first brokers are also controllers", true},
+};
 const Shape controllers_shape{.what = "a number of controllers",
-                              .words = one_controller,
-                              .pending_words = quorums,
-                              .pending_map = true};
+                              .scalar = Form::integer,
+                              .least = 1,
+                              .most = 5,
+                              .keys = controllers_keys};
 
 const Shape release_shape{.what = "a version of Kafka", .scalar = Form::release};
 const Shape fix_shape{.what = "a Kafka fix", .scalar = Form::fix};

@@ -85,11 +85,7 @@ private:
 
     void scalar(const Node& node, const Shape& shape) {
         if (std::ranges::find(shape.words, node.scalar) != shape.words.end()) return;
-        const bool is_larger_count = !shape.pending_words.empty() &&
-                                     parse_integer(shape.pending_words.front()) &&
-                                     parse_integer(node.scalar) > 1;
-        if (is_larger_count ||
-            std::ranges::find(shape.pending_words, node.scalar) != shape.pending_words.end())
+        if (std::ranges::find(shape.pending_words, node.scalar) != shape.pending_words.end())
             return add(
                 node, fmt::format("{}: {} is not modeled yet; supported values: {}",
                                   first_of(shape.what), node.scalar, fmt::join(shape.words, ", ")));

@@ -67,6 +67,7 @@ struct NodeRef {
         coordinator,  ///< `coordinator(group billing)`: the broker that coordinates a group
         owner,        ///< `owner(orders/0, billing)`: the group's member that has a partition
         transaction_coordinator,  ///< `coordinator(transaction shop-tx)`
+        standby,  ///< `standby(2)`: the rank-th controller by id that is not the active one
     };
     Kind kind = Kind::id;
     std::string name;  ///< id; rack's or group's name; any: `broker`, `controller`, `client`

@@ -144,8 +144,11 @@ private:
         const Cluster& cluster = scenario_.cluster;
         line(0, "cluster", "");
         brokers();
+        const bool is_combined = std::ranges::any_of(
+            cluster.controllers, [](const Controller& one) { return !one.broker.empty(); });
         line(2, "controllers",
-             fmt::to_string(static_cast<std::int64_t>(cluster.controllers.size())));
+             is_combined ? fmt::format("{{combined: {}}}", cluster.controllers.size())
+                         : fmt::to_string(cluster.controllers.size()));
         settings_block(2, "config", core::ConfigRole::broker, cluster.config);
         if (const core::Release release = cluster.fixes.release(); release != core::default_release)
             line(2, "version", fmt::format("\"{}\"", core::to_string(release)));

@@ -2,6 +2,7 @@
 
 #include "sim/search/cast.h"
 #include "sim/search/flow_entries.h"
+#include "sim/search/ordinary_quorum.h"
 #include "sim/search/ordinary_transactions.h"
 
 #include <fmt/format.h>
@@ -15,12 +16,13 @@ namespace {
 
 class Author {
 public:
-    explicit Author(std::uint64_t seed) : seed_(seed), dice_(seed), transactions_(seed, cast_) {}
+    explicit Author(std::uint64_t seed)
+        : seed_(seed), dice_(seed), transactions_(seed, cast_), quorum_(seed, cast_) {}
 
     std::string text() {
         const std::string cluster = write_cluster();
         const std::string clients = write_clients();
-        std::string faults = ordinary_faults(cast_, dice_);
+        std::string faults = quorum_.write_faults(ordinary_faults(cast_, dice_));
         // Rare, because the run then lasts more than half an hour of virtual time. A reset to a
         // time cannot be combined with it.
         if (dice_.between(1, 400) == 1 && !faults.contains("reset-offsets"))
@@ -41,6 +43,7 @@ private:
         FlowEntries config = broker_settings();
         add_log_dirs(config);
         text += transactions_.write_cluster(config);
+        text += quorum_.write_cluster(config);
         if (!config.empty()) text += fmt::format("  config: {}\n", config.text());
         static constexpr std::string_view disks[] = {"hdd", "nvme", "memory", "none"};
         if (dice_.chance(20)) text += fmt::format("  disk: {}\n", dice_.pick(disks));
@@ -491,6 +494,7 @@ private:
     Dice dice_;
     Cast cast_;
     OrdinaryTransactions transactions_;
+    OrdinaryQuorum quorum_;
     std::int64_t round_trip_ = 60;          ///< ms; an upper bound, including linger.ms
     std::int64_t rebalance_delay_ = 3'000;  ///< ms
     bool has_small_limit_ = false;          ///< a broker or a topic refuses ordinary batches

@@ -105,6 +105,10 @@ constexpr std::array rows{
     Row{Mutant::commit_aborts, "commit_aborts", "transactions", "txn-lost I-txn"},
     Row{Mutant::txn_offsets_at_once, "txn_offsets_at_once", "processor-aborts", "eos-loop"},
     Row{Mutant::txn_state_unread, "txn_state_unread", "open-at-failover", "hung-txn"},
+    Row{Mutant::votes_twice, "votes_twice", "controller-dies", "I-vote"},
+    Row{Mutant::commits_without_majority, "commits_without_majority", "controller-cut-off",
+        "I-commit"},
+    Row{Mutant::metadata_tail_kept, "metadata_tail_kept", "controller-cut-off", "I-meta"},
 };
 
 Names words(std::string_view text) {

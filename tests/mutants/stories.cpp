@@ -19,6 +19,7 @@ struct Story {
     std::string_view anyway = "";    ///< checks that find something without a mutant
     std::string_view database = "";  ///< of `shop`
     std::string_view more_topics = "";
+    std::string_view controllers = "1";
 };
 
 constexpr std::string_view one_partition = "partitions: 1, replicas: [[1, 2, 3]]";
@@ -219,6 +220,16 @@ constexpr std::array stories{
           R"(
   - {when: {txn.ending: {}}, do: {crash: billing}, for: 500ms})",
           "dup-delivery", "", "invoices: {}"},
+    // Both followers time out at the same moment, and run in the same epoch.
+    Story{"controller-dies", one_partition, idempotent, twenty, alone, R"yaml(
+  - {at: 1s, do: {crash: "controller()"}, for: 8s})yaml",
+          "", "", "", "3"},
+    // The leader appends a topic that no follower gets, and comes back after the next election.
+    Story{"controller-cut-off", one_partition, idempotent, twenty, alone, R"yaml(
+  - {at: 1s, do: {cut: ["controller()", "standby(1)"]}, for: 8s}
+  - {at: 1s, do: {cut: ["controller()", "standby(2)"]}, for: 8s}
+  - {at: 1010ms, do: {create-topic: {topic: in-flight}}})yaml",
+          "", "", "", "3"},
 };
 
 const Story* find(std::string_view name) {
@@ -240,6 +251,9 @@ title: A story for mutants
 group: basics
 duration: 20s
 cluster:
+  controllers: )";
+    text += found->controllers;
+    text += R"(
   brokers: 3
   config: {min.insync.replicas: 2, broker.session.timeout.ms: 1500, broker.heartbeat.interval.ms: 300,
            replica.lag.time.max.ms: 500, replica.fetch.max.bytes: 200,

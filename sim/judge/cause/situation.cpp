@@ -65,6 +65,15 @@ bool Situation::on_event(const trace::Event& event) {
            on_group_event(event) || on_node_event(event);
 }
 
+std::optional<trace::Name> Situation::voter_missing_from_majority() {
+    const std::vector<trace::Name>& voters = roles_.controllers();
+    std::vector<trace::Name> missing;
+    for (const trace::Name voter : voters)
+        if (!node(voter).runs || node(voter).paused) missing.push_back(voter);
+    if (voters.size() < 2 || missing.size() * 2 < voters.size()) return std::nullopt;
+    return missing.back();
+}
+
 trace::Name Situation::coordinator(std::string_view group) const {
     const std::vector<trace::Name> found = roles_.resolve(
         {{.kind = scenario::NodeRef::Kind::coordinator, .name = std::string(group)}}, nullptr);

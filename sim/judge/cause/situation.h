@@ -89,7 +89,9 @@ public:
     const Node& node(trace::Name name) { return nodes_[name]; }
     const Log& log(trace::Partition partition) { return logs_[partition]; }
     const Group& group(trace::Name name) { return groups_[name]; }
-    trace::Name controller() const { return roles_.controllers().front(); }
+    trace::Name controller() const { return roles_.active_controller(); }
+    /// If there are several controllers and no majority is available: one of those that are not.
+    std::optional<trace::Name> voter_missing_from_majority();
     /// Empty if the group has none.
     trace::Name coordinator(std::string_view group) const;
     /// The partition of __consumer_offsets that stores the group.

@@ -78,6 +78,7 @@ struct Wait {
         retries,           ///< `who` retries a batch for this partition; `value` is the error
         response,          ///< this broker has not responded to a `request` (request.timeout.ms)
         fenced_rejoin,  ///< this member keeps rejoining, while its old membership has not expired
+        quorum,         ///< without this controller, no majority of the controllers is available
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits

@@ -124,9 +124,11 @@ private:
     }
 
     Waits of_controller(trace::Name who) {
-        Waits trouble = of_process(who, now_.controller());
+        const std::optional<trace::Name> voter = now_.voter_missing_from_majority();
+        const trace::Name whom = voter.value_or(now_.controller());
+        Waits trouble = of_process(who, whom);
         if (trouble.empty()) return {};
-        Wait controller = wait(For::controller, who, text(now_.controller()));
+        Wait controller = wait(voter ? For::quorum : For::controller, who, text(whom));
         controller.because = std::move(trouble);
         return {controller};
     }

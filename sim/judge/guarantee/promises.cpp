@@ -27,23 +27,31 @@ bool has_fault(const Scenario& scenario) {
 std::int64_t brokers_in(const Scenario& scenario, const scenario::NodeRefs& refs) {
     using Kind = scenario::NodeRef::Kind;
     const std::vector<scenario::Broker>& brokers = scenario.cluster.brokers;
+    const auto& controllers = scenario.cluster.controllers;
+    const std::int64_t combined =
+        std::ranges::count_if(controllers, [](const auto& one) { return !one.broker.empty(); });
     std::int64_t count = 0;
     for (const scenario::NodeRef& ref : refs) {
         switch (ref.kind) {
             case Kind::id:
                 count += std::ranges::count(brokers, ref.name, &scenario::Broker::id);
+                if (combined > 0)
+                    count += std::ranges::count(controllers, ref.name, &scenario::Controller::id);
                 break;
             case Kind::rack:
                 count += std::ranges::count(brokers, ref.name, &scenario::Broker::rack);
                 break;
             case Kind::brokers: count += std::ssize(brokers); break;
-            case Kind::any: count += ref.name == "broker" ? 1 : 0; break;
+            case Kind::any:
+                count += ref.name == "broker" || (ref.name == "controller" && combined > 0) ? 1 : 0;
+                break;
             case Kind::leader:
             case Kind::follower:
             case Kind::transaction_coordinator:
             case Kind::coordinator: ++count; break;
             case Kind::controller:
-            case Kind::controllers:
+            case Kind::standby: count += combined > 0 ? 1 : 0; break;
+            case Kind::controllers: count += combined; break;
             case Kind::clients:
             case Kind::owner: break;
         }

@@ -378,9 +378,16 @@ Allowance RunRecord::unfinished(std::span<const trace::Name> clients,
     const bool is_available = !needed.empty() && std::ranges::all_of(needed, [&](auto partition) {
         return ending.writable.contains(partition);
     });
-    const trace::Name controller = name_of(scenario.cluster.controllers.front().id);
-    for (const trace::Name node : active.down)
-        if (node == controller || (is_server(node) && !is_available)) return endless(node);
+    // It also works around controllers that are down, as long as a majority of them runs.
+    const auto& controllers = scenario.cluster.controllers;
+    const auto voters_down = std::ranges::count_if(
+        controllers, [&](const auto& one) { return active.down.contains(name_of(one.id)); });
+    const bool has_quorum = voters_down * 2 < std::ssize(controllers);
+    for (const trace::Name node : active.down) {
+        const bool is_voter =
+            std::ranges::count(controllers, names.text(node), &scenario::Controller::id) > 0;
+        if (is_voter ? !has_quorum : is_server(node) && !is_available) return endless(node);
+    }
     for (const DamagedFile& file : incidents.damaged_files)
         if (is_server(file.hit.node) && !is_available) return corrupted(file.hit, "");
     // A partition whose replicas lost data can stay without a leader, although its brokers run.

@@ -134,11 +134,29 @@ std::vector<LogLoss> Invariants::losses_without_leader() const {
     return losses;
 }
 
+/// Raft assumes that a voter keeps what it has synced. With static voters, nothing tells the others
+/// that one has forgotten its votes and records, so a single empty disk can break every rule.
+void Invariants::check_quorum(const trace::Event& event) {
+    auto violation = quorum_.on_event(event);
+    if (!violation) return;
+    using Rule = QuorumHistory::Rule;
+    Invariant invariant = Invariant::meta;
+    if (violation->rule == Rule::one_leader) invariant = Invariant::vote;
+    if (violation->rule == Rule::nothing_lost) invariant = Invariant::commit;
+    if (!voter_data_lost_) return broke(invariant, event, std::move(violation->what));
+    leave_unjudged(invariant, reason(because::disk_broke_contract, "__cluster_metadata/0",
+                                     {*voter_data_lost_}));
+    std::optional<Hit>& damaged = circumstances_.incidents.damaged_controller;
+    if (!damaged) damaged = voter_data_lost_;
+}
+
 /// A file outside the partitions' directories, such as a checkpoint or the metadata log, concerns
 /// every replica on its node.
 void Invariants::note_damage(const DamagedFile& file) {
     Incidents& incidents = circumstances_.incidents;
-    if (file.hit.node == controller_ && !incidents.damaged_controller)
+    const bool is_voter = quorum_.is_voter(file.hit.node);
+    if (is_voter && !voter_data_lost_) voter_data_lost_ = file.hit;
+    if ((is_voter || file.hit.node == controller_) && !incidents.damaged_controller)
         incidents.damaged_controller = file.hit;
     const std::string_view directory = directory_of(names_.text(file.file));
     const auto holds_file = [&](trace::Partition partition) {

@@ -72,6 +72,7 @@ void Invariants::on_event(const trace::Event& event) {
     while (damage_noted_ < damaged.size()) note_damage(damaged[damage_noted_++]);
     has_transactions_ |= std::holds_alternative<trace::TxnChanged>(event.payload);
     if (has_transactions_) check_transactions(event);
+    check_quorum(event);
     if (blocked_flushes_.on_event(event)) return;
     if (!deleted_logs_.on_event(event))
         visit_handled(event.payload, [&](const auto& fact) -> decltype(this->on(event, fact)) {
@@ -238,6 +239,8 @@ void Invariants::on(const trace::Event& event, const trace::DiskLost& fact) {
     // One of several disks may have held any of the node's logs.
     const bool took_all = file.empty() || file.ends_with('/');
     if (took_all) circumstances_.incidents.wiped.try_emplace(event.node, event.id);
+    if (took_all && quorum_.is_voter(event.node) && !voter_data_lost_)
+        voter_data_lost_ = {Hit::Kind::wipe, event.node, event.id};
     for (auto& [partition, model] : models_)
         if (const auto at = model.replicas.find(event.node); at != model.replicas.end()) {
             at->second.storage_lost = true;

@@ -21,6 +21,7 @@
 #include "sim/judge/guarantee/renumbering.h"
 #include "sim/judge/invariant/blocked_flushes.h"
 #include "sim/judge/invariant/group_owners.h"
+#include "sim/judge/invariant/quorum_history.h"
 #include "sim/judge/invariant/response_order.h"
 #include "sim/judge/invariant/traced_log.h"
 #include "sim/judge/invariant/transaction_decisions.h"
@@ -53,10 +54,13 @@ enum class Invariant : std::uint8_t {
     conv,   ///< when no fault acts any more, replicas become equal
     lso,    ///< a leader's last stable offset is the start of its first undecided transaction
     txn,    ///< a coordinator keeps its decisions, and writes a marker to every partition
+    vote,   ///< the controller quorum has at most one leader in an epoch
+    commit,  ///< a new leader of the controller quorum has all committed metadata
+    meta,    ///< all controllers commit the same metadata at the same offsets
 };
-inline constexpr std::array<std::string_view, 13> invariant_names{
-    "I-epoch", "I-truehw", "I-match", "I-log",  "I-leader", "I-strong", "I-trunc",
-    "I-disk",  "I-pid",    "I-group", "Q-conv", "I-lso",    "I-txn"};
+inline constexpr std::array<std::string_view, 16> invariant_names{
+    "I-epoch", "I-truehw", "I-match", "I-log", "I-leader", "I-strong", "I-trunc",  "I-disk",
+    "I-pid",   "I-group",  "Q-conv",  "I-lso", "I-txn",    "I-vote",   "I-commit", "I-meta"};
 
 struct Break {
     Invariant invariant;
@@ -92,7 +96,8 @@ public:
           owners_(names),
           responses_(names),
           blocked_flushes_(names),
-          decisions_(names) {}
+          decisions_(names),
+          quorum_(names) {}
 
     /// `others`: of partitions that no rule names, as of __consumer_offsets.
     void set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others = {});
@@ -271,6 +276,7 @@ private:
                              PartitionModel& model);
 
     // exemptions.cpp
+    void check_quorum(const trace::Event& event);
     static bool may_be_replaced(const PartitionModel& model);
     bool may_lead_incomplete(const PartitionModel& model, const Replica& leader) const;
     bool is_exempt_by_loss(Invariant invariant, trace::Partition, const PartitionModel& model);
@@ -332,6 +338,8 @@ private:
     ResponseOrder responses_;
     BlockedFlushes blocked_flushes_;
     TransactionDecisions decisions_;
+    QuorumHistory quorum_;
+    std::optional<Hit> voter_data_lost_;  ///< the first wipe or corruption of a voter's disk
     bool has_transactions_ = false;
     std::map<trace::Partition, PartitionModel> models_;
     DeletedLogs deleted_logs_;

@@ -23,6 +23,7 @@ void note_reload(const trace::Event& event, trace::Partition partition, core::Of
 }  // namespace
 
 void Invariants::on(const trace::Event& event, const trace::LogTruncated& fact) {
+    if (names_.text(fact.partition.topic) == "__cluster_metadata") return;
     PartitionModel& model = this->model(fact.partition);
     Replica& replica = model.replicas[event.node];
     const bool in_sync = model.isr.contains(number_of_broker(names_.text(event.node)));

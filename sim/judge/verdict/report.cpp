@@ -74,7 +74,11 @@ void add_compared(const scenario::Scenario& scenario, const RunFacts& facts, Rep
 void add_invariants(const scenario::Scenario& scenario, const RunFacts& facts, Report& report) {
     for (std::size_t i = 0; i < invariant_names.size(); ++i) {
         const auto invariant = static_cast<Invariant>(i);
-        if (invariant >= Invariant::lso && !shows_transactions(scenario, facts)) break;
+        if (invariant >= Invariant::vote) {
+            if (scenario.cluster.controllers.size() < 2) break;
+        } else if (invariant >= Invariant::lso && !shows_transactions(scenario, facts)) {
+            continue;
+        }
         InvariantRow row{.name = std::string(invariant_names[i]),
                          .broken = facts.invariants.broken(invariant)};
         row.allowed =

@@ -396,6 +396,10 @@ MESSAGE(wait_min_isr, "The ISR of {whom} was too small for {length}{details}",
 MESSAGE(wait_controller,
     "{whom} was unavailable for {length}, so no leader or ISR could change{details}",
     "{whom} 有 {length} 不可用，Leader 和 ISR 都无法变更{details}")
+MESSAGE(wait_quorum,
+    "without {whom}, the controller quorum had no majority for {length}, so no leader or ISR "
+    "could change{details}",
+    "没有 {whom}，控制器有 {length} 凑不够多数派，Leader 和 ISR 都无法变更{details}")
 MESSAGE(wait_producer_id,
     "{whom} was unavailable for {length}, so {who} could not get the producer ID that idempotence "
     "needs{details}",

@@ -26,6 +26,7 @@ Message message_for(const cause::Wait& wait) {
         case For::min_isr: return Message::wait_min_isr;
         case For::controller:
             return wait.request.empty() ? Message::wait_controller : Message::wait_producer_id;
+        case For::quorum: return Message::wait_quorum;
         case For::fencing: return Message::wait_fencing;
         case For::registration: return Message::wait_registration;
         case For::down: return Message::wait_down;
@@ -46,8 +47,9 @@ Message message_for(const cause::Wait& wait) {
 /// The state of a node or a link, which may outlast the time in which it is the reason to wait.
 bool is_condition(const cause::Wait& wait) {
     using For = cause::Wait::For;
-    constexpr For conditions[] = {For::down,      For::stopped,    For::paused,    For::network,
-                                  For::slow_node, For::controller, For::no_leader, For::min_isr};
+    constexpr For conditions[] = {For::down,      For::stopped,   For::paused,
+                                  For::network,   For::slow_node, For::controller,
+                                  For::no_leader, For::min_isr,   For::quorum};
     return contains(conditions, wait.reason);
 }
 

@@ -5,6 +5,7 @@
 #include "sim/tell/scene/client_sentences.h"
 #include "sim/tell/scene/cluster_sentences.h"
 #include "sim/tell/scene/group_sentences.h"
+#include "sim/tell/scene/quorum_sentences.h"
 #include "sim/tell/scene/transaction_sentences.h"
 #include "sim/tell/scene/world_sentences.h"
 
@@ -20,20 +21,23 @@ struct AllSentences : WorldSentences,
                       ClientSentences,
                       GroupSentences,
                       ApplicationSentences,
-                      TransactionSentences {
+                      TransactionSentences,
+                      QuorumSentences {
     using WorldSentences::operator();
     using ClusterSentences::operator();
     using ClientSentences::operator();
     using GroupSentences::operator();
     using ApplicationSentences::operator();
     using TransactionSentences::operator();
+    using QuorumSentences::operator();
 };
 
 }  // namespace
 
 std::string sentence_of(const trace::Event& event, const Teller& teller) {
     const SentenceWriter writer{event, teller};
-    const AllSentences sentences{{writer}, {writer}, {writer}, {writer}, {writer}, {writer}};
+    const AllSentences sentences{{writer}, {writer}, {writer}, {writer},
+                                 {writer}, {writer}, {writer}};
     // Names come from scenario files and real clients.
     return core::printable(std::visit(sentences, event.payload));
 }

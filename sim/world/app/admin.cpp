@@ -1,5 +1,6 @@
 #include "sim/world/app/admin.h"
 
+#include "core/protocol/controller_errors.h"
 #include "core/protocol/delete_topics.h"
 #include "core/protocol/incremental_alter_configs.h"
 #include "sim/world/app/offset_reset.h"
@@ -18,8 +19,12 @@ constexpr core::Duration admin_backoff = core::milliseconds(200);
 
 Admin::Admin(core::Env& env, core::Endpoint controller, std::vector<core::Endpoint> brokers,
              AdminTasks& tasks)
+    : Admin(env, std::vector{std::move(controller)}, std::move(brokers), tasks) {}
+
+Admin::Admin(core::Env& env, std::vector<core::Endpoint> controllers,
+             std::vector<core::Endpoint> brokers, AdminTasks& tasks)
     : env_(env),
-      controller_(std::move(controller)),
+      controllers_(std::move(controllers)),
       brokers_(std::move(brokers)),
       tasks_(tasks),
       network_(env, {.client_id = "admin", .request_timeout = core::seconds(2)}),
@@ -41,6 +46,19 @@ void Admin::on_closed(core::ConnectionId connection, core::CloseReason reason) {
     network_.on_closed(connection, reason);
 }
 
+template <class Request>
+void Admin::ask_controller(Request request, core::OnAnswer<core::ResponseOf<Request>> on_answer) {
+    network_.send<Request>(
+        controllers_[controller_], std::move(request),
+        [this, asked = controller_,
+         on_answer = std::move(on_answer)](core::Answer<core::ResponseOf<Request>> answer) {
+            if (answer && core::says_not_controller(*answer))
+                answer = std::unexpected(core::Failure{core::Failure::Kind::disconnected, true});
+            if (!answer) controller_ = (asked + 1) % controllers_.size();
+            on_answer(std::move(answer));
+        });
+}
+
 void Admin::ask() {
     if (!at_work_ && !tasks_.orders.empty()) begin_order();
     make_topics();
@@ -60,8 +78,8 @@ void Admin::make_topics() {
                 std::max<std::int64_t>(topic.num_partitions, std::ssize(topic.assignments));
         if (room >= 0 || request.topics.empty()) request.topics.push_back(topic);
     }
-    network_.send<core::CreateTopicsRequest>(
-        controller_, std::move(request),
+    ask_controller<core::CreateTopicsRequest>(
+        std::move(request),
         [this](core::Answer<core::CreateTopicsResponse> answer) { on_answer(answer); });
 }
 
@@ -112,8 +130,8 @@ void Admin::begin_order() {
 }
 
 void Admin::grow(const core::CreatePartitionsRequest::CreatePartitionsTopic& topic) {
-    network_.send<core::CreatePartitionsRequest>(
-        controller_, core::CreatePartitionsRequest{.topics = {topic}},
+    ask_controller<core::CreatePartitionsRequest>(
+        core::CreatePartitionsRequest{.topics = {topic}},
         [this](const core::Answer<core::CreatePartitionsResponse>& answer) {
             // Unanswered, it may have been done: asked again it is refused, and that is that.
             if (!answer || answer->results.empty()) return next_order_.arm(admin_backoff);
@@ -122,8 +140,8 @@ void Admin::grow(const core::CreatePartitionsRequest::CreatePartitionsTopic& top
 }
 
 void Admin::remove(const std::string& topic) {
-    network_.send<core::DeleteTopicsRequest>(
-        controller_, core::DeleteTopicsRequest{.topics = {{topic, {}}}},
+    ask_controller<core::DeleteTopicsRequest>(
+        core::DeleteTopicsRequest{.topics = {{topic, {}}}},
         [this](const core::Answer<core::DeleteTopicsResponse>& answer) {
             if (!answer || answer->responses.empty()) return next_order_.arm(admin_backoff);
             end_order(answer->responses.front().error_code);
@@ -132,8 +150,8 @@ void Admin::remove(const std::string& topic) {
 }
 
 void Admin::set_quotas(const core::AlterClientQuotasRequest& quotas) {
-    network_.send<core::AlterClientQuotasRequest>(
-        controller_, quotas, [this](const core::Answer<core::AlterClientQuotasResponse>& answer) {
+    ask_controller<core::AlterClientQuotasRequest>(
+        quotas, [this](const core::Answer<core::AlterClientQuotasResponse>& answer) {
             if (!answer || answer->entries.empty()) return next_order_.arm(admin_backoff);
             end_order(answer->entries.front().error_code);
         });
@@ -146,8 +164,8 @@ void Admin::set_config(const scenario::SetConfig& change) {
                                         .resource_name = change.topic};
     for (const auto& [name, value] : change.config)
         topic.configs.push_back({.name = name, .value = value});
-    network_.send<Request>(
-        controller_, Request{.resources = {topic}},
+    ask_controller<Request>(
+        Request{.resources = {topic}},
         [this](const core::Answer<core::IncrementalAlterConfigsResponse>& answer) {
             if (!answer || answer->responses.empty()) return next_order_.arm(admin_backoff);
             end_order(answer->responses.front().error_code);

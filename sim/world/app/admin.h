@@ -48,6 +48,9 @@ public:
     /// `tasks` outlives it.
     Admin(core::Env& env, core::Endpoint controller, std::vector<core::Endpoint> brokers,
           AdminTasks& tasks);
+    /// Tries `controllers` in turn until it finds the active one.
+    Admin(core::Env& env, std::vector<core::Endpoint> controllers,
+          std::vector<core::Endpoint> brokers, AdminTasks& tasks);
 
     void on_start() override { ask(); }
     void on_connected(core::ConnectionId connection) override;
@@ -62,6 +65,9 @@ public:
     bool is_done() const { return tasks_.are_done(); }
 
 private:
+    /// NOT_CONTROLLER reaches `on_answer` as a failure, so that the caller retries.
+    template <class Request>
+    void ask_controller(Request request, core::OnAnswer<core::ResponseOf<Request>> on_answer);
     void make_topics();
     void on_answer(const core::Answer<core::CreateTopicsResponse>& answer);
     void begin_order();
@@ -73,7 +79,8 @@ private:
     void go_if_done();
 
     core::Env& env_;
-    core::Endpoint controller_;
+    std::vector<core::Endpoint> controllers_;
+    std::size_t controller_ = 0;  ///< the one to ask next
     std::vector<core::Endpoint> brokers_;
     AdminTasks& tasks_;
     core::NetworkClient network_;

@@ -221,7 +221,7 @@ Verdict Injector::Impl::act(const scenario::Elect& elect, const Doing& doing) {
     const core::BrokerId leader =
         leaders.empty() ? core::no_broker : roles_.broker_id(leaders.front());
     if (leaders.empty() && !elect.leader.empty()) return {};  // a role that nobody has
-    const NodeId controller = node_id(roles_.controllers().front());
+    const NodeId controller = node_id(roles_.active_controller());
     const std::int32_t fault = doing.effect.fault;
     world_.call(
         controller,

@@ -45,8 +45,13 @@ const std::vector<Mistake> words_and_keys = {
       "f:6:49: the replication factor 3 of orders exceeds the number of brokers (2); lower it or "
       "add brokers"}},
     {"  brokers: 3",
-     "  brokers: 3\n  controllers: 3",
-     {"f:5:16: a number of controllers: 3 is not modeled yet; supported values: 1"}},
+     "  brokers: 3\n  controllers: {combined: 5}",
+     {"f:5:16: 5 combined controllers need as many brokers, but there are 3; add brokers or use "
+      "fewer controllers"}},
+    {"  brokers: 3",
+     "  brokers: 3\n  controllers: 3\n  config: {controller.quorum.fetch.timeout.ms: 400}",
+     {"f:6:11: controller.quorum.fetch.timeout.ms is 400, but the quorum leader holds a Fetch for "
+      "up to 500 ms, so its followers would keep timing out; raise it above 500"}},
     {"  brokers: 3",
      "  brokers: 3\n  config: {min.insync.replica: 2}",
      {"f:5:12: unknown broker setting \"min.insync.replica\", did you mean "

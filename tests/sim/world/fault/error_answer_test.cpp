@@ -74,7 +74,7 @@ TEST(ErrorAnswer, gives_up_on_what_it_cannot_read) {
                               as_bytes("no request at all"), ErrorCode::request_timed_out));
     EXPECT_FALSE(error_answer(about(ApiKey::produce, trace::Kind::request, 99), {},
                               ErrorCode::request_timed_out));
-    EXPECT_FALSE(error_answer(about(ApiKey::vote, trace::Kind::request, 0), {},
+    EXPECT_FALSE(error_answer(about(ApiKey::envelope, trace::Kind::request, 0), {},
                               ErrorCode::request_timed_out));
 }
 
