@@ -87,15 +87,17 @@ void Controller::Impl::join_quorum() {
                       .retry_backoff = config.controller_quorum_retry_backoff};
     for (const Voter& voter : options_.voters) quorum.voters.push_back(voter.id);
     if (quorum.voters.empty()) quorum.voters = {options_.node_id};
-    raft_.emplace(std::move(quorum), *log_, env_.random("election"), env_.tracer());
-    driver_.emplace(env_, *raft_,
-                    RaftDriverConfig{options_.voters, options_.cluster_id,
-                                     config.controller_quorum_request_timeout},
-                    [this] {
-                        follow_quorum();
-                        serve_resumed();
-                    });
-    committed_.emplace(env_, config, *log_, raft_->is_only_voter());
+    raft_ =
+        std::make_unique<Raft>(std::move(quorum), *log_, env_.random("election"), env_.tracer());
+    driver_ =
+        std::make_unique<RaftDriver>(env_, *raft_,
+                                     RaftDriverConfig{options_.voters, options_.cluster_id,
+                                                      config.controller_quorum_request_timeout},
+                                     [this] {
+                                         follow_quorum();
+                                         serve_resumed();
+                                     });
+    committed_ = std::make_unique<CommittedMetadata>(env_, config, *log_, raft_->is_only_voter());
     if (!committed_->recover()) return give_up();
     raft_->start(env_.clock().now());
     if (raft_->is_only_voter()) committed_->skip_to(raft_->high_watermark());

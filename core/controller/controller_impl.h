@@ -23,7 +23,6 @@
 #include <deque>
 #include <map>
 #include <memory>
-#include <optional>
 #include <vector>
 
 namespace brokerscope::core {
@@ -135,9 +134,9 @@ private:
     const ControllerOptions options_;
     std::unique_ptr<MetadataLog> log_;
     // These three exist from the end of recovery on.
-    std::optional<CommittedMetadata> committed_;
-    std::optional<Raft> raft_;
-    std::optional<RaftDriver> driver_;
+    std::unique_ptr<CommittedMetadata> committed_;
+    std::unique_ptr<Raft> raft_;
+    std::unique_ptr<RaftDriver> driver_;
     MetadataImage image_;  ///< of the active controller: includes what is not committed yet
     std::deque<DeferredResponse> deferred_;
     ReplicationControl replication_;

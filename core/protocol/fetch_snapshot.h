@@ -49,10 +49,10 @@ struct FetchSnapshotRequest {
 
     bool operator==(const FetchSnapshotRequest&) const = default;
     static void describe(auto& codec, auto& self) {
-        codec.tagged(0, self.cluster_id, every);
         codec.field(self.replica_id);
         codec.field(self.max_bytes);
         codec.field(self.topics);
+        codec.tagged(0, self.cluster_id, every);
     }
 };
 
@@ -86,10 +86,10 @@ struct FetchSnapshotResponse {
             codec.field(self.partition_index);
             codec.field(self.error_code);
             codec.field(self.snapshot_id);
-            codec.tagged(0, self.current_leader, every);
             codec.field(self.size);
             codec.field(self.position);
             codec.field(self.unaligned_records);
+            codec.tagged(0, self.current_leader, every);
         }
     };
 

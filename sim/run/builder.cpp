@@ -90,6 +90,7 @@ void apply(Config& config, const scenario::Settings& settings) {
 
 std::vector<core::Endpoint> controller_endpoints(const scenario::Scenario& scenario) {
     std::vector<core::Endpoint> endpoints;
+    endpoints.reserve(scenario.cluster.controllers.size());
     for (const scenario::Controller& controller : scenario.cluster.controllers)
         endpoints.push_back({controller.id, controller_port});
     return endpoints;
@@ -97,6 +98,7 @@ std::vector<core::Endpoint> controller_endpoints(const scenario::Scenario& scena
 
 std::vector<core::Voter> voters_of(const scenario::Scenario& scenario) {
     std::vector<core::Voter> voters;
+    voters.reserve(scenario.cluster.controllers.size());
     for (const scenario::Controller& controller : scenario.cluster.controllers)
         voters.push_back({controller.node_id, {controller.id, controller_port}});
     return voters;

@@ -194,8 +194,9 @@ void Run::begin_boot() {
 }
 
 std::string Run::missing_at_boot() const {
-    if (scenario_.cluster.controllers.size() > 1 &&
-        !kinds_seen_[*trace::kind_index(trace::ControllerActivated::kind_name)])
+    constexpr trace::KindIndex activated =
+        *trace::kind_index(trace::ControllerActivated::kind_name);
+    if (scenario_.cluster.controllers.size() > 1 && !kinds_seen_[activated])
         return "the controllers elected no leader in 10 s; check the links and the latency between "
                "them, and controller.quorum.election.timeout.ms";
     std::string missing = boot_.missing();

@@ -43,7 +43,7 @@ TEST(IncidentKeys, are_read_and_written_back) {
 TEST(IncidentKeys, reject_what_cannot_run) {
     const std::pair<const char*, const char*> cases[] = {
         {"cluster.disk.size=1KB", "a disk needs at least 64KiB"},
-        {"cluster.controllers=2", "2 is not modeled yet"},
+        {"cluster.controllers=6", "5"},
         {"clients.source.send.0.timestamp=yesterday", "such as \"now - 7d\""},
         {"clients.source.send.0.timestamp=-5", "the timestamp is negative"},
         {"clients.source.send.0.timestamp=now - 30000d", "before 1970"},
