@@ -85,6 +85,7 @@ private:
     Allowance any_broken(trace::Name client) const;
     Allowance hanging(const Case& one) const;
     Allowance loop_broken(const GroupTerms& group, const Case& one) const;
+    Allowance input_gone(const Case& one) const;
     Allowance emitted_twice(std::string_view topic, const Case& one, int depth = 0) const;
     Allowance read_twice(const GroupTerms& group, const Case& one, int depth) const;
     trace::Partition state_partition(const Transaction& transaction) const;

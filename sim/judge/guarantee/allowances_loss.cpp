@@ -112,6 +112,8 @@ Allowance Allowances::lost_unheard(const Case& one) const {
     for (const ProcessEnd* end = run_.end_after(node, sent); end != nullptr;
          end = one.is_hypothetical ? run_.end_after(node, end->event) : nullptr)
         if (end->crashed) return {because::crash_loses_buffer, producer.name};
+    if (!one.is_hypothetical && producer.emits && producer.is_transactional)
+        if (Allowance gone = input_gone(one)) return gone;
     return unsent(node, one);
 }
 

@@ -30,6 +30,21 @@ trace::EventId sent_at(const RunRecord& run, RecordSlot record) {
     return record ? run.history.state(record).sent : trace::EventId{0};
 }
 
+/// Offsets of a deleted topic say nothing about their order with those of its successor.
+bool is_recreated_between(const RunRecord& run, PartitionIndex partition, RecordSlot earlier,
+                          RecordSlot later) {
+    const auto deletions =
+        run.incidents.topic_deletions.find(run.history.partitions()[partition].topic);
+    if (deletions == run.incidents.topic_deletions.end()) return false;
+    const std::vector<RunRecord::Write> before = run.writes_of(earlier, partition);
+    const std::vector<RunRecord::Write> after = run.writes_of(later, partition);
+    return !before.empty() && !after.empty() &&
+           std::ranges::any_of(deletions->second, [&](trace::EventId deletion) {
+               return before.front().batch->event < deletion &&
+                      deletion < after.back().batch->event;
+           });
+}
+
 }  // namespace
 
 Allowance Allowances::written_twice(const Case& one) const {
@@ -219,7 +234,8 @@ Allowance Allowances::processed_late(Check check, const GroupTerms& group, const
     if (witness.earlier_partition != one.partition)
         return spread_over_partitions(check, group, one);
     if (Allowance unordered = never_ordered(check, one)) return unordered;
-    if (witness.offsets[0] < witness.offsets[1]) {  // the log has them in this order
+    if (witness.offsets[0] < witness.offsets[1] &&  // the log has them in this order
+        !is_recreated_between(run_, one.partition, one.record, witness.records.front())) {
         if (Allowance late = written_late(one)) return late;
         // The consumer may have missed an earlier duplicate.
         const bool has_duplicate = run_.writes_of(one.record, one.partition).size() > 1;

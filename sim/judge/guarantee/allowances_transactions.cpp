@@ -224,6 +224,36 @@ Allowance Allowances::loop_broken(const GroupTerms& group, const Case& one) cons
     return run_.unfinished(nodes, {});
 }
 
+/// Why a processor did not get the input of an aborted result again.
+Allowance Allowances::input_gone(const Case& one) const {
+    const scenario::Client* client = run_.scenario.client(one.producer->name);
+    const GroupTerms* group =
+        client != nullptr && client->consumer ? terms_.group(client->consumer->group()) : nullptr;
+    if (group == nullptr) return {};
+    // An input that was fetched before its topic was deleted has no known record.
+    for (PartitionIndex read = 0; read < run_.history.partitions().size(); ++read)
+        if (group->topics.contains(run_.topic_of(read)))
+            if (Allowance deleted = run_.deleted(read, nodes_of(*group), trace::no_event))
+                return deleted;
+    const RecordSlot input = run_.history.origin(one.record);
+    const PartitionIndex partition = run_.history.state(input).partition;
+    if (partition >= run_.history.partitions().size()) return {};
+    for (const RunRecord::Write& write : run_.writes_of(input, partition)) {
+        const Witness witness{.records = {input},
+                              .partition = partition,
+                              .offsets = {write.offset},
+                              .event = one.witness.event,
+                              .consumer = group->name};
+        if (Allowance broken = loop_broken(*group, {.witness = witness,
+                                                    .group = group,
+                                                    .record = input,
+                                                    .producer = producer_of(input),
+                                                    .partition = partition}))
+            return broken;
+    }
+    return {};
+}
+
 Allowance Allowances::by_transactions(Check check, const Case& one) const {
     if (check == Check::write_cycle) return {because::not_isolated};
     if (check == Check::hung_txn) return hanging(one);
