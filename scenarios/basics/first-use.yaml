@@ -50,30 +50,30 @@ lesson:
       until: {partition.acquired: {group: billing, partition: orders/1}}
       focus: [billing]
       pace: express
-    - say:
-        en: "The shop calls send() for its first order. The call has already returned without an error."
-        zh: shop 为第一笔订单调用 send()。调用已经返回，没有报错。
-      until: {record.sent: {record: shop/1}}
-      focus: [shop]
-      pace: express
     - ask:
-        en: "What does the shop know about order 1 at this point?"
-        zh: 此时此刻，关于订单 1，shop 知道些什么？
+        en: "The shop calls send() for its first order, and the call returns without an error. What does the shop know at that point?"
+        zh: shop 为第一笔订单调用 send()，调用返回了，没有报错。此时 shop 知道些什么？
       answers:
         - text: {en: "Nothing: it has no response yet", zh: 什么都不知道：响应还没来}
-          right: {batch.acknowledged: {record: shop/1}}
+          right: {record.sent: {record: shop/1}}
         - text: {en: "That it was written, because send() returned", zh: 已经写入了：send() 返回了}
           why: {en: "send() only adds the record to the producer's buffer.", zh: send() 只是把它放进 shop 自己的内存。}
         - text: {en: "That billing has received it", zh: billing 已经收到了}
           why: {en: "A producer never learns which consumers read a record, or when.", zh: 谁读了、什么时候读的，生产者永远不知道。}
       hints:
-        - {en: "Where is order 1 now: in the shop or on a broker?", zh: "看舞台：订单 1 现在在哪里，shop 那里还是 Broker 那里？"}
+        - {en: "Where is order 1 then: in the shop or on a broker?", zh: "那时订单 1 在哪里：shop 那里，还是 Broker 那里？"}
         - {en: "send() is asynchronous. It returns before the record leaves the producer.", zh: "send() 是异步的：消息还没离开生产者，调用就返回了。"}
+      until: {record.sent: {record: shop/1}}
+      focus: [shop]
+      pace: express
+      reveal:
+        en: "Nothing. Order 1 is still in the producer's buffer, and send() has only returned a Future."
+        zh: 什么都不知道。订单 1 还在生产者的缓冲区里，send() 只返回了一个 Future。
+    - say:
+        en: "The shop calls get() on the Future to wait for the response. It has now arrived: order 1 is at offset {offset(shop/1)}."
+        zh: shop 对这个 Future 调用 get()，等待响应。现在等到了：已写入，偏移量 {offset(shop/1)}。
       until: {batch.acknowledged: {record: shop/1}}
       focus: [shop, shop/1]
-      reveal:
-        en: "Nothing. send() returns a Future, and get() waits for the response. That response has now arrived: order 1 is at offset {offset(shop/1)}."
-        zh: 什么都不知道。send() 只返回一个 Future，要用 get() 等结果。现在等到了：已写入，偏移量 {offset(shop/1)}。
     - say:
         en: "poll() has returned order 1, and billing has charged the customer. The group has no record of this yet."
         zh: poll() 把订单 1 交给了 billing，款也扣了。这件事，组还不知道。

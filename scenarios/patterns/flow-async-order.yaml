@@ -126,8 +126,8 @@ lesson:
       hints:
         - {en: "Where are the orders while mail is down?", zh: 邮件程序不在时，订单在哪里？}
       reveal:
-        en: "Only the emails are late. Each customer also waits for one call instead of three. This is [[async-processing|asynchronous processing]]."
-        zh: 只是邮件晚到。而且每人只需等一次调用，不是三次：这就是[[async-processing]]。
+        en: "Only the emails are late. Each of the 800 orders gets two quick acks, from stock and from Kafka. This is [[async-processing|asynchronous processing]]."
+        zh: 只是邮件晚到。800 笔订单各得到两次很快的确认，一次来自库存，一次来自 Kafka：这就是[[async-processing]]。
     - compare: stock-queued
       pace: express
       look: [failed, lost-effect]

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <set>
+#include <span>
 
 namespace brokerscope::sim {
 
@@ -26,9 +27,29 @@ std::optional<RecordId> record_named(std::string_view name, const trace::NameTab
     return id;
 }
 
+/// A consumer moved its position forward without reading.
+struct Jump {
+    trace::Name node;
+    trace::PositionReset reset;
+    trace::EventId event;
+};
+
+/// A record that `reader` jumped over is lost from then on, although the checks find it later.
+void date_by_jump(Harm& harm, std::string_view reader, std::span<const Jump> jumps,
+                  const RecordLedger& ledger, const trace::NameTable& names) {
+    const auto jump = std::ranges::find_if(jumps, [&](const Jump& one) {
+        const std::string_view node = names.text(one.node);
+        return one.reset.partition == harm.partition && one.reset.from <= harm.offset &&
+               harm.offset < one.reset.to && (node == reader || ledger.reader_of(node) == reader);
+    });
+    if (jump == jumps.end() || jump->event > harm.since) return;
+    harm.since = jump->event;
+    harm.node = jump->node;
+}
+
 /// Adds the witnesses of a check that `harms` lacks. `last` is the cluster at the end of the run.
 void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const ClusterView& last,
-                   std::vector<Harm>& harms) {
+                   std::span<const Jump> jumps, std::vector<Harm>& harms) {
     const bool is_loss =
         check.name == "lost-acked" || check.name == "lost-effect" || check.name == "lost-delivery";
     if (!is_loss && check.name != "dup-log" && check.name != "dup-effect") return;
@@ -41,18 +62,21 @@ void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const Clus
                       : check.name == "dup-log" ? Harm::Kind::written_twice
                                                 : Harm::Kind::processed_twice};
     const std::size_t before = harms.size();
+    std::string_view reader;
     const auto add = [&](const RecordLedger::Record& record) {
         if (!known.insert(record.id).second) return;
         harm.record = record.id;
         harm.partition = record.partition;
         harm.offset = record.offset;
         harms.push_back(harm);
+        if (is_loss) date_by_jump(harms.back(), reader, jumps, ledger, last.names());
     };
     for (const CheckRow::Seen& seen : check.witnesses) {
         const auto id =
             seen.records.empty() ? std::nullopt : record_named(seen.records.back(), last.names());
         const RecordLedger::Record* record = id ? ledger.record(*id) : nullptr;
         if (record == nullptr) continue;
+        reader = seen.consumer;
         const trace::Name* consumer = last.names().find(seen.consumer);
         harm.node = consumer != nullptr ? *consumer : trace::Name{};
         // Only the final audit finds that a record cannot be read.
@@ -77,10 +101,13 @@ std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& rep
     if (std::ranges::none_of(report.checks, found_harm)) return {};
     RecordLedger ledger(scenario);
     ClusterView view(reader.names());
+    std::vector<Jump> jumps;
     for (std::size_t place = 0; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         ledger.apply(event, view);
         view.apply(event);
+        if (const auto* reset = std::get_if<trace::PositionReset>(&event.payload))
+            if (reset->to > reset->from) jumps.push_back({event.node, *reset, event.id});
     }
     std::vector<Harm> harms(ledger.harms().begin(), ledger.harms().end());
     const std::size_t seen = harms.size();
@@ -88,7 +115,7 @@ std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& rep
     for (const bool first : {true, false})
         for (const CheckRow& check : report.checks)
             if (found_harm(check) && (check.name == "lost-effect") == first)
-                add_witnesses(check, ledger, view, harms);
+                add_witnesses(check, ledger, view, jumps, harms);
     for (Harm& harm : std::span(harms).subspan(seen))
         harm.time = reader.at(std::min(reader.lower_bound(harm.since), reader.size() - 1)).time;
     std::ranges::stable_sort(harms, {}, &Harm::since);

@@ -64,6 +64,11 @@ core::Instant opening_of(const Recording& first, const Recording& second, core::
     const core::Duration instant = core::nanoseconds(1);
     const auto fault = first_trigger(second.scenario().faults, second);
     if (!fault || *fault <= start || *fault > stop) return start < stop ? start : core::Instant{0};
+    const auto same = first_trigger(first.scenario().faults, first);
+    // A fault that both runs have comes much later in one only if they have differed for long.
+    if (same && *fault - *same >= core::seconds(1) &&
+        first.scenario().faults == second.scenario().faults)
+        return start;
     core::Instant fork = *fault;
     const auto ours = deeds_in(first, end_of(first).time);
     const auto theirs = deeds_in(second, fork);
@@ -73,9 +78,7 @@ core::Instant opening_of(const Recording& first, const Recording& second, core::
         std::ranges::find_if(theirs, [&](const auto& one) { return !known.contains(one.first); });
     if (differs != theirs.end()) fork = differs->second;
     // The same fault may come a little earlier in the first run.
-    if (const auto same = first_trigger(first.scenario().faults, first);
-        same && fork - *same < lead_max)
-        fork = std::min(fork, *same);
+    if (same && fork - *same < lead_max) fork = std::min(fork, *same);
     return std::max(start, fork - instant);
 }
 

@@ -51,6 +51,7 @@ public:
             notes.happenings = happenings(run, stop, second, screen.focus);
             add_measurements(notes.tags, standing.cursor, stop, second);
             add_keys(notes.tags, notes.keys, run, stop.event);
+            add_tables(notes.tags, run, stop.event, language_);
             std::vector<Thing> named = records_named(texts_, run.scenario());
             if (is_told_ && step_.until && step_.until->event && step_.until->event->record)
                 named.emplace_back(*step_.until->event->record);

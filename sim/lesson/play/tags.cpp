@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 namespace brokerscope::sim::lesson {
 
@@ -178,6 +179,35 @@ void add_value(Tags& tags, Value value, const Cursor& cursor, std::string_view l
     }
     if (std::string text = text_at(value, cursor, language); text != "—")
         add_tag(tags, {NoteTag::Kind::figure, name_of_value(value, language), std::move(text)});
+}
+
+void add_tables(Tags& tags, const Recording& run, trace::EventId event, std::string_view language) {
+    constexpr std::size_t list_bytes = 30;
+    std::map<std::string_view, std::vector<RecordId>> tables;
+    for (const scenario::Client& client : run.scenario().clients) {
+        if (client.consumer && client.consumer->process.sink)
+            tables[client.consumer->process.sink->table];
+        if (client.producer)
+            for (const scenario::DatabaseSpec& database : client.producer->database)
+                tables[database.topic];
+    }
+    TraceReader reader(run.store());
+    for (std::size_t place = 0; !tables.empty() && place < reader.size(); ++place) {
+        const trace::Event& one = reader.at(place);
+        if (one.id > event) break;
+        if (const auto* row = std::get_if<trace::RowWritten>(&one.payload))
+            tables[run.names().text(row->table)].push_back({row->client, row->record});
+        if (const auto* row = std::get_if<trace::RowUndone>(&one.payload))
+            std::erase(tables[run.names().text(row->table)], RecordId{row->client, row->record});
+    }
+    for (auto& [table, rows] : tables) {
+        std::ranges::sort(rows);
+        std::string value = scene::record_list(rows, run.scenario(), run.names());
+        if (rows.empty()) value = filled({"empty", "空"}, language);
+        if (value.size() > list_bytes) value = filled({"{} rows", "{} 行"}, language, rows.size());
+        add_tag(tags, {NoteTag::Kind::figure, filled({"table {}:", "表 {}："}, language, table),
+                       std::move(value)});
+    }
 }
 
 void add_keys(Tags& tags, const scene::RecordKeys& keys, const Recording& run,

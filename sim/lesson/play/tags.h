@@ -30,6 +30,9 @@ scene::NoteTag figure_tag(std::string_view name, std::int64_t value, std::string
 /// Nothing if it has no value at the cursor.
 void add_value(Tags& tags, Value value, const Cursor& cursor, std::string_view language);
 
+/// The rows that each database table has after `event`.
+void add_tables(Tags& tags, const Recording& run, trace::EventId event, std::string_view language);
+
 /// The records of each key that exist after `event`.
 void add_keys(Tags& tags, const scene::RecordKeys& keys, const Recording& run,
               trace::EventId event);

@@ -47,7 +47,7 @@ constexpr std::pair<std::string_view, int> kind_weights[] = {
     {"record.parked", 80}, {"row.written", 46}, {"row.undone", 80}, {"call.answered", 42},
     {"call.refused", 82}, {"service.effect", 48}, {"txn.ended", 62}, {"txn.failed", 78},
     {"txn.rejected", 80}, {"txn.skipped", 48}, {"marker.appended", 52},
-    {"producer.identified", 62},
+    {"producer.identified", 62}, {"record.taken", 58},
 };
 // clang-format on
 
@@ -62,6 +62,11 @@ int weight_of_kind(std::size_t kind) {
     return weights[kind];
 }
 
+bool checks_first(const scenario::Client& client) {
+    return client.consumer && client.consumer->process.sink &&
+           client.consumer->process.sink->inbox == scenario::Sink::Inbox::check_first;
+}
+
 /// Records that an event is about: by their batch's content, or numbered from `first`.
 struct RecordSpan {
     std::int64_t count = 0;
@@ -73,13 +78,13 @@ struct RecordSpan {
 /// Events that share a line.
 struct EventGroup {
     trace::Event last;
-    trace::EventId first_id;
-    core::Instant first_time;
+    trace::Event first;
     int weight = 0;
     std::int64_t events = 0;
     std::int64_t count = 0;  ///< of records
     std::vector<RecordId> records{};
     RecordSpan last_span{};
+    std::optional<std::pair<RecordId, RecordId>> extremes{};  ///< of the records
     trace::Name other{};
     bool is_repetitive = false;  ///< the same records come again and again, as in retries
 };
@@ -101,7 +106,7 @@ public:
         if (event.time < core::Instant{0}) return;
         const bool is_stop = span_.is_event && event.id == span_.until;
         if (is_stop || std::ranges::find(span_.evidence, event.id) != span_.evidence.end()) {
-            singles_.push_back({event, event.id, event.time});
+            singles_.push_back({event, event});
             add(singles_.back(), event);
             singles_.back().weight = is_stop ? stop_weight : evidence_weight;
         }
@@ -116,8 +121,7 @@ public:
         if (!sorting.is_told) return;
         const auto key = std::tuple(event.payload.index(), event.node, sorting.apart);
         auto group = groups_.find(key);
-        if (group == groups_.end())
-            group = groups_.emplace(key, EventGroup{event, event.id, event.time}).first;
+        if (group == groups_.end()) group = groups_.emplace(key, EventGroup{event, event}).first;
         group->second.weight = weight + sorting.extra;
         add(group->second, event);
     }
@@ -148,7 +152,7 @@ public:
             std::erase_if(lines, [&](const auto& other) {
                 return other.second.text == line.text && other.second.weight < line.weight;
             });
-            lines.emplace_back(tells_state(*group) ? group->last.id : group->first_id,
+            lines.emplace_back(tells_state(*group) ? group->last.id : group->first.id,
                                std::move(line));
         }
         add_harms(lines);
@@ -244,6 +248,13 @@ private:
             },
             event.payload);
         group.count += group.last_span.count;
+        if (group.last_span.count > 0)
+            for (const std::int64_t nth : {std::int64_t{0}, group.last_span.count - 1})
+                if (const auto record = record_of(group.last_span, nth)) {
+                    const auto [lowest, highest] =
+                        group.extremes.value_or(std::pair(*record, *record));
+                    group.extremes.emplace(std::min(lowest, *record), std::max(highest, *record));
+                }
         for (std::int64_t i = 0; i < group.last_span.count && group.records.size() < listed_max;
              ++i) {
             const auto record = record_of(group.last_span, i);
@@ -301,6 +312,11 @@ private:
             return {fact.error != core::ErrorCode::none};
         } else if constexpr (std::is_same_v<Fact, LeaderElected>) {
             return {!fact.first, fact.epoch.value, fact.leader == core::no_broker ? 8 : 0};
+        } else if constexpr (std::is_same_v<Fact, IsrShrunk>) {
+            return {true, fact.removed.value};
+        } else if constexpr (std::is_same_v<Fact, RecordTaken>) {
+            const scenario::Client* client = run_.scenario.client(names_.text(event.node));
+            return {client != nullptr && checks_first(*client)};
         } else if constexpr (std::is_same_v<Fact, LogRecovered>) {
             return {fact.cut_bytes > 0};
         } else if constexpr (std::is_same_v<Fact, RecordProcessed>) {
@@ -339,9 +355,9 @@ private:
         }
     }
 
-    /// A list if it is short, else a count with the first and the last.
+    /// A list if it is short, else a count with the lowest and the highest.
     std::string in_words(std::span<const RecordId> records, std::int64_t count,
-                         const std::optional<RecordId>& last) const {
+                         const std::optional<std::pair<RecordId, RecordId>>& extremes) const {
         const auto list = [&](std::span<const RecordId> some) {
             return record_list(some, run_.scenario, names_);
         };
@@ -350,8 +366,9 @@ private:
         const Bilingual words =
             count == 1 ? Bilingual{"{} record", "{} 条消息"} : Bilingual{"{} records", "{} 条消息"};
         std::string text = fmt::format(fmt::runtime(words.in(language_)), count);
-        if (records.empty() || !last) return text;
-        return fmt::format("{} ({} … {})", text, list(records.first(1)), list({&*last, 1}));
+        if (!extremes || extremes->first.client != extremes->second.client) return text;
+        return fmt::format("{} ({} … {})", text, list({&extremes->first, 1}),
+                           list({&extremes->second, 1}));
     }
 
     static std::string when(core::Instant first, core::Instant last) {
@@ -371,12 +388,11 @@ private:
     }
 
     Happening happening_of(const EventGroup& group) const {
-        const RecordSpan& span = group.last_span;
-        const auto last = span.count > 0 ? record_of(span, span.count - 1) : std::nullopt;
-        const RecapLine line{group.last, group.events, in_words(group.records, group.count, last),
-                             names_.text(group.other)};
+        const RecapLine line{group.last, group.events,
+                             in_words(group.records, group.count, group.extremes),
+                             names_.text(group.other), &group.first};
         return {
-            .when = when(tells_state(group) ? group.last.time : group.first_time, group.last.time),
+            .when = when(tells_state(group) ? group.last.time : group.first.time, group.last.time),
             .text = core::printable(line_of(line, run_, language_)),
             .node = std::string(names_.text(group.last.node)),
             .weight = group.weight};
@@ -391,7 +407,9 @@ private:
             for (const Harm* harm : harms) records.push_back(harm->record);
             const Harm& last = *harms.back();
             if (last.is_loss()) std::ranges::sort(records);
-            const std::string listed = in_words(records, std::ssize(records), records.back());
+            const std::string listed =
+                in_words(records, std::ssize(records),
+                         std::pair(std::ranges::min(records), std::ranges::max(records)));
             lines.emplace_back(
                 harms.front()->since,
                 Happening{.kind = Happening::Kind::harm,

@@ -32,6 +32,15 @@ constexpr std::pair<std::string_view, Bilingual> fault_lines[] = {
     {"set-config", {"an operator changes a setting: {}", "运维人员更改配置：{}"}},
 };
 
+/// `{}` is the role's first argument.
+constexpr std::pair<std::string_view, Bilingual> role_words[] = {
+    {"leader(", {"the leader of {}", "{} 的 leader"}},
+    {"follower(", {"a follower of {}", "{} 的一个 follower"}},
+    {"owner(", {"the consumer of {}", "{} 的消费者"}},
+    {"coordinator(", {"the coordinator of {}", "{} 的协调者"}},
+    {"controller(", {"the active controller", "活跃控制器"}},
+};
+
 const Bilingual* fault_line(std::string_view action) {
     for (const auto& [word, line] : fault_lines)
         if (word == action) return &line;
@@ -65,9 +74,38 @@ struct RecapSentences : SentenceWriter {
         return message(flight->api, flight->kind, flight->from, flight->to);
     }
 
+    /// A fault's target, with roles such as `leader(orders/0)` spelled out.
+    std::string in_words(std::string_view target) const {
+        std::string text(target);
+        for (const auto& [role, words] : role_words)
+            for (std::size_t at = 0; (at = text.find(role)) != std::string::npos;) {
+                const std::size_t from = at + role.size();
+                const std::size_t end = std::min(text.find(')', from), text.size());
+                const std::size_t first_end = std::min(text.find(',', from), end);
+                text.replace(at, end + 1 - at, say(words, text.substr(from, first_end - from)));
+            }
+        return text;
+    }
+    /// Null if the event's node has no deduplication table of this kind.
+    const scenario::Sink* inbox(scenario::Sink::Inbox kind) const {
+        const scenario::Client* client = run.scenario.client(node());
+        if (client == nullptr || !client->consumer) return nullptr;
+        const std::optional<scenario::Sink>& sink = client->consumer->process.sink;
+        return sink && sink->inbox == kind ? &*sink : nullptr;
+    }
+
     template <class Fact>
     std::string operator()(const Fact&) const {
-        return sentence_of(event, teller) + times();
+        const std::string text = sentence_of(event, teller);
+        if (line.events == 1 || line.first == nullptr || sentence_of(*line.first, teller) == text)
+            return text + times();
+        return say({"{} (the last of {})", "{}（共 {} 次中的最后一次）"}, text, line.events);
+    }
+    std::string operator()(const trace::PositionReset& fact) const {
+        if (name(fact.policy) != "time") return sentence_of(event, teller) + times();
+        return tell({"{0} seeks by timestamp: the time index of {2} gives offset {3}",
+                     "{0} 按时间戳查找：{2} 的时间索引给出偏移量 {3}"},
+                    in(fact.partition), fact.to.value);
     }
     std::string operator()(const trace::NodeStarted& fact) const {
         return tell(fact.incarnation > 1 ? Bilingual{"{0} restarts", "{0} 重启"}
@@ -96,7 +134,7 @@ struct RecapSentences : SentenceWriter {
     std::string operator()(const trace::FaultFired& fact) const {
         const Bilingual* words = fault_line(name(fact.action));
         if (words == nullptr) return sentence_of(event, teller);
-        std::string text = say(*words, name(fact.target));
+        std::string text = say(*words, in_words(name(fact.target)));
         for (const std::string_view colon : {": ", "："})
             if (text.ends_with(colon)) text.erase(text.size() - colon.size());
         return text;
@@ -207,6 +245,8 @@ struct RecapSentences : SentenceWriter {
                     line.other, in(fact.partition));
     }
     std::string operator()(const trace::RecordTaken&) const {
+        if (const scenario::Sink* sink = inbox(scenario::Sink::Inbox::check_first))
+            return tell({"{0} looks up {1} in table {2}", "{0} 在表 {2} 中查找 {1}"}, sink->table);
         return tell({"{0} starts to process {1}", "{0} 开始处理 {1}"});
     }
     std::string operator()(const trace::RecordProcessed& fact) const {
@@ -220,6 +260,10 @@ struct RecapSentences : SentenceWriter {
                     effect_name(name(what), teller.language));
     }
     std::string operator()(const trace::RecordRecognised&) const {
+        if (const scenario::Sink* sink = inbox(scenario::Sink::Inbox::insert_first))
+            return tell({"{0} tries to insert {1} into table {2}: the unique key rejects it",
+                         "{0} 想把 {1} 插入表 {2}：被唯一键拒绝"},
+                        sink->table);
         return tell(
             {"{0} finds {1} in its deduplication table: skipped", "{0} 在去重表中认出 {1}：跳过"});
     }

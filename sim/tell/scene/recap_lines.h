@@ -16,6 +16,7 @@ struct RecapLine {
     std::string records;  ///< that they are about, in words
     /// Of a poll, the partition's leader; of an event about a fault, the fault's action.
     std::string_view other{};
+    const trace::Event* first = nullptr;  ///< null: the same as `last`
 };
 
 std::string line_of(const RecapLine& line, const RecapRun& run, std::string_view language);

@@ -36,6 +36,22 @@ Lesson from_library(const char* file, std::string_view id) {
     return *std::ranges::find(lessons, id, &Lesson::id);
 }
 
+TEST(Notes, show_what_a_deduplication_table_holds_and_who_asks_it) {
+    LessonPlayer player(
+        prepare(from_library("duplicates/dup-inbox-race.yaml", "look-before-you-write")).value());
+    const auto lines_after = [&](std::size_t step, bool is_right = false) {
+        player.stand_at(step);
+        if (player.phase() == Phase::asking) player.pass();
+        player.arrived();
+        const Screen screen = shown_by(player);
+        return lines_in(is_right ? screen.notes_beside.value() : screen.notes_below);
+    };
+    EXPECT_THAT(lines_after(1), Contains("table payments:|empty"));
+    EXPECT_THAT(lines_after(1), Contains("billing-1 looks up #1 in table payments"));
+    EXPECT_THAT(lines_after(3), Contains(HasSubstr("table payments:|#1, #1")));
+    EXPECT_THAT(lines_after(5, true), Contains(HasSubstr("the unique key rejects it")));
+}
+
 TEST(Notes, show_the_event_and_the_quoted_values_only_once_they_are_told) {
     LessonPlayer player(the_prepared());
     player.stand_at(1);

@@ -63,6 +63,16 @@ TEST(Harm, the_ledger_agrees_with_the_verdict) {
     }
 }
 
+TEST(Harm, records_are_lost_when_a_reset_jumps_over_them) {
+    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/loss/loss-retention-overtakes.yaml");
+    const Recording& run = film.recording();
+    const auto lost_at = [&](core::Duration time) {
+        return count_harm(run.harms(), film.at(core::Instant{0} + time).view.last_event()).lost;
+    };
+    EXPECT_EQ(lost_at(core::seconds(9)), 0);
+    EXPECT_EQ(lost_at(core::seconds(10)), 8);
+}
+
 TEST(Harm, lost_records_are_counted_and_displace_no_record) {
     Film film(unclean_election);
     const DrawList list = stage(film.at(film.end()), wide_look());
