@@ -3,6 +3,7 @@
 // A busy worker receives no messages, and shared memory would need special headers. So long work
 // is canceled by replacing the worker.
 
+import { decompress } from './fzstd.js'
 import type { DroppedFile, FromWorker, Reply, Request, ToWorker } from './protocol.js'
 
 /** The request was canceled, or the engine crashed. `Remote.onRestart` has been told. */
@@ -14,11 +15,21 @@ interface Waiting {
 }
 
 /** The large files are stored compressed, because a plain web server does not compress. */
-async function download(name: string, format: CompressionFormat, type: string): Promise<Response> {
+async function download(name: string): Promise<Blob> {
   const response = await fetch(name)
-  if (!response.ok || !response.body) throw new Error(`${name}: HTTP ${response.status}`)
-  const body = response.body.pipeThrough(new DecompressionStream(format))
-  return new Response(body, { headers: { 'Content-Type': type } })
+  if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`)
+  return response.blob()
+}
+
+/** Zstandard makes the engine a quarter smaller than the formats that browsers decompress. */
+async function downloadEngine(): Promise<WebAssembly.Module> {
+  const packed = await (await download('engine.bin')).arrayBuffer()
+  return WebAssembly.compile(decompress(new Uint8Array(packed)))
+}
+
+async function downloadCourse(): Promise<Record<string, string>> {
+  const packed = (await download('course.bin')).stream()
+  return new Response(packed.pipeThrough(new DecompressionStream('deflate'))).json()
 }
 
 export class Remote {
@@ -36,10 +47,7 @@ export class Remote {
   }
 
   static async start(): Promise<Remote> {
-    const [module, files] = await Promise.all([
-      WebAssembly.compileStreaming(download('engine.bin', 'gzip', 'application/wasm')),
-      download('course.bin', 'deflate', 'application/json').then(response => response.json()),
-    ])
+    const [module, files] = await Promise.all([downloadEngine(), downloadCourse()])
     return new Remote({ module, files })
   }
 
