@@ -106,8 +106,8 @@ lesson:
         until: {partition.acquired: {group: billing, generation: 3}, nth: 4}
         pace: express
         reveal:
-          en: "One. Four members get one partition each, and the fifth gets none."
-          zh: 一个。四个分区只够四个成员，第五个没有分区可读。
+          en: "One. Four members get one partition each, and one member gets none."
+          zh: 一个。四个分区只够四个成员，剩下一个没有分区可读。
       - ask:
           en: "A consumer in another group, audit, starts with auto.offset.reset=earliest. Which orders will it get?"
           zh: 现在另一个组 audit 的程序启动了，它设了 auto.offset.reset=earliest。它会得到哪些订单？

@@ -20,6 +20,8 @@ const Try* LessonPlayer::challenge() const {
 }
 
 void LessonPlayer::enter(std::size_t step) {
+    // The last picture stays at the takeaway. It shows a solution only if one was just played.
+    if (step == lesson().steps.size() && phase_ == Phase::trying) solutions_.erase(step_);
     step_ = step;
     jump_ = false;
     yours_.reset();

@@ -3,6 +3,7 @@
 #include "sim/lesson/model/challenge_words.h"
 #include "sim/lesson/model/contains.h"
 #include "sim/lesson/model/figure_value.h"
+#include "sim/lesson/model/find_stop.h"
 #include "sim/lesson/play/notes.h"
 #include "sim/lesson/play/player.h"
 #include "sim/lesson/play/subject.h"
@@ -128,15 +129,24 @@ void LessonPlayer::fill_strips(Screen& screen, const Glossary& glossary,
         (!has_run || is_table || (std::holds_alternative<Say>(step.what) && !step.until) ||
          charted().value_or(at) != at))
         return;
-    fill_notes(screen,
-               {.prepared = *prepared_,
-                .step = at,
-                .phase = phase_,
-                .target = target(),
-                .is_yours = yours_ != nullptr,
-                .judged = judged_seen_ && judged_ ? &*judged_ : nullptr,
-                .sets = sets_},
-               glossary, language);
+    NotesPlace place{.prepared = *prepared_,
+                     .step = at,
+                     .phase = phase_,
+                     .target = target(),
+                     .is_yours = yours_ != nullptr,
+                     .judged = judged_seen_ && judged_ ? &*judged_ : nullptr,
+                     .sets = sets_};
+    if (phase_ == Phase::finished && std::holds_alternative<Try>(step.what)) {
+        const auto solved = solutions_.find(at);
+        if (solved == solutions_.end()) return;
+        const auto& [run, judged, sets] = solved->second;
+        place.target.recording = run;
+        place.target.stop = judged.shown_at.value_or(end_of(*run));
+        place.is_yours = true;
+        place.judged = &judged;
+        place.sets = sets;
+    }
+    fill_notes(screen, place, glossary, language);
 }
 
 Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
@@ -151,8 +161,7 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
     fill_chart(screen, language);
     if (now() == nullptr) {
         fill_end(screen, cursor, glossary, language);
-        if (!std::holds_alternative<Try>(lesson().steps.back().what))
-            fill_strips(screen, glossary, language);
+        fill_strips(screen, glossary, language);
         return screen;
     }
     const Step& step = lesson().steps[step_];

@@ -72,6 +72,8 @@ void add_habits(Tags& tags, const scenario::Client& client, std::string_view lan
     const scenario::Process& process = client.consumer->process;
     if (process.sink && process.sink->inbox != scenario::Sink::Inbox::none)
         add({"{} has a", "{} 有"}, filled({"deduplication table", "去重表"}, language));
+    if (process.sink && process.sink->ttl)
+        add({"{} keeps IDs for", "{} 的去重 ID 保留"}, time_words(*process.sink->ttl));
     if (process.threads > 1)
         add({"{} has", "{} 有"}, filled(process.threads_by == scenario::ThreadsBy::key
                                             ? Bilingual{"{} threads, by key", "{} 个线程，按键分配"}
@@ -102,6 +104,43 @@ std::string name_of_value(const Value& value, std::string_view language) {
         case figure: break;
     }
     return figure_words(value.name, language);
+}
+
+struct Table {
+    std::optional<core::Duration> ttl;  ///< of its deduplication IDs
+    std::vector<RecordId> rows;
+    std::map<RecordId, core::Instant> first_written;
+    std::vector<RecordId> expired;
+};
+
+std::map<std::string_view, Table> tables_at(const Recording& run, trace::EventId event) {
+    std::map<std::string_view, Table> tables;
+    for (const scenario::Client& client : run.scenario().clients) {
+        if (client.consumer && client.consumer->process.sink)
+            tables[client.consumer->process.sink->table].ttl = client.consumer->process.sink->ttl;
+        if (client.producer)
+            for (const scenario::DatabaseSpec& database : client.producer->database)
+                tables[database.topic];
+    }
+    core::Instant now;
+    TraceReader reader(run.store());
+    for (std::size_t place = 0; !tables.empty() && place < reader.size(); ++place) {
+        const trace::Event& one = reader.at(place);
+        if (one.id > event) break;
+        now = one.time;
+        if (const auto* row = std::get_if<trace::RowWritten>(&one.payload)) {
+            Table& table = tables[run.names().text(row->table)];
+            table.rows.push_back({row->client, row->record});
+            table.first_written.emplace(table.rows.back(), now);
+        }
+        if (const auto* row = std::get_if<trace::RowUndone>(&one.payload))
+            std::erase(tables[run.names().text(row->table)].rows,
+                       RecordId{row->client, row->record});
+    }
+    for (auto& [name, table] : tables)
+        for (const auto& [record, time] : table.first_written)
+            if (table.ttl && now - time >= *table.ttl) table.expired.push_back(record);
+    return tables;
 }
 
 }  // namespace
@@ -183,30 +222,16 @@ void add_value(Tags& tags, Value value, const Cursor& cursor, std::string_view l
 
 void add_tables(Tags& tags, const Recording& run, trace::EventId event, std::string_view language) {
     constexpr std::size_t list_bytes = 30;
-    std::map<std::string_view, std::vector<RecordId>> tables;
-    for (const scenario::Client& client : run.scenario().clients) {
-        if (client.consumer && client.consumer->process.sink)
-            tables[client.consumer->process.sink->table];
-        if (client.producer)
-            for (const scenario::DatabaseSpec& database : client.producer->database)
-                tables[database.topic];
-    }
-    TraceReader reader(run.store());
-    for (std::size_t place = 0; !tables.empty() && place < reader.size(); ++place) {
-        const trace::Event& one = reader.at(place);
-        if (one.id > event) break;
-        if (const auto* row = std::get_if<trace::RowWritten>(&one.payload))
-            tables[run.names().text(row->table)].push_back({row->client, row->record});
-        if (const auto* row = std::get_if<trace::RowUndone>(&one.payload))
-            std::erase(tables[run.names().text(row->table)], RecordId{row->client, row->record});
-    }
-    for (auto& [table, rows] : tables) {
+    const auto add = [&](Bilingual name, std::string_view table, std::vector<RecordId> rows) {
         std::ranges::sort(rows);
         std::string value = scene::record_list(rows, run.scenario(), run.names());
         if (rows.empty()) value = filled({"empty", "空"}, language);
         if (value.size() > list_bytes) value = filled({"{} rows", "{} 行"}, language, rows.size());
-        add_tag(tags, {NoteTag::Kind::figure, filled({"table {}:", "表 {}："}, language, table),
-                       std::move(value)});
+        add_tag(tags, {NoteTag::Kind::figure, filled(name, language, table), std::move(value)});
+    };
+    for (const auto& [name, table] : tables_at(run, event)) {
+        add({"table {}:", "表 {}："}, name, table.rows);
+        if (!table.expired.empty()) add({"expired IDs:", "已过期的 ID："}, name, table.expired);
     }
 }
 

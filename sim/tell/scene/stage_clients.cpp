@@ -83,7 +83,19 @@ void fill_tables(Column& column, const scenario::Client& client) {
                        {std::string(parts.name(table.table)), fmt::format("{}", table.written)});
         if (table.undone > 0)
             text += parts.fill({"  undone {}", "  撤销 {}"}, {fmt::format("{}", table.undone)});
-        column.text(text, parts.bold(parts.small(parts.theme().ink)));
+        const TextStyle style = parts.bold(parts.small(parts.theme().ink));
+        column.text(text, style);
+        const auto is_outbox = [&](const scenario::DatabaseSpec& database) {
+            return database.topic == parts.name(table.table) &&
+                   database.write == scenario::DatabaseSpec::Write::outbox;
+        };
+        if (!client.producer || std::ranges::none_of(client.producer->database, is_outbox))
+            continue;
+        column.text(parts.fill({"outbox: {}", "outbox：{}"},
+                               {fmt::format("{}", table.written - table.undone)}),
+                    style);
+        column.text(parts.say({"↓ sent by relay", "↓ 由转发程序发送"}),
+                    parts.small(parts.theme().ink));
     }
 }
 

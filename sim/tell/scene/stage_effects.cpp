@@ -73,10 +73,12 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
                 if (range.effect == *effect) done.count += range.to - range.from;
     std::set<RecordId> late;
     std::vector<Chip> skipped;
+    std::int64_t skips = 0;
     for (const Harm& harm : parts.moment.harms) {
         if (!harm.holds_at(parts.moment.view.last_event()) || parts.name(harm.node) != client.id)
             continue;
         if (harm.kind == Harm::Kind::processed_late) late.insert(harm.record);
+        if (harm.kind == Harm::Kind::skipped) ++skips;
         if (harm.kind == Harm::Kind::skipped && std::ssize(skipped) < looked_at)
             skipped.push_back({.label = label_of(parts, harm.record, harm.offset),
                                .fill = {theme.harm_tint},
@@ -104,6 +106,13 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
         done.chips.push_back(std::move(chip));
     });
     done.earlier = done.count - std::ssize(done.chips);
+    // A wall of skipped records would hide the processed ones.
+    constexpr std::size_t skipped_max = 12;
+    if (skipped.size() > skipped_max) {
+        skipped.resize(1);
+        skipped.front().label = fmt::format("×{}", skips);
+        skipped.front().records = skips;
+    }
     for (Chip& chip : skipped) done.chips.push_back(std::move(chip));
     for (auto& [record, label] : again) done.again.push_back(std::move(label));
     return done;
