@@ -28,8 +28,8 @@ modules:
   - id: copies
     title: {en: Replication and fault tolerance, zh: 副本与容错}
     question: {en: "When brokers fail, which records survive, and can producers still write?", zh: 什么能保住，还能不能写？}
-    lessons: [who-is-in-sync, all-gone]
-    further: [two-copies-or-three, the-last-one, a-good-word, read-on]
+    lessons: [who-is-in-sync, all-gone, what-the-controller-does]
+    further: [electing-a-controller, moving-a-partition, reading-from-a-follower, two-copies-or-three, the-last-one, a-good-word, read-on]
   - id: transactions
     title: {en: Exactly-once, zh: 精确一次}
     question: {en: "What do transactions guarantee, and what are their limits?", zh: 事务保证什么，保证到哪里为止？}

@@ -223,6 +223,21 @@
   zh_term: "控制器"
   en_text: "The node that elects partition leaders and records every change to the cluster's metadata."
   zh_text: "负责选定 Leader、并记录集群一切变更的节点。"
+- term: quorum
+  en: "quorum (of controllers)"
+  zh_term: "仲裁组（控制器）"
+  en_text: "The controllers that elect the active one among themselves and replicate the metadata log. A majority of them must be running."
+  zh_text: "一组控制器：它们从中选出当前控制器，并复制元数据日志。必须有过半数在运行。"
+- term: reassignment
+  en: "reassignment (of a partition)"
+  zh_term: "分区迁移"
+  en_text: "Moving a partition's replicas to other brokers while it stays available. The new replicas catch up before the old ones are removed."
+  zh_text: "在分区保持可用的同时，把它的副本移到其他 Broker。新副本追上进度后，旧副本才被移除。"
+- term: rack
+  en: "rack"
+  zh_term: "机架"
+  en_text: "A label for brokers that can fail together, such as an availability zone. Kafka spreads a partition's replicas across racks."
+  zh_text: "给可能同时故障的一批 Broker 加的标签，例如一个可用区。Kafka 会把分区的副本分散到不同机架。"
 - term: leader-epoch
   en: "leader epoch"
   zh_term: "Leader epoch"

@@ -42,6 +42,12 @@ enum class Fix : std::uint8_t {
     kip_1228,
     kafka_19999,
     librdkafka_3575,
+    kip_101,
+    kip_279,
+    kafka_7128,
+    kafka_7395,
+    kip_207,
+    kafka_14704,
 };
 
 struct FixRow {
@@ -122,6 +128,19 @@ inline constexpr auto fix_table = std::to_array<FixRow>({
     {"librdkafka-3575", FixRow::Of::client,
      "a sequence error makes the application abort, instead of bumping the epoch inside its "
      "transaction", {0, 11}},
+    {"KIP-101", FixRow::Of::broker,
+     "a follower truncates by leader epoch, not to its high watermark", {0, 11}},
+    {"KIP-279", FixRow::Of::broker,
+     "a follower also truncates the records of epochs that its leader does not have", {2, 0}},
+    {"KAFKA-7128", FixRow::Of::broker,
+     "a follower joins the ISR only after it reaches the start of the leader's epoch", {2, 0, 1}},
+    {"KAFKA-7395", FixRow::Of::broker,
+     "a leader rejects a follower's Fetch that has an old leader epoch", {2, 1}},
+    {"KIP-207", FixRow::Of::broker,
+     "a new leader reports no latest offset until its high watermark has caught up", {2, 2}},
+    {"KAFKA-14704", FixRow::Of::broker,
+     "a follower truncates before it takes its leader's high watermark",
+     {3, 5}, {{{3, 3, 3}, {3, 4, 1}}}, {2, 7}},
 });
 // clang-format on
 inline constexpr std::size_t fix_count = fix_table.size();

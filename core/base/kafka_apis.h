@@ -44,6 +44,8 @@
     API(42, delete_groups, DeleteGroups, 0, 2, 2, 1, broker) \
     API(43, elect_leaders, ElectLeaders, 0, 2, 2, 0, both) \
     API(44, incremental_alter_configs, IncrementalAlterConfigs, 0, 1, 1, 0, both) \
+    API(45, alter_partition_reassignments, AlterPartitionReassignments, 0, 1, 0, 0, both) \
+    API(46, list_partition_reassignments, ListPartitionReassignments, 0, 0, 0, 0, both) \
     API(47, offset_delete, OffsetDelete, 0, 0, never, 0, broker) \
     API(48, describe_client_quotas, DescribeClientQuotas, 0, 1, 1, never, broker) \
     API(49, alter_client_quotas, AlterClientQuotas, 0, 1, 1, never, both) \

@@ -4,10 +4,12 @@
 #include "core/broker/metadata_queries.h"
 #include "core/metadata/identifiers.h"
 #include "core/protocol/alter_configs.h"
+#include "core/protocol/alter_partition_reassignments.h"
 #include "core/protocol/api_versions.h"
 #include "core/protocol/describe_quorum.h"
 #include "core/protocol/incremental_alter_configs.h"
 #include "core/protocol/init_producer_id.h"
+#include "core/protocol/list_partition_reassignments.h"
 #include "core/protocol/metadata.h"
 
 #include <algorithm>
@@ -85,7 +87,9 @@ void AdminHandler::handle_api_versions(const Request& request) {
     } else {
         for (const Api& api : api_table())
             if (api.is_served_by_brokers() &&
-                (!api.is_for_quorums() || options_.voters.size() > 1) &&
+                (!api.is_for_quorums() || options_.voters.size() > 1 ||
+                 options_.advertises_tool_apis) &&
+                (!api.is_for_reassignments() || options_.advertises_tool_apis) &&
                 (options_.advertises_transactions || !is_for_transactions(api.key)))
                 response.api_keys.push_back(version_range(api.key, release));
         if (options_.advertises_transactions)
@@ -190,8 +194,16 @@ void AdminHandler::handle_elect_leaders(const Request& request) {
 }
 
 void AdminHandler::handle_describe_quorum(const Request& request) {
-    if (options_.voters.size() < 2) return responder_.close(request.id);
+    if (options_.voters.size() < 2 && !options_.advertises_tool_apis)
+        return responder_.close(request.id);
     pass_on<DescribeQuorumRequest>(request);
+}
+
+void AdminHandler::handle_reassignments(const Request& request) {
+    if (request.id.api == ApiKey::alter_partition_reassignments)
+        pass_on<AlterPartitionReassignmentsRequest>(request);
+    else
+        pass_on<ListPartitionReassignmentsRequest>(request);
 }
 
 void AdminHandler::handle_describe_quotas(const Request& request) {

@@ -1,7 +1,8 @@
 #pragma once
 // What a broker answers without a partition: ApiVersions, Metadata, InitProducerId; and what it
 // passes on to the controller for its clients: CreateTopics, CreatePartitions, DeleteTopics,
-// ElectLeaders, AlterConfigs, IncrementalAlterConfigs, AlterClientQuotas, DescribeQuorum.
+// ElectLeaders, AlterConfigs, IncrementalAlterConfigs, AlterClientQuotas, DescribeQuorum,
+// AlterPartitionReassignments, ListPartitionReassignments.
 //
 // Kafka wraps what it passes on into an Envelope, which carries the client's principal. There are
 // no principals here, so the request travels as itself, and the controller's answer comes back as
@@ -48,6 +49,8 @@ public:
     void handle_delete_topics(const Request& request);
     void handle_elect_leaders(const Request& request);
     void handle_describe_quorum(const Request& request);
+    /// AlterPartitionReassignments and ListPartitionReassignments.
+    void handle_reassignments(const Request& request);
     void handle_describe_quotas(const Request& request);
     void handle_alter_quotas(const Request& request);
     /// AlterConfigs, and IncrementalAlterConfigs.

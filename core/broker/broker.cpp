@@ -484,6 +484,8 @@ void Broker::Impl::handle(const Request& request) {
         case ApiKey::delete_topics: admin_.handle_delete_topics(request); return;
         case ApiKey::elect_leaders: admin_.handle_elect_leaders(request); return;
         case ApiKey::describe_quorum: admin_.handle_describe_quorum(request); return;
+        case ApiKey::alter_partition_reassignments:
+        case ApiKey::list_partition_reassignments: admin_.handle_reassignments(request); return;
         case ApiKey::describe_client_quotas: admin_.handle_describe_quotas(request); return;
         case ApiKey::alter_configs:
         case ApiKey::incremental_alter_configs: admin_.handle_alter_configs(request); return;

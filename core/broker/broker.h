@@ -48,6 +48,8 @@ struct BrokerOptions {
     bool advertises_transactions = true;
     /// All controllers. Empty: `controller` is the only one.
     std::vector<Voter> voters = {};
+    /// ApiVersions lists the reassignment APIs, and DescribeQuorum even with one controller.
+    bool advertises_tool_apis = true;
 };
 
 class MetadataImage;

@@ -147,7 +147,8 @@ Result describe_group(const BrokerSettings& broker, bool include_synonyms) {
 
 Result describe(const MetadataImage& image, const BrokerOptions& options, const Resource& resource,
                 bool include_synonyms) {
-    const BrokerSettings broker{image.default_config(), options.config.settings};
+    const BrokerSettings broker{image.default_config(), options.config.settings,
+                                &image.broker_config(std::to_string(options.id.value))};
     if (resource.resource_type == topic_resource)
         return describe_topic(image, broker, resource.resource_name, include_synonyms);
     if (resource.resource_type == group_resource)

@@ -2,6 +2,7 @@
 
 #include "core/base/hash.h"
 #include "core/broker/metadata_queries.h"
+#include "core/broker/replica_selector.h"
 #include "core/protocol/repeated_partitions.h"
 
 #include <algorithm>
@@ -87,6 +88,7 @@ bool FetchHandler::take_apart(const Request& request, Fetch& fetch) {
     if (!body) return false;
     fetch.is_follower = replica_of(request.id, *body) != no_broker;
     fetch.is_read_committed = body->isolation_level == 1 && !fetch.is_follower;
+    fetch.rack = options_.config.selects_replica_by_rack && !fetch.is_follower ? body->rack_id : "";
     if (!fetch.is_follower) drop_repeated_partitions(*body);
     auto session = sessions_.begin(*body,
                                    {.uses_topic_ids = request.id.version >= first_version_by_id,
@@ -159,7 +161,7 @@ void FetchHandler::read(Fetch& fetch, bool peek) {
     for (Asked& asked : fetch.asked) {
         FetchAnswer& found = asked.found;
         Partition* const partition = asked.partition;
-        if (partition != nullptr && partition->is_at_end(asked.question)) {
+        if (partition != nullptr && fetch.rack.empty() && partition->is_at_end(asked.question)) {
             const Offset hw = partition->high_watermark();
             const Offset start = partition->log_start_offset();
             const Offset lso = partition->last_stable_offset();
@@ -174,19 +176,38 @@ void FetchHandler::read(Fetch& fetch, bool peek) {
         }
         fetch.is_at_end = false;
         fetch.response.clear();
-        if (partition != nullptr) {
-            FetchQuestion question = asked.question;
-            const std::int64_t room = std::max<std::int64_t>(fetch.max_bytes - fetch.bytes, 0);
-            question.max_bytes =
-                static_cast<std::int32_t>(std::min<std::int64_t>(question.max_bytes, room));
-            // The first records are sent whatever their size, so that a large batch cannot block.
-            question.at_least_one_batch = fetch.bytes == 0;
-            found = partition->fetch(question, peek);
-        }
+        if (partition != nullptr) found = read_partition(fetch, asked, peek);
         fetch.bytes += static_cast<std::int64_t>(found.records.size());
-        fetch.is_urgent |= found.error != ErrorCode::none ||
+        fetch.is_urgent |= found.error != ErrorCode::none || found.preferred_replica != no_broker ||
                            (found.diverging && found.diverging->epoch.value >= 0);
     }
+}
+
+FetchAnswer FetchHandler::read_partition(const Fetch& fetch, const Asked& asked, bool peek) {
+    FetchQuestion question = asked.question;
+    const std::int64_t room = std::max<std::int64_t>(fetch.max_bytes - fetch.bytes, 0);
+    question.max_bytes =
+        static_cast<std::int32_t>(std::min<std::int64_t>(question.max_bytes, room));
+    // The first records are sent whatever their size, so that a large batch cannot block.
+    question.at_least_one_batch = fetch.bytes == 0;
+    question.is_throttled = is_throttled(asked);
+    const BrokerId follower =
+        fetch.rack.empty() ? no_broker
+                           : select_follower(*asked.partition, image_, fetch.rack, question.offset);
+    if (follower != no_broker) {
+        question.max_bytes = 0;
+        question.at_least_one_batch = false;
+    }
+    FetchAnswer found = asked.partition->fetch(question, peek);
+    if (found.error == ErrorCode::none) found.preferred_replica = follower;
+    return found;
+}
+
+/// ReplicaManager.shouldLeaderThrottle
+bool FetchHandler::is_throttled(const Asked& asked) {
+    return asked.question.is_from_follower() &&
+           !asked.partition->isr().contains(asked.question.replica) &&
+           replicas_.leader_throttle().holds_back(*asked.partition);
 }
 
 /// Moves the records out of `fetch`.
@@ -206,6 +227,7 @@ FetchResponse FetchHandler::response_to(Fetch& fetch) const {
         data.high_watermark = found.hw.value;
         data.last_stable_offset = found.lso.value;
         data.log_start_offset = found.log_start_offset.value;
+        data.preferred_read_replica = found.preferred_replica.value;
         if (found.diverging)
             data.diverging_epoch = {.epoch = found.diverging->epoch.value,
                                     .end_offset = found.diverging->end.value};
@@ -238,7 +260,9 @@ bool FetchHandler::is_complete(const Fetch& fetch) {
     for (const Asked& asked : fetch.asked) {
         if (asked.partition == nullptr) return true;
         if (asked.partition->is_at_end(asked.question)) continue;
-        const FetchProspect prospect = asked.partition->prospect(asked.question);
+        FetchQuestion question = asked.question;
+        question.is_throttled = is_throttled(asked);
+        const FetchProspect prospect = asked.partition->prospect(question);
         if (prospect.complete) return true;
         bytes += prospect.bytes;
     }
@@ -253,7 +277,7 @@ void FetchHandler::answer_parked(Fetch& fetch) {
 
 void FetchHandler::check(Partition& partition) {
     parked_.check(
-        partition.slot(), [](const Parked& parked) { return is_complete(*parked); },
+        partition.slot(), [this](const Parked& parked) { return is_complete(*parked); },
         [this](const Parked& parked) { answer_parked(*parked); });
 }
 
@@ -285,6 +309,9 @@ void FetchHandler::answer(Fetch& fetch) {
         return responder_.answer_bytes(to, std::move(frame), true);
     }
     const bool quiet = tells_nothing_new(fetch);
+    for (const Asked& asked : fetch.asked)
+        if (fetch.is_follower && asked.partition != nullptr)
+            replicas_.leader_throttle().record(*asked.partition, asked.found.records.size());
     FetchResponse response = response_to(fetch);
     // Neither a quota nor a session can change the response to such a follower.
     if (fetch.is_follower && fetch.is_at_end && !fetch.body.empty()) {

@@ -18,6 +18,7 @@
 
 #include <map>
 #include <memory>
+#include <string>
 #include <vector>
 
 namespace brokerscope::core {
@@ -50,6 +51,7 @@ private:
         std::vector<PartitionSlot> slots;  ///< of `asked`, ascending
         bool is_follower = false;
         bool is_read_committed = false;
+        std::string rack;  ///< of a consumer, if replicas are selected by rack
         std::int32_t max_wait_ms = 0;
         std::int32_t asked_max_bytes = 0;
         std::int32_t asked_min_bytes = 0;
@@ -69,7 +71,9 @@ private:
     void ask(const RequestId& id, const FetchRequest& body, const FetchRequest::FetchTopic& topic,
              const FetchRequest::FetchPartition& partition, Asked& asked) const;
     void read(Fetch& fetch, bool peek);
-    static bool is_complete(const Fetch& fetch);
+    FetchAnswer read_partition(const Fetch& fetch, const Asked& asked, bool peek);
+    bool is_throttled(const Asked& asked);
+    bool is_complete(const Fetch& fetch);
     FetchResponse response_to(Fetch& fetch) const;
     void answer(Fetch& fetch);
     void answer_parked(Fetch& fetch);

@@ -22,8 +22,8 @@ bool has_records(const FetchResponse::PartitionData& data) {
 
 bool FetchSessions::CachedPartition::is_news(const FetchResponse::PartitionData& data) const {
     return has_records(data) || data.error_code != ErrorCode::none ||
-           data.diverging_epoch.epoch >= 0 || data.high_watermark != high_watermark ||
-           data.log_start_offset != log_start_offset;
+           data.preferred_read_replica >= 0 || data.diverging_epoch.epoch >= 0 ||
+           data.high_watermark != high_watermark || data.log_start_offset != log_start_offset;
 }
 
 void FetchSessions::Session::update(const std::vector<FetchRequest::FetchTopic>& topics) {

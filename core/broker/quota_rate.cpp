@@ -58,4 +58,14 @@ Duration QuotaRate::excess(std::int64_t limit, Instant now, Windows windows) {
     return milliseconds(static_cast<std::int64_t>(wanted) - time);
 }
 
+bool QuotaRate::is_above(std::int64_t limit, Instant now, Windows windows) {
+    if (samples_.empty()) return false;
+    const std::int64_t now_ms = ms_of(now);
+    forget_old(now_ms, windows);
+    const std::int64_t since = std::ranges::min(samples_, {}, &Sample::begin_ms).begin_ms;
+    std::int64_t sum = 0;
+    for (const Sample& sample : samples_) sum += sample.sum;
+    return Int128{sum} * 1'000 > Int128{limit} * std::max(now_ms - since, ms_of(windows.size));
+}
+
 }  // namespace brokerscope::core

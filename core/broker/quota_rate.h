@@ -26,6 +26,9 @@ public:
     void record(std::int64_t amount, Instant now, Windows windows);
     /// Zero: no more than `limit` a second. Pre: `limit` is over 0.
     Duration excess(std::int64_t limit, Instant now, Windows windows);
+    /// Is the rate above `limit` a second? Only the time since the oldest sample counts, and at
+    /// least one window, so there is no burst at the start (SimpleRate.java).
+    bool is_above(std::int64_t limit, Instant now, Windows windows);
     /// When something was last recorded.
     Instant last_used() const { return last_used_; }
 

@@ -76,6 +76,16 @@ ReplicaFetcher::Following* ReplicaFetcher::find(const Key& key, LeaderEpoch epoc
     return found != places_.end() && found->second->epoch == epoch ? &*found->second : nullptr;
 }
 
+/// Before KAFKA-7395 and KIP-279, a follower compared its log with the leader's only when it began
+/// to follow. Before KIP-101 it never did.
+LeaderEpoch ReplicaFetcher::epoch_to_compare(const Following& following,
+                                             LeaderEpoch last_epoch) const {
+    const Fixes fixes = context_.options.fixes;
+    const bool always = fixes.has(Fix::kafka_7395) && fixes.has(Fix::kip_279);
+    return fixes.has(Fix::kip_101) && (always || !following.has_matched) ? last_epoch
+                                                                         : no_leader_epoch;
+}
+
 /// Brings `sent_` and the request up to date. False: no partition is ready.
 bool ReplicaFetcher::choose_partitions() {
     const BrokerEpoch own_epoch = context_.own_epoch();
@@ -90,8 +100,15 @@ bool ReplicaFetcher::choose_partitions() {
             next = std::min(next, following.ready_at);
             continue;
         }
-        const Partition& partition = context_.replicas.at(following.slot);
-        const Partition::FetchPosition position = partition.fetch_position();
+        Partition& partition = context_.replicas.at(following.slot);
+        // RemoteLeaderEndPoint.shouldFollowerThrottle
+        if (!following.is_in_sync && context_.replicas.follower_throttle().holds_back(partition)) {
+            next = std::min(next, now + std::max(context_.options.config.replica_fetch_backoff,
+                                                 milliseconds(1)));
+            continue;
+        }
+        Partition::FetchPosition position = partition.fetch_position();
+        position.last_epoch = epoch_to_compare(following, position.last_epoch);
         if (count == sent_.size()) sent_.emplace_back();
         Sent& sent = sent_[count++];
         if (sent.following == &following && sent.offset == position.offset &&
@@ -122,6 +139,7 @@ void ReplicaFetcher::build(FetchRequest& request) const {
         static_cast<std::int32_t>(options.config.replica_fetch_wait_max.ns / 1'000'000);
     request.min_bytes = options.config.replica_fetch_min_bytes;
     request.max_bytes = options.config.replica_fetch_response_max_bytes;
+    const bool is_fenced = options.fixes.has(Fix::kafka_7395) && options.fixes.has(Fix::kip_101);
     // The topics of the previous request are overwritten, which keeps their memory.
     std::size_t topics = 0;
     for (const Sent& sent : sent_) {
@@ -135,7 +153,7 @@ void ReplicaFetcher::build(FetchRequest& request) const {
         }
         FetchRequest::FetchPartition& asked = request.topics[topics - 1].partitions.emplace_back();
         asked.partition = sent.key.partition;
-        asked.current_leader_epoch = sent.epoch.value;
+        if (is_fenced) asked.current_leader_epoch = sent.epoch.value;
         asked.fetch_offset = sent.offset.value;
         asked.last_fetched_epoch = sent.last_epoch.value;
         asked.log_start_offset = sent.log_start.value;
@@ -196,10 +214,7 @@ bool ReplicaFetcher::take(const Sent& sent, const FetchResponse::PartitionData& 
         return true;
     }
     if (data.diverging_epoch.epoch >= 0) {
-        const EpochEnd end{.epoch = LeaderEpoch{data.diverging_epoch.epoch},
-                           .end = Offset{data.diverging_epoch.end_offset}};
-        if (!partition.truncate_on_divergence(end)) delay(*following);
-        context_.replicas.settle(partition);
+        truncate(*following, partition, data);
         return true;
     }
     const BytesView records = data.records ? data.records->view() : BytesView{};
@@ -214,11 +229,31 @@ bool ReplicaFetcher::take(const Sent& sent, const FetchResponse::PartitionData& 
                                                .leader_hw = Offset{data.high_watermark},
                                                .leader_log_start = Offset{data.log_start_offset}});
     if (!taken) delay(*following);
+    following->is_in_sync = partition.log_end_offset() >= Offset{data.high_watermark};
+    following->has_matched = true;
+    context_.replicas.follower_throttle().record(partition, records.size());
     if (!records.empty() || !std::exchange(following->was_fetched, true))
         following_.splice(following_.end(), following_, places_.at(sent.key));
     context_.replicas.settle(partition);
     return !taken || !records.empty() || partition.high_watermark() != hw_before ||
            partition.log_start_offset() != start_before;
+}
+
+void ReplicaFetcher::truncate(Following& following, Partition& partition,
+                              const FetchResponse::PartitionData& data) {
+    if (!context_.options.fixes.has(Fix::kafka_14704)) {
+        // Waiting consumers then read records that are about to be truncated.
+        static_cast<void>(
+            partition.take_fetched({.records = {},
+                                    .leader_hw = Offset{data.high_watermark},
+                                    .leader_log_start = partition.log_start_offset()}));
+        context_.replicas.settle(partition);
+        if (partition.role() != ReplicaRole::follower) return;
+    }
+    const EpochEnd end{.epoch = LeaderEpoch{data.diverging_epoch.epoch},
+                       .end = Offset{data.diverging_epoch.end_offset}};
+    if (!partition.truncate_on_divergence(end)) delay(following);
+    context_.replicas.settle(partition);
 }
 
 void ReplicaFetcher::on_refused(Following& following, Partition& partition, ErrorCode error) {

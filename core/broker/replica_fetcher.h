@@ -49,6 +49,8 @@ private:
         Instant ready_at;
         bool is_blocked = false;   ///< asks for offsets first, or waits for newer metadata
         bool was_fetched = false;  ///< in this epoch
+        bool has_matched = false;  ///< the leader has found no divergence in this epoch
+        bool is_in_sync = false;   ///< its last fetch reached the leader's high watermark
     };
     using Place = std::list<Following>::iterator;
     struct Sent {
@@ -63,9 +65,12 @@ private:
 
     void fetch();
     bool choose_partitions();
+    LeaderEpoch epoch_to_compare(const Following& following, LeaderEpoch last_epoch) const;
     void build(FetchRequest& request) const;
     void on_answer(const Answer<FetchResponse>& answer);
     bool take(const Sent& sent, const FetchResponse::PartitionData& data);
+    void truncate(Following& following, Partition& partition,
+                  const FetchResponse::PartitionData& data);
     void on_refused(Following& following, Partition& partition, ErrorCode error);
     void delay(Following& following);
     void ask_offsets(const Key& key);

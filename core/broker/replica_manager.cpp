@@ -6,6 +6,14 @@
 
 namespace brokerscope::core {
 
+namespace {
+
+QuotaRate::Windows throttle_windows(const BrokerConfig& config) {
+    return {config.replication_quota_window_num, config.replication_quota_window_size};
+}
+
+}  // namespace
+
 ReplicaManager::ReplicaManager(Env& env, const BrokerOptions& options, LogDirs& logs,
                                const MetadataImage& image, OnNews on_news, OnPlaced on_placed)
     : env_(env),
@@ -19,6 +27,10 @@ ReplicaManager::ReplicaManager(Env& env, const BrokerOptions& options, LogDirs& 
                .membership = *this,
                .fixes = options.fixes,
                .lag_time_max = options.config.replica_lag_time_max},
+      leader_throttle_(env.clock(), options.id, &TopicConfig::leader_throttled,
+                       throttle_windows(options.config)),
+      follower_throttle_(env.clock(), options.id, &TopicConfig::follower_throttled,
+                         throttle_windows(options.config)),
       shrink_timer_(env.clock(), [this] { shrink_isrs(); }),
       checkpoint_timer_(env.clock(), [this] { checkpoint(); }),
       producer_timer_(env.clock(), [this] { remove_expired_producers(); }),
@@ -67,12 +79,15 @@ bool ReplicaManager::follow_all() {
 }
 
 bool ReplicaManager::apply_image() {
+    apply_broker_config();
     set_strays_aside();
     if (logs_.has_twins()) return false;
     for (const auto& [id, topic] : image_.topics())
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             const auto number = static_cast<std::int32_t>(i);
-            if (logs_.find({topic.name, number}) == nullptr) missed_.insert({id, number});
+            if (contains(topic.partitions[i].replicas, options_.id) &&
+                logs_.find({topic.name, number}) == nullptr)
+                missed_.insert({id, number});
             apply(topic, number);
         }
     return true;
@@ -80,6 +95,7 @@ bool ReplicaManager::apply_image() {
 
 void ReplicaManager::apply(const MetadataDelta& delta) {
     for (const auto& [id, name] : delta.removed_topics) stop_topic(id);
+    if (delta.default_configs) apply_broker_config();
     for (const std::string& topic : delta.topic_configs) apply_config(topic);
     if (delta.default_configs)
         for (const auto& [name, topic] : topics_) apply_config(name);
@@ -92,10 +108,8 @@ void ReplicaManager::apply(const TopicImage& topic, std::int32_t index) {
     const PartitionRegistration& registration = topic.partitions[static_cast<std::size_t>(index)];
     Partition* partition = find(topic.id, index);
     if (!contains(registration.replicas, options_.id)) {
-        if (partition != nullptr) {
-            partition->stop();
-            settle(*partition);
-        }
+        missed_.erase({topic.id, index});
+        if (partition != nullptr) remove(*partition);
         return;
     }
     const Uuid& assigned = registration.directory(options_.id);
@@ -151,6 +165,14 @@ void ReplicaManager::stop_topic(const Uuid& id) {
     }
 }
 
+void ReplicaManager::remove(Partition& partition) {
+    const TopicPartition& name = partition.name();
+    topics_.at(name.topic).partitions[static_cast<std::size_t>(name.partition)] = nullptr;
+    partition.leave();
+    settle(partition);
+    logs_.remove(name);
+}
+
 void ReplicaManager::leave_failed_logs() {
     for (const auto& partition : partitions_) {
         if (!partition->is_served() || logs_.find(partition->name()) != nullptr) continue;
@@ -170,8 +192,16 @@ Partition* ReplicaManager::find(const Uuid& topic_id, std::int32_t partition) {
 }
 
 TopicConfig ReplicaManager::config_of(const std::string& topic) const {
-    return resolve_topic_config(options_.config.topic, image_.default_config(),
-                                image_.topic_config(topic));
+    return resolve_topic_config(options_.config.topic, dynamic_config_, image_.topic_config(topic));
+}
+
+void ReplicaManager::apply_broker_config() {
+    dynamic_config_ = image_.dynamic_config(options_.id);
+    BrokerConfig config;
+    // The controller has checked these.
+    for (const auto& [name, value] : dynamic_config_) static_cast<void>(config.apply(name, value));
+    leader_throttle_.set_limit(config.leader_replication_throttled_rate);
+    follower_throttle_.set_limit(config.follower_replication_throttled_rate);
 }
 
 void ReplicaManager::apply_config(const std::string& topic) {

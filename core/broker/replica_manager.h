@@ -7,6 +7,7 @@
 // them to the listener: waiting requests, the sender of ISR proposals.
 
 #include "core/broker/broker.h"
+#include "core/broker/replication_throttle.h"
 #include "core/log/log_dirs.h"
 #include "core/metadata/metadata_image.h"
 #include "core/replica/partition.h"
@@ -60,6 +61,9 @@ public:
     void report_all() { reports_all_ = true; }
     void emit_digests();
 
+    ReplicationThrottle& leader_throttle() { return leader_throttle_; }
+    ReplicationThrottle& follower_throttle() { return follower_throttle_; }
+
     Eligibility eligibility(BrokerId broker) const override;
 
 private:
@@ -76,6 +80,8 @@ private:
     void apply(const TopicImage& topic, std::int32_t partition);
     Partition* create(const TopicImage& topic, std::int32_t partition, const Uuid& directory);
     void stop_topic(const Uuid& id);
+    void remove(Partition& partition);
+    void apply_broker_config();
     bool apply_image();
     void set_strays_aside();
     TopicConfig config_of(const std::string& topic) const;
@@ -93,6 +99,9 @@ private:
     OnNews on_news_;
     OnPlaced on_placed_;
     ReplicaContext context_;
+    ConfigMap dynamic_config_;  ///< of this broker and of all brokers
+    ReplicationThrottle leader_throttle_;
+    ReplicationThrottle follower_throttle_;
     std::vector<std::unique_ptr<Partition>> partitions_;  ///< by slot, never reused
     std::map<std::string, Topic, std::less<>> topics_;
     std::map<Uuid, decltype(topics_)::iterator> by_id_;

@@ -48,6 +48,15 @@ ConfigResult read_metadata_log_dir(BrokerConfig& config, const ConfigKey&, std::
     return {};
 }
 
+ConfigResult read_replica_selector(BrokerConfig& config, const ConfigKey& key,
+                                   std::string_view text) {
+    config.selects_replica_by_rack =
+        text == "org.apache.kafka.common.replica.RackAwareReplicaSelector" ||
+        text == "RackAwareReplicaSelector";
+    if (config.selects_replica_by_rack || text.empty()) return {};
+    return wrong_value(key, "RackAwareReplicaSelector, or an empty value for the leader", text);
+}
+
 constexpr bool is_named(const TopicRow& row, std::string_view name) {
     const std::array<BrokerName, 3> names = row.broker_names();
     return std::ranges::find(names, name, &BrokerName::name) != names.end();
@@ -133,7 +142,8 @@ constexpr auto rows = std::to_array<ConfigRow<BrokerConfig>>({
     {"early.start.listeners", text, ""},
     {"fetch.max.bytes", bytes, "57671680", field<&BrokerConfig::fetch_max_bytes>, 1024, INT32_MAX},
     {"fetch.purgatory.purge.interval.requests", count, "1000"},
-    {"follower.replication.throttled.rate", count, "9223372036854775807"},
+    {"follower.replication.throttled.rate", count, "9223372036854775807",
+     field<&BrokerConfig::follower_replication_throttled_rate>, 0},
     {"group.consumer.assignment.interval.ms", milliseconds, "1000",
      field<&BrokerConfig::group, &GroupConfig::consumer_assignment_interval>, 0, INT32_MAX},
     {"group.consumer.assignors", text, "uniform,range", read_assignors},
@@ -179,7 +189,8 @@ constexpr auto rows = std::to_array<ConfigRow<BrokerConfig>>({
      field<&BrokerConfig::leader_imbalance_check_interval>, 1},
     {"leader.imbalance.per.broker.percentage", count, "10",
      field<&BrokerConfig::leader_imbalance_per_broker_percentage>, 0, 100},
-    {"leader.replication.throttled.rate", count, "9223372036854775807"},
+    {"leader.replication.throttled.rate", count, "9223372036854775807",
+     field<&BrokerConfig::leader_replication_throttled_rate>, 0},
     {"listener.security.protocol.map", text, ""},
     {"listeners", text, "PLAINTEXT://:9092"},
     {"log.cleaner.backoff.ms", milliseconds, "15000",
@@ -280,12 +291,14 @@ constexpr auto rows = std::to_array<ConfigRow<BrokerConfig>>({
      field<&BrokerConfig::replica_high_watermark_checkpoint_interval>, 1},
     {"replica.lag.time.max.ms", milliseconds, "30000", field<&BrokerConfig::replica_lag_time_max>,
      1},
-    {"replica.selector.class", text, ""},
+    {"replica.selector.class", text, "", read_replica_selector},
     {"replica.socket.receive.buffer.bytes", bytes, "65536"},
     {"replica.socket.timeout.ms", milliseconds, "30000",
      field<&BrokerConfig::replica_socket_timeout>, 1, INT32_MAX},
-    {"replication.quota.window.num", count, "11"},
-    {"replication.quota.window.size.seconds", seconds, "1"},
+    {"replication.quota.window.num", count, "11",
+     field<&BrokerConfig::replication_quota_window_num>, 1, INT32_MAX},
+    {"replication.quota.window.size.seconds", seconds, "1",
+     field<&BrokerConfig::replication_quota_window_size>, 1, INT32_MAX},
     {"request.timeout.ms", milliseconds, "30000"},
     {"sasl.", text, ""},
     {"security.inter.broker.protocol", text, "PLAINTEXT"},

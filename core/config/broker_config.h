@@ -73,6 +73,12 @@ struct BrokerConfig {
     Duration metadata_log_max_snapshot_interval = milliseconds(3'600'000);  ///< zero: never by time
     std::int64_t metadata_max_retention_bytes = 104'857'600;                ///< negative: no limit
     Duration metadata_max_retention = milliseconds(604'800'000);            ///< negative: no limit
+    bool selects_replica_by_rack = false;  ///< replica.selector.class
+    /// Bytes per second. As in Kafka, they count only if they are set while the cluster runs.
+    std::int64_t leader_replication_throttled_rate = INT64_MAX;
+    std::int64_t follower_replication_throttled_rate = INT64_MAX;
+    std::int32_t replication_quota_window_num = 11;
+    Duration replication_quota_window_size = seconds(1);
 
     /// Where the metadata log lies.
     std::string metadata_directory() const {

@@ -22,6 +22,9 @@ const TopicRow& row_of(std::string_view topic_setting) {
 void add_broker_sources(std::span<const BrokerName> names, const BrokerSettings& broker,
                         std::vector<SaidConfig>& said) {
     for (const BrokerName& name : names)
+        if (broker.dynamic != nullptr)
+            add_if_set(*broker.dynamic, name.name, ConfigSource::one_broker, said);
+    for (const BrokerName& name : names)
         add_if_set(broker.cluster, name.name, ConfigSource::all_brokers, said);
     for (const BrokerName& name : names)
         add_if_set(broker.own, name.name, ConfigSource::broker_start, said);
@@ -83,6 +86,7 @@ std::string value_for_topic(const ConfigKey& key, const SaidConfig& said) {
 
 bool is_dynamic_for_brokers(std::string_view name) {
     const ConfigKey* const key = find_config(ConfigRole::broker, name);
+    if (key != nullptr && name.ends_with(".replication.throttled.rate")) return true;
     // Only the first name of a setting: log.retention.ms, but not log.retention.hours
     // (DynamicLogConfig.ReconfigurableConfigs).
     return key != nullptr && key->modelled &&

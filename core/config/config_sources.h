@@ -13,6 +13,7 @@ namespace brokerscope::core {
 /// DescribeConfigsResponse.ConfigSource
 enum class ConfigSource : std::int8_t {
     topic = 1,
+    one_broker = 2,    ///< set for this broker while it runs
     all_brokers = 3,   ///< set for the whole cluster while it runs
     broker_start = 4,  ///< server.properties
     kafkas_default = 5,
@@ -26,8 +27,9 @@ struct SaidConfig {
 
 /// Where a broker's settings come from.
 struct BrokerSettings {
-    const ConfigMap& cluster;  ///< of all brokers, in the metadata
-    const ConfigMap& own;      ///< with which this one was started
+    const ConfigMap& cluster;            ///< of all brokers, in the metadata
+    const ConfigMap& own;                ///< with which this one was started
+    const ConfigMap* dynamic = nullptr;  ///< of this one, in the metadata
 };
 
 /// Who says something of a topic's setting, the one that counts first. Pre: `key` is a topic's.
@@ -40,8 +42,7 @@ std::vector<SaidConfig> sources_of_broker(const ConfigKey& key, const BrokerSett
 /// them in hours.
 std::string value_for_topic(const ConfigKey& key, const SaidConfig& said);
 
-/// May it be changed for all brokers while they run? Of what brokers are told, only what is for
-/// topics is read again.
+/// May it be changed while brokers run? Those are the defaults for topics and the throttles.
 bool is_dynamic_for_brokers(std::string_view name);
 
 }  // namespace brokerscope::core

@@ -94,7 +94,7 @@ constexpr auto rows = std::to_array<ConfigRow<ConsumerConfig>>({
      0, INT32_MAX},
     {"auto.offset.reset", text, "latest", read_reset},
     {"check.crcs", boolean, "true", field<&ConsumerConfig::check_crcs>},
-    {"client.rack", text, ""},
+    {"client.rack", text, "", field<&ConsumerConfig::client_rack>},
     {"default.api.timeout.ms", milliseconds, "60000", field<&ConsumerConfig::default_api_timeout>,
      0, INT32_MAX},
     {"enable.auto.commit", boolean, "true", read_auto_commit},

@@ -43,6 +43,7 @@ struct ConsumerConfig {
     /// `roundrobin`, `sticky`, `cooperative-sticky`.
     std::vector<std::string> partition_assignment_strategy = {"range", "cooperative-sticky"};
     Duration session_timeout = milliseconds(45'000);
+    std::string client_rack = {};
 
     /// The last name that was set and means something in the classic protocol only.
     std::string classic_name_set;

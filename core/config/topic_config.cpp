@@ -2,6 +2,7 @@
 
 #include "core/config/topic_rows.h"
 
+#include <algorithm>
 #include <ranges>
 
 namespace brokerscope::core {
@@ -42,6 +43,28 @@ ConfigResult read_dirty_ratio(TopicConfig& config, const ConfigKey& key, std::st
 
 ConfigResult read_gzip_level(TopicConfig& config, const ConfigKey& key, std::string_view text) {
     return read_gzip_level(key, text, config.compression_levels.gzip);
+}
+
+ConfigResult read_throttled(TopicConfig& config, const ConfigKey& key, std::string_view text) {
+    ThrottledReplicas replicas{.all = text == "*", .listed = {}};
+    for (const auto part : std::views::split(replicas.all ? "" : text, ',')) {
+        const std::string_view entry(part.begin(), part.end());
+        if (entry.empty()) continue;
+        const std::size_t colon = entry.find(':');
+        const std::int64_t partition = parse_number(entry.substr(0, colon)).value_or(-1);
+        const std::int64_t broker = parse_number(entry.substr(colon + 1)).value_or(-1);
+        if (colon == std::string_view::npos || std::min(partition, broker) < 0 ||
+            std::max(partition, broker) > INT32_MAX)
+            return wrong_value(key, "a list of partition:broker, or *", text);
+        replicas.listed.emplace_back(partition, broker);
+    }
+    (key.name.starts_with("leader") ? config.leader_throttled : config.follower_throttled) =
+        std::move(replicas);
+    return {};
+}
+
+bool ThrottledReplicas::contains(std::int32_t partition, std::int32_t broker) const {
+    return all || std::ranges::find(listed, std::pair{partition, broker}) != listed.end();
 }
 
 std::optional<Compression> TopicConfig::recompression(Codec sent) const {

@@ -10,12 +10,23 @@
 
 #include <cstdint>
 #include <optional>
+#include <utility>
+#include <vector>
 
 namespace brokerscope::core {
 
 /// In which codec a log has its records: the one that their producer chose, or one for all
 /// (BrokerCompressionType.java).
 enum class LogCompression : std::uint8_t { uncompressed, zstd, lz4, snappy, gzip, producer };
+
+/// The value of `leader.replication.throttled.replicas`, or of the same for followers (KIP-73).
+struct ThrottledReplicas {
+    bool all = false;
+    std::vector<std::pair<std::int32_t, std::int32_t>> listed;  ///< partition and broker
+
+    bool contains(std::int32_t partition, std::int32_t broker) const;
+    bool operator==(const ThrottledReplicas&) const = default;
+};
 
 struct TopicConfig {
     bool compacted = false;  ///< cleanup.policy holds `compact`
@@ -42,6 +53,8 @@ struct TopicConfig {
     Duration segment_jitter;  ///< up to so much earlier than segment.ms a segment ends
     Duration segment_time = seconds(604'800);
     bool unclean_leader_election_enable = false;
+    ThrottledReplicas leader_throttled = {};
+    ThrottledReplicas follower_throttled = {};
 
     /// How a leader compresses a batch anew that came with the codec `sent`; nothing if it stays as
     /// it is.

@@ -31,6 +31,7 @@ struct TopicRow {
 ConfigResult read_cleanup_policy(TopicConfig& config, const ConfigKey& key, std::string_view text);
 ConfigResult read_dirty_ratio(TopicConfig& config, const ConfigKey& key, std::string_view text);
 ConfigResult read_gzip_level(TopicConfig& config, const ConfigKey& key, std::string_view text);
+ConfigResult read_throttled(TopicConfig& config, const ConfigKey& key, std::string_view text);
 
 namespace topic_table {
 using enum ConfigType;
@@ -59,11 +60,11 @@ constexpr auto rows = std::to_array<TopicRow>({
     {{"flush.ms", milliseconds, "9223372036854775807", field<&TopicConfig::flush_time>, 0},
      {"log.flush.interval.ms", ""},
      {"log.flush.scheduler.interval.ms"}},
-    {{"follower.replication.throttled.replicas", text, ""}},
+    {{"follower.replication.throttled.replicas", text, "", read_throttled}},
     {{"index.interval.bytes", bytes, "4096", field<&TopicConfig::index_interval_bytes>, 0,
       INT32_MAX},
      {"log.index.interval.bytes"}},
-    {{"leader.replication.throttled.replicas", text, ""}},
+    {{"leader.replication.throttled.replicas", text, "", read_throttled}},
     {{"local.retention.bytes", bytes, "-2"}, {"log.local.retention.bytes"}},
     {{"local.retention.ms", milliseconds, "-2"}, {"log.local.retention.ms"}},
     {{"max.compaction.lag.ms", milliseconds, "9223372036854775807",

@@ -192,7 +192,8 @@ void Consumer::run_once() {
     for (Partition* partition : order_) {
         follow_leader(*partition);
         const BrokerId leader = partition->leader.leader;
-        if (partition->fetched && !partition->paused) with_available.insert(leader);
+        if (partition->fetched && !partition->paused)
+            with_available.insert(broker_to_read(*partition));
         if (partition->phase == Phase::stopped || partition->asking) continue;
         if (partition->retry_at > now) {
             wake_at_ = std::min(wake_at_, partition->retry_at);
@@ -209,7 +210,7 @@ void Consumer::run_once() {
         if (partition->phase == Phase::awaiting_reset) to_reset[leader].push_back(partition);
         if (partition->phase == Phase::awaiting_validation)
             to_validate[leader].push_back(partition);
-        if (is_fetchable(*partition)) to_fetch[leader].push_back(partition);
+        if (is_fetchable(*partition)) to_fetch[broker_to_read(*partition)].push_back(partition);
     }
     const auto reachable = [&](BrokerId broker) -> std::optional<Endpoint> {
         const auto to = metadata_.endpoint(broker);

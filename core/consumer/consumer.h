@@ -59,6 +59,9 @@ struct ConsumerOptions {
     /// then works only inside `poll`, as in Kafka: a poll that returns records sends one more round
     /// of requests, and nothing else is fetched, reset or reported until the next poll.
     bool polls_whenever_free = false;
+    /// As Sarama does: a committed offset counts only if it is not past the leader's latest offset.
+    /// Otherwise auto.offset.reset applies.
+    bool checks_committed_offset = false;
 };
 
 struct ConsumerCallbacks {
@@ -167,6 +170,7 @@ private:
     struct Sought {
         std::int64_t timestamp = 0;
         std::string_view policy;
+        std::optional<Offset> committed = {};  ///< to be checked against the result
     };
     struct Partition {
         TopicPartition id;
@@ -185,6 +189,8 @@ private:
         std::optional<FetchedBatches> fetched;
         std::optional<Offset> high_watermark;
         std::optional<Offset> readable_end;  ///< with read_committed, the last stable offset
+        BrokerId read_replica = no_broker;   ///< a follower to fetch from (KIP-392)
+        Instant read_replica_until;
     };
     /// One partition of a request.
     struct Asked {
@@ -247,6 +253,8 @@ private:
 
     // fetcher.cpp
     bool is_fetchable(const Partition& partition) const;
+    BrokerId broker_to_read(Partition& partition);
+    bool set_read_replica(Partition& partition, BrokerId replica);
     void fetch(BrokerId broker, const Endpoint& to, const std::vector<Partition*>& of);
     FetchRequest fetch_request(const std::vector<Partition*>& of, SendOptions& send) const;
     void on_fetched(BrokerId broker, const std::vector<Asked>& asked,

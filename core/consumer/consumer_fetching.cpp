@@ -6,6 +6,7 @@
 #include "core/protocol/fetch.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope::core {
 
@@ -26,11 +27,28 @@ bool Consumer::is_fetchable(const Partition& partition) const {
            !partition.fetched;
 }
 
+/// AbstractFetch.selectReadReplica
+BrokerId Consumer::broker_to_read(Partition& partition) {
+    if (partition.read_replica != no_broker && (env_.clock().now() > partition.read_replica_until ||
+                                                !metadata_.endpoint(partition.read_replica)))
+        set_read_replica(partition, no_broker);
+    return partition.read_replica != no_broker ? partition.read_replica : partition.leader.leader;
+}
+
+/// Returns whether that is a change.
+bool Consumer::set_read_replica(Partition& partition, BrokerId replica) {
+    if (std::exchange(partition.read_replica, replica) == replica) return false;
+    partition.read_replica_until = env_.clock().now() + options_.config.client.metadata_max_age;
+    env_.tracer().emit(trace::ReadReplicaChanged{partition.traced, replica});
+    return true;
+}
+
 FetchRequest Consumer::fetch_request(const std::vector<Partition*>& of, SendOptions& send) const {
     FetchRequest request;
     request.max_wait_ms = milliseconds_of(options_.config.fetch_max_wait);
     request.min_bytes = options_.config.fetch_min_bytes;
     request.max_bytes = options_.config.fetch_max_bytes;
+    request.rack_id = options_.config.client_rack;
     request.isolation_level = static_cast<std::int8_t>(options_.config.isolation_level);
     for (const Partition* partition : of) {
         auto topic = std::ranges::find(request.topics, partition->id.topic,
@@ -79,7 +97,11 @@ void Consumer::on_fetched(BrokerId broker, const std::vector<Asked>& asked,
         Broker& state = brokers_[broker];
         state.fetching = false;
         state.brought_nothing = answer.has_value() && answer->error_code == ErrorCode::none;
-        if (!answer) return metadata_.request_update();
+        if (!answer) {
+            for (const Asked& one : asked)
+                if (Partition* partition = find(one.id)) set_read_replica(*partition, no_broker);
+            return metadata_.request_update();
+        }
         for (const auto& topic : answer->responses) {
             const std::string& name =
                 topic.topic.empty() ? metadata_.topic_name(topic.topic_id) : topic.topic;
@@ -108,6 +130,8 @@ bool Consumer::take_fetched(const Asked& asked, const auto& told) {
         on_fetch_error(*partition, told.error_code);
         return true;
     }
+    if (told.preferred_read_replica >= 0)
+        return set_read_replica(*partition, BrokerId{told.preferred_read_replica});
     partition->failures = 0;
     partition->high_watermark = Offset{told.high_watermark};
     const bool is_stable_only = options_.config.isolation_level == IsolationLevel::read_committed;
@@ -141,7 +165,10 @@ bool Consumer::take_fetched(const Asked& asked, const auto& told) {
 /// FetchCollector.handleInitializeErrors.
 void Consumer::on_fetch_error(Partition& partition, ErrorCode error) {
     switch (error) {
-        case ErrorCode::offset_out_of_range: return ask_reset(partition);
+        case ErrorCode::offset_out_of_range:
+            // A follower may only be behind, so the leader decides.
+            if (!set_read_replica(partition, no_broker)) ask_reset(partition);
+            return;
         case ErrorCode::unknown_leader_epoch:  // the broker lags behind us: again, later
         case ErrorCode::unknown_server_error: return back_off(partition);
         case ErrorCode::offset_not_available:
@@ -152,6 +179,7 @@ void Consumer::on_fetch_error(Partition& partition, ErrorCode error) {
         case ErrorCode::unknown_topic_or_partition:
         case ErrorCode::unknown_topic_id:
         case ErrorCode::inconsistent_topic_id:
+            set_read_replica(partition, no_broker);
             metadata_.request_update();
             return back_off(partition);
         // NOLINTNEXTLINE: Kafka's poll throws.

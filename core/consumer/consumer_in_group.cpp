@@ -152,6 +152,11 @@ void Consumer::on_committed(const std::vector<Asked>& asked,
                 ask_reset(*partition);
                 continue;
             }
+            if (options_.checks_committed_offset) {
+                partition->phase = Phase::awaiting_reset;
+                partition->sought = Sought{-1, "committed", told->second->offset};
+                continue;
+            }
             move(*partition, told->second->offset, told->second->leader_epoch);
             validate(*partition);
             report_reset(*partition, std::nullopt, "committed");

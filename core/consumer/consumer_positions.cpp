@@ -50,6 +50,7 @@ void Consumer::follow_leader(Partition& partition) {
     partition.leader = known;
     partition.retry_at = env_.clock().now();
     partition.failures = 0;
+    if (changed) set_read_replica(partition, no_broker);
     if (changed && partition.phase == Phase::fetching) validate(partition);
 }
 
@@ -161,6 +162,13 @@ void Consumer::ask_leader_again(Partition& partition) {
 void Consumer::on_offset(Partition& partition, ErrorCode error, Offset offset) {
     partition.asking = false;
     if (error != ErrorCode::none) return ask_leader_again(partition);
+    if (const auto committed = partition.sought.value_or(Sought{}).committed) {
+        if (*committed > offset) {
+            move(partition, *committed, no_leader_epoch);
+            return ask_reset(partition);
+        }
+        offset = *committed;
+    }
     if (offset < Offset{0} && partition.sought) {  // no record is of that time or later
         partition.sought->timestamp = latest_timestamp;
         return;

@@ -37,11 +37,12 @@ struct Resource {
 };
 
 const ConfigMap& current(const ConfigControl& control, const Resource& resource) {
-    return resource.type == topic_resource ? control.image.topic_config(resource.name)
-                                           : control.image.default_config();
+    if (resource.type == topic_resource) return control.image.topic_config(resource.name);
+    return resource.name.empty() ? control.image.default_config()
+                                 : control.image.broker_config(resource.name);
 }
 
-Rejection check_resource(const Resource& resource) {
+Rejection check_resource(const MetadataImage& image, const Resource& resource) {
     if (resource.type == topic_resource) {
         if (resource.name.empty())
             return {ErrorCode::invalid_request, "Default topic resources are not allowed."};
@@ -53,10 +54,11 @@ Rejection check_resource(const Resource& resource) {
     if (resource.type != broker_resource)
         return {ErrorCode::invalid_request,
                 fmt::format("Settings of resource type {} cannot be changed here", resource.type)};
-    if (!resource.name.empty())
+    const auto is_named = [&](BrokerId id) { return std::to_string(id.value) == resource.name; };
+    if (!resource.name.empty() &&
+        std::ranges::none_of(image.brokers() | std::views::keys, is_named))
         return {ErrorCode::invalid_request,
-                "Settings of a single broker cannot be changed while it runs; those of all brokers "
-                "can, without a broker id"};
+                fmt::format("No broker with ID {} is registered.", resource.name)};
     return {};
 }
 
@@ -79,14 +81,19 @@ Rejection check_topic(const ConfigControl& control, const std::string& topic,
     return {};
 }
 
-Rejection check_brokers(const ConfigControl& control, const Changes& changes,
-                        const ConfigMap& after) {
+Rejection check_brokers(const ConfigControl& control, const Resource& resource,
+                        const Changes& changes, const ConfigMap& after) {
     for (const auto& [name, value] : changes) {
+        // Kafka validates only the result, and its tools delete settings that were never set.
+        if (!value && name != min_isr) continue;
         if (find_config(ConfigRole::broker, name) == nullptr)
             return {ErrorCode::invalid_config, fmt::format("Unknown broker config {}", name)};
         if (!is_dynamic_for_brokers(name))
             return {ErrorCode::invalid_request,
                     fmt::format("Cannot update these configs dynamically: {}", name)};
+        if (name == min_isr && !resource.name.empty() && control.elr_enabled)
+            return {ErrorCode::invalid_config,
+                    "Broker-level min.insync.replicas cannot be altered while ELR is enabled."};
         if (name == min_isr && !value && control.elr_enabled)
             return {ErrorCode::invalid_config,
                     "Cluster-level min.insync.replicas cannot be removed while ELR is enabled."};
@@ -137,7 +144,7 @@ Rejection change(const ConfigControl& control, const Resource& resource, const C
         if (Rejection rejection = check_values(changes); rejection.error != ErrorCode::none)
             return rejection;
     Rejection rejection = is_topic ? check_topic(control, resource.name, after)
-                                   : check_brokers(control, changes, after);
+                                   : check_brokers(control, resource, changes, after);
     if (rejection.error != ErrorCode::none) return rejection;
     bool changes_min_isr = false;
     for (const auto& [name, value] : changes) {
@@ -161,13 +168,15 @@ std::vector<std::string> items_of(std::string_view list) {
     return parts;
 }
 
-/// A list with parts added or taken away (ConfigurationControlManager.getParts). Of what can be
-/// set here only cleanup.policy is one.
+/// A list with parts added or taken away (ConfigurationControlManager.getParts).
 std::optional<std::string> altered_list(const ConfigMap& now, const std::string& name,
                                         Operation operation, std::string_view change) {
-    if (name != "cleanup.policy" && name != "log.cleanup.policy") return std::nullopt;
+    const bool is_policy = name == "cleanup.policy" || name == "log.cleanup.policy";
+    if (!is_policy && !name.ends_with(".throttled.replicas")) return std::nullopt;
     const auto set = now.find(name);
-    std::vector<std::string> parts = items_of(set == now.end() ? "delete" : set->second);
+    std::vector<std::string> parts = items_of(set != now.end() ? set->second
+                                              : is_policy      ? "delete"
+                                                               : "");
     for (std::string& part : items_of(change)) {
         const auto known = std::ranges::find(parts, part);
         if (operation == Operation::append && known == parts.end())
@@ -232,7 +241,7 @@ Response alter_all(const ConfigControl& control, const Request& request, Metadat
     MetadataRecords altered;
     for (const auto& resource : request.resources) {
         const Resource which{resource.resource_type, resource.resource_name};
-        Rejection rejection = check_resource(which);
+        Rejection rejection = check_resource(control.image, which);
         if (named[{which.type, which.name}] > 1)
             rejection = {ErrorCode::invalid_request, "Each resource must appear at most once."};
         Changes changes;

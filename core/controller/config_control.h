@@ -1,10 +1,9 @@
 #pragma once
-// Settings of topics, and of all brokers, that change while the cluster runs: decided as records
+// Settings of topics and brokers that change while the cluster runs: decided as records
 // (ConfigurationControlManager.java).
 //
-// One resource's error does not touch the others. Of brokers only what is for topics can change,
-// and for all of them at once; of what Kafka lets an administrator change elsewhere (one broker,
-// loggers, groups, metrics) nothing is heeded here, and so it is refused.
+// One resource's error does not touch the others. A broker can change its defaults for topics and
+// its replication throttles. Settings of loggers, groups and metrics are rejected.
 
 #include "core/config/topic_config.h"
 #include "core/controller/replication_control.h"

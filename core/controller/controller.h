@@ -30,6 +30,7 @@ struct ControllerOptions {
     BrokerConfig config;  ///< server.properties
     /// All controllers, including this one. Empty: this is the only one.
     std::vector<Voter> voters = {};
+    bool advertises_tool_apis = true;  ///< ApiVersions lists the reassignment APIs
 };
 
 class Controller final : public Handler {

@@ -98,6 +98,8 @@ private:
     void create_partitions(const Request& request);
     void delete_topics(const Request& request);
     void elect_leaders(const Request& request);
+    void alter_reassignments(const Request& request);
+    void list_reassignments(const Request& request);
     void alter_client_quotas(const Request& request);
     template <class Message>
     void alter_configs(const Request& request);

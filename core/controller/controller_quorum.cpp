@@ -22,12 +22,15 @@ bool is_metadata_partition(const DescribeQuorumRequest& request) {
 
 DescribeQuorumResponse failed_description(const DescribeQuorumRequest& request, ErrorCode error) {
     DescribeQuorumResponse response;
+    response.error_message = "";
     for (const auto& topic : request.topics) {
         auto& failed = response.topics.emplace_back();
         failed.topic_name = topic.topic_name;
         for (const auto& partition : topic.partitions)
             failed.partitions.push_back(
-                {.partition_index = partition.partition_index, .error_code = error});
+                {.partition_index = partition.partition_index,
+                 .error_code = error,
+                 .error_message = error == ErrorCode::none ? "" : std::string(to_string(error))});
     }
     return response;
 }

@@ -39,6 +39,8 @@ void Controller::Impl::dispatch(const Request& request) {
         case ApiKey::create_partitions: return create_partitions(request);
         case ApiKey::delete_topics: return delete_topics(request);
         case ApiKey::elect_leaders: return elect_leaders(request);
+        case ApiKey::alter_partition_reassignments: return alter_reassignments(request);
+        case ApiKey::list_partition_reassignments: return list_reassignments(request);
         case ApiKey::alter_configs: return alter_configs<AlterConfigsRequest>(request);
         case ApiKey::incremental_alter_configs:
             return alter_configs<IncrementalAlterConfigsRequest>(request);
@@ -90,7 +92,9 @@ void Controller::Impl::api_versions(const Request& request) {
     }
     handle<ApiVersionsRequest>(request, [&](const ApiVersionsRequest&) {
         for (const Api& api : api_table())
-            if (api.is_served_by_controllers() && !(api.is_for_quorums() && raft_->is_only_voter()))
+            if (api.is_served_by_controllers() &&
+                !(api.is_for_quorums() && raft_->is_only_voter()) &&
+                (options_.advertises_tool_apis || !api.is_for_reassignments()))
                 list(api.key);
         for (const auto& [name, level] : image().features()) {
             if (level == 0) continue;
@@ -243,6 +247,22 @@ void Controller::Impl::elect_leaders(const Request& request) {
         MetadataRecords records;
         const ElectLeadersResponse response = replication_.elect_leaders(body, records);
         if (propose(records)) answer(request, response);
+    });
+}
+
+void Controller::Impl::alter_reassignments(const Request& request) {
+    using Message = AlterPartitionReassignmentsRequest;
+    handle<Message>(request, [&](const Message& body) {
+        MetadataRecords records;
+        const auto response = replication_.alter_reassignments(body, records);
+        if (propose(records)) answer(request, response);
+    });
+}
+
+void Controller::Impl::list_reassignments(const Request& request) {
+    using Message = ListPartitionReassignmentsRequest;
+    handle<Message>(request, [&](const Message& body) {
+        answer(request, replication_.list_reassignments(body));
     });
 }
 

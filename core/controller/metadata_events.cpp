@@ -113,7 +113,14 @@ private:
         const PartitionRegistration& now = *image_.find_partition(id);
         const trace::Partition name = name_of(id);
         const bool elected = now.leader_epoch != before.leader_epoch;
-        Replicas isr = tell_shrunk(name, before, now);
+        tell_reassignment(name, before, now);
+        Replicas isr = before.isr;
+        // A move is complete because its last new replica has joined, so that comes first.
+        if (before.is_reassigning() && contains(before.isr, before.leader) &&
+            !without_all(now.isr, before.isr).empty() && !now.is_reassigning() &&
+            now.replicas == without_all(before.replicas, before.removing))
+            isr = tell_expanded(name, std::move(isr), now, false);
+        isr = tell_shrunk(name, isr, now);
         if (elected) {
             const bool clean = !now.has_leader() || held_everything(before, now.leader);
             tell_elected(name, now, !clean, false);
@@ -141,11 +148,28 @@ private:
         tracer_.emit(elected);
     }
 
+    void tell_reassignment(trace::Partition name, const PartitionRegistration& before,
+                           const PartitionRegistration& now) {
+        if (now.replicas == before.replicas && now.adding == before.adding &&
+            now.removing == before.removing)
+            return;
+        if (now.is_reassigning()) {
+            tracer_.emit(trace::ReassignmentStarted{name, list_of(now.replicas),
+                                                    list_of(now.adding), list_of(now.removing)});
+            return;
+        }
+        const bool canceled =
+            before.is_reassigning() && now.replicas == without_all(before.replicas, before.adding);
+        tracer_.emit(trace::ReassignmentEnded{name, list_of(now.replicas),
+                                              list_of(without_all(before.replicas, now.replicas)),
+                                              list_of(now.isr), canceled});
+    }
+
     /// Returns what remained of the old ISR.
-    Replicas tell_shrunk(trace::Partition name, const PartitionRegistration& before,
+    Replicas tell_shrunk(trace::Partition name, const Replicas& before,
                          const PartitionRegistration& now) {
-        Replicas isr = before.isr;
-        for (const BrokerId member : before.isr) {
+        Replicas isr = before;
+        for (const BrokerId member : before) {
             if (contains(now.isr, member)) continue;
             isr = without(isr, member);
             tracer_.emit(trace::IsrShrunk{name, member, now.partition_epoch, list_of(isr)});
@@ -154,14 +178,15 @@ private:
     }
 
     /// A leader who came to power outside the ISR is in it by its election, which was told.
-    void tell_expanded(trace::Partition name, Replicas isr, const PartitionRegistration& now,
-                       bool elected) {
+    Replicas tell_expanded(trace::Partition name, Replicas isr, const PartitionRegistration& now,
+                           bool elected) {
         for (const BrokerId member : now.isr) {
             if (contains(isr, member)) continue;
             isr.push_back(member);
             if (elected && member == now.leader) continue;
             tracer_.emit(trace::IsrExpanded{name, member, now.partition_epoch, list_of(isr)});
         }
+        return isr;
     }
 
     struct TopicSize {

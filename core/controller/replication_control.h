@@ -9,13 +9,18 @@
 #include "core/metadata/metadata_image.h"
 #include "core/metadata/partition_change.h"
 #include "core/protocol/alter_partition.h"
+#include "core/protocol/alter_partition_reassignments.h"
 #include "core/protocol/assign_replicas_to_dirs.h"
 #include "core/protocol/elect_leaders.h"
+#include "core/protocol/list_partition_reassignments.h"
 #include "core/protocol/metadata_records.h"
 
 #include <cstdint>
+#include <expected>
 #include <functional>
+#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace brokerscope::core {
@@ -40,6 +45,12 @@ public:
     /// `leader` by order of an operator; errors as `Controller::elect`.
     ErrorCode elect_named(const TopicPartition& partition, BrokerId leader, bool unclean,
                           MetadataRecords& records) const;
+
+    // reassignments.cpp
+    AlterPartitionReassignmentsResponse alter_reassignments(
+        const AlterPartitionReassignmentsRequest& request, MetadataRecords& records) const;
+    ListPartitionReassignmentsResponse list_reassignments(
+        const ListPartitionReassignmentsRequest& request) const;
 
     /// The broker was fenced: it leaves every ISR and leads nothing. Pre: it is registered.
     void on_fenced(BrokerId broker, MetadataRecords& records) const;
@@ -99,6 +110,15 @@ private:
                                const Uuid& directory, MetadataRecords& records) const;
     ErrorCode elect(const TopicImage* topic, std::int32_t partition, Election election,
                     MetadataRecords& records) const;
+    /// The error has a message for the client.
+    using Reassigned = std::expected<void, std::pair<ErrorCode, std::string>>;
+    Reassigned reassign(const std::string& topic,
+                        const AlterPartitionReassignmentsRequest::ReassignablePartition& target,
+                        bool may_change_factor, MetadataRecords& records) const;
+    Reassigned start_reassignment(const PartitionRegistration& partition, const Replicas& target,
+                                  PartitionSituation& situation) const;
+    Reassigned cancel_reassignment(const TopicImage& topic, const PartitionRegistration& partition,
+                                   PartitionSituation& situation) const;
     void for_each_partition(const std::function<void(const TopicImage&, std::int32_t,
                                                      const PartitionRegistration&)>& visit) const;
 

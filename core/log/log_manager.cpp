@@ -184,6 +184,12 @@ LogManager::Done LogManager::remove_directory(const std::string& name) {
     return from_storage(env_.storage().remove_directory(path_of(name)));
 }
 
+std::string LogManager::name_when_out(const TopicPartition& partition,
+                                      std::string_view suffix) const {
+    return fmt::format("{}.{}{}", directory_name(partition), to_string(topic_id(partition)),
+                       suffix);
+}
+
 /// Closes the log and gives its directory a name by which nobody takes it for one, wherever what
 /// follows is interrupted. Returns that name.
 std::expected<std::string, LogError> LogManager::take_out(const TopicPartition& partition,
@@ -194,7 +200,7 @@ std::expected<std::string, LogError> LogManager::take_out(const TopicPartition& 
     std::erase(recovering_, &log);
     const trace::LogDeleted deleted{log.traced_partition(), log.log_end_offset()};
     const std::string name = directory_name(partition);
-    std::string other = fmt::format("{}.{}{}", name, to_string(found->second.topic_id), suffix);
+    std::string other = name_when_out(partition, suffix);
     logs_.erase(found);
     high_watermarks_.erase(partition);
     recovery_points_.erase(partition);
@@ -213,6 +219,10 @@ std::expected<void, LogError> LogManager::remove(const TopicPartition& partition
     Log* const log = find(partition);
     ASSERT(log != nullptr);
     const Duration delay = log->config().file_delete_delay;
+    // A replica that moves away twice would find its first directory still there.
+    const std::string name = name_when_out(partition, removed_suffix);
+    if (std::erase_if(deleted_, [&](const auto& entry) { return entry.second == name; }) > 0)
+        if (const auto removed = remove_directory(name); !removed) return removed;
     auto doomed = take_out(partition, removed_suffix);
     if (!doomed) return std::unexpected(doomed.error());
     deleted_.emplace(env_.clock().now() + delay, *std::move(doomed));
@@ -222,7 +232,7 @@ std::expected<void, LogError> LogManager::remove(const TopicPartition& partition
 
 /// What fails here is tried again at the next start.
 void LogManager::on_removal_due() {
-    ASSERT(!deleted_.empty());
+    if (deleted_.empty()) return;
     (void)remove_directory(deleted_.begin()->second);
     deleted_.erase(deleted_.begin());
     if (!deleted_.empty()) removal_timer_.arm_at(deleted_.begin()->first);

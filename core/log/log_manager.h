@@ -102,6 +102,7 @@ private:
     Done open_log(const TopicPartition& partition);
     Done remove_directory(const std::string& name);
     void on_removal_due();
+    std::string name_when_out(const TopicPartition& partition, std::string_view suffix) const;
     std::expected<std::string, LogError> take_out(const TopicPartition& partition,
                                                   std::string_view suffix);
     /// Damaged or missing: nothing is known.

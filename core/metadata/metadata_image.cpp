@@ -84,6 +84,18 @@ const ConfigMap& MetadataImage::topic_config(std::string_view topic) const {
     return at == topic_configs_.end() ? nothing_set : at->second;
 }
 
+const ConfigMap& MetadataImage::broker_config(std::string_view id) const {
+    static const ConfigMap nothing_set;
+    const auto at = broker_configs_.find(id);
+    return at == broker_configs_.end() ? nothing_set : at->second;
+}
+
+ConfigMap MetadataImage::dynamic_config(BrokerId broker) const {
+    ConfigMap config = broker_config(std::to_string(broker.value));
+    config.insert(default_config_.begin(), default_config_.end());
+    return config;
+}
+
 std::int16_t MetadataImage::feature_level(std::string_view feature) const {
     const auto at = features_.find(feature);
     return at == features_.end() ? std::int16_t{0} : at->second;
@@ -189,9 +201,9 @@ bool MetadataImage::fold(const PartitionChangeRecord& record, MetadataDelta& del
 bool MetadataImage::fold(const ConfigRecord& record, MetadataDelta& delta) {
     const bool for_topic = record.resource_type == topic_resource;
     if (!for_topic && record.resource_type != broker_resource) return false;
-    // Settings of a single broker would come here with its id as the name; there are none yet.
-    if (!for_topic && !record.resource_name.empty()) return false;
-    ConfigMap& configs = for_topic ? topic_configs_[record.resource_name] : default_config_;
+    ConfigMap& configs = for_topic                      ? topic_configs_[record.resource_name]
+                         : record.resource_name.empty() ? default_config_
+                                                        : broker_configs_[record.resource_name];
     if (record.value)
         configs.insert_or_assign(record.name, *record.value);
     else

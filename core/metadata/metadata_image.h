@@ -40,7 +40,7 @@ struct MetadataDelta {
     std::set<TopicIdPartition> partitions;  ///< new, or any field changed
     std::map<Uuid, std::string> removed_topics;
     std::set<std::string> topic_configs;  ///< topics whose configuration changed
-    bool default_configs = false;         ///< the brokers' configuration changed
+    bool default_configs = false;         ///< the configuration of one or all brokers changed
     bool client_quotas = false;
 
     bool empty() const {
@@ -72,6 +72,13 @@ public:
     const ConfigMap& topic_config(std::string_view topic) const;
     /// What was set for all brokers (the resource without a name).
     const ConfigMap& default_config() const { return default_config_; }
+    /// What was set for one broker, by its ID as a text; empty if nothing was.
+    const ConfigMap& broker_config(std::string_view id) const;
+    const std::map<std::string, ConfigMap, std::less<>>& broker_configs() const {
+        return broker_configs_;
+    }
+    /// What was set for `broker`, and for the other names what was set for all brokers.
+    ConfigMap dynamic_config(BrokerId broker) const;
 
     const QuotaImage& client_quotas() const { return client_quotas_; }
 
@@ -110,6 +117,7 @@ private:
     std::map<std::string, Uuid, std::less<>> topic_ids_;
     std::map<std::string, ConfigMap, std::less<>> topic_configs_;
     ConfigMap default_config_;
+    std::map<std::string, ConfigMap, std::less<>> broker_configs_;
     QuotaImage client_quotas_;
     std::map<std::string, std::int16_t, std::less<>> features_;
     ProducerId next_producer_id_{0};

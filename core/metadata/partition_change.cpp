@@ -3,6 +3,8 @@
 #include "core/base/assert.h"
 #include "core/base/mutant.h"
 
+#include <utility>
+
 namespace brokerscope::core {
 
 namespace {
@@ -20,14 +22,18 @@ public:
         : partition_(partition),
           situation_(situation),
           target_isr_(situation.target_isr),
-          target_elr_(partition.elr) {
+          target_elr_(partition.elr),
+          target_(situation.target_assignment.value_or(
+              ReplicaAssignment{partition.replicas, partition.adding, partition.removing})) {
         ASSERT(!partition.replicas.empty());
         ASSERT(situation.is_acceptable_leader != nullptr);
     }
 
     PartitionChange decide() {
+        complete_reassignment();
         populate_elr();
         elect();
+        change_assignment();
         change_elr();
         change_isr();
         change_last_known_leader();
@@ -38,6 +44,29 @@ public:
     }
 
 private:
+    /// PartitionReassignmentReplicas.maybeCompleteReassignment
+    void complete_reassignment() {
+        if (target_.adding.empty() && target_.removing.empty()) return;
+        Replicas rest = without_all(target_.replicas, target_.removing);
+        if (rest.empty() || !without_all(rest, target_isr_).empty()) return;
+        target_isr_ = without_all(target_isr_, target_.removing);
+        target_ = {std::move(rest), {}, {}};
+    }
+
+    void change_assignment() {
+        if (target_.adding != partition_.adding) change_.adding = target_.adding;
+        if (target_.removing != partition_.removing) change_.removing = target_.removing;
+        if (target_.replicas == partition_.replicas) return;
+        change_.replicas = target_.replicas;
+        std::vector<Uuid>& directories = change_.directories.emplace();
+        for (const BrokerId replica : target_.replicas)
+            directories.push_back(contains(partition_.replicas, replica)
+                                      ? partition_.directory(replica)
+                                      : situation_.default_directory(replica));
+        if (!change_.leader && !without_all(partition_.replicas, target_.replicas).empty())
+            change_.leader = partition_.leader;
+    }
+
     /// A member that leaves an ISR below the minimum stays eligible: nothing can have been
     /// committed without it since (KIP-966).
     void populate_elr() {
@@ -47,7 +76,7 @@ private:
             return;
         }
         Replicas eligible;
-        for (const BrokerId replica : partition_.replicas) {
+        for (const BrokerId replica : target_.replicas) {
             const bool was = contains(partition_.elr, replica) || contains(partition_.isr, replica);
             if (was && !contains(target_isr_, replica) && replica != situation_.unclean_shutdown)
                 eligible.push_back(replica);
@@ -65,19 +94,20 @@ private:
     bool may_elect_last_known_leader() const {
         return situation_.elr_enabled && target_elr_.empty() && target_isr_.empty() &&
                partition_.last_known_elr.size() == 1 &&
+               contains(target_.replicas, partition_.last_known_elr.front()) &&
                situation_.is_acceptable_leader(partition_.last_known_elr.front());
     }
 
     Elected find_leader() const {
-        const BrokerId preferred = partition_.replicas.front();
+        const BrokerId preferred = target_.replicas.front();
         if (situation_.election == Election::preferred && is_valid_leader(preferred))
             return {preferred, false};
         if (is_valid_leader(partition_.leader)) return {partition_.leader, false};
-        for (const BrokerId replica : partition_.replicas)
+        for (const BrokerId replica : target_.replicas)
             if (is_valid_leader(replica)) return {replica, false};
         if (may_elect_last_known_leader()) return {partition_.last_known_elr.front(), true};
         if (situation_.election == Election::unclean)
-            for (const BrokerId replica : partition_.replicas)
+            for (const BrokerId replica : target_.replicas)
                 if (situation_.is_acceptable_leader(replica)) return {replica, true};
         return {};
     }
@@ -112,7 +142,8 @@ private:
     /// PartitionChangeBuilder.maybeUpdateLastKnownLeader
     void change_last_known_leader() {
         if (!situation_.elr_enabled) return;
-        if (change_.leader == no_broker && partition_.last_known_elr.empty()) {
+        if (change_.leader == no_broker && partition_.has_leader() &&
+            partition_.last_known_elr.empty()) {
             change_.last_known_elr = Replicas{partition_.leader};
             return;
         }
@@ -125,6 +156,7 @@ private:
     const PartitionSituation& situation_;
     Replicas target_isr_;
     Replicas target_elr_;
+    ReplicaAssignment target_;
     PartitionChange change_;
 };
 
@@ -175,6 +207,9 @@ PartitionRegistration changed(PartitionRegistration partition, const PartitionCh
     if (change.last_known_elr) partition.last_known_elr = *change.last_known_elr;
     if (change.recovery_state) partition.recovery_state = *change.recovery_state;
     if (change.directories) partition.directories = *change.directories;
+    if (change.replicas) partition.replicas = *change.replicas;
+    if (change.adding) partition.adding = *change.adding;
+    if (change.removing) partition.removing = *change.removing;
     ++partition.partition_epoch.value;
     return partition;
 }

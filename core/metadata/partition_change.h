@@ -11,6 +11,9 @@
 //   5. else nobody (-1).
 // An unclean leader is alone in the ISR and `recovering`. Without eligible leader replicas
 // (KIP-966) the last member of an ISR is never taken out of it.
+//
+// Any change completes a reassignment if all of its target replicas are then in the ISR. Removing a
+// replica bumps the leader epoch, even if the leader stays.
 
 #include "core/metadata/registrations.h"
 
@@ -26,6 +29,13 @@ enum class Election : std::uint8_t {
     unclean,    ///< somebody alive if nobody is valid
 };
 
+/// The replicas of a partition, and those of them that a reassignment adds and removes.
+struct ReplicaAssignment {
+    Replicas replicas;
+    Replicas adding;
+    Replicas removing;
+};
+
 /// What happened to a partition, and what the decision may rest on.
 struct PartitionSituation {
     Replicas target_isr;
@@ -36,6 +46,9 @@ struct PartitionSituation {
     /// Registered again without proof of a clean stop: its log may have lost records.
     BrokerId unclean_shutdown = no_broker;
     std::function<bool(BrokerId)> is_acceptable_leader;
+    std::optional<ReplicaAssignment> target_assignment = {};  ///< nothing: as it is
+    /// Of a new replica. Needed only with `target_assignment`.
+    std::function<Uuid(BrokerId)> default_directory = {};
 };
 
 /// The fields that change; those without a value stay.
@@ -46,9 +59,13 @@ struct PartitionChange {
     std::optional<Replicas> last_known_elr;
     std::optional<LeaderRecoveryState> recovery_state;
     std::optional<std::vector<Uuid>> directories;
+    std::optional<Replicas> replicas = {};
+    std::optional<Replicas> adding = {};
+    std::optional<Replicas> removing = {};
 
     bool empty() const {
-        return !leader && !isr && !elr && !last_known_elr && !recovery_state && !directories;
+        return !leader && !isr && !elr && !last_known_elr && !recovery_state && !directories &&
+               !replicas && !adding && !removing;
     }
     friend bool operator==(const PartitionChange&, const PartitionChange&) = default;
 };

@@ -57,6 +57,8 @@ PartitionRegistration registration_of(const PartitionRecord& record) {
     PartitionRegistration registration;
     registration.replicas = replicas_of(record.replicas);
     registration.isr = replicas_of(record.isr);
+    registration.adding = replicas_of(record.adding_replicas);
+    registration.removing = replicas_of(record.removing_replicas);
     if (record.eligible_leader_replicas)
         registration.elr = replicas_of(*record.eligible_leader_replicas);
     if (record.last_known_elr) registration.last_known_elr = replicas_of(*record.last_known_elr);
@@ -76,6 +78,8 @@ PartitionRecord record_of(const Uuid& topic_id, std::int32_t partition,
     record.partition_id = partition;
     record.replicas = wire_ids(registration.replicas);
     record.isr = wire_ids(registration.isr);
+    record.adding_replicas = wire_ids(registration.adding);
+    record.removing_replicas = wire_ids(registration.removing);
     if (!registration.elr.empty()) record.eligible_leader_replicas = wire_ids(registration.elr);
     if (!registration.last_known_elr.empty())
         record.last_known_elr = wire_ids(registration.last_known_elr);
@@ -97,6 +101,9 @@ PartitionChange change_of(const PartitionChangeRecord& record) {
     if (record.leader_recovery_state != recovery_state_unchanged)
         change.recovery_state = recovery_state_of(record.leader_recovery_state);
     change.directories = record.directories;
+    change.replicas = maybe_replicas_of(record.replicas);
+    change.adding = maybe_replicas_of(record.adding_replicas);
+    change.removing = maybe_replicas_of(record.removing_replicas);
     return change;
 }
 
@@ -113,6 +120,9 @@ PartitionChangeRecord record_of(const Uuid& topic_id, std::int32_t partition,
                                        ? static_cast<std::int8_t>(*change.recovery_state)
                                        : recovery_state_unchanged;
     record.directories = change.directories;
+    record.replicas = maybe_wire_ids(change.replicas);
+    record.adding_replicas = maybe_wire_ids(change.adding);
+    record.removing_replicas = maybe_wire_ids(change.removing);
     return record;
 }
 

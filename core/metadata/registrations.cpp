@@ -12,6 +12,11 @@ Replicas without(const Replicas& replicas, BrokerId broker) {
     return rest;
 }
 
+Replicas without_all(Replicas replicas, const Replicas& brokers) {
+    std::erase_if(replicas, [&](BrokerId replica) { return contains(brokers, replica); });
+    return replicas;
+}
+
 std::string to_string(const Replicas& replicas) {
     std::string text = "[";
     for (const BrokerId replica : replicas) {

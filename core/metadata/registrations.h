@@ -24,6 +24,7 @@ inline bool contains(const Replicas& replicas, BrokerId broker) {
 }
 /// `replicas` without `broker`, in the same order.
 Replicas without(const Replicas& replicas, BrokerId broker);
+Replicas without_all(Replicas replicas, const Replicas& brokers);
 /// `[1, 2, 3]`
 std::string to_string(const Replicas& replicas);
 
@@ -73,7 +74,11 @@ struct PartitionRegistration {
     /// In which log directory each replica lies, in their order; zero where its broker has not said
     /// yet. Empty: none has.
     std::vector<Uuid> directories;
+    /// During a reassignment, `replicas` has the target and then those that are being removed.
+    Replicas adding = {};
+    Replicas removing = {};
 
+    bool is_reassigning() const { return !adding.empty() || !removing.empty(); }
     bool has_leader() const { return leader != no_broker; }
     bool has_preferred_leader() const { return !replicas.empty() && leader == replicas.front(); }
     /// Zero where nobody knows it.

@@ -38,6 +38,9 @@ std::vector<MetadataRecord> records_of(const MetadataImage& image) {
     }
     for (const auto& [name, value] : image.default_config())
         records.emplace_back(ConfigRecord{broker_resource, "", name, value});
+    for (const auto& [broker, config] : image.broker_configs())
+        for (const auto& [name, value] : config)
+            records.emplace_back(ConfigRecord{broker_resource, broker, name, value});
     for (const auto& [entity, values] : image.client_quotas()) {
         std::vector<QuotaEntityData> parts;
         for (const auto& [type, name] : entity) parts.push_back({type, name});
@@ -67,7 +70,8 @@ MetadataDelta delta_between(const MetadataImage& before, const MetadataImage& af
         if (before.topic_config(topic.name) != after.topic_config(topic.name))
             delta.topic_configs.insert(topic.name);
     }
-    delta.default_configs = before.default_config() != after.default_config();
+    delta.default_configs = before.default_config() != after.default_config() ||
+                            before.broker_configs() != after.broker_configs();
     delta.client_quotas = before.client_quotas() != after.client_quotas();
     return delta;
 }

@@ -51,6 +51,10 @@ struct Api {
                key == ApiKey::end_quorum_epoch || key == ApiKey::describe_quorum ||
                key == ApiKey::fetch_snapshot;
     }
+    constexpr bool is_for_reassignments() const {
+        return key == ApiKey::alter_partition_reassignments ||
+               key == ApiKey::list_partition_reassignments;
+    }
     /// A release older than the default has the default's versions.
     constexpr std::int16_t version_max_in(Release release) const {
         std::int16_t max = version_max;

@@ -104,7 +104,9 @@ void Partition::become_follower(const PartitionAssignment& assignment) {
     if (was_idle) emit_digest();
     // Records without any epoch cannot be compared with the leader's: only what is committed is
     // sure to be the same (AbstractFetcherThread.truncateToHighWatermark).
-    const bool comparable = !log_.epochs().empty() && !mutated(Mutant::truncates_to_hw);
+    // Before KIP-101 that was the rule for every new leader.
+    const bool comparable = !log_.epochs().empty() && !mutated(Mutant::truncates_to_hw) &&
+                            (context_.fixes.has(Fix::kip_101) || leader_ == no_broker);
     if (!comparable && log_end_offset() > hw_) (void)truncate_to(hw_);
 }
 
@@ -119,6 +121,11 @@ void Partition::stop() {
 void Partition::end() {
     stop();
     gone_ = ErrorCode::unknown_topic_or_partition;
+}
+
+void Partition::leave() {
+    stop();
+    gone_ = ErrorCode::not_leader_or_follower;
 }
 
 void Partition::fail() {
@@ -282,7 +289,7 @@ void Partition::record_fetch(const FetchQuestion& question, FollowerProgress& fo
                           question.replica_epoch, now);
     if (!isr_.is_inflight() && !isr_.contains(follower.id) &&
         may_join(follower, context_.membership.eligibility(follower.id), context_.fixes) &&
-        reached(follower, hw_, epoch_start_)) {
+        reached(follower, hw_, context_.fixes.has(Fix::kafka_7128) ? epoch_start_ : hw_)) {
         isr_.propose_expand(follower.id);
         propose();
     }

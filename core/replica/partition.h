@@ -25,6 +25,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -116,6 +117,7 @@ struct FetchQuestion {
     Offset segment{-1};        ///< where `offset` lay when the question was parked; -1: it was not
     bool needs_leader = true;  ///< false: a follower may serve it too (KIP-392)
     bool is_read_committed = false;
+    bool is_throttled = false;  ///< it gets no records for now, but counts as a fetch (KIP-73)
 
     bool is_from_follower() const { return replica != no_broker; }
 };
@@ -127,7 +129,8 @@ struct FetchAnswer {
     std::optional<EpochEnd> diverging;
     SharedBytes records;
     Offset lso{-1};
-    std::vector<AbortedTxn> aborted = {};  ///< for read_committed
+    std::vector<AbortedTxn> aborted = {};    ///< for read_committed
+    BrokerId preferred_replica = no_broker;  ///< where the consumer should fetch instead
 };
 
 /// Who sends a ListOffsets request.
@@ -192,6 +195,8 @@ public:
     Offset log_start_offset() const { return log_.log_start_offset(); }
     Offset log_end_offset() const { return log_.log_end_offset(); }
     Log& log() { return log_; }
+    /// As the leader knows them.
+    std::span<const FollowerProgress> followers() const { return followers_; }
 
     /// Acts by what the metadata says; older partition epochs change nothing.
     void apply(const PartitionAssignment& assignment);
@@ -200,10 +205,12 @@ public:
     /// Its topic is gone: whoever asks from now on is told UNKNOWN_TOPIC_OR_PARTITION, and the log
     /// is not touched any more.
     void end();
+    /// The same after a reassignment has removed this replica, with NOT_LEADER_OR_FOLLOWER.
+    void leave();
     /// The disk has failed under its log: whoever asks is told KAFKA_STORAGE_ERROR until the broker
     /// starts again (Partition.markOffline).
     void fail();
-    /// Neither of the two has happened.
+    /// None of these three has happened.
     bool is_served() const { return gone_ == ErrorCode::none; }
     /// What happened since the last call.
     PartitionNews take_news();

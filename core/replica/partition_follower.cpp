@@ -13,7 +13,10 @@ std::expected<void, ErrorCode> Partition::take_fetched(const FetchedData& data) 
     if (!data.records.empty()) {
         if (const auto begun = begin_with_batch(data.records); !begun) return begun;
         const Offset before = log_end_offset();
-        const auto appended = log_.append_as_follower(data.records, leader_epoch_);
+        const bool is_fenced =
+            context_.fixes.has(Fix::kafka_7395) && context_.fixes.has(Fix::kip_101);
+        const auto appended = log_.append_as_follower(
+            data.records, is_fenced ? leader_epoch_ : LeaderEpoch{INT32_MAX});
         if (!appended) return std::unexpected(storage_error(appended.error()));
         ASSERT(log_end_offset() >= before);
         if (log_end_offset() > before) count_append();
@@ -62,7 +65,10 @@ void Partition::set_follower_hw(Offset leader_hw) {
 std::expected<bool, ErrorCode> Partition::truncate_on_divergence(EpochEnd leader_end) {
     ASSERT(role_ == ReplicaRole::follower);
     const Offset end = log_end_offset();
-    const EpochEnd ours = log_.epochs().end_offset_for(leader_end.epoch, end);
+    // Before KIP-279, the leader's response had only the offset.
+    const EpochEnd ours = context_.fixes.has(Fix::kip_279)
+                              ? log_.epochs().end_offset_for(leader_end.epoch, end)
+                              : leader_end;
     Offset target = std::min(leader_end.end, end);
     bool agreed = true;
     if (!leader_end.is_known()) {

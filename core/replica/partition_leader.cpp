@@ -138,7 +138,9 @@ std::optional<FetchAnswer> Partition::check_divergence(const FetchQuestion& ques
         log_.epochs().end_offset_for(question.last_fetched_epoch, log_end_offset());
     if (!end.is_known() || question.offset < log_start_offset())
         return FetchAnswer{.error = ErrorCode::offset_out_of_range};
-    if (end.epoch >= question.last_fetched_epoch && end.end >= question.offset) return std::nullopt;
+    const bool has_epoch =
+        end.epoch >= question.last_fetched_epoch || !context_.fixes.has(Fix::kip_279);
+    if (has_epoch && end.end >= question.offset) return std::nullopt;
     return FetchAnswer{.hw = hw_,
                        .log_start_offset = log_start_offset(),
                        .diverging = end,
@@ -167,7 +169,8 @@ FetchAnswer Partition::fetch(const FetchQuestion& question, bool peek) {
     FetchAnswer answer{
         .hw = hw_, .log_start_offset = log_start_offset(), .lso = last_stable_offset()};
     const Offset end = end_for(question);
-    if (question.offset < end && (question.max_bytes > 0 || question.at_least_one_batch)) {
+    if (question.offset < end && !question.is_throttled &&
+        (question.max_bytes > 0 || question.at_least_one_batch)) {
         const ReadRequest request{.start = question.offset,
                                   .max_bytes = question.max_bytes,
                                   .end = end,
@@ -225,7 +228,7 @@ FetchProspect Partition::prospect(const FetchQuestion& question) const {
     if (question.offset < log_start_offset() || question.offset > log_end_offset())
         return {.complete = true};
     const Offset end = end_for(question);
-    if (question.offset >= end) return {};
+    if (question.offset >= end || question.is_throttled) return {};
     // Nobody waits for more at the end of a segment that is full (DelayedFetch.tryComplete).
     if (question.segment.value >= 0 && log_.segment_base(end - 1) > question.segment)
         return {.complete = true};
@@ -250,7 +253,8 @@ std::expected<Offset, ErrorCode> Partition::latest_offset(LeaderEpoch current_ep
     if (const ErrorCode error = check_epoch(current_epoch); error != ErrorCode::none)
         return std::unexpected(error);
     if (from_follower) return log_end_offset();
-    if (hw_ < epoch_start_) return std::unexpected(ErrorCode::offset_not_available);
+    if (hw_ < epoch_start_ && context_.fixes.has(Fix::kip_207))
+        return std::unexpected(ErrorCode::offset_not_available);
     return hw_;
 }
 
@@ -284,7 +288,8 @@ std::expected<TimedOffset, ErrorCode> Partition::list_offset(LeaderEpoch current
     }
     // Until our watermark reaches the start of our epoch it may be behind what an earlier leader
     // has shown: an end that seems to move backwards (KIP-207).
-    if (is_consumer && hw_ < epoch_start_) return std::unexpected(ErrorCode::offset_not_available);
+    if (is_consumer && hw_ < epoch_start_ && context_.fixes.has(Fix::kip_207))
+        return std::unexpected(ErrorCode::offset_not_available);
     return query == OffsetsQuery::latest ? TimedOffset{.offset = end} : TimedOffset{};
 }
 

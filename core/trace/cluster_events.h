@@ -507,7 +507,7 @@ struct ReplicaOffline {
     static void fields(auto& self, auto&& visit) { visit("partition", self.partition); }
 };
 
-/// A broker removed a log whose partition is no longer its own: the topic was deleted.
+/// A broker removed a log that is no longer its own: the topic was deleted, or the replica moved.
 struct LogDeleted {
     static constexpr std::string_view kind_name = "log.deleted";
     Partition partition;

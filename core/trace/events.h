@@ -9,6 +9,7 @@
 #include "core/trace/client_events.h"
 #include "core/trace/cluster_events.h"
 #include "core/trace/group_events.h"
+#include "core/trace/placement_events.h"
 #include "core/trace/quorum_events.h"
 #include "core/trace/transaction_events.h"
 #include "core/trace/world_events.h"
@@ -42,7 +43,7 @@ using Payload = std::variant<
     TxnOffsetSent, TxnEnding, TxnEnded, TxnFailed, TxnChanged, TxnPartitionAdded, TxnRejected,
     TxnOpened, TxnOffsetStored, MarkerAppended, MarkerRejected, LsoChanged, TxnSkipped,
     VoterChanged, VoteCast, QuorumElected, ControllerActivated, MetadataAppended, MetadataCommitted,
-    SnapshotWritten, SnapshotLoaded>;
+    SnapshotWritten, SnapshotLoaded, ReassignmentStarted, ReassignmentEnded, ReadReplicaChanged>;
 
 struct Event {
     EventId id;

@@ -30,6 +30,7 @@ public:
         audit_.language = options_.language;
         audit_.files = intake_.files;
         audit_.assumed = intake_.assumed;
+        audit_.warnings = intake_.warnings;
         audit_.simulated = describe(intake_.setup, say_);
         for (const Gap& gap : intake_.gaps) audit_.not_modeled.push_back(gap.text);
         choose_models();

@@ -95,6 +95,7 @@ struct Audit {
     std::vector<std::string> defects;  ///< runs that showed a bug in Brokerscope
     std::uint64_t runs = 0;
     bool is_complete = true;
+    std::vector<std::string> warnings = {};  ///< about risks that the fault models do not try
 };
 
 /// An error is a complete message about the files: an invalid value, or settings that contradict

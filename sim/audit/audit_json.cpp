@@ -49,6 +49,7 @@ std::string to_json(const Audit& audit) {
             {{"path", file.path}, {"kind", to_string(file.kind)}, {"ignored", file.ignored}});
     json["simulated"] = audit.simulated;
     json["assumed"] = audit.assumed;
+    json["warnings"] = audit.warnings;
     json["not_modeled"] = audit.not_modeled;
     json["findings"] = Json::array();
     for (const Finding& finding : audit.findings) json["findings"].push_back(json_of(finding));

@@ -44,6 +44,7 @@ public:
         collect_brokers();
         merge_broker_settings();
         take_controller_settings();
+        check_quorum();
         take_offsets_topic();
         choose_topic();
         place_brokers();
@@ -85,6 +86,21 @@ private:
                 builder_.add(known->settings, file, broker.settings);
             }
         }
+    }
+
+    void check_quorum() {
+        const auto file = std::ranges::find_if(builder_.files, [](const ConfigFile& one) {
+            return one.controllers == 1 || one.controllers == 2;
+        });
+        if (file == builder_.files.end()) return;
+        builder_.result.warnings.push_back(say_(
+            "{0}: a controller quorum of {1} survives no failure. With one controller down, no "
+            "leader or ISR can change. Run 3 controllers, and see \"brokerscope run "
+            "kraft-lost-majority\"",
+            "{0}：由 {1} 个控制器组成的仲裁组经不起任何故障。一个控制器宕机后，leader 和 ISR "
+            "都无法变更。"
+            "请运行 3 个控制器，并参见 \"brokerscope run kraft-lost-majority\"",
+            core::printable(file->path), file->controllers));
     }
 
     void merge_broker_settings() {

@@ -78,6 +78,7 @@ struct Intake {
     std::vector<AuditedFile> files;
     std::vector<std::string> assumed;
     std::vector<Gap> gaps;
+    std::vector<std::string> warnings;
 };
 
 /// A later file overrides an earlier one, setting by setting.

@@ -83,6 +83,7 @@ std::vector<NoteSection> note_sections(const Audit& audit) {
     std::vector<NoteSection> sections{
         {say("Bugs in Brokerscope (please report them)", "Brokerscope 的缺陷（请报告）"),
          audit.defects},
+        {say("Warnings", "警告"), audit.warnings},
         {say("Not judged", "无法判定"), reasons_for(audit, std::nullopt)},
         {say("Not simulated, although it can affect delivery", "可能影响投递，但未模拟"),
          audit.not_modeled},

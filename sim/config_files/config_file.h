@@ -130,6 +130,7 @@ struct ConfigFile {
     std::vector<Sentence> assumptions;
     /// The versions of Kafka that the file states for its brokers, such as `3.9.1`, `3.9` or `3`.
     Settings versions;
+    std::int32_t controllers = 0;  ///< the voters of the quorum; 0 if the file does not say
 };
 
 struct ReadOptions {

@@ -151,14 +151,16 @@ void Reading::add_node(Settings settings, std::string name) {
     // Brokers that are newer than their protocol version still replicate as that version did.
     if (const Setting* protocol = find_setting(settings, "inter.broker.protocol.version"))
         note_version(leading_version(protocol->value), protocol->origin.line);
+    const Setting* voters = find_setting(settings, "controller.quorum.voters");
+    const auto count =
+        static_cast<std::int32_t>(voters != nullptr ? tokens(voters->value, ", ").size() : 0);
+    if (count > 0 && voters->value.contains('@')) file.controllers = count;
     const Setting* roles = find_setting(settings, "process.roles");
     if (roles != nullptr && roles->value == "controller") {
         for (Setting& setting : settings) put(file.controller, std::move(setting));
         return;
     }
-    const Setting* voters = find_setting(settings, "controller.quorum.voters");
-    if (roles != nullptr && roles->value.contains("controller") && voters != nullptr)
-        file.voters = static_cast<std::int32_t>(tokens(voters->value, ", ").size());
+    if (roles != nullptr && roles->value.contains("controller") && count > 0) file.voters = count;
     broker.settings = std::move(settings);
     file.brokers.push_back(std::move(broker));
 }

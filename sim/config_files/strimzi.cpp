@@ -83,6 +83,8 @@ bool read_strimzi(Reading& reading, const std::vector<YamlNode>& documents) {
         const YamlNode& spec = (*pool)["spec"];
         if (std::ranges::count(spec["roles"].children, "broker", &YamlNode::text) > 0)
             add_pods(reading, spec, (*pool)["metadata"]["name"].text, model);
+        if (std::ranges::count(spec["roles"].children, "controller", &YamlNode::text) > 0)
+            file.controllers += std::min(to_count(spec["replicas"].text).value_or(0), 1000);
     }
     if (kafka != nullptr && pools.empty()) add_pods(reading, *kafka, "kafka", model);
     file.whole_cluster = !file.brokers.empty();

@@ -3,6 +3,7 @@
 #include "sim/events/dispatch.h"
 
 #include <algorithm>
+#include <string>
 #include <variant>
 
 namespace brokerscope::sim {
@@ -36,8 +37,13 @@ bool Replication::is_leader(const State& state, const Replica& replica) {
     return replica.leads && replica.epoch == state.epoch;
 }
 
-bool Replication::is_open(const State& state) {
+bool Replication::is_open(const State& state) const {
     if (state.is_deleted) return false;
+    const auto can_join = [&](trace::Name node) {
+        const auto known = std::ranges::find(state.replicas, node, &Replica::node);
+        return running_.contains(node) && (known == state.replicas.end() || known->runs);
+    };
+    if (!state.moving_to.empty() && std::ranges::all_of(state.moving_to, can_join)) return true;
     const auto leader = std::ranges::find_if(state.replicas, [&](const Replica& replica) {
         return replica.runs && is_leader(state, replica);
     });
@@ -45,7 +51,8 @@ bool Replication::is_open(const State& state) {
     return std::ranges::any_of(state.replicas, [&](const Replica& replica) {
         // Offsets may be committed for ever; a follower learns of the last one with the next.
         const bool knows = state.is_internal || replica.hw == leader->log_end;
-        return replica.runs && (replica.log_end != leader->log_end || !knows);
+        return replica.runs && !state.removed.contains(replica.node) &&
+               (replica.log_end != leader->log_end || !knows);
     });
 }
 
@@ -69,12 +76,14 @@ Replication::Replica& Replication::replica(State& state, trace::Name node) {
 
 template <class Change>
 void Replication::for_each_on(trace::Name node, const Change& change) {
-    for (auto& [partition, state] : states_)
+    for (auto& [partition, state] : states_) {
+        if (!state.moving_to.empty()) note(state);
         for (Replica& replica : state.replicas)
             if (replica.node == node) {
                 change(replica);
                 note(state);
             }
+    }
 }
 
 void Replication::on(const trace::Event& event, const trace::NodeStarted&) {
@@ -162,10 +171,32 @@ void Replication::on(const trace::Event&, const trace::TopicDeleted& fact) {
         if (partition.topic != fact.topic) continue;
         note(state);
         state.replicas.clear();
+        state.moving_to.clear();
+        state.removed.clear();
         state.epoch = core::no_leader_epoch;
         state.committed = core::Offset{0};
         state.is_deleted = true;
     }
+}
+
+trace::Name Replication::broker(std::int32_t id) const {
+    const trace::Name* name = names_.find("broker-" + std::to_string(id));
+    return name != nullptr ? *name : trace::Name{};
+}
+
+void Replication::on(const trace::Event&, const trace::ReassignmentStarted& fact) {
+    State& state = change(fact.partition);
+    state.moving_to.clear();
+    for (const std::int32_t id : fact.replicas.view()) {
+        state.removed.erase(broker(id));
+        if (!fact.removing.contains(core::BrokerId{id})) state.moving_to.push_back(broker(id));
+    }
+}
+
+void Replication::on(const trace::Event&, const trace::ReassignmentEnded& fact) {
+    State& state = change(fact.partition);
+    state.moving_to.clear();
+    for (const std::int32_t id : fact.removed.view()) state.removed.insert(broker(id));
 }
 
 }  // namespace brokerscope::sim

@@ -43,6 +43,8 @@ private:
         core::Offset committed;
         bool is_deleted = false;
         bool is_internal = false;
+        std::vector<core::trace::Name> moving_to;  ///< the target of a reassignment in progress
+        std::set<core::trace::Name> removed;       ///< by reassignments; their logs do not count
         bool is_open = false;      ///< by the last look: something is still to be copied
         bool has_changed = false;  ///< since the last look
     };
@@ -51,7 +53,8 @@ private:
     State& change(core::trace::Partition partition);
     static Replica& replica(State& state, core::trace::Name node);
     void note(State& state);
-    static bool is_open(const State& state);
+    bool is_open(const State& state) const;
+    core::trace::Name broker(std::int32_t id) const;
     static bool is_leader(const State& state, const Replica& replica);
     template <class Change>
     void for_each_on(core::trace::Name node, const Change& change);
@@ -69,6 +72,8 @@ private:
     void on(const core::trace::Event& event, const core::trace::LogRecovered& fact);
     void on(const core::trace::Event& event, const core::trace::ReplicaOffline& fact);
     void on(const core::trace::Event& event, const core::trace::TopicDeleted& fact);
+    void on(const core::trace::Event& event, const core::trace::ReassignmentStarted& fact);
+    void on(const core::trace::Event& event, const core::trace::ReassignmentEnded& fact);
 
     const core::trace::NameTable& names_;
     std::map<core::trace::Partition, State> states_;

@@ -49,6 +49,9 @@ void Roles::on_event(const trace::Event& event) {
         replicas_[follower->partition].insert(broker_id(event.node).value);
     } else if (const auto* leader = std::get_if<trace::LeaderStarted>(&event.payload)) {
         replicas_[leader->partition].insert(broker_id(event.node).value);
+    } else if (const auto* moved = std::get_if<trace::ReassignmentEnded>(&event.payload)) {
+        const auto ids = moved->replicas.view();
+        replicas_[moved->partition] = {ids.begin(), ids.end()};
     } else if (const auto* won = std::get_if<trace::QuorumElected>(&event.payload)) {
         const auto winner = std::ranges::find(controllers_, event.node);
         if (winner == controllers_.end() || won->epoch < active_epoch_) return;

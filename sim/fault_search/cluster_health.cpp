@@ -25,12 +25,17 @@ void ClusterHealth::on_event(const trace::Event& event) {
         set_isr(shrunk->partition, shrunk->isr);
     } else if (const auto* expanded = std::get_if<trace::IsrExpanded>(&event.payload)) {
         set_isr(expanded->partition, expanded->isr);
+    } else if (const auto* moved = std::get_if<trace::ReassignmentEnded>(&event.payload)) {
+        reassigned_factors_[moved->partition] = moved->replicas.count;
+        set_isr(moved->partition, moved->isr);
     } else if (const auto* created = std::get_if<trace::TopicCreated>(&event.payload)) {
         replication_factors_[created->topic] = created->replication_factor;
     } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&event.payload)) {
         std::erase_if(partitions_,
                       [&](const auto& entry) { return entry.first.topic == deleted->topic; });
         std::erase_if(degraded_, [&](trace::Partition one) { return one.topic == deleted->topic; });
+        std::erase_if(reassigned_factors_,
+                      [&](const auto& entry) { return entry.first.topic == deleted->topic; });
     } else {
         note_node(event);
     }
@@ -61,7 +66,10 @@ void ClusterHealth::set_isr(trace::Partition partition, const trace::BrokerList&
     Partition& state = partitions_[partition];
     state.isr.clear();
     for (const std::int32_t id : isr.view()) state.isr.push_back(broker_with(id));
-    if (state.leader == Name{} || std::ssize(state.isr) < replication_factors_[partition.topic])
+    const auto own = reassigned_factors_.find(partition);
+    const std::int32_t factor =
+        own != reassigned_factors_.end() ? own->second : replication_factors_[partition.topic];
+    if (state.leader == Name{} || std::ssize(state.isr) < factor)
         degraded_.insert(partition);
     else
         degraded_.erase(partition);

@@ -45,6 +45,7 @@ private:
     std::map<std::int32_t, Name> by_id_;
     std::set<Name> running_, registered_, unfenced_;
     std::map<Name, std::int32_t> replication_factors_;  ///< by topic
+    std::map<core::trace::Partition, std::int32_t> reassigned_factors_;
     std::map<core::trace::Partition, Partition> partitions_;
     std::set<core::trace::Partition> degraded_;  ///< without a leader or a full ISR
 };

@@ -104,6 +104,14 @@ std::vector<core::Voter> voters_of(const scenario::Scenario& scenario) {
     return voters;
 }
 
+/// The size of a response decides its timing, so a longer list of APIs would change every trace
+/// hash.
+bool advertises_tool_apis(const scenario::Scenario& scenario) {
+    return core::is_corrected(scenario.cluster.fixes) &&
+           (scenario.came.outside != nullptr ||
+            std::ranges::any_of(scenario.faults, reassigns, &scenario::Fault::action));
+}
+
 std::vector<core::ControllerOptions> controller_options(const scenario::Scenario& scenario) {
     std::vector<core::ControllerOptions> all;
     for (const scenario::Controller& controller : scenario.cluster.controllers) {
@@ -113,6 +121,7 @@ std::vector<core::ControllerOptions> controller_options(const scenario::Scenario
         options.cluster_id = cluster_id;
         options.fixes = scenario.cluster.fixes;
         options.voters = voters_of(scenario);
+        options.advertises_tool_apis = advertises_tool_apis(scenario);
         apply(options.config, scenario.cluster.config);
     }
     return all;
@@ -142,7 +151,8 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
         transactions.state_log_min_isr = std::min<std::int32_t>(
             transactions.state_log_min_isr, transactions.state_log_replication_factor);
     options.transaction_version = scenario.cluster.transaction_version;
-    // The size of a response decides its timing, so a longer list would change every trace hash.
+    options.advertises_tool_apis = advertises_tool_apis(scenario);
+    // For the same reason.
     options.advertises_transactions =
         core::is_corrected(scenario.cluster.fixes) &&
         (scenario::has_transactions(scenario) || scenario.came.outside != nullptr);
@@ -245,6 +255,7 @@ core::ConsumerOptions consumer_options(const scenario::Scenario& scenario,
     options.fixes = client.fixes_in(scenario.cluster);
     options.profile = profile_of(client);
     options.polls_whenever_free = core::is_corrected(options.fixes);
+    options.checks_committed_offset = client.profile == "sarama";
     return options;
 }
 

@@ -16,6 +16,7 @@ void Observers::Listeners::on_event(const trace::Event& event) {
     history.on_event(event);
     invariants.on_event(event);
     metrics.on_event(event);
+    rare_states.on_event(event);
 }
 
 Observers::Observers(const trace::NameTable& names, ObserverOptions options)

@@ -7,6 +7,7 @@
 #include "sim/judge/check/client_history.h"
 #include "sim/judge/invariant/invariants.h"
 #include "sim/judge/metrics/metrics.h"
+#include "sim/judge/metrics/rare_states.h"
 #include "sim/judge/trace/recorder.h"
 #include "sim/run/lagging_sink.h"
 
@@ -35,6 +36,7 @@ public:
     ClientHistory& history() { return caught_up().history; }
     Invariants& invariants() { return caught_up().invariants; }
     Metrics& metrics() { return caught_up().metrics; }
+    const RareStates& rare_states() { return caught_up().rare_states; }
 
 private:
     struct Listeners final : core::trace::EventSink {
@@ -46,6 +48,7 @@ private:
         ClientHistory history;
         Invariants invariants;
         Metrics metrics;
+        RareStates rare_states;
     };
     Listeners& caught_up();
     void learn_names();

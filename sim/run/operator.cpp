@@ -1,13 +1,43 @@
 #include "sim/run/operator.h"
 
 #include "core/broker/broker.h"
+#include "core/metadata/record_values.h"
 #include "sim/run/builder.h"
 #include "sim/run/process_of.h"
 #include "sim/world/app/application.h"
 
+#include <fmt/format.h>
+
 #include <utility>
 
 namespace brokerscope::sim {
+
+namespace {
+
+/// What `kafka-reassign-partitions.sh --throttle` sets. The tool lists the current replicas as
+/// leaders and the new ones as followers; listing all brokers for both throttles the same copying.
+core::IncrementalAlterConfigsRequest throttle_request(const core::TopicPartition& partition,
+                                                      std::int64_t rate,
+                                                      const scenario::Cluster& cluster) {
+    constexpr std::int8_t append = 2;  // AlterConfigOp.OpType
+    std::string replicas;
+    for (const scenario::Broker& broker : cluster.brokers)
+        replicas += fmt::format("{}{}:{}", replicas.empty() ? "" : ",", partition.partition,
+                                broker.node_id.value);
+    core::IncrementalAlterConfigsRequest request{
+        .resources = {{.resource_type = core::topic_resource, .resource_name = partition.topic},
+                      {.resource_type = core::broker_resource, .resource_name = ""}}};
+    for (const std::string side : {"leader", "follower"}) {
+        request.resources[0].configs.push_back({.name = side + ".replication.throttled.replicas",
+                                                .config_operation = append,
+                                                .value = replicas});
+        request.resources[1].configs.push_back(
+            {.name = side + ".replication.throttled.rate", .value = std::to_string(rate)});
+    }
+    return request;
+}
+
+}  // namespace
 
 core::ErrorCode Operator::elect(core::Handler& controller, const core::TopicPartition& partition,
                                 core::BrokerId leader, bool unclean) {
@@ -66,6 +96,11 @@ void Operator::carry_out(const scenario::Action& action, core::trace::EventId ca
         tasks_.orders.push_back({quota_request(set->clients, set->quota), std::move(done)});
     } else if (const auto* change = std::get_if<scenario::SetConfig>(&action.what)) {
         tasks_.orders.push_back({*change, std::move(done)});
+    } else if (const auto* move = std::get_if<scenario::Reassign>(&action.what)) {
+        if (move->throttle && cluster_ != nullptr)
+            tasks_.orders.push_back(
+                {throttle_request(move->partition, *move->throttle, *cluster_), {}});
+        tasks_.orders.push_back({*move, std::move(done)});
     }
     const NodeId admin = world_.node("admin");
     if (!world_.has_process(admin)) return world_.start(admin, cause);

@@ -16,7 +16,7 @@ class Operator {
 public:
     /// Both outlive it.
     Operator(World& world, AdminTasks& tasks) : world_(world), tasks_(tasks) {}
-    /// Only this one knows the brokers, and can carry out `expire`.
+    /// Only this one knows the brokers, and can carry out `expire` and throttle a `reassign`.
     Operator(World& world, AdminTasks& tasks, const scenario::Cluster& cluster)
         : world_(world), tasks_(tasks), cluster_(&cluster) {}
 

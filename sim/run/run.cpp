@@ -447,22 +447,25 @@ Report Run::report() {
     judgement.allow = [&](Check check, const std::string& scope, const Witness& witness) {
         return allowances.of(check, scope, witness);
     };
-    return make_report(whole, {.history = history,
-                               .invariants = invariants,
-                               .names = world_.names(),
-                               .checks = judge(judgement),
-                               .metrics = figures(),
-                               .others = others_,
-                               .faults = injector_->ledger(),
-                               .kinds_seen = kinds_seen_,
-                               .seed = scenario_.seed,
-                               .trace_hash = observers_.recorder().hash(),
-                               .events = observers_.recorder().event_count(),
-                               .end = end_or_now(),
-                               .reached_duration = reached_duration_,
-                               .incomplete = !has_ended() || is_given_up_ ||
-                                             (expects_programs() && !scenario_.came.outside),
-                               .allowances = &allowances});
+    Report report =
+        make_report(whole, {.history = history,
+                            .invariants = invariants,
+                            .names = world_.names(),
+                            .checks = judge(judgement),
+                            .metrics = figures(),
+                            .others = others_,
+                            .faults = injector_->ledger(),
+                            .kinds_seen = kinds_seen_,
+                            .seed = scenario_.seed,
+                            .trace_hash = observers_.recorder().hash(),
+                            .events = observers_.recorder().event_count(),
+                            .end = end_or_now(),
+                            .reached_duration = reached_duration_,
+                            .incomplete = !has_ended() || is_given_up_ ||
+                                          (expects_programs() && !scenario_.came.outside),
+                            .allowances = &allowances});
+    report.rare_states = observers_.rare_states().reached();
+    return report;
 }
 
 }  // namespace brokerscope::sim

@@ -5,7 +5,8 @@ brokerscope_library(sim/scenario
             form_check.cpp forms.cpp includes.cpp key_hash.cpp lesson_shapes.cpp
             librdkafka_settings.cpp limits.cpp load.cpp mend.cpp metric_names.cpp names.cpp
             pasted_settings.cpp pipelines.cpp profiles.cpp read_clients.cpp read_cluster.cpp
-            read_consumers.cpp read_controllers.cpp read_events.cpp read_expect.cpp read_faults.cpp
+            read_consumers.cpp read_cluster_changes.cpp
+            read_controllers.cpp read_events.cpp read_expect.cpp read_faults.cpp
             read_transactions.cpp
             respelling.cpp scalar_source.cpp scenario.cpp schema.cpp secrets.cpp set_path.cpp
             setting_catalog.cpp setting_hints.cpp settings.cpp shaped_value.cpp shapes.cpp

@@ -203,8 +203,8 @@ constexpr Key process_keys[] = {
 };
 const Shape process_shape{.what = "the processing settings", .keys = process_keys};
 
-constexpr std::string_view profile_words[] = {"java-4.1",       "java",           "java-3.0",
-                                              "librdkafka-2.0", "librdkafka-1.8", "outside"};
+constexpr std::string_view profile_words[] = {
+    "java-4.1", "java", "java-3.0", "librdkafka-2.0", "librdkafka-1.8", "sarama", "outside"};
 const Shape profile_shape{.what = "a client profile", .words = profile_words};
 constexpr std::string_view on_failure_words[] = {"alarm", "ignore", "stop", "resend"};
 const Shape on_failure_shape{.what = "the policy for failed sends", .words = on_failure_words};

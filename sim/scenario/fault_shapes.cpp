@@ -208,10 +208,19 @@ const Shape expire_shape{.what = "an expiry", .keys = expire_keys};
 
 const Shape changed_settings_shape{.what = "topic settings", .names = Names::topic_settings};
 constexpr Key set_config_keys[] = {
-    {"topic", &topic_name_shape, {}, "the topic to change", true},
-    {"config", &changed_settings_shape, {}, "the new values, by their Kafka names", true},
+    {"topic", &topic_name_shape, {}, "the topic to change"},
+    {"config", &changed_settings_shape, {}, "the topic's new values, by their Kafka names"},
+    {"broker", &broker_number_shape, {}, "the ID of the broker to change; by default all"},
+    {"broker.config", &broker_settings_shape, {}, "the brokers' new values, instead of a topic's"},
 };
 const Shape set_config_shape{.what = "a change of settings", .keys = set_config_keys};
+constexpr Key reassign_keys[] = {
+    {"partition", &partition_shape, {}, "the partition to move", true},
+    {"replicas", &replica_list_shape, {}, "the IDs of its new brokers, preferred leader first"},
+    {"throttle", &bandwidth_shape, {}, "the most that a broker copies for the move"},
+    {"cancel", &boolean_shape, "false", "cancel the move in progress, instead of starting one"},
+};
+const Shape reassign_shape{.what = "a reassignment", .keys = reassign_keys};
 
 extern const Shape action_shape;
 extern const Shape actions_shape;
@@ -261,8 +270,8 @@ constexpr Key action_keys[] = {
     {"set-quota", &set_quota_shape, {}, "set or remove a client quota"},
     {"send", &send_more_shape, {}, "send more records from a client"},
     {"one.of", &actions_shape, {}, "pick one of these actions at random, based on the seed"},
-    {"set-config", &set_config_shape, {}, "change settings of a running topic"},
-    {"reassign", &pending_shape, {}, {}, false, true},
+    {"set-config", &set_config_shape, {}, "change settings of a running topic or broker"},
+    {"reassign", &reassign_shape, {}, "move a partition to other brokers"},
 };
 template <class... What>
 constexpr bool have_shapes(const std::variant<What...>*) {

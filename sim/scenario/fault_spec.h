@@ -302,12 +302,22 @@ struct SetQuota {
     Quota quota;
     friend bool operator==(const SetQuota&, const SetQuota&) = default;
 };
-/// Changes settings of a running topic, as `kafka-configs.sh --alter` does.
+/// Changes settings of a running topic or of brokers, as `kafka-configs.sh --alter` does.
 struct SetConfig {
     static constexpr std::string_view word = "set-config";
-    std::string topic;
+    std::string topic;  ///< empty: the settings are for brokers
     Settings config;
+    core::BrokerId broker = core::no_broker;  ///< without a topic; no_broker: all
+    static constexpr std::string_view all_brokers = "all brokers";  ///< as a target in the trace
     friend bool operator==(const SetConfig&, const SetConfig&) = default;
+};
+/// Moves a partition, as `kafka-reassign-partitions.sh --execute` or `--cancel` does.
+struct Reassign {
+    static constexpr std::string_view word = "reassign";
+    core::TopicPartition partition;
+    std::vector<core::BrokerId> replicas;  ///< empty: cancel the move in progress
+    std::optional<std::int64_t> throttle;  ///< bytes a second
+    friend bool operator==(const Reassign&, const Reassign&) = default;
 };
 /// A client that sends does so once more; `entry.start` counts from the moment.
 struct SendMore {
@@ -332,7 +342,7 @@ inline constexpr bool is_done_at_once =
     std::is_same_v<What, DeleteRecords> || std::is_same_v<What, ResetOffsets> ||
     std::is_same_v<What, SetQuota> || std::is_same_v<What, SendMore> ||
     std::is_same_v<What, ClockForward> || std::is_same_v<What, Expire> ||
-    std::is_same_v<What, SetConfig>;
+    std::is_same_v<What, SetConfig> || std::is_same_v<What, Reassign>;
 
 /// Copied, compared and destroyed in fault_spec.cpp, so that not every reader of a scenario
 /// compiles that anew for all alternatives; the same holds for `Fault` and `Scenario`.
@@ -352,7 +362,7 @@ struct Action {
                  CpuSlow, DiskSlow, DiskError, DiskStall, DiskLoseWrite, DiskMisdirect, DiskCorrupt,
                  CrashAt, ClockSkew, ClockDrift, CreateTopic, DeleteTopic, AddPartitions,
                  DeleteRecords, ResetOffsets, SetQuota, SendMore, OneOf, ClockForward, Expire,
-                 SetConfig>
+                 SetConfig, Reassign>
         what;
     friend bool operator==(const Action&, const Action&);
 };

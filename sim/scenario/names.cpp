@@ -216,10 +216,14 @@ std::string DeclaredNames::check_log_dir(std::string_view directory, Place place
     return wanted;
 }
 
+bool DeclaredNames::has_broker(core::BrokerId id) const {
+    return std::ranges::count(scenario_.cluster.brokers, id, &Broker::node_id) > 0;
+}
+
 bool DeclaredNames::check_link_end(std::string_view end, Place place) const {
     constexpr std::string_view prefix = "rack-";
     std::vector<std::string_view> names = node_names();
-    if (std::ranges::find(names, end) != names.end()) return true;
+    if (std::ranges::find(names, end) != names.end() || end == "admin") return true;
     if (end.starts_with(prefix) && is_rack(end.substr(prefix.size()))) return true;
     return dangling("node or rack", end, names, place);
 }

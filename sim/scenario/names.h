@@ -34,6 +34,7 @@ public:
     std::string check_log_dir(std::string_view directory, Place place) const;
     /// As `check_node`, and only brokers will do.
     bool check_broker(const NodeRef& node, Place place) const;
+    bool has_broker(core::BrokerId id) const;
     /// A client's key in the file.
     bool check_family(std::string_view family, Place place) const;
     /// A client's key in the file, or one of its instances; returns the ids of those that are

@@ -60,12 +60,34 @@ Settings librdkafka_consumer(const Settings& own) {
     return settings;
 }
 
+/// NewConfig in config.go of Sarama 1.45, by the names of the Java client.
+Settings sarama(const Settings& own, core::ConfigRole role) {
+    if (role == core::ConfigRole::consumer) {
+        const auto protocol = own.find("group.protocol");
+        if (protocol != own.end() && protocol->second != "classic") return {};
+        return {{"auto.commit.interval.ms", "1000"},
+                {"metadata.max.age.ms", "600000"},
+                {"partition.assignment.strategy", "range"},
+                {"session.timeout.ms", "10000"}};
+    }
+    const auto idempotence = own.find("enable.idempotence");
+    const bool is_idempotent = own.contains("transactional.id") ||
+                               (idempotence != own.end() && idempotence->second == "true");
+    return {{"acks", is_idempotent ? "all" : "1"},
+            {"enable.idempotence", is_idempotent ? "true" : "false"},
+            {"linger.ms", "0"},
+            {"metadata.max.age.ms", "600000"},
+            {"partitioner", "fnv1a_random"},
+            {"retries", "3"}};
+}
+
 }  // namespace
 
 Settings with_profile(Settings own, std::string_view profile, core::ConfigRole role) {
     if (profile == "java-3.0" && own.contains("transactional.id"))
         own.emplace("enable.idempotence", "true");
     if (profile == "java-3.0") own.merge(java_3_0(role));
+    if (profile == "sarama") own.merge(sarama(own, role));
     if (is_librdkafka(profile))
         own.merge(role == core::ConfigRole::producer ? librdkafka_producer(own)
                                                      : librdkafka_consumer(own));

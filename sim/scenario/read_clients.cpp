@@ -287,7 +287,8 @@ Settings read_producer_settings(const ShapedValue& client, Diagnostics& diagnost
     const std::string_view profile = client["profile"].text();
     Settings settings = with_profile(read_settings(view, core::ConfigRole::producer), profile,
                                      core::ConfigRole::producer);
-    if (!profile.starts_with("librdkafka") && settings.erase("partitioner") > 0)
+    if (!profile.starts_with("librdkafka") && profile != "sarama" &&
+        settings.erase("partitioner") > 0)
         diagnostics.remark(view.place(),
                            "partitioner: the Java client ignores this librdkafka setting; use "
                            "\"partitioner.class\", or \"profile: librdkafka-2.0\"");

@@ -1,3 +1,4 @@
+#include "sim/scenario/read_cluster_changes.h"
 #include "sim/scenario/readers.h"
 
 #include <fmt/format.h>
@@ -326,21 +327,10 @@ private:
         return set;
     }
 
-    /// The checks can follow only these two settings through a change.
     SetConfig read(Kind<SetConfig>, const ShapedValue& view) {
-        SetConfig set{view["topic"].string(),
-                      read_settings(view["config"], core::ConfigRole::topic)};
-        if (is_topic_name(set.topic)) names_.check_topic(set.topic, view["topic"].place());
-        if (view["config"].is_map() && view["config"].node()->entries.empty())
-            add(view["config"].place(), R"("config" is empty; name a setting to change)");
-        for (const auto& [name, value] : set.config)
-            if (name != "min.insync.replicas" && name != "unclean.leader.election.enable")
-                add(view["config"].place(),
-                    fmt::format("changing {} at run time is not modeled yet; set-config takes "
-                                "min.insync.replicas and unclean.leader.election.enable",
-                                name));
-        return set;
+        return read_set_config(view, names_);
     }
+    Reassign read(Kind<Reassign>, const ShapedValue& view) { return read_reassign(view, names_); }
 
     SendMore read(Kind<SendMore>, const ShapedValue& view) {
         SendMore send{view["client"].string(), read_send(view, diagnostics_)};

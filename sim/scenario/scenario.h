@@ -215,6 +215,8 @@ struct Client {
     std::optional<ConsumerSpec> consumer;
     bool is_real() const { return profile == outside || profile == joined; }
     core::Fixes fixes_in(const Cluster& cluster) const {
+        if (profile == "sarama")
+            return cluster.fixes.in(core::default_release).without(core::Fix::kip_320);
         return profile == java ? cluster.fixes : cluster.fixes.in(core::default_release);
     }
     friend bool operator==(const Client&, const Client&) = default;

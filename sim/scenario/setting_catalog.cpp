@@ -40,9 +40,6 @@ struct SettingGap {
 
 constexpr std::string_view no_limit = ">=1000";
 constexpr std::string_view no_connection_limit = "brokers accept any number of connections";
-constexpr std::string_view no_throttle =
-    "replication is never throttled; a \"slow\" fault limits "
-    "the bandwidth between brokers";
 constexpr std::string_view no_tiers = "there is no tiered storage; logs keep all records on disk";
 constexpr std::string_view no_preallocation = "segment files grow as they are written";
 constexpr std::string_view split_timestamp_limit =
@@ -57,11 +54,9 @@ constexpr auto gaps = std::to_array<SettingGap>({
     {GapOwner::broker, "client.quota.callback.class", "", "set a client's \"quota\" instead"},
     {GapOwner::broker, "cordoned.log.dirs", "", "every log directory accepts new partitions"},
     {GapOwner::broker, "delete.topic.enable", "true", "a \"delete-topic\" fault always succeeds"},
-    {GapOwner::broker, "follower.replication.throttled.rate", max_long, no_throttle},
     {GapOwner::broker, "group.coordinator.rebalance.protocols",
      "classic,consumer|classic,consumer,share|classic,consumer,streams",
      "each consumer's group.protocol selects the protocol"},
-    {GapOwner::broker, "leader.replication.throttled.rate", max_long, no_throttle},
     {GapOwner::broker, "log.deletion.max.segments.per.run", no_limit,
      "retention deletes all expired segments in one run"},
     {GapOwner::broker, "log.dir", "", "use \"log.dirs\" for several directories"},
@@ -75,15 +70,12 @@ constexpr auto gaps = std::to_array<SettingGap>({
     {GapOwner::broker, "offsets.commit.required.acks", "-1",
      "since Kafka 4, a commit always waits for all in-sync replicas"},
     {GapOwner::broker, "remote.log.storage.system.enable", "false", no_tiers},
-    {GapOwner::broker, "replica.selector.class", "", "consumers always fetch from the leader"},
-    {GapOwner::topic, "follower.replication.throttled.replicas", "", no_throttle},
     {GapOwner::topic, "internal.segment.bytes", "", "use \"segment.bytes\" instead"},
-    {GapOwner::topic, "leader.replication.throttled.replicas", "", no_throttle},
     {GapOwner::topic, "max.decompressed.message.bytes", no_size_limit, limit_of_128_mib},
     {GapOwner::topic, "message.timestamp.difference.max.ms", max_long, split_timestamp_limit},
     {GapOwner::topic, "preallocate", "false", no_preallocation},
     {GapOwner::topic, "remote.storage.enable", "false", no_tiers},
-    {GapOwner::producer, "partitioner.rack.aware", "false", "simulated clients have no rack"},
+    {GapOwner::producer, "partitioner.rack.aware", "false", "simulated producers have no rack"},
     {GapOwner::consumer, "internal.leave.group.on.close", "true",
      "with a group.instance.id, a consumer also stays in its group when it closes"},
     {GapOwner::librdkafka, "api.version.request", "true",

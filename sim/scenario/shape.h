@@ -105,6 +105,9 @@ extern const Shape lesson_shape;
 extern const Shape one_lesson_shape;
 extern const Shape bandwidth_shape;
 extern const Shape partition_shape;
+extern const Shape broker_number_shape;
+extern const Shape replica_list_shape;
+extern const Shape broker_settings_shape;
 extern const Shape record_shape;
 extern const Shape pending_shape;  ///< of keys that are not modelled yet
 extern const Shape size_shape;

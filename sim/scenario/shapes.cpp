@@ -71,7 +71,6 @@ constexpr Key disk_keys[] = {
 const Shape disk_shape{
     .what = "a disk", .words = disk_profiles, .keys = disk_keys, .word_key = "profile"};
 
-const Shape broker_settings_shape{.what = "broker settings", .names = Names::broker_settings};
 const Shape topic_settings_shape{.what = "topic settings", .names = Names::topic_settings};
 
 constexpr Key broker_keys[] = {
@@ -140,12 +139,6 @@ constexpr Key network_keys[] = {
 };
 const Shape network_shape{.what = "a network", .keys = network_keys};
 
-const Shape broker_number_shape{
-    .what = "a broker ID", .scalar = Form::integer, .least = 0, .most = 2'999};
-const Shape replica_list_shape{.what = "the replicas of a partition, leader first",
-                               .item = &broker_number_shape,
-                               .items_least = 1,
-                               .items_most = 8};
 const Shape replicas_shape{.what = "a list of replicas for each partition",
                            .item = &replica_list_shape,
                            .items_least = 1,
@@ -287,6 +280,14 @@ constexpr Key scenario_keys[] = {
 };
 
 }  // namespace
+
+const Shape broker_settings_shape{.what = "broker settings", .names = Names::broker_settings};
+const Shape broker_number_shape{
+    .what = "a broker ID", .scalar = Form::integer, .least = 0, .most = 2'999};
+const Shape replica_list_shape{.what = "the replicas of a partition, leader first",
+                               .item = &broker_number_shape,
+                               .items_least = 1,
+                               .items_most = 8};
 
 const Key* Shape::key(std::string_view name) const {
     for (const Key& candidate : keys)

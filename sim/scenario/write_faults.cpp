@@ -243,8 +243,20 @@ struct ActionWriter {
         FlowMap config;
         for (const auto& [name, value] : set.config) config.add(name, yaml_scalar(value));
         FlowMap map;
-        map.add("topic", yaml_scalar(set.topic)).add("config", config.text());
+        if (!set.topic.empty()) map.add("topic", yaml_scalar(set.topic));
+        if (set.broker != core::no_broker) map.add("broker", fmt::to_string(set.broker.value));
+        map.add(set.topic.empty() ? "broker.config" : "config", config.text());
         return FlowMap{}.add("set-config", map.text()).text();
+    }
+    std::string operator()(const Reassign& move) const {
+        std::vector<std::string> ids;
+        ids.reserve(move.replicas.size());
+        for (const core::BrokerId id : move.replicas) ids.push_back(fmt::to_string(id.value));
+        FlowMap map;
+        map.add("partition", yaml_scalar(core::to_string(move.partition)));
+        map.add(ids.empty() ? "cancel" : "replicas", ids.empty() ? "true" : flow_list(ids));
+        if (move.throttle) map.add("throttle", size_to_string(*move.throttle) + "/s");
+        return FlowMap{}.add("reassign", map.text()).text();
     }
     std::string operator()(const SendMore& send) const {
         return FlowMap{}.add("send", write_send(send.entry, send.client)).text();

@@ -2,6 +2,7 @@
 
 #include "sim/search/cast.h"
 #include "sim/search/flow_entries.h"
+#include "sim/search/ordinary_placement.h"
 #include "sim/search/ordinary_quorum.h"
 #include "sim/search/ordinary_transactions.h"
 
@@ -17,12 +18,17 @@ namespace {
 class Author {
 public:
     explicit Author(std::uint64_t seed)
-        : seed_(seed), dice_(seed), transactions_(seed, cast_), quorum_(seed, cast_) {}
+        : seed_(seed),
+          dice_(seed),
+          transactions_(seed, cast_),
+          quorum_(seed, cast_),
+          placement_(seed, cast_) {}
 
     std::string text() {
         const std::string cluster = write_cluster();
         const std::string clients = write_clients();
-        std::string faults = quorum_.write_faults(ordinary_faults(cast_, dice_));
+        std::string faults =
+            placement_.write_faults(quorum_.write_faults(ordinary_faults(cast_, dice_)));
         // Rare, because the run then lasts more than half an hour of virtual time. A reset to a
         // time cannot be combined with it.
         if (dice_.between(1, 400) == 1 && !faults.contains("reset-offsets"))
@@ -39,8 +45,9 @@ public:
 private:
     std::string write_cluster() {
         cast_.brokers = dice_.chance(55) ? 3 : dice_.between(1, 5);
-        std::string text = fmt::format("cluster:\n  brokers: {}\n", cast_.brokers);
         FlowEntries config = broker_settings();
+        std::string text =
+            fmt::format("cluster:\n  brokers: {}\n", placement_.write_brokers(config));
         add_log_dirs(config);
         text += transactions_.write_cluster(config);
         text += quorum_.write_cluster(config);
@@ -361,6 +368,7 @@ private:
         const bool commits_itself = !client.group.empty() && dice_.chance(35);
         if (client.subscribes) text += write_instances(client, 45, 4);
         FlowEntries config = consumer_settings(client, commits_itself);
+        placement_.add_to_consumer(config);
         transactions_.add_to_consumer(config);
         if (!config.empty()) text += fmt::format("    consumer: {}\n", config.text());
         client.uses_consumer_protocol = config.has("group.protocol");
@@ -495,6 +503,7 @@ private:
     Cast cast_;
     OrdinaryTransactions transactions_;
     OrdinaryQuorum quorum_;
+    OrdinaryPlacement placement_;
     std::int64_t round_trip_ = 60;          ///< ms; an upper bound, including linger.ms
     std::int64_t rebalance_delay_ = 3'000;  ///< ms
     bool has_small_limit_ = false;          ///< a broker or a topic refuses ordinary batches

@@ -87,6 +87,7 @@ SweepCoverage coverage_of(const Report& report) {
         else if (is_guaranteed && check.not_judged == 0)
             check.guaranteed = 1;
     };
+    for (const std::string& state : report.rare_states) coverage.rare_states[state] = 1;
     for (const CheckRow& row : report.checks) count(row.name, row.promise.given, row.status);
     for (const InvariantRow& row : report.invariants) count(row.name, !row.allowed, row.status);
     return coverage;
@@ -95,6 +96,9 @@ SweepCoverage coverage_of(const Report& report) {
 std::string pack(const SweepCoverage& coverage) {
     std::string text = fmt::format("{} {} {} {}", coverage.runs, coverage.without_faults,
                                    coverage.with_idle_fault, to_words(coverage.tried));
+    text += fmt::format(" {}", coverage.rare_states.size());
+    for (const auto& [state, runs] : coverage.rare_states)
+        text += fmt::format(" {} {}", state, runs);
     for (const auto& [name, check] : coverage.checks)
         text += fmt::format(" {} {} {}", name, check.guaranteed, check.not_judged);
     return text;
@@ -105,6 +109,9 @@ SweepCoverage unpack_coverage(const std::string& text) {
     std::istringstream in(text);
     in >> coverage.runs >> coverage.without_faults >> coverage.with_idle_fault;
     coverage.tried = read_faults_tried(in);
+    std::size_t states = 0;
+    in >> states;
+    for (std::string state; states-- > 0 && in >> state;) in >> coverage.rare_states[state];
     Enforcement check;
     for (std::string name; in >> name >> check.guaranteed >> check.not_judged;)
         coverage.checks[name] = check;

@@ -48,6 +48,7 @@ void SweepCoverage::add(const SweepCoverage& other) {
     without_faults += other.without_faults;
     with_idle_fault += other.with_idle_fault;
     tried.add(other.tried);
+    for (const auto& [state, reached] : other.rare_states) rare_states[state] += reached;
     for (const auto& [name, theirs] : other.checks) {
         Enforcement& own = checks[name];
         own.guaranteed += theirs.guaranteed;

@@ -47,7 +47,8 @@ struct SweepCoverage {
     std::uint64_t without_faults = 0;
     std::uint64_t with_idle_fault = 0;
     std::map<std::string, Enforcement> checks;
-    FaultsTried tried;  ///< by a fault search
+    FaultsTried tried;                                      ///< by a fault search
+    std::map<std::string, std::uint64_t> rare_states = {};  ///< the runs that reached each
 
     void add(const SweepCoverage& other);
     friend bool operator==(const SweepCoverage&, const SweepCoverage&) = default;

@@ -18,10 +18,12 @@ Json json_of(const SweepCoverage& coverage) {
     Json checks = Json::object();
     for (const auto& [name, check] : coverage.checks)
         checks[name] = {{"guaranteed", check.guaranteed}, {"not_judged", check.not_judged}};
-    return {{"runs", coverage.runs},
-            {"without_faults", coverage.without_faults},
-            {"with_idle_fault", coverage.with_idle_fault},
-            {"checks", checks}};
+    Json json{{"runs", coverage.runs},
+              {"without_faults", coverage.without_faults},
+              {"with_idle_fault", coverage.with_idle_fault},
+              {"checks", checks}};
+    if (!coverage.rare_states.empty()) json["rare_states"] = coverage.rare_states;
+    return json;
 }
 
 SweepCoverage coverage_from(const Json& json) {
@@ -31,6 +33,7 @@ SweepCoverage coverage_from(const Json& json) {
     for (const auto& [name, check] : json.at("checks").items())
         coverage.checks[name] = {check.at("guaranteed").get<std::uint64_t>(),
                                  check.at("not_judged").get<std::uint64_t>()};
+    if (json.contains("rare_states")) json.at("rare_states").get_to(coverage.rare_states);
     return coverage;
 }
 

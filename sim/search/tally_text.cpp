@@ -1,6 +1,7 @@
 #include "sim/search/tally.h"
 
 #include "core/base/printable.h"
+#include "sim/judge/metrics/rare_states.h"
 #include "sim/tell/report/junit_text.h"
 
 #include <fmt/format.h>
@@ -149,6 +150,23 @@ std::string describe_search(const ScenarioTally& tally, SweepWords say) {
     return text;
 }
 
+std::string describe_rare_states(const SweepCoverage& coverage, SweepWords say) {
+    if (coverage.rare_states.empty()) return "";
+    const std::array<std::string, RareStates::all.size()> descriptions{
+        say("two controllers believe that they lead", "两个控制器都认为自己是 leader"),
+        say("a controller election with metadata in flight", "元数据尚未提交时发生控制器选举"),
+        say("a lagging voter fetches a snapshot", "落后的投票者拉取快照"),
+        say("a leader changes during a reassignment", "分区迁移期间更换 leader")};
+    std::string text = say("  Runs that reached a rare state:\n", "  到达罕见状态的运行次数：\n");
+    for (std::size_t i = 0; i < descriptions.size(); ++i) {
+        const auto found = coverage.rare_states.find(std::string(RareStates::all[i]));
+        text +=
+            fmt::format("  {:>10}  {}\n", found == coverage.rare_states.end() ? 0 : found->second,
+                        descriptions[i]);
+    }
+    return text;
+}
+
 std::string describe_coverage(const ScenarioTally& tally, bool with_table, SweepWords say) {
     const SweepCoverage& coverage = tally.coverage;
     if (coverage.runs == 0) return "";
@@ -157,7 +175,7 @@ std::string describe_coverage(const ScenarioTally& tally, bool with_table, Sweep
         text += say("  The following counts cover only {0} of the {1}.\n",
                     "  以下统计只涵盖 {1}中的 {0} 次。\n", coverage.runs,
                     say.runs(tally.seeds.count()));
-    if (with_table) text += enforcement_table(coverage, say);
+    if (with_table) text += enforcement_table(coverage, say) + describe_rare_states(coverage, say);
     if (tried_no_fault(tally))
         return text + say("  No fault was tried: seeds do not add faults to a scenario.\n  {}\n",
                           "  没有尝试任何故障：种子不会给场景添加故障。\n  {}\n",

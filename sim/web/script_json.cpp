@@ -54,6 +54,7 @@ public:
                       .seed = json.at("seed"),
                       .found = json.at("found"),
                       .steps = {}};
+        script.start.controllers = count(json.value("controllers", Json(1)), 1, controllers_max);
         check_list(json.at("topics"), topics_max);
         for (const Json& topic : json.at("topics"))
             script.start.topics.push_back(setup(topic, script.start.brokers));
@@ -135,6 +136,7 @@ std::string script_text(const Script& script) {
     Json steps = Json::array();
     for (const Step& step : script.steps) steps.push_back(json_of(step));
     return text_of({{"brokers", script.start.brokers},
+                    {"controllers", script.start.controllers},
                     {"topics", std::move(topics)},
                     {"seed", script.seed},
                     {"found", script.found},

@@ -13,3 +13,11 @@ foreach(first 1 100001 200001)
              COMMAND brokerscope sweep --random --seeds ${first}..${last})
     set_tests_properties(verdicts.random.${first} PROPERTIES LABELS sweep TIMEOUT 7200)
 endforeach()
+
+# Each fix of the replication protocol: the harm without it, and none with it.
+foreach(name kip101-hw-truncation kip101-divergence kip279-fast-failover kip320-zombie-replica
+        join-isr-early hw-before-truncate)
+    add_test(NAME replication_history.${name}
+             COMMAND brokerscope sweep repl-${name} --all-variants --seeds 1..1000)
+    set_tests_properties(replication_history.${name} PROPERTIES LABELS sweep TIMEOUT 600)
+endforeach()

@@ -1,4 +1,4 @@
-// Public failure reports that need `timestamp`, a disk's `size`, `emit` or `on.refusal`.
+// Public failure reports, and the scenario keys that they need.
 
 #include "tests/verdicts/judged_run.h"
 
@@ -29,6 +29,27 @@ std::string why_of(const std::string& name, const std::string& options = "") {
     const auto are_spaces = [](char a, char b) { return a == ' ' && b == ' '; };
     text.erase(std::ranges::unique(text, are_spaces).begin(), text.end());
     return text;
+}
+
+TEST(Quorum, of_two_elects_no_leader_while_one_is_down) {
+    const JudgedRun run(report_path("quorum-of-two"), "");
+    EXPECT_EQ(run.json["verdict"], "as-expected");
+    EXPECT_GE(run.json["counts"]["alarms"], 1);
+    EXPECT_THAT(why_of("quorum-of-two"), HasSubstr("majority"));
+}
+
+TEST(Reassignment, slows_the_acks_of_another_partition_unless_it_is_throttled) {
+    EXPECT_EQ(on_report("run", "move-slows-acks", "--all-variants").exit, 0);
+    EXPECT_THAT(on_report("explain", "move-slows-acks", "--check produce.latency.p95").text,
+                AllOf(HasSubstr("big/0"), HasSubstr("throttle")));
+}
+
+TEST(LatestOffset, of_a_new_leader_rewinds_a_group_only_without_kip_207) {
+    const std::string name = "rewind-after-leader-change";
+    EXPECT_EQ(on_report("run", name, "").exit, 0);
+    EXPECT_THAT(on_report("explain", name, "").text, HasSubstr("KIP-207"));
+    EXPECT_EQ(
+        on_report("run", name, "--set cluster.without=[] --set 'expect={dup-effect: 0}'").exit, 0);
 }
 
 TEST(RecordTimestamp, in_seconds_makes_retention_delete_new_records) {

@@ -41,9 +41,10 @@ struct ChangeCombination {
     Relevance cures;
 };
 
-/// `general_rows`, and then those about transactions.
+/// `general_rows`, those about transactions, and `cluster_rows`.
 std::span<const ChangeRow> change_rows();
 std::span<const ChangeRow> general_rows();
+std::span<const ChangeRow> cluster_rows();
 std::span<const ChangeCombination> change_combinations();
 
 }  // namespace brokerscope::sim::cause

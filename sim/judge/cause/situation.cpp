@@ -186,6 +186,12 @@ bool Situation::on_log_event(const trace::Event& event) {
         set_isr(event, shrunk->partition, shrunk->isr);
     } else if (const auto* expanded = std::get_if<trace::IsrExpanded>(&event.payload)) {
         set_isr(event, expanded->partition, expanded->isr);
+    } else if (const auto* moving = std::get_if<trace::ReassignmentStarted>(&event.payload)) {
+        for (const std::int32_t id : moving->adding.view())
+            logs_[moving->partition].replicas.insert(broker(id));
+    } else if (const auto* moved = std::get_if<trace::ReassignmentEnded>(&event.payload)) {
+        for (const std::int32_t id : moved->removed.view())
+            logs_[moved->partition].replicas.erase(broker(id));
     } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&event.payload)) {
         for (auto& [partition, log] : logs_)
             if (partition.topic == deleted->topic) log = {.elected = event.id};

@@ -146,6 +146,7 @@ std::span<const ChangeRow> change_rows() {
     static const std::vector<ChangeRow> all = [] {
         std::vector<ChangeRow> rows(general_rows().begin(), general_rows().end());
         rows.insert(rows.end(), std::begin(transaction_rows), std::end(transaction_rows));
+        rows.insert(rows.end(), cluster_rows().begin(), cluster_rows().end());
         return rows;
     }();
     return all;

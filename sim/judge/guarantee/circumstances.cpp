@@ -52,7 +52,13 @@ void note_incident(const trace::Event& event, const trace::TopicDeleted& fact, I
     all.topic_deletions[fact.topic].push_back(event.id);
 }
 
+void note_incident(const trace::Event&, const trace::ReassignmentEnded& fact, Incidents& all) {
+    all.reassigned.insert(fact.partition);
+}
+
 void note_incident(const trace::Event& event, const trace::LogDeleted& fact, Incidents& all) {
+    if (all.reassigned.contains(fact.partition))
+        end_leadership(event, all.leaderships[fact.partition]);
     if (all.topic_deletions.contains(fact.partition.topic))
         all.log_deletions[{event.node, fact.partition}] = event.id;
 }

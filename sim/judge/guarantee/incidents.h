@@ -105,6 +105,7 @@ struct Incidents {
     std::map<trace::Name, std::vector<trace::EventId>> topic_deletions;
     /// By broker and partition: when it last deleted the log of a deleted topic.
     std::map<std::pair<trace::Name, trace::Partition>, trace::EventId> log_deletions;
+    std::set<trace::Partition> reassigned;
 
     std::map<trace::Name, trace::EventId> first_starts;
     /// For each node: how its processes ended, in order.

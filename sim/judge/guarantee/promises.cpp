@@ -208,7 +208,7 @@ void weaken(std::string& value, const scenario::Action& action, std::string_view
     if (const auto* one_of = std::get_if<scenario::OneOf>(&action.what))
         for (const scenario::Action& inner : one_of->actions) weaken(value, inner, topic, name);
     const auto* change = std::get_if<scenario::SetConfig>(&action.what);
-    if (change == nullptr || change->topic != topic) return;
+    if (change == nullptr || (change->topic != topic && !change->topic.empty())) return;
     const auto set = change->config.find(name);
     if (set == change->config.end()) return;
     if (name == "min.insync.replicas"
@@ -218,6 +218,12 @@ void weaken(std::string& value, const scenario::Action& action, std::string_view
 }
 
 }  // namespace
+
+bool reassigns(const scenario::Action& action) {
+    return may_be(action, [](const scenario::Action& one) {
+        return std::holds_alternative<scenario::Reassign>(one.what);
+    });
+}
 
 bool changes_settings(const scenario::Action& action) {
     if (const auto* one_of = std::get_if<scenario::OneOf>(&action.what))
@@ -252,6 +258,13 @@ std::int32_t effective_min_isr(const Scenario& scenario, const scenario::Topic& 
     const std::string text = topic_setting(scenario, topic, "min.insync.replicas", "1");
     std::int64_t wanted = 1;
     std::from_chars(text.data(), text.data() + text.size(), wanted);
+    const auto note_fewer_replicas = [&](const scenario::Action& action) {
+        const auto* move = std::get_if<scenario::Reassign>(&action.what);
+        if (move != nullptr && move->partition.topic == topic.name && !move->replicas.empty())
+            wanted = std::min<std::int64_t>(wanted, std::ssize(move->replicas));
+        return false;
+    };
+    for (const scenario::Fault& fault : scenario.faults) may_be(fault.action, note_fewer_replicas);
     return static_cast<std::int32_t>(
         std::min<std::int64_t>(wanted, std::max<std::int64_t>(topic.replication_factor, 1)));
 }
@@ -260,7 +273,7 @@ std::int32_t highest_min_isr_set(const Scenario& scenario, const scenario::Topic
     std::int64_t highest = 0;
     const auto note = [&](const scenario::Action& action) {
         const auto* change = std::get_if<scenario::SetConfig>(&action.what);
-        if (change != nullptr && change->topic == topic.name)
+        if (change != nullptr && (change->topic == topic.name || change->topic.empty()))
             highest = std::max(highest, number_or(change->config, "min.insync.replicas", 0));
         return false;
     };

@@ -29,7 +29,8 @@ std::string_view reason_for(SequenceBreak::Kind kind) {
 bool lacks_replication_fix(core::Fixes fixes) {
     using core::Fix;
     return std::ranges::any_of(
-        std::array{Fix::kafka_3968, Fix::kafka_15583, Fix::kip_841, Fix::kip_903, Fix::kip_966},
+        std::array{Fix::kafka_3968, Fix::kafka_15583, Fix::kip_841, Fix::kip_903, Fix::kip_966,
+                   Fix::kip_101, Fix::kip_279, Fix::kafka_7128, Fix::kafka_7395},
         [&](Fix fix) { return !fixes.has(fix); });
 }
 
@@ -303,9 +304,20 @@ Allowance RunRecord::reset_by_former_leader(const GroupTerms& group, PartitionIn
     std::map<trace::Name, const PositionReset*> previous;
     for (const PositionReset& reset : resets_of(group, partition)) {
         const PositionReset* resumed = std::exchange(previous[reset.node], &reset);
-        if (reset.event < since || reset.event > event || resumed == nullptr ||
-            resumed->to != reset.from || reset.to < core::Offset{0} || reset.to >= reset.from)
+        if (reset.event < since || reset.event > event || reset.to < core::Offset{0} ||
+            reset.to >= reset.from)
             continue;
+        // Sarama compares its committed offset with the leader's latest before it resumes there.
+        const scenario::Client* client = scenario.client(names.text(reset.node));
+        if (client != nullptr && client->profile == "sarama") {
+            const auto is_before = [&](const Leadership& one) { return one.from < reset.event; };
+            if (!scenario.cluster.fixes.has(core::Fix::kip_207) &&
+                std::ranges::count_if(leaderships->second, is_before) > 1)
+                return {because::without_replication_fix, group.name};
+            resumed = &reset;
+        } else if (resumed == nullptr || resumed->to != reset.from) {
+            continue;
+        }
         const auto lacks_position = [&](const Leadership& leader) {
             const ProcessEnd* end = end_after(leader.node, leader.from);
             if (leader.from > reset.event || leader.to < resumed->event ||

@@ -4,6 +4,7 @@
 #include "sim/judge/guarantee/promises.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -100,7 +101,11 @@ Obstacle Terms::durability(std::string_view name) const {
     if (topic_setting(scenario_, name, "unclean.leader.election.enable", "false") != "false")
         return because::unclean_election_enabled;
     const core::Fixes fixes = scenario_.cluster.fixes;
-    const bool has_fixes = fixes.has(core::Fix::kip_966) && fixes.has(core::Fix::kip_903);
+    using core::Fix;
+    const bool has_fixes =
+        std::ranges::all_of(std::array{Fix::kip_966, Fix::kip_903, Fix::kip_101, Fix::kip_279,
+                                       Fix::kafka_7128, Fix::kafka_7395},
+                            [&](Fix fix) { return fixes.has(fix); });
     return has_fixes ? Obstacle{} : because::without_replication_fix;
 }
 

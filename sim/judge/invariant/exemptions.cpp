@@ -39,7 +39,7 @@ void Invariants::PartitionModel::set_isr(const trace::BrokerList& members) {
 /// (KIP-966: whoever comes back so leaves the ISR and the ELR).
 bool Invariants::may_be_replaced(const PartitionModel& model) {
     if (model.is_led_uncleanly || model.is_led_from_stale_elr) return true;
-    std::int32_t in_doubt = 0;
+    std::int32_t in_doubt = model.canceled_copies;
     bool is_a_part_lost = false;
     for (const auto& [node, replica] : model.replicas) {
         if (replica.ended_badly) ++in_doubt;
@@ -119,7 +119,7 @@ std::vector<LogLoss> Invariants::losses_without_leader() const {
     std::vector<LogLoss> losses;
     for (const auto& [partition, model] : models_) {
         if (leader_of(partition)) continue;
-        std::int32_t failed = 0;
+        std::int32_t failed = model.canceled_copies;
         bool has_lost_data = false;
         for (const Replica& replica : model.replicas | std::views::values) {
             failed += replica.ended_badly || replica.storage_lost ? 1 : 0;

@@ -53,8 +53,10 @@ void Invariants::on(const trace::Event&, const trace::FaultFired& fact) {
     if (action == "elect" && may_be_forced_) forced_.emplace(names_.text(fact.target));
     if (action != "set-config") return;
     reconfigured_.insert(fact.target);
+    const bool is_for_all = names_.text(fact.target) == "all brokers";
     for (const auto& [partition, rule] : partition_rules_) {
-        if (partition.topic != fact.target) continue;
+        if (partition.topic != fact.target && !is_for_all) continue;
+        reconfigured_.insert(partition.topic);
         PartitionModel& changed = model(partition);
         if (rule.highest_min_isr_set > rule.min_insync_replicas)
             changed.raised_minimum = rule.highest_min_isr_set;
@@ -300,7 +302,7 @@ void Invariants::on(const trace::Event& event, const trace::TopicDeleted& fact) 
 void Invariants::on(const trace::Event& event, const trace::LogDeleted& fact) {
     // A log whose partition.metadata did not survive a power loss is a stray, and starts over.
     const auto known = models_.find(fact.partition);
-    if (known == models_.end()) return;
+    if (known == models_.end() || forget_if_removed(known->second, event.node)) return;
     const auto replica = known->second.replicas.find(event.node);
     if (replica == known->second.replicas.end()) return;
     const std::vector<Hit>& hits = replica->second.hits;
@@ -344,6 +346,8 @@ void Invariants::on(const trace::Event& event, const trace::IsrShrunk& fact) {
 void Invariants::on(const trace::Event& event, const trace::IsrExpanded& fact) {
     PartitionModel& model = this->model(fact.partition);
     model.set_isr(fact.isr);
+    if (std::cmp_greater_equal(fact.isr.count, model.min_insync_replicas))
+        model.canceled_copies = 0;
     for (auto& [node, replica] : model.replicas) {
         if (number_of_broker(names_.text(node)) != fact.added) continue;
         // Until the new process registers, the controller has not learned of the unclean shutdown.

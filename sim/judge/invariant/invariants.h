@@ -259,6 +259,10 @@ private:
         /// They matter if a later leader has them.
         std::map<std::pair<core::ProducerId, core::Offset>, trace::EventId> overtaken_on_deposed;
         StableOffset stable;
+        std::set<core::BrokerId> removed;       ///< by a reassignment, and not added again
+        std::set<core::BrokerId> ever_removed;  ///< a broker learns of that late
+        /// In-sync copies that a canceled reassignment took from an ISR below the minimum.
+        std::int32_t canceled_copies = 0;
     };
 
     void check_sequence(const trace::Event&, PartitionModel&, Replica& leader,
@@ -274,6 +278,12 @@ private:
     void check_transactions(const trace::Event& event);
     void check_stable_offset(const trace::Event& event, trace::Partition partition,
                              PartitionModel& model);
+
+    // moved_replicas.cpp
+    void on(const trace::Event&, const trace::ReassignmentStarted&);
+    void on(const trace::Event&, const trace::ReassignmentEnded&);
+    bool is_assigned(const PartitionModel& model, trace::Name node) const;
+    bool forget_if_removed(PartitionModel& model, trace::Name node);
 
     // exemptions.cpp
     void check_quorum(const trace::Event& event);

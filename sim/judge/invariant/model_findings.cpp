@@ -81,9 +81,9 @@ std::vector<Divergence> Invariants::divergences() const {
     std::vector<Divergence> found;
     for (const auto& [partition, model] : models_) {
         // A broker that is down or cut off for good may keep what all others have lost.
-        const auto counts = [&, epoch = model.replaced_in](const auto& entry) {
+        const auto counts = [&, &known = model, epoch = model.replaced_in](const auto& entry) {
             const bool is_there = entry.second.running && entry.second.epoch >= epoch;
-            return is_there || epoch == core::no_leader_epoch;
+            return (is_there || epoch == core::no_leader_epoch) && is_assigned(known, entry.first);
         };
         const auto first = std::ranges::find_if(model.replicas, counts);
         if (first == model.replicas.end()) continue;
@@ -194,8 +194,10 @@ bool Invariants::has_converged(trace::Partition partition, const PartitionModel&
     if (model.true_hw != end) return false;
     // Offsets may be committed for ever; a follower learns of the last one with the next.
     const bool is_internal = names_.text(partition.topic).starts_with("__");
-    return std::ranges::all_of(model.replicas | std::views::values, [&](const Replica& replica) {
-        return !replica.running || (replica.log.end() == end && (is_internal || replica.hw == end));
+    return std::ranges::all_of(model.replicas, [&](const auto& entry) {
+        const Replica& replica = entry.second;
+        return !replica.running || !is_assigned(model, entry.first) ||
+               (replica.log.end() == end && (is_internal || replica.hw == end));
     });
 }
 
@@ -221,7 +223,11 @@ void Invariants::judge_convergence(trace::EventId now, core::Instant time) {
                     damage = reason(because::disk_broke_contract, name(partition), {file.hit});
         }
         if (damage) leave_unjudged(Invariant::conv, *damage);
-        const bool is_in_sync = std::cmp_equal(model.isr.count, model.replicas.size());
+        const bool is_in_sync =
+            model.isr.count ==
+            std::ranges::count_if(model.replicas, [&, &known = model](const auto& entry) {
+                return is_assigned(known, entry.first);
+            });
         // An application can write forever, such as one whose transactions always time out. On a
         // slow network, its last write is in flight for seconds.
         if (!damage && is_in_sync && time - model.written_at < core::seconds(5)) {

@@ -79,6 +79,10 @@ void Invariants::on(const trace::Event& event, const trace::LogRecovered& fact) 
     // The metadata log is opened too; it is the controller's, and no partition of the cluster.
     if (names_.text(fact.partition.topic) == "__cluster_metadata") return;
     PartitionModel& model = this->model(fact.partition);
+    // A broker may have deleted it just before it died.
+    if (fact.log_end_offset == core::Offset{0} &&
+        !model.isr.contains(number_of_broker(names_.text(event.node))))
+        forget_if_removed(model, event.node);
     Replica& replica = model.replicas[event.node];
     replica.running = true;
     if (fact.clean && fact.cut_bytes > 0)

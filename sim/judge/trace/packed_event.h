@@ -20,7 +20,7 @@ namespace brokerscope::sim {
 namespace trace = core::trace;
 
 /// Most words that an event has.
-inline constexpr std::size_t words_max = 24;
+inline constexpr std::size_t words_max = 32;
 using PackedFields = std::array<std::uint64_t, words_max>;
 
 /// What a word means for the store: how it is predicted, and whether it identifies its subject.

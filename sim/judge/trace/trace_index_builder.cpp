@@ -331,7 +331,12 @@ void TraceIndexBuilder::join_silence(core::BrokerId broker) {
     if (since != silent_.end()) join(since->second, JoinKind::silenced);
 }
 void TraceIndexBuilder::on(const trace::BrokerRegistered& fact) {
-    if (sender() != trace::Name{}) brokers_[fact.broker] = sender();
+    // In a quorum, the cause is another controller's Fetch.
+    if (const trace::Name* named =
+            reader_.names().find("broker-" + std::to_string(fact.broker.value)))
+        brokers_[fact.broker] = *named;
+    else if (sender() != trace::Name{})
+        brokers_[fact.broker] = sender();
 }
 void TraceIndexBuilder::on(const trace::BrokerFenced& fact) { join_silence(fact.broker); }
 void TraceIndexBuilder::on(const trace::LeaderElected& fact) {

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -165,6 +166,7 @@ struct Report {
     std::vector<std::string> unreadable;
     core::Release kafka = core::default_release;  ///< `cluster.version`
     bool nobody_connected = false;                ///< the cluster served, but no real client came
+    std::set<std::string> rare_states = {};       ///< that the run has reached; see rare_states.h
 };
 
 /// A count by its name in `expect`.

@@ -81,6 +81,7 @@ struct ViewFold {
     }
     /// The process and its memory are gone; what is on its disk stays.
     void forget_process() {
+        node().voter.reset();
         for (ReplicaView& held : view.replicas_) {
             if (held.node != event.node) continue;
             take_part_no_more(held);
@@ -205,7 +206,10 @@ struct ViewFold {
         return nullptr;
     }
     void operator()(const trace::BrokerRegistered& fact) {
-        const std::uint32_t place = view.node_at_.find(key_of(view.registering_));
+        // A quorum commits a registration later, when another one may have arrived.
+        const trace::Name* named = view.names().find("broker-" + std::to_string(fact.broker.value));
+        const std::uint32_t place =
+            view.node_at_.find(key_of(named != nullptr ? *named : view.registering_));
         if (place == core::FlatMap::none) return;
         NodeView& registered = view.nodes_[place];
         registered.broker = fact.broker;
@@ -250,6 +254,20 @@ struct ViewFold {
         PartitionView& changed = partition(fact.partition);
         changed.partition_epoch = fact.partition_epoch;
         changed.isr = fact.isr;
+    }
+    void operator()(const trace::ReassignmentStarted& fact) {
+        partition(fact.partition).adding = fact.adding;
+        partition(fact.partition).removing = fact.removing;
+    }
+    void operator()(const trace::ReassignmentEnded& fact) {
+        partition(fact.partition).adding = partition(fact.partition).removing = {};
+    }
+    void operator()(const trace::VoterChanged& fact) {
+        node().voter = fact.state;
+        node().quorum_epoch = fact.epoch;
+    }
+    void operator()(const trace::QuorumElected& fact) {
+        (*this)(trace::VoterChanged{trace::VoterState::leader, fact.epoch, core::no_broker});
     }
     void operator()(const trace::ReplicaOffline& fact) {
         take_part_no_more(replica(fact.partition));
@@ -522,6 +540,15 @@ void ClusterView::apply(const trace::Event& event) {
 const NodeView* ClusterView::node(trace::Name name) const {
     return find(nodes_, node_at_, key_of(name));
 }
+const NodeView* ClusterView::active_controller() const {
+    const NodeView* active = nullptr;
+    for (const NodeView& one : nodes_)
+        if (one.voter == trace::VoterState::leader &&
+            (active == nullptr || one.quorum_epoch > active->quorum_epoch))
+            active = &one;
+    return active;
+}
+
 const PartitionView* ClusterView::partition(trace::Partition id) const {
     return find(partitions_, partition_at_, key_of(id));
 }

@@ -38,6 +38,9 @@ struct NodeView {
     bool fenced = false;
     bool gave_up = false;  ///< its application stopped itself because of an error
     core::Instant since;   ///< of `state`
+    /// Of a running controller that is one of several.
+    std::optional<trace::VoterState> voter = {};
+    core::LeaderEpoch quorum_epoch = core::no_leader_epoch;
 };
 
 struct ConnectionView {
@@ -61,6 +64,8 @@ struct PartitionView {
     core::LeaderEpoch epoch = core::no_leader_epoch;
     core::PartitionEpoch partition_epoch{-1};
     trace::BrokerList isr;
+    trace::BrokerList adding = {};  ///< by a reassignment in progress
+    trace::BrokerList removing = {};
 };
 
 enum class ReplicaRole : std::uint8_t { none, leader, follower };
@@ -190,6 +195,8 @@ public:
     std::span<const ThrottledClient> throttled() const { return throttled_.clients(); }
 
     const NodeView* node(trace::Name name) const;
+    /// The running quorum leader with the highest epoch. Null with a single controller.
+    const NodeView* active_controller() const;
     const PartitionView* partition(trace::Partition partition) const;
     const ReplicaView* replica(trace::Partition partition, trace::Name node) const;
     const MessageView* message(trace::MessageId message) const;

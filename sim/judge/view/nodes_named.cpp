@@ -96,7 +96,8 @@ std::vector<std::string> nodes_named(const NodeRef& ref, const scenario::Scenari
                 if (broker.rack == ref.name) ids.push_back(broker.id);
             return ids;
         case Kind::controller:
-            // The view does not know which of several controllers is the active one.
+            if (const NodeView* active = view.active_controller())
+                return {std::string(view.names().text(active->name))};
             if (scenario.cluster.controllers.size() > 1) return {};
             return ids_of(scenario.cluster.controllers);
         case Kind::standby: return {};

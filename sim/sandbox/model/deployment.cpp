@@ -1,5 +1,6 @@
 #include "sim/sandbox/model/deployment.h"
 
+#include "core/base/assert.h"
 #include "sim/scenario/values.h"
 #include "sim/scenario/yaml_text.h"
 
@@ -72,10 +73,12 @@ int number_of(std::string_view node) {
 }
 
 std::string broker_name(int number) { return fmt::format("broker-{}", number); }
+std::string controller_name(int number) { return fmt::format("controller-{}", number); }
 
 Deployment::Deployment(const Script& script, core::Instant until)
     : seed_(script.seed),
       brokers_(script.start.brokers),
+      controllers_(script.start.controllers),
       broker_starts_(static_cast<std::size_t>(brokers_)),
       faults_(script.found) {
     for (const TopicSetup& topic : script.start.topics) add_topic(topic);
@@ -85,7 +88,7 @@ Deployment::Deployment(const Script& script, core::Instant until)
 }
 
 Setup Deployment::setup() const {
-    Setup setup{.brokers = brokers_, .topics = {}};
+    Setup setup{.brokers = brokers_, .topics = {}, .controllers = controllers_};
     for (const Topic& topic : topics_) {
         TopicSetup& same = setup.topics.emplace_back(
             TopicSetup{topic.settings, static_cast<int>(topic.producers.size()), {}});
@@ -124,6 +127,7 @@ std::optional<Refusal> Deployment::refuse(const Resize& resize) const {
         if (!resize.grows && has_fault()) return Refusal::client_has_fault;
         return std::nullopt;
     };
+    if (resize.of == Of::controllers) return within(controllers_ + change, 1, controllers_max);
     if (resize.of == Of::brokers) {
         if (const auto limit = within(brokers_ + change, 1, brokers_max)) return limit;
         if (resize.grows) return std::nullopt;
@@ -173,6 +177,8 @@ const Topic* Deployment::topic_of_producer(std::string_view node) const {
 bool Deployment::is_node(std::string_view node) const {
     if (const int number = number_of(node); node == broker_name(number))
         return number >= 1 && number <= brokers_;
+    if (const int number = number_of(node); node == controller_name(number))
+        return number >= 1 && number <= controllers_;
     for (const Topic& topic : topics_)
         for (const Group& group : topic.groups)
             if (std::ranges::count(group.consumers, node, &Client::node) > 0) return true;
@@ -187,6 +193,9 @@ std::optional<Refusal> Deployment::refuse(const Send& send) const {
 
 std::optional<Refusal> Deployment::refuse(const Strike& strike) const {
     if (!is_node(strike.node)) return Refusal::not_a_target;
+    const bool is_drop =
+        strike.fault == Fault::drop_request || strike.fault == Fault::drop_response;
+    if (is_drop && strike.node.starts_with("controller")) return Refusal::not_a_target;
     const auto [first, last] = lasting_.equal_range(strike.node);
     if (std::any_of(first, last, [&](const auto& one) { return one.second.fault == strike.fault; }))
         return Refusal::node_has_fault;
@@ -291,6 +300,7 @@ void Deployment::carry_out(const Resize& resize) {
     const auto retire_all = [&](const std::vector<Client>& clients) {
         for (const Client& client : clients) retire(client);
     };
+    ASSERT(resize.of != Of::controllers, "that starts a new script");
     if (resize.of == Of::brokers) return resize_brokers(resize.grows);
     if (resize.of == Of::topics) {
         if (resize.grows) {

@@ -63,6 +63,7 @@ struct DeclaredClient {
 /// `producer-1-v2` has the number 1; 0 if the name has none.
 int number_of(std::string_view node);
 std::string broker_name(int number);
+std::string controller_name(int number);
 
 class Deployment {
 public:
@@ -75,6 +76,7 @@ public:
     void apply(const Step& step);
 
     int brokers() const { return brokers_; }
+    int controllers() const { return controllers_; }
     /// Including those that were removed, which have the highest numbers.
     int brokers_ever() const { return static_cast<int>(broker_starts_.size()); }
     const std::vector<Topic>& topics() const { return topics_; }
@@ -123,6 +125,7 @@ private:
     core::Instant now_;
     std::uint64_t seed_;
     int brokers_;
+    int controllers_;
     std::vector<core::Instant> broker_starts_;
     std::vector<std::string> removals_;  ///< the faults that keep removed brokers down
     std::vector<Topic> topics_;

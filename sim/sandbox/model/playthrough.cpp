@@ -23,7 +23,7 @@ std::unique_ptr<Run> run_of(std::string_view text) {
 
 template <class What>
 scenario::NodeRefs nodes_of(const What& what) {
-    // The controller is not drawn, so its side counts as the larger one.
+    // A node is cut off from the controller's side, so that counts as the larger one.
     const auto size_of = [](const scenario::NodeRefs& side) {
         return side.size() +
                (std::ranges::count(side, "controller-1", &scenario::NodeRef::name) > 0 ? 100 : 0);

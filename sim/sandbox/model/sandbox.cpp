@@ -107,6 +107,13 @@ std::optional<Refusal> Sandbox::refusal(const Command& command) const {
 
 std::optional<Refusal> Sandbox::perform(const Command& command) {
     if (const auto refused = refusal(command)) return refused;
+    if (const auto* resize = std::get_if<Resize>(&command);
+        resize != nullptr && resize->of == Resize::Of::controllers) {
+        Script fresh{.start = deployment_.setup(), .seed = state_.script.seed};
+        fresh.start.controllers += resize->grows ? 1 : -1;
+        replace(std::move(fresh), opening, opening);
+        return std::nullopt;
+    }
     remember();
     constexpr std::int64_t tick = core::milliseconds(1).ns;
     const Step step{core::Instant{(state_.now.ns / tick + 1) * tick}, command};

@@ -43,6 +43,19 @@ std::string consumer_text(const DeclaredClient& client) {
                                        : "auto");
 }
 
+/// An election on the slow network would take too long. Brokers reach them as they reach clients.
+std::string controller_links(int controllers) {
+    std::string links;
+    for (int number = 1; number <= controllers; ++number) {
+        std::vector<std::string> peers{"admin"};
+        for (int other = 1; other < number; ++other) peers.push_back(controller_name(other));
+        for (const std::string& peer : peers)
+            links += fmt::format("      - {{between: [{}, {}], latency: 50ms}}\n",
+                                 controller_name(number), peer);
+    }
+    return links;
+}
+
 }  // namespace
 
 std::string Deployment::scenario_text(core::Instant end) const {
@@ -68,6 +81,10 @@ std::string Deployment::scenario_text(core::Instant end) const {
                             start > core::Instant{} ? ", start: " + time_text(start) : "");
         links += fmt::format("      - {{between: [{}, rack-a], latency: {}}}\n",
                              broker_name(number++), scenario::to_string(replication_latency / 2));
+    }
+    if (controllers_ > 1) {
+        text += fmt::format("  controllers: {}\n", controllers_);
+        links += controller_links(controllers_);
     }
     text += fmt::format("  network:\n    latency: {}\n    links:\n{}  topics:\n",
                         scenario::to_string(client_latency), links);

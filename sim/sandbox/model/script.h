@@ -12,6 +12,7 @@
 namespace brokerscope::sim::sandbox {
 
 inline constexpr int brokers_max = 20;
+inline constexpr int controllers_max = 5;
 inline constexpr int topics_max = 6;
 inline constexpr int partitions_max = 200;
 inline constexpr int replicas_max = 5;
@@ -50,12 +51,14 @@ struct TopicSetup {
 struct Setup {
     int brokers = 2;
     std::vector<TopicSetup> topics{TopicSetup{}};
+    int controllers = 1;
     friend bool operator==(const Setup&, const Setup&) = default;
 };
 
 /// Adds or removes one of something. `topic` and `group` are places among those that exist.
+/// The voters of a quorum are static, so another number of controllers starts a new script.
 struct Resize {
-    enum class Of : std::uint8_t { brokers, topics, producers, groups, consumers };
+    enum class Of : std::uint8_t { brokers, topics, producers, groups, consumers, controllers };
     Of of = Of::brokers;
     bool grows = true;
     std::size_t topic = 0;

@@ -280,6 +280,9 @@ void draw_board(Pad& pad, Rect area) {
     draw_producers(pad, board);
     draw_brokers(pad, board);
     draw_groups(pad, board);
+    const Rect& last = board.columns.back().rect;
+    const double left = board.columns.front().rect.x - 158;
+    draw_controllers(pad, {left, last.bottom() + 6, last.right() - left, 26});
     draw_parcels(pad, board);
 }
 
@@ -301,8 +304,10 @@ double stack_board(Pad& pad, Rect area) {
     board.ports = std::move(lower.ports);
     board.row_ports = std::move(lower.row_ports);
     draw_topics(pad, board);
+    const double y = board.steppers + (pad.sandbox.deployment().topics().size() > 1 ? 82 : 40);
+    draw_controllers(pad, {area.x, y, area.width, 30});
     draw_parcels(pad, board);
-    return board.steppers + (pad.sandbox.deployment().topics().size() > 1 ? 82 : 40);
+    return y + 40;
 }
 
 }  // namespace brokerscope::sim::sandbox

@@ -71,6 +71,8 @@ void draw_brokers(Pad& pad, const Board& board);
 void draw_producers(Pad& pad, Board& board);
 void draw_groups(Pad& pad, Board& board);
 void draw_parcels(Pad& pad, const Board& board);
+/// Their stepper at the left of `area`, and a card for each.
+void draw_controllers(Pad& pad, Rect area);
 
 /// The batch with this offset; null if the replica has none.
 const LogBatch* batch_at(const ReplicaView& replica, core::Offset offset);

@@ -54,8 +54,8 @@ std::optional<Command> command_of(std::string_view control, const Deployment& de
     if (name == "send") return Send{std::string(value), state.key};
     if (Settings settings = topic.settings; change(settings, name, value))
         return Configure{place, settings};
-    constexpr std::array<std::string_view, 5> things{"brokers", "topics", "producers", "groups",
-                                                     "consumers"};
+    constexpr std::array<std::string_view, 6> things{"brokers", "topics",    "producers",
+                                                     "groups",  "consumers", "controllers"};
     const auto thing = std::ranges::find(things, name);
     if (thing == things.end()) return std::nullopt;
     Resize resize{static_cast<Resize::Of>(thing - things.begin()), value == "+", place,

@@ -143,6 +143,7 @@ void Screen::perform(const Command& command) {
     state_.tool.reset();
     if (std::holds_alternative<Retrial>(state_.subject)) state_.subject = {};
     const auto* resize = std::get_if<Resize>(&command);
+    if (resize != nullptr && resize->of == Resize::Of::controllers) forget_subject();
     if (resize == nullptr || !resize->grows) return;
     if (resize->of == Resize::Of::topics) state_.topic = topics;
     if (resize->of == Resize::Of::groups) state_.group = groups;

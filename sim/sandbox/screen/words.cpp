@@ -12,6 +12,7 @@ std::string clock_text(core::Instant time) {
 std::string Words::node(std::string_view name) const {
     const int number = number_of(name);
     if (name.starts_with("broker")) return fmt::format("Broker {}", number);
+    if (name.starts_with("controller")) return say("Controller {}", "控制器 {}", number);
     if (name.starts_with("producer")) return say("Producer {}", "生产者 {}", number);
     if (name.starts_with("consumer")) return say("Consumer {}", "消费者 {}", number);
     return std::string(name);
@@ -150,6 +151,11 @@ std::string Words::effect(const Command& command, const Settings& before) const 
                        "幂等需要 acks=all，所以两者一起改变。生产者随之重启。");
         return say("The producers restart with the new setting.", "生产者以新的配置重启。");
     }
+    if (const auto* resize = std::get_if<Resize>(&command);
+        resize != nullptr && resize->of == Resize::Of::controllers)
+        return say(
+            "The voters are static, so the cluster starts again. A majority must be running.",
+            "投票者是固定的，所以集群重新开始。必须有过半数的控制器在运行。");
     const auto* strike = std::get_if<Strike>(&command);
     if (strike == nullptr) return {};
     if (strike->fault != Fault::drop_request && strike->fault != Fault::drop_response)
@@ -171,8 +177,8 @@ std::string Words::hint(const ViewState& state) const {
         return say("Click a node to end its faults, or to restart it cleanly.",
                    "点击一个节点，结束它的故障或正常重启它。");
     if (state.tool)
-        return say("{}: click a broker, a producer or a consumer. Esc cancels.",
-                   "{}：点击 Broker、生产者或消费者。按 Esc 取消。", tool(*state.tool));
+        return say("{}: click an outlined node. Esc cancels.", "{}：点击带框的节点。按 Esc 取消。",
+                   tool(*state.tool));
     if (const auto* command = std::get_if<Command>(&state.notice))
         if (std::string text = effect(*command, state.settings_before); !text.empty()) return text;
     return say("Pick a fault, then click its target.", "选一种故障，再点击目标。");

@@ -182,6 +182,11 @@ MESSAGE(fact_compacted,
     "{record} 写入 {age} 后被日志压缩删除：它的键有更新的消息，或者它是超过 delete.retention.ms "
     "的墓碑")
 MESSAGE(fact_log_deleted, "{record} was deleted with its topic", "{record} 随主题一起被删除")
+MESSAGE(fact_reassignment_competes,
+    "A reassignment made {brokers} copy {partition}, which competed with other replication",
+    "分区迁移让 {brokers} 复制 {partition}，与其他复制流量争抢带宽")
+MESSAGE(fact_replica_removed, "A reassignment removed {node}, which deleted its copy of {record}",
+    "分区迁移移除了 {node}，它删除了自己那份 {record}")
 MESSAGE(fact_topic_deleted, "Topic {topic} was deleted", "主题 {topic} 被删除了")
 MESSAGE(fact_topic_recreated, "Topic {topic} was created again, empty (partitions: {partitions})",
     "主题 {topic} 被重新创建，内容为空（分区数：{partitions}）")
@@ -270,6 +275,10 @@ MESSAGE(fact_in_inbox, "{node} skipped {record}, because its ID was in the dedup
 MESSAGE(fact_commit_missing,
     "{node} did not get back offset {committed}, which its group had committed earlier",
     "{node} 没有取回所在的组先前提交的偏移量 {committed}")
+MESSAGE(fact_latest_behind,
+    "The new leader's high watermark had not caught up, so without KIP-207 it reported a latest "
+    "offset below the committed offset {committed}",
+    "新 Leader 的高水位还没追上，没有 KIP-207 时，它报告的最新偏移量小于已提交的偏移量 {committed}")
 MESSAGE(fact_moved_back, "{move}, and {record} (offset {at}) was delivered again",
     "{move}，{record}（偏移量 {at}）被再次投递")
 MESSAGE(fact_moved_past, "{move}, past {record} (offset {at})",
@@ -397,7 +406,7 @@ MESSAGE(wait_controller,
     "{whom} was unavailable for {length}, so no leader or ISR could change{details}",
     "{whom} 有 {length} 不可用，Leader 和 ISR 都无法变更{details}")
 MESSAGE(wait_quorum,
-    "without {whom}, the controller quorum had no majority for {length}, so no leader or ISR "
+    "Without {whom}, the controller quorum had no majority for {length}, so no leader or ISR "
     "could change{details}",
     "没有 {whom}，控制器有 {length} 凑不够多数派，Leader 和 ISR 都无法变更{details}")
 MESSAGE(wait_producer_id,

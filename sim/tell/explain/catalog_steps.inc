@@ -101,6 +101,12 @@ MESSAGE(step_compacted, "Compaction removes {record} from {partition} on {node}"
 MESSAGE(step_log_deleted, "{node} deletes its log of {partition}, with {record} in it",
     "{node} 删除 {partition} 的日志，其中包含 {record}")
 MESSAGE(step_topic_deleted, "The controller deletes topic {topic}", "控制器删除主题 {topic}")
+MESSAGE(step_reassignment_started, "The controller adds {brokers} to the replicas of {partition}",
+    "控制器把 {brokers} 加入 {partition} 的副本")
+MESSAGE(step_reassignment_completed, "The move of {partition} is complete (replicas: {brokers})",
+    "{partition} 迁移完成（副本：{brokers}）")
+MESSAGE(step_reassignment_canceled, "The move of {partition} is canceled (replicas: {brokers})",
+    "{partition} 的迁移被取消（副本：{brokers}）")
 MESSAGE(step_topic_created,
     "The controller creates topic {topic} (replication factor {replication_factor})",
     "控制器创建主题 {topic}（副本数 {replication_factor}）")

@@ -132,7 +132,7 @@ std::string harm_text(const Findings& findings, const cause::Harm& harm) {
                               {"time", duration_text(row.first->time - core::Instant{})},
                               {"what", row.first->what}});
     const std::string value = measure_text(harm, cause::value_of(harm, findings.outcome));
-    return words.say(harm.expected ? Message::head_figure_missed : Message::head_figure,
+    return words.say(harm.fails_run ? Message::head_figure_missed : Message::head_figure,
                      {{"name", harm.name + words.aside(harm.scope)},
                       {"value", value},
                       {"expected", harm.expected ? scenario::to_string(*harm.expected) : ""}});

@@ -178,6 +178,8 @@ private:
     void on(const trace::LogStartAdvanced&);
     void on(const trace::RecordsCompacted&);
     void on(const trace::LogDeleted&);
+    void on(const trace::ReassignmentStarted&);
+    void on(const trace::ReassignmentEnded&);
     void on(const trace::TopicDeleted&);
     void on(const trace::TopicCreated&);
     void on(const trace::ProducersExpired&);
@@ -292,6 +294,7 @@ private:
     std::pair<trace::Partition, core::Offset> first_input_;  ///< of the first record, if emitted
     std::set<trace::Name> halting_, wiped_, lost_unsynced_, damaged_;
     std::set<trace::Name> deleted_topics_;
+    std::set<trace::Partition> reassigned_;
     std::set<std::string> fenced_, registering_;
     /// Of real clients.
     std::map<trace::Name, std::int32_t> connections_;

@@ -230,6 +230,10 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
     if (fact.from < core::Offset{0} && (is_automatic || policy == "committed") &&
         committed >= core::Offset{0} && (is_automatic || fact.to < committed))
         note(aspects, 3, Message::fact_commit_missing, {{"committed", committed}});
+    const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
+    if (how == Message::moved_out_of_range && fact.from == committed && client != nullptr &&
+        client->profile == "sarama" && !words_.scenario.cluster.fixes.has(core::Fix::kip_207))
+        note(aspects, 3, Message::fact_latest_behind, {{"committed", committed}});
     note(aspects, how == Message::moved_to_committed || progress().was_removed ? 2 : 3,
          goes_back ? Message::fact_moved_back : Message::fact_moved_past,
          {{"move", words_.state(how, {}, event_).clause}});

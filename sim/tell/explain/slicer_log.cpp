@@ -195,7 +195,37 @@ void Slicer::on(const trace::RecordsCompacted& fact) {
            {});
 }
 
+/// A move competes with all other replication of its brokers, so any partition's may delay a
+/// record.
+void Slicer::on(const trace::ReassignmentStarted& fact) {
+    const auto is_followed = [&](std::int32_t id) {
+        const trace::Name* node = words_.names.find(words_.broker(core::BrokerId{id}));
+        return node != nullptr && follows(*node);
+    };
+    if (!concerns(fact.partition) && std::ranges::none_of(fact.adding.view(), is_followed)) return;
+    if (fact.adding.count == 0) return;
+    const Arguments arguments{{"brokers", words_.brokers(fact.adding)}};
+    if (concerns(fact.partition)) tell(Message::step_reassignment_started, arguments);
+    const bool is_needed = std::ranges::any_of(firings_, [&](const auto& entry) {
+        return focus_.needed_faults.contains(entry.first) &&
+               words_.name(entry.second.fact.action) == scenario::Reassign::word;
+    });
+    if (is_needed) note(aspect::delayed, 3, Message::fact_reassignment_competes, arguments);
+}
+
+void Slicer::on(const trace::ReassignmentEnded& fact) {
+    if (!concerns(fact.partition)) return;
+    reassigned_.insert(fact.partition);
+    tell(fact.canceled ? Message::step_reassignment_canceled : Message::step_reassignment_completed,
+         {{"brokers", words_.brokers(fact.replicas)}});
+}
+
 void Slicer::on(const trace::LogDeleted& fact) {
+    if (reassigned_.contains(fact.partition) && !deleted_topics_.contains(fact.partition.topic)) {
+        drop_from(fact.partition, core::Offset{0}, Message::step_log_deleted,
+                  Message::fact_replica_removed);
+        return;
+    }
     remove(fact.partition, core::Offset{0}, fact.log_end_offset, Message::step_log_deleted,
            Message::fact_log_deleted, {});
 }

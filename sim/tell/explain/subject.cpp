@@ -8,6 +8,7 @@
 #include "sim/tell/explain/contains.h"
 
 #include <algorithm>
+#include <map>
 
 namespace brokerscope::sim::narrative {
 
@@ -63,6 +64,26 @@ bool is_expected(const Findings& findings, const cause::Harm& harm) {
     return row != nullptr && row->expected && !row->expected->holds(0, 0);
 }
 
+/// A latency as a harm, which is gone in a run with less than `limit`.
+cause::Harm high_latency(const Findings& findings, std::string_view name, std::int64_t limit) {
+    using scenario::Comparison;
+    cause::Harm harm{
+        .kind = Kind::figure,
+        .name = std::string(name),
+        .expected = Comparison{Comparison::Relation::less, limit, Comparison::Unit::nanoseconds}};
+    harm.amount = cause::measure(harm, findings.outcome);
+    return harm;
+}
+
+/// The scenario was written to show that something is slow.
+std::optional<cause::Harm> expected_latency(const Findings& findings) {
+    for (const FigureRow& row : findings.what.report.figures)
+        if (row.name.contains(".latency.") && !row.expected.holds(0, 0) &&
+            row.expected.holds(INT64_MAX, 0))
+            return high_latency(findings, row.name, row.expected.value);
+    return std::nullopt;
+}
+
 /// A harm for something that can be asked about although nothing is wrong with it.
 std::optional<cause::Harm> harm_on_request(const Findings& findings, std::string_view name) {
     if (name == "stall" && !findings.outcome.stalls.empty())
@@ -77,6 +98,7 @@ std::optional<cause::Harm> harm_on_request(const Findings& findings, std::string
         if (row.status == Status::not_judged)
             return cause::Harm{.kind = Kind::not_judged, .name = row.name, .amount = 1};
     }
+    if (auto harm = expected_latency(findings); harm && harm->name == name) return harm;
     if (name == "failed" || (!contains(producer_counts, name) && !contains(other_counts, name) &&
                              scenario::find_metric_fault(name)))
         return std::nullopt;
@@ -93,6 +115,26 @@ std::optional<core::Offset> offset_at_stake(const trace::Event& event) {
     if (const auto* write = std::get_if<trace::BatchAppended>(&event.payload))
         return write->base_offset;
     return std::nullopt;
+}
+
+/// The record that waited longest for its acknowledgment.
+std::optional<RecordId> slowest_record(TraceReader& reader) {
+    std::map<std::pair<trace::Name, std::int64_t>, std::pair<core::Instant, RecordId>> batches;
+    std::optional<RecordId> slowest;
+    core::Duration longest;
+    for (std::size_t place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        const auto* sent = std::get_if<trace::RecordSent>(&event.payload);
+        if (sent != nullptr && sent->index == 0)
+            batches[{event.node, sent->batch.value}] = {event.time, {event.node, sent->record}};
+        const auto* acked = std::get_if<trace::BatchAcknowledged>(&event.payload);
+        if (acked == nullptr) continue;
+        const auto batch = batches.extract({event.node, acked->batch.value});
+        if (!batch || event.time - batch.mapped().first <= longest) continue;
+        longest = event.time - batch.mapped().first;
+        slowest = batch.mapped().second;
+    }
+    return slowest;
 }
 
 class Locator {
@@ -389,6 +431,11 @@ void Locator::metric(const cause::Harm& harm) {
             (!partition || one.partition == core::to_string(*partition)))
             return stall(&one);
     }
+    if (!harm.name.starts_with("produce.latency.")) return;
+    if (const auto record = slowest_record(reader_)) {
+        focus(aspect::delayed).records = {*record};
+        find_wait();
+    }
 }
 
 void Locator::stop(const std::string& client) {
@@ -504,7 +551,7 @@ std::expected<std::optional<cause::Harm>, std::string> choose_harm(const Finding
         if (auto harm = first([&](const cause::Harm& one) { return one.fails_run; })) return harm;
         if (auto harm = first([&](const cause::Harm& one) { return is_expected(findings, one); }))
             return harm;
-        return first([](const cause::Harm&) { return true; });
+        return harms.empty() ? expected_latency(findings) : harms.front();
     }
     if (auto harm = first([&](const cause::Harm& one) { return question_for(one) == check; }))
         return harm;

@@ -61,6 +61,7 @@ constexpr FigureName figure_names[] = {
     {"produce.latency.max", "max ack latency", "全部在此时间内成功"},
     {"append.latency.p50", "median append latency", "写入一条通常用时"},
     {"consume.latency.p50", "median delivery latency", "读到通常用时"},
+    {"consume.latency.max", "max delivery latency", "读到最长用时"},
     {"produce.throughput", "records written per second", "每秒写入的消息"},
     {"device.writes", "disk writes", "写磁盘的次数"},
     {"device.reads", "disk reads", "读磁盘的次数"},

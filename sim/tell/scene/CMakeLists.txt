@@ -4,7 +4,8 @@ brokerscope_library(sim/tell/scene
             harm_marks.cpp overview.cpp ownership.cpp side_by_side.cpp stage_headings.cpp
             lasting_faults.cpp load_chart.cpp log_cells.cpp log_readers.cpp log_transactions.cpp
             logs.cpp logs_plan.cpp membership.cpp parting.cpp record_label.cpp records_of.cpp
-            replica_axis.cpp sketch.cpp space_time.cpp stage.cpp stage_brokers.cpp stage_clients.cpp
+            replica_axis.cpp sketch.cpp space_time.cpp stage.cpp stage_brokers.cpp
+            stage_controllers.cpp stage_clients.cpp
             stage_column.cpp stage_effects.cpp stage_flights.cpp stage_layout.cpp stage_legend.cpp
             stage_links.cpp stage_replicas.cpp text_metrics.cpp theme.cpp timeline.cpp
             timeline_signs.cpp visible.cpp way.cpp icons.cpp recap.cpp recap_lines.cpp

@@ -5,6 +5,7 @@
 #include "sim/tell/scene/client_sentences.h"
 #include "sim/tell/scene/cluster_sentences.h"
 #include "sim/tell/scene/group_sentences.h"
+#include "sim/tell/scene/placement_sentences.h"
 #include "sim/tell/scene/quorum_sentences.h"
 #include "sim/tell/scene/transaction_sentences.h"
 #include "sim/tell/scene/world_sentences.h"
@@ -22,7 +23,8 @@ struct AllSentences : WorldSentences,
                       GroupSentences,
                       ApplicationSentences,
                       TransactionSentences,
-                      QuorumSentences {
+                      QuorumSentences,
+                      PlacementSentences {
     using WorldSentences::operator();
     using ClusterSentences::operator();
     using ClientSentences::operator();
@@ -30,6 +32,7 @@ struct AllSentences : WorldSentences,
     using ApplicationSentences::operator();
     using TransactionSentences::operator();
     using QuorumSentences::operator();
+    using PlacementSentences::operator();
 };
 
 }  // namespace
@@ -37,7 +40,7 @@ struct AllSentences : WorldSentences,
 std::string sentence_of(const trace::Event& event, const Teller& teller) {
     const SentenceWriter writer{event, teller};
     const AllSentences sentences{{writer}, {writer}, {writer}, {writer},
-                                 {writer}, {writer}, {writer}};
+                                 {writer}, {writer}, {writer}, {writer}};
     // Names come from scenario files and real clients.
     return core::printable(std::visit(sentences, event.payload));
 }

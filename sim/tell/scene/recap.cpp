@@ -48,6 +48,8 @@ constexpr std::pair<std::string_view, int> kind_weights[] = {
     {"call.refused", 82}, {"service.effect", 48}, {"txn.ended", 62}, {"txn.failed", 78},
     {"txn.rejected", 80}, {"txn.skipped", 48}, {"marker.appended", 52},
     {"producer.identified", 62}, {"record.taken", 58},
+    {"quorum.elected", 74}, {"vote.cast", 46}, {"voter.changed", 48}, {"reassignment.started", 78},
+    {"reassignment.ended", 78}, {"read.replica.changed", 74},
 };
 // clang-format on
 
@@ -186,11 +188,21 @@ private:
                 polled->count, polled->content, polled->index};
         } else if (const auto* led = std::get_if<trace::LeaderStarted>(&payload)) {
             leaders_[led->partition] = event.node;
+        } else if (const auto* read = std::get_if<trace::ReadReplicaChanged>(&payload)) {
+            read_replicas_[{event.node, read->partition}] = read->replica;
         } else if (const auto* fired = std::get_if<trace::FaultFired>(&payload)) {
             actions_[fired->fault] = fired->action;
         } else if (const auto* phase = std::get_if<trace::RunPhase>(&payload)) {
             is_settling_ = phase->phase >= trace::Phase::settle;
         }
+    }
+
+    trace::Name source_of(trace::Name consumer, trace::Partition partition) {
+        const auto follower = read_replicas_.find({consumer, partition});
+        if (follower == read_replicas_.end()) return leaders_[partition];
+        const trace::Name* name =
+            run_.store.names().find(fmt::format("broker-{}", follower->second.value));
+        return name != nullptr ? *name : leaders_[partition];
     }
 
     template <class Fact>
@@ -244,7 +256,7 @@ private:
                 if constexpr (requires { fact.failed; }) group.is_repetitive = fact.failed;
                 if constexpr (requires { fact.fault; }) group.other = actions_[fact.fault];
                 if constexpr (std::is_same_v<Fact, trace::RecordPolled>)
-                    group.other = leaders_[fact.partition];
+                    group.other = source_of(event.node, fact.partition);
             },
             event.payload);
         group.count += group.last_span.count;
@@ -430,6 +442,7 @@ private:
     std::map<std::tuple<trace::Name, trace::Partition, std::int32_t>, RecordSpan> requests_;
     std::map<std::tuple<trace::Name, trace::Partition, core::Offset>, RecordSpan> polls_;
     std::map<trace::Partition, trace::Name> leaders_;
+    std::map<std::pair<trace::Name, trace::Partition>, core::BrokerId> read_replicas_;
     std::map<std::int32_t, trace::Name> actions_;
     std::set<trace::Name> identified_;
     bool is_settling_ = false;

@@ -30,6 +30,7 @@ constexpr std::pair<std::string_view, Bilingual> fault_lines[] = {
     {"reset-offsets", {"an operator resets offsets: {}", "运维人员重置偏移量：{}"}},
     {"set-quota", {"an operator sets a quota: {}", "运维人员设置配额：{}"}},
     {"set-config", {"an operator changes a setting: {}", "运维人员更改配置：{}"}},
+    {"reassign", {"an operator reassigns a partition: {}", "运维人员迁移分区：{}"}},
 };
 
 /// `{}` is the role's first argument.
@@ -231,6 +232,10 @@ struct RecapSentences : SentenceWriter {
     }
     std::string operator()(const trace::MemberLeft& fact) const {
         if (fact.departure == trace::Departure::left) return sentence_of(event, teller) + times();
+        if (fact.departure == trace::Departure::replaced)
+            return say({"{} is back as the same static member of group {}",
+                        "{} 以同一个静态成员的身份回到组 {}"},
+                       name(fact.client), name(fact.group));
         return say({"the coordinator removes {} from group {}", "协调者把 {} 移出组 {}"},
                    name(fact.client), name(fact.group));
     }
@@ -240,6 +245,12 @@ struct RecapSentences : SentenceWriter {
                     name(fact.group), fact.offset.value, in(fact.partition));
     }
     std::string operator()(const trace::RecordPolled& fact) const {
+        const scenario::Client* client = run.scenario.client(node());
+        if (client != nullptr && client->consumer &&
+            client->consumer->config.contains("client.rack"))
+            return tell(
+                {"{0} polls {1} of {3}, fetched from {2}", "{0} poll 到 {3} 的 {1}，取自 {2}"},
+                line.other, in(fact.partition));
         return tell({"{0} polls {1}, fetched from {2}, the leader of {3}",
                      "{0} poll 到 {1}，取自 {3} 的 leader {2}"},
                     line.other, in(fact.partition));

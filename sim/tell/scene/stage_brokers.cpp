@@ -1,4 +1,4 @@
-// Brokers with their replicas, and controllers. See stage.h.
+// Brokers with their replicas. See stage.h.
 
 #include "sim/tell/scene/icons.h"
 #include "sim/tell/scene/stage_parts.h"
@@ -251,8 +251,12 @@ DisksPlan draw_head(StageParts& parts, const StagePlace& place, const NodeView* 
         head.x += icon * 1.4;
         head.width -= icon * 1.4;
     }
-    double wanted = std::min(text_width(place.node, name), head.width);
-    parts.plate({head.x, head.y, wanted + 1, head.height}, place.node, name, down, ground);
+    std::string title = place.node;
+    for (const scenario::Broker& broker : parts.moment.scenario.cluster.brokers)
+        if (broker.id == place.node && !broker.rack.empty() && head.width > parts.layout.small * 20)
+            title += parts.fill({" (rack {})", "（机架 {}）"}, {broker.rack});
+    double wanted = std::min(text_width(title, name), head.width);
+    parts.plate({head.x, head.y, wanted + 1, head.height}, title, name, down, ground);
     const bool fine = node != nullptr && node->state == ProcessState::up && !node->fenced;
     const TextStyle strong = parts.bold(parts.small({}));
     const double left = head.x + wanted + parts.layout.small * 0.8;
@@ -411,29 +415,6 @@ void draw_brokers(StageParts& parts) {
             draw_tile(parts, place, on_tiles);
         else
             draw_broker(parts, place);
-    }
-}
-
-void draw_controllers(StageParts& parts) {
-    const Theme& theme = parts.theme();
-    for (const StagePlace& place : parts.layout.places) {
-        if (place.role != StageRole::controller) continue;
-        const NodeView* node = parts.node(place.node);
-        const bool down = is_down(node);
-        const Rect& r = place.rect;
-        // The trace does not tell which of several is active; a single one is when it lives.
-        const bool active = !down && parts.layout.count(StageRole::controller) == 1;
-        parts.sketch.begin(EntityKind::node, fmt::format("node:{}", place.node), r, place.node,
-                           fmt::format("{}, {}",
-                                       active ? parts.say({"active controller", "当前控制器"})
-                                              : parts.say({"controller", "controller"}),
-                                       state_in_words(parts, node)));
-        const Colour ground = parts.node_card(r, down);
-        const TextStyle style =
-            parts.centred(parts.small(down ? ink_on(ground, theme) : theme.quiet));
-        const Rect words = r.inset(parts.layout.small * 0.25);
-        parts.sketch.text(words, place.node, parts.shrunk(place.node, style, words.width));
-        parts.sketch.end();
     }
 }
 

@@ -46,7 +46,8 @@ Columns columns_in(const scenario::Scenario& scenario, Size size, double small) 
     const double lanes = small * 1.2 * static_cast<double>(std::min(brokers, rows_max));
     const double right = margin + std::max(apart, lanes) + (has_readers || !narrow ? consumer : 0);
     columns.has_top_row = scenario.cluster.controllers.size() > 1 || brokers > rows_max;
-    const double top = columns.has_top_row ? small * 5 : edge;
+    const double top =
+        columns.has_top_row ? small * (scenario.cluster.controllers.size() > 1 ? 5.6 : 5) : edge;
     const double bottom = size.height - edge;
     columns.brokers = {left, top, size.width - left - right, bottom - top};
     const bool is_high = size.height >= small * 15;
@@ -99,8 +100,9 @@ void place_controllers(StageLayout& layout, const scenario::Scenario& scenario,
         return;
     }
     const TextStyle style{.size = layout.small, .bold = true};
-    const double height = layout.small * 2.3;
-    double widest = 0;
+    const bool is_quorum = controllers.size() > 1;  // then a second line has the role and the epoch
+    const double height = layout.small * (is_quorum ? 3.2 : 2.3);
+    double widest = is_quorum ? layout.small * 10.5 : 0;
     for (const scenario::Controller& one : controllers)
         widest = std::max(widest, text_width(one.id, style) + height * 1.1);
     const auto count = static_cast<double>(controllers.size());

@@ -39,6 +39,15 @@ ReplicaLook look_of(const StageParts& parts, const ReplicaView& replica, const N
                 replica.epoch.value > 0
                     ? fmt::format("{}, epoch {}", leader_word, replica.epoch.value)
                     : std::string(leader_word)};
+    const PartitionView* partition = decided(parts, replica);
+    if (partition != nullptr && partition->adding.contains(node->broker) &&
+        !is_in_isr(parts, replica, node))
+        return {theme.frame, Dash::dotted, Hatch::none,
+                std::string(parts.say({"new, catching up", "新副本，追赶中"}))};
+    if (partition != nullptr && partition->removing.contains(node->broker) &&
+        is_in_isr(parts, replica, node))
+        return {theme.follower, Dash::solid, Hatch::none,
+                std::string(parts.say({"Follower, leaving", "Follower，将移除"}))};
     if (is_in_isr(parts, replica, node))
         return {theme.follower, Dash::solid, Hatch::none,
                 std::string(parts.say({"Follower, in sync", "Follower, 同步"}))};

@@ -314,10 +314,10 @@ std::string clock_text(core::Instant time) {
 }
 
 std::optional<MarkKind> mark_of(const trace::Event& event, const trace::NameTable& names) {
-    constexpr std::array<std::string_view, 12> on_purpose{
-        "create-topic", "add-partitions", "scale",         "send",
-        "start",        "reset-offsets",  "shutdown",      "heal",
-        "disk.flush",   "set-quota",      "clock.forward", "set-config"};
+    constexpr std::array<std::string_view, 13> on_purpose{
+        "create-topic",  "add-partitions", "scale",   "send",       "start",
+        "reset-offsets", "shutdown",       "heal",    "disk.flush", "set-quota",
+        "clock.forward", "set-config",     "reassign"};
     if (event.time.ns < 0) return std::nullopt;
     const trace::Payload& fact = event.payload;
     if (const auto* fired = std::get_if<trace::FaultFired>(&fact))

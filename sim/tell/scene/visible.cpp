@@ -156,6 +156,21 @@ struct Judge {
         if (fact.first) return {Weight::visible, {"first leader", "首任 leader"}};
         return {Weight::notable, {"leader elected", "选出 leader"}};
     }
+    Sight operator()(const trace::QuorumElected&) const {
+        return {Weight::notable, {"controller elected", "选出控制器"}};
+    }
+    Sight operator()(const trace::VoterChanged&) const {
+        return {Weight::visible, {"voter changes state", "投票者状态改变"}};
+    }
+    Sight operator()(const trace::ReassignmentStarted&) const {
+        return {Weight::notable, {"reassignment starts", "分区迁移开始"}};
+    }
+    Sight operator()(const trace::ReassignmentEnded&) const {
+        return {Weight::notable, {"reassignment ends", "分区迁移结束"}};
+    }
+    Sight operator()(const trace::ReadReplicaChanged&) const {
+        return {Weight::notable, {"consumer changes replica", "消费者改读其他副本"}};
+    }
     Sight operator()(const trace::IsrShrunk&) const {
         return {Weight::notable, {"ISR shrunk", "ISR 缩小"}};
     }

@@ -1,5 +1,6 @@
 #include "sim/world/app/admin.h"
 
+#include "core/protocol/alter_partition_reassignments.h"
 #include "core/protocol/controller_errors.h"
 #include "core/protocol/delete_topics.h"
 #include "core/protocol/incremental_alter_configs.h"
@@ -120,6 +121,9 @@ void Admin::begin_order() {
     if (const auto* quotas = std::get_if<core::AlterClientQuotasRequest>(&what))
         return set_quotas(*quotas);
     if (const auto* change = std::get_if<scenario::SetConfig>(&what)) return set_config(*change);
+    if (const auto* configs = std::get_if<core::IncrementalAlterConfigsRequest>(&what))
+        return alter_configs(*configs);
+    if (const auto* move = std::get_if<scenario::Reassign>(&what)) return reassign(*move);
     const auto done = [this](core::ErrorCode error) { end_order(error); };
     if (const auto* deletion = std::get_if<scenario::DeleteRecords>(&what))
         errand_ = std::make_unique<RecordDeletion>(env_, brokers_, *deletion, done);
@@ -158,15 +162,36 @@ void Admin::set_quotas(const core::AlterClientQuotasRequest& quotas) {
 }
 
 void Admin::set_config(const scenario::SetConfig& change) {
-    using Request = core::IncrementalAlterConfigsRequest;
-    constexpr std::int8_t topic_resource = 2;  // ConfigResource.Type.TOPIC
-    Request::AlterConfigsResource topic{.resource_type = topic_resource,
-                                        .resource_name = change.topic};
+    constexpr std::int8_t topic_resource = 2;  // ConfigResource.Type
+    constexpr std::int8_t broker_resource = 4;
+    core::IncrementalAlterConfigsRequest::AlterConfigsResource resource{
+        .resource_type = change.topic.empty() ? broker_resource : topic_resource,
+        .resource_name = change.topic};
+    if (change.broker != core::no_broker)
+        resource.resource_name = std::to_string(change.broker.value);
     for (const auto& [name, value] : change.config)
-        topic.configs.push_back({.name = name, .value = value});
+        resource.configs.push_back({.name = name, .value = value});
+    alter_configs({.resources = {resource}});
+}
+
+void Admin::reassign(const scenario::Reassign& move) {
+    using Request = core::AlterPartitionReassignmentsRequest;
+    Request::ReassignablePartition target{move.partition.partition, {}};
+    std::vector<std::int32_t> ids;
+    ids.reserve(move.replicas.size());
+    for (const core::BrokerId id : move.replicas) ids.push_back(id.value);
+    if (!ids.empty()) target.replicas = std::move(ids);
     ask_controller<Request>(
-        Request{.resources = {topic}},
-        [this](const core::Answer<core::IncrementalAlterConfigsResponse>& answer) {
+        Request{.topics = {{move.partition.topic, {target}}}},
+        [this](const core::Answer<core::AlterPartitionReassignmentsResponse>& answer) {
+            if (!answer || answer->responses.empty()) return next_order_.arm(admin_backoff);
+            end_order(answer->responses.front().partitions.at(0).error_code);
+        });
+}
+
+void Admin::alter_configs(const core::IncrementalAlterConfigsRequest& request) {
+    ask_controller<core::IncrementalAlterConfigsRequest>(
+        request, [this](const core::Answer<core::IncrementalAlterConfigsResponse>& answer) {
             if (!answer || answer->responses.empty()) return next_order_.arm(admin_backoff);
             end_order(answer->responses.front().error_code);
         });

@@ -9,6 +9,7 @@
 #include "core/protocol/alter_client_quotas.h"
 #include "core/protocol/create_partitions.h"
 #include "core/protocol/create_topics.h"
+#include "core/protocol/incremental_alter_configs.h"
 #include "sim/scenario/fault_spec.h"
 #include "sim/world/app/broker_errand.h"
 
@@ -29,7 +30,7 @@ struct TopicRemoval {
 struct AdminOrder {
     std::variant<core::CreatePartitionsRequest::CreatePartitionsTopic, TopicRemoval,
                  core::AlterClientQuotasRequest, scenario::DeleteRecords, scenario::ResetOffsets,
-                 scenario::SetConfig>
+                 scenario::SetConfig, scenario::Reassign, core::IncrementalAlterConfigsRequest>
         what;
     std::function<void()> done;  ///< called if it succeeded
 };
@@ -75,6 +76,8 @@ private:
     void remove(const std::string& topic);
     void set_quotas(const core::AlterClientQuotasRequest& quotas);
     void set_config(const scenario::SetConfig& change);
+    void alter_configs(const core::IncrementalAlterConfigsRequest& request);
+    void reassign(const scenario::Reassign& move);
     void end_order(core::ErrorCode error);
     void go_if_done();
 

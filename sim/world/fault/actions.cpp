@@ -62,7 +62,12 @@ std::string target_of(const scenario::Expire& expire) {
 std::string target_of(const scenario::SetQuota& set) {
     return set.client.empty() ? "all clients" : set.client;
 }
-std::string target_of(const scenario::SetConfig& set) { return set.topic; }
+std::string target_of(const scenario::SetConfig& set) {
+    if (!set.topic.empty()) return set.topic;
+    if (set.broker == core::no_broker) return std::string(scenario::SetConfig::all_brokers);
+    return fmt::format("broker-{}", set.broker.value);
+}
+std::string target_of(const scenario::Reassign& move) { return core::to_string(move.partition); }
 std::string target_of(const scenario::SendMore& more) { return more.client; }
 
 /// The lists of nodes in an action, in the order in which `act` resolves them.
@@ -209,6 +214,9 @@ Verdict Injector::Impl::act(const scenario::SetQuota&, const Doing& doing) {
     return administer(doing);
 }
 Verdict Injector::Impl::act(const scenario::SetConfig&, const Doing& doing) {
+    return administer(doing);
+}
+Verdict Injector::Impl::act(const scenario::Reassign&, const Doing& doing) {
     return administer(doing);
 }
 Verdict Injector::Impl::act(const scenario::SendMore&, const Doing& doing) {

@@ -134,6 +134,13 @@ void Injector::Impl::end_on(const std::set<trace::Name>& core) {
         if (std::ranges::any_of(nodes, is_in_core)) return true;
         if (nodes.empty() && effect.coverage.kind == Coverage::Kind::nothing)
             return true;  // on messages
+        // A role can put a combined server on both sides of a partition.
+        const auto has_core = [&](const std::vector<trace::Name>& side) {
+            return std::ranges::any_of(side, [&](trace::Name one) { return core.contains(one); });
+        };
+        if (effect.coverage.kind == Coverage::Kind::apart &&
+            std::ranges::count_if(effect.coverage.sides, has_core) > 1)
+            return true;
         for (const trace::Name a : core)
             for (const trace::Name b : core)
                 if (effect.coverage.covers(a, b)) return true;

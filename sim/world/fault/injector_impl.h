@@ -172,6 +172,7 @@ private:
     Verdict act(const scenario::Expire& expire, const Doing& doing);
     Verdict act(const scenario::SetQuota& set, const Doing& doing);
     Verdict act(const scenario::SetConfig& set, const Doing& doing);
+    Verdict act(const scenario::Reassign& move, const Doing& doing);
     Verdict act(const scenario::SendMore& more, const Doing& doing);
     Verdict act(const scenario::OneOf& one_of, const Doing& doing);
     Verdict administer(const Doing& doing);

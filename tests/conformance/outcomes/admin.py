@@ -7,16 +7,16 @@ from contextlib import closing
 from typing import TYPE_CHECKING, Any
 
 from .appends import records_in
-from .nodes import CONTROLLER
-from .units import kafka_settings
+from .units import kafka_settings, size
 from rig.clusters import ClusterError
-from rig.session import new_topic
+from rig.session import TOPIC, new_topic
 from rig.wire import Connection, Struct
 
 if TYPE_CHECKING:
     from .stage import Stage
 
 EARLIEST, LATEST = -2, -1
+BROKER = 4  # as a resource type
 OFFSET_OUT_OF_RANGE, NOT_LEADER_OR_FOLLOWER = 1, 6
 
 
@@ -43,46 +43,68 @@ class Admin:
             raise ClusterError(f"{node} did not respond to {name}")
         return response
 
+    async def ask_controller(self, name: str, **body: Any) -> Struct:
+        await self.stage.wait_for(lambda: self.stage.responds(self.stage.quorum.active))
+        return await self.ask(self.stage.quorum.active, name, **body)
+
     async def create_topic(self, name: str, spec: dict[str, Any]) -> int:
         """Returns the error code."""
         topic = new_topic(name, spec.get("replicas", []), kafka_settings(spec.get("config", {})))
         if "replicas" not in spec:
             topic["NumPartitions"] = spec.get("partitions", -1)
             topic["ReplicationFactor"] = spec.get("replication.factor", -1)
-        response = await self.ask(CONTROLLER, "CreateTopics", Topics=[topic], timeoutMs=30000)
+        response = await self.ask_controller("CreateTopics", Topics=[topic], timeoutMs=30000)
         return int(response["Topics"][0]["ErrorCode"])
 
     async def delete_topic(self, name: str) -> None:
-        await self.ask(CONTROLLER, "DeleteTopics", Topics=[{"Name": name}], TimeoutMs=30000)
+        await self.ask_controller("DeleteTopics", Topics=[{"Name": name}], TimeoutMs=30000)
 
     async def add_partitions(self, spec: dict[str, Any]) -> None:
         topic = {"Name": spec["topic"], "Count": spec["to"], "Assignments": None}
-        await self.ask(CONTROLLER, "CreatePartitions", Topics=[topic], TimeoutMs=30000)
+        await self.ask_controller("CreatePartitions", Topics=[topic], TimeoutMs=30000)
+
+    async def move(self, partition: str, replicas: list[int] | None) -> None:
+        topic, index = split(partition)
+        topics = [{"Name": topic, "Partitions": [{"PartitionIndex": index, "Replicas": replicas}]}]
+        await self.ask_controller("AlterPartitionReassignments", Topics=topics)
+
+    async def reassign(self, spec: dict[str, Any]) -> None:
+        if "throttle" in spec:
+            rate = str(size(spec["throttle"].removesuffix("/s")))
+            topic, index = split(spec["partition"])
+            brokers = range(1, len(self.stage.brokers) + 1)
+            replicas = ",".join(f"{index}:{broker}" for broker in brokers)
+            await self.throttle(TOPIC, topic, "replicas", replicas)
+            for broker in brokers:
+                await self.throttle(BROKER, str(broker), "rate", rate)
+        await self.move(spec["partition"], spec.get("replicas"))
+
+    async def throttle(self, kind: int, name: str, setting: str, value: str) -> None:
+        configs = [
+            {"Name": f"{side}.replication.throttled.{setting}", "Value": value}
+            for side in ("leader", "follower")
+        ]
+        resources = [{"ResourceType": kind, "ResourceName": name, "Configs": configs}]
+        await self.ask_controller("IncrementalAlterConfigs", Resources=resources)
 
     async def elect(self, spec: dict[str, Any]) -> None:
         """Kafka elects only the preferred replica, so a named leader is preferred for a moment."""
         topic, index = split(spec["partition"])
         replicas = self.stage.partitions[spec["partition"]]["replicas"]
-
-        async def reorder(order: list[int]) -> None:
-            topics = [{"Name": topic, "Partitions": [{"PartitionIndex": index, "Replicas": order}]}]
-            await self.ask(CONTROLLER, "AlterPartitionReassignments", Topics=topics)
-
         leader = replicas[0]
         if "leader" in spec:
             leader = self.stage.servers[self.stage.resolve(spec["leader"])[0]].number
         if leader not in replicas:
             return
         if leader != replicas[0]:
-            await reorder(sorted(replicas, key=lambda replica: replica != leader))
-        await self.ask(
-            CONTROLLER,
+            await self.move(spec["partition"], sorted(replicas, key=lambda each: each != leader))
+        await self.ask_controller(
             "ElectLeaders",
             ElectionType=int(spec.get("unclean", False)),
             TopicPartitions=[{"Topic": topic, "Partitions": [index]}],
         )
         if leader != replicas[0]:
-            await reorder(replicas)
+            await self.move(spec["partition"], replicas)
 
     async def delete_records(self, spec: dict[str, Any]) -> None:
         topic, index = split(spec["partition"])

@@ -226,6 +226,7 @@ class Faults:
             "delete-topic": admin.delete_topic,
             "add-partitions": admin.add_partitions,
             "elect": admin.elect,
+            "reassign": admin.reassign,
             "delete-records": admin.delete_records,
             "reset-offsets": admin.reset_offsets,
         }.get(action):

@@ -16,9 +16,6 @@ from rig.clusters import ClusterError
 if TYPE_CHECKING:
     from .stage import Stage
 
-CONTROLLER = "controller-1"
-CONTROLLER_ID = 1000
-
 # These only make a small cluster cheap enough to run many at a time.
 ECONOMY = {
     "num.network.threads": 1,
@@ -137,7 +134,7 @@ def reserved_port() -> socket.socket:
 
 
 class Server(Node):
-    """A broker or the controller. Others connect to `front`, where the proxy listens."""
+    """A broker or a controller. Others connect to `front`, where the proxy listens."""
 
     def __init__(self, stage: Stage, name: str, number: int) -> None:
         super().__init__(stage, name)
@@ -155,9 +152,12 @@ class Server(Node):
         return self.stage.folder / f"{self.name}-{self.disks}"
 
     async def launch(self) -> None:
-        is_controller = self.name == CONTROLLER
+        is_controller = self.name in self.stage.quorum.numbers
         listener = "CONTROLLER" if is_controller else "PLAINTEXT"
-        voter = f"{CONTROLLER_ID}@127.0.0.1:{self.stage.servers[CONTROLLER].front}"
+        voters = (
+            f"{number}@127.0.0.1:{self.stage.servers[name].front}"
+            for name, number in self.stage.quorum.numbers.items()
+        )
         settings = {
             **ECONOMY,
             "offsets.topic.replication.factor": min(3, len(self.stage.brokers)),
@@ -167,7 +167,7 @@ class Server(Node):
             "listeners": f"{listener}://127.0.0.1:{self.back}",
             "advertised.listeners": f"{listener}://127.0.0.1:{self.front}",
             "controller.listener.names": "CONTROLLER",
-            "controller.quorum.voters": voter,
+            "controller.quorum.voters": ",".join(voters),
             "log.dirs": self.data,
         }
         file = self.stage.folder / f"{self.name}.properties"
@@ -208,21 +208,12 @@ class Server(Node):
     def on_event(self, event: Event) -> None:
         if event["kind"] == "halted":
             return self.stage.fail(ClusterError(f"{self.name} halted"))
+        if event["kind"] == "quorum":
+            return self.stage.quorum.on_leader(event)
+        if self.name in self.stage.quorum.numbers:
+            return self.stage.quorum.on_metadata(self.name, event)
         old, self.partitions = self.partitions, event["partitions"]
-        was_unfenced, self.unfenced = self.unfenced, event["unfenced"]
-
-        def emit(kind: str, **fields: Any) -> None:
-            self.stage.emit(kind=kind, node=self.name, **fields)
-
+        self.unfenced = event["unfenced"]
         for partition, state in self.partitions.items():
-            leader = state["leader"]
-            if leader == old.get(partition, {}).get("leader"):
-                continue
-            if self.name == CONTROLLER:
-                emit(
-                    "leader.elected", partition=partition, leader=leader, first=partition not in old
-                )
-            elif leader == self.number:
-                emit("leader.started", partition=partition)
-        for broker in sorted({*was_unfenced} ^ {*self.unfenced}) if self.name == CONTROLLER else []:
-            emit("broker.unfenced" if broker in self.unfenced else "broker.fenced", broker=broker)
+            if state["leader"] == self.number != old.get(partition, {}).get("leader"):
+                self.stage.emit(kind="leader.started", node=self.name, partition=partition)

@@ -60,6 +60,13 @@ def outcome_of(plan: Plan, events: Iterable[Event]) -> Outcome:
     }
     placed = topics_with_known_leaders(plan)
     cleaned = cleaned_topics(plan)
+    actions = [fault["do"] for fault in plan.get("faults", [])]
+    moved = {action["reassign"]["partition"] for action in actions if "reassign" in action}
+    leaders = {
+        f"{name}/{index}": replicas[0]
+        for name, spec in topic_specs(plan)
+        for index, replicas in enumerate(spec.get("replicas", []))
+    }
     records: dict[str, list[str]] = defaultdict(list)
     counts: Counter[str] = Counter()
     outcome: Outcome = {}
@@ -82,6 +89,10 @@ def outcome_of(plan: Plan, events: Iterable[Event]) -> Outcome:
         elif kind == "fault.fired":
             counts[f"count of firings of fault {event['fault'] + 1}"] += 1
         elif kind == "leader.elected" and topic in placed and not event["first"]:
+            # The end of a reassignment starts a new epoch even if the leader stays.
+            if partition in moved and event["leader"] == leaders.get(partition):
+                continue
+            leaders[partition] = event["leader"]
             key = f"leaders of {partition}"
             leader = "none" if event["leader"] < 0 else event["leader"]
             outcome[key] = f"{outcome.get(key, '')} {leader}".lstrip()

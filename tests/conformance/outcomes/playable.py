@@ -39,6 +39,7 @@ ACTIONS = {
     "scale": {"client", "instances"},
     "send": {"client", *SEND_KEYS},
     "elect": {"partition", "leader", "unclean"},
+    "reassign": {"partition", "replicas", "throttle", "cancel"},
     "create-topic": {"topic", "partitions", "replication.factor", "replicas", "config"},
     "add-partitions": {"topic", "to"},
     "delete-records": {"partition", "before"},
@@ -144,7 +145,9 @@ def obstacles(plan: Plan) -> Iterator[str]:
     if any("transactional.id" in each.get("producer", {}) for each in plan["clients"].values()):
         yield "transactions"
     yield from unknown(plan, {"cluster", "clients", "faults", "duration", "until", "settle"})
-    yield from unknown(cluster, {"brokers", "config", "topics", "version"})
+    yield from unknown(cluster, {"brokers", "controllers", "config", "topics", "version"})
+    if not isinstance(cluster.get("controllers", 1), int):
+        yield "combined controllers"
     yield from other_values(plan, {"settle": ("none",)})
     if numbers(cluster.get("version", DEFAULT))[:2] < numbers(DEFAULT)[:2]:
         yield "an older version"

@@ -15,9 +15,10 @@ from .admin import Admin, split
 from .clients import Client
 from .faults import Awaited, Faults, awaited_by
 from .host import Event, Host
-from .nodes import CONTROLLER, CONTROLLER_ID, Node, Server
+from .nodes import Node, Server
 from .outcome import Phases
 from .proxy import Message, Proxy
+from .quorum import Quorum
 from .scenarios import Plan, cleaned_topics, instances
 from .units import kafka_settings, seconds
 from rig.clusters import ClusterError
@@ -51,7 +52,8 @@ class Stage:
         self.watched |= {self.until.kind} if self.until else set()
         self.faults, self.proxy, self.admin = Faults(self, faults), Proxy(self), Admin(self)
         self.brokers = [f"broker-{n}" for n in range(1, plan["cluster"]["brokers"] + 1)]
-        numbers = {CONTROLLER: CONTROLLER_ID, **{name: n for n, name in enumerate(self.brokers, 1)}}
+        self.quorum = Quorum(self, plan["cluster"].get("controllers", 1))
+        numbers = self.quorum.numbers | {name: n for n, name in enumerate(self.brokers, 1)}
         self.servers = {name: Server(self, name, number) for name, number in numbers.items()}
         self.families = {
             family: [
@@ -112,7 +114,7 @@ class Stage:
 
     @property
     def partitions(self) -> dict[str, dict[str, Any]]:
-        return self.servers[CONTROLLER].partitions
+        return self.quorum.partitions
 
     def partitions_of(self, topics: Iterable[str]) -> list[str]:
         return [name for name in self.partitions if split(name)[0] in topics]
@@ -137,10 +139,13 @@ class Stage:
         if role := re.fullmatch(r"owner\((.+), (.+)\)", str(nodes)):
             members = (client for client in self.clients.values() if client.group == role[2])
             return [member.name for member in members if role[1] in member.owned]
+        standbys = (name for name in self.quorum.numbers if name != self.quorum.active)
         known = {
             "brokers": self.brokers,
             "clients": list(self.clients),
-            **dict.fromkeys(("controllers", "controller()"), [CONTROLLER]),
+            "controllers": list(self.quorum.numbers),
+            "controller()": [self.quorum.active],
+            **{f"standby({n})": [name] for n, name in enumerate(standbys, 1)},
             **{name: [each.name for each in family] for name, family in self.families.items()},
             **{name: [name] for name in self.nodes},
         }
@@ -161,8 +166,9 @@ class Stage:
             if not await self.wait_for(condition, self.now + 120):
                 raise ClusterError(f"timed out waiting until {what}")
 
-        self.servers[CONTROLLER].start()
-        await expect("the controller is up", lambda: self.servers[CONTROLLER].is_ready)
+        for controller in self.quorum.numbers:
+            self.servers[controller].start()
+        await expect("the controllers are up", lambda: all(map(self.responds, self.quorum.numbers)))
         for broker in self.brokers:
             self.servers[broker].start()
         await expect("the brokers are up", self.is_replicated)

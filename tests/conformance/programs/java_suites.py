@@ -128,6 +128,7 @@ def configs(sh: Shell) -> None:
         ("--topic NAME", "cleanup.policy=compact"),
         ("--client NAME", "producer_byte_rate=1024"),
         ("--broker-defaults", "log.retention.ms=123456789"),
+        ("--broker 2", "log.retention.ms=987654321"),
     ):
         sh.tool(f"configs --alter {entity} --add-config {setting}", "Completed updating")
         sh.tool(f"configs --describe {entity}", setting)
@@ -198,11 +199,27 @@ def verifiable_clients(sh: Shell) -> None:
 
 
 def reassign_partitions(sh: Shell) -> None:
+    sh.topic_with_records()
+    sh.write("topics.json", {"version": 1, "topics": [{"topic": "NAME"}]})
+    sh.tool(
+        "reassign-partitions --generate --topics-to-move-json-file FOLDER/topics.json "
+        "--broker-list 1,2,3",
+        "Proposed partition reassignment",
+    )
+    plan = "--reassignment-json-file FOLDER/plan.json"
+    for replicas in ([2], [3, 1]):
+        partition = {"topic": "NAME", "partition": 0, "replicas": replicas}
+        sh.write("plan.json", {"version": 1, "partitions": [partition]})
+        sh.tool(f"reassign-partitions --execute {plan} --throttle 100000", "Successfully started")
+    sh.tool(f"reassign-partitions --verify {plan}", "NAME-0 is completed", "Clearing broker-level")
     sh.tool("reassign-partitions --list", "No partition reassignments found")
+    sh.tool("topics --describe --topic NAME", r"Leader: 3\tReplicas: 3,1\t")
+    sh.tool("console-consumer --topic NAME --from-beginning --max-messages 3", "^one\ntwo\nthree")
 
 
 def metadata_quorum(sh: Shell) -> None:
-    sh.tool("metadata-quorum describe --status", "^LeaderId:")
+    sh.tool("metadata-quorum describe --status", r"^LeaderId:\s+\d", r'^CurrentVoters:.*"id"')
+    sh.tool("metadata-quorum describe --replication", r"\sLeader\s*$", r"^3\s.*\sObserver\s*$")
 
 
 def features(sh: Shell) -> None:

@@ -5,7 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from functools import partial
 
-from . import admin, groups, later, migration, outage, records, sequences, transactions
+from . import (
+    admin,
+    groups,
+    later,
+    migration,
+    outage,
+    reassignment,
+    records,
+    sequences,
+    transactions,
+)
 from rig.releases import numbers
 from rig.session import Script
 
@@ -29,10 +39,12 @@ def settings_for(release: str) -> dict[str, str]:
 
 def all_scripts(seeds: Iterable[int], release: str) -> Iterator[Script]:
     of_groups = (*groups.SCRIPTS, *migration.SCRIPTS)
-    for run in (*records.SCRIPTS, *of_groups, *transactions.SCRIPTS, *admin.SCRIPTS, *admin.ALONE):
+    alone = (*admin.ALONE, *reassignment.ALONE)
+    of_admins = (*admin.SCRIPTS, *reassignment.SCRIPTS, *alone)
+    for run in (*records.SCRIPTS, *of_groups, *transactions.SCRIPTS, *of_admins):
         name = run.__name__.replace("_", "-")
-        yield Script(f"{name}-lowest", run, min, run in admin.ALONE)
-        yield Script(f"{name}-highest", run, max, run in admin.ALONE)
+        yield Script(f"{name}-lowest", run, min, run in alone)
+        yield Script(f"{name}-highest", run, max, run in alone)
     for run in later.SCRIPTS:
         yield Script(run.__name__.replace("_", "-"), run, max)
     if numbers(release) >= (4, 3):
@@ -44,4 +56,5 @@ def all_scripts(seeds: Iterable[int], release: str) -> Iterator[Script]:
             yield Script(name, partial(kind, dice=dice), dice.pick)
     yield Script("migration-failover", migration.migration_failover, max, alone=True)
     yield Script("txn-failover", transactions.txn_failover, max, alone=True)
+    yield Script("stalled-reassignment", reassignment.stalled_reassignment, max, alone=True)
     yield Script("outage", outage.outage, max, alone=True)

@@ -48,7 +48,7 @@ TEST(Fixes, each_enumerator_has_its_own_row) {
     EXPECT_EQ(to_string(Fix::kafka_8350), "KAFKA-8350");
     EXPECT_EQ(fix_from("KAFKA-20442"), Fix::kafka_20442);
     EXPECT_EQ(fix_from("librdkafka-3575"), Fix::librdkafka_3575);
-    EXPECT_EQ(static_cast<std::size_t>(Fix::librdkafka_3575) + 1, fix_count);
+    EXPECT_EQ(static_cast<std::size_t>(Fix::kafka_14704) + 1, fix_count);
 }
 
 }  // namespace

@@ -93,7 +93,7 @@ TEST(MessageVectors, every_message_is_encoded_as_kafkas_schemas_say) {
                               api.version_max);
         }
     });
-    EXPECT_EQ(compared, 924);
+    EXPECT_EQ(compared, 936);
 }
 
 template <std::size_t... index>

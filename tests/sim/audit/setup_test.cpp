@@ -28,6 +28,16 @@ std::vector<std::string> changes_for(const std::vector<ConfigFile>& files, Quest
     return lines;
 }
 
+TEST(AuditSetup, warns_of_a_quorum_that_survives_no_failure) {
+    const auto warnings = [](const std::string& voters) {
+        const std::string text = "process.roles=broker,controller\nnode.id=1\n";
+        return taken(files_of({{"server.properties", text + "controller.quorum.voters=" + voters}}))
+            .warnings;
+    };
+    EXPECT_THAT(warnings("1@a:9093,2@b:9093"), ElementsAre(HasSubstr("quorum of 2 survives no")));
+    EXPECT_THAT(warnings("1@a:9093,2@b:9093,3@c:9093"), testing::IsEmpty());
+}
+
 TEST(AuditSetup, every_sample_gives_a_valid_scenario_with_every_remedy) {
     for (const auto& sample : std::filesystem::directory_iterator(BROKERSCOPE_SOURCE_DIR
                                                                   "/tests/inputs/files/configs")) {

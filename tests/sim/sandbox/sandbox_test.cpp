@@ -36,6 +36,22 @@ TEST_F(SandboxTest, opens_on_a_cluster_that_is_already_at_work) {
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
 }
 
+TEST_F(SandboxTest, another_controller_becomes_active_when_the_active_one_crashes) {
+    press({"button:controllers:+", "button:controllers:+"});
+    wait(5);
+    const auto active = [&] {
+        const sim::NodeView* node = run().view().active_controller();
+        return node == nullptr ? "" : std::string(run().view().names().text(node->name));
+    };
+    const std::string first = active();
+    ASSERT_NE(first, "");
+    press({"button:crash", "node:" + first});
+    wait(10);
+    EXPECT_THAT(active(), testing::AllOf(Not(""), Not(first)));
+    EXPECT_GT(run().ledger().processed(), 10);
+    EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+}
+
 TEST_F(SandboxTest, acks_1_loses_a_record_that_acks_all_keeps) {
     press({"button:brokers:+"});
     wait(5);

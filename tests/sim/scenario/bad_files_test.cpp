@@ -67,8 +67,7 @@ const std::vector<Mistake> words_and_keys = {
       "storage; logs keep all records on disk)"}},
     {"  brokers: 3",
      "  brokers: 3\n  without: [KIP-101, KIP-967]",
-     {"f:5:13: KIP-101 is not modeled yet; remove it",
-      "f:5:22: \"KIP-967\" is not a Kafka fix such as KIP-966, did you mean \"KIP-966\"?"}},
+     {"f:5:22: \"KIP-967\" is not a Kafka fix such as KIP-966, did you mean \"KIP-966\"?"}},
     {"  brokers: 3",
      "  brokers: 3\n  network: {latency: 5 mm}",
      {"f:5:22: \"5 mm\" is not a duration or a distribution such as uniform(1ms, 5ms), "
@@ -266,7 +265,7 @@ const std::vector<Mistake> faults = {
       "disk.stall, disk.lose-write, disk.misdirect, disk.corrupt, crash-at, cpu.slow, clock.skew, "
       "clock.drift, clock.forward, heal, scale, create-topic, delete-topic, "
       "add-partitions, delete-records, reset-offsets, expire, set-quota, send, one.of, "
-      "set-config"}},
+      "set-config, reassign"}},
     {fault,
      "    at: 1s\n    do: {set-quota: {client: shop}}\n",
      {"f:18:21: a quota needs \"producer.byte.rate\", \"consumer.byte.rate\" or "

@@ -115,7 +115,7 @@ TEST(Schema, refers_only_to_what_it_defines) {
     EXPECT_TRUE(schema["properties"]["cluster"].contains("$ref"));
     EXPECT_TRUE(schema["properties"].contains("lesson"));
     EXPECT_TRUE(schema["properties"].contains("services"));
-    EXPECT_EQ(json_schema().find("\"reassign\""), std::string::npos) << "not modeled yet";
+    EXPECT_TRUE(json_schema().contains("\"reassign\""));
 }
 
 }  // namespace

@@ -163,7 +163,8 @@ const std::vector<Mistake> actions = {
      "shutdown, start, elect, disk.flush, disk.full, wipe, disk.slow, disk.error, "
      "disk.stall, disk.lose-write, disk.misdirect, disk.corrupt, crash-at, cpu.slow, clock.skew, "
      "clock.drift, clock.forward, heal, scale, create-topic, delete-topic, "
-     "add-partitions, delete-records, reset-offsets, expire, set-quota, send, one.of, set-config"},
+     "add-partitions, delete-records, reset-offsets, expire, set-quota, send, one.of, set-config, "
+     "reassign"},
     {"crash: leader", "explode: leader",
      "f:18:10: there is no action \"explode\". The actions are lose, delay, hold, answer, "
      "cut, partition, one-way, isolate, slow, crash, power-loss, pause, shutdown, start, "
@@ -171,8 +172,8 @@ const std::vector<Mistake> actions = {
      "disk.lose-write, disk.misdirect, disk.corrupt, crash-at, cpu.slow, "
      "clock.skew, clock.drift, clock.forward, heal, scale, create-topic, delete-topic, "
      "add-partitions, "
-     "delete-records, reset-offsets, expire, set-quota, send, one.of, set-config"},
-    {"crash: leader", "reassign: leader", "f:18:10: reassign is not modeled yet; remove it"},
+     "delete-records, reset-offsets, expire, set-quota, send, one.of, set-config, "
+     "reassign"},
 };
 INSTANTIATE_TEST_SUITE_P(Actions, OneMistake, testing::ValuesIn(actions));
 

@@ -23,6 +23,7 @@ RunOutcome outcome(std::uint64_t seed) {
         .with_idle_fault = seed % 10 != 0 ? 1u : 0u,
         .checks = {{"lost-acked", {.guaranteed = seed % 2, .not_judged = 0}},
                    {"unseen", {.guaranteed = 0, .not_judged = seed % 5 == 0 ? 1u : 0u}}}};
+    if (seed % 7 == 0) run.coverage.rare_states["two-quorum-leaders"] = 1;
     if (seed % 3 == 0) {
         run.fate = Fate::not_as_expected;
         run.what = "dup-log";

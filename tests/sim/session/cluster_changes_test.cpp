@@ -61,9 +61,10 @@ TEST(ClusterChanges, a_higher_min_insync_replicas_rejects_writes_from_then_on) {
 }
 
 TEST(ClusterChanges, a_setting_that_the_checks_cannot_follow_is_rejected) {
-    EXPECT_THAT(error_of_changes(
-                    "{}", "{at: 1s, do: {set-config: {topic: orders, config: {retention.ms: 1}}}}"),
-                testing::HasSubstr("changing retention.ms at run time is not modeled yet"));
+    EXPECT_THAT(
+        error_of_changes(
+            "{}", "{at: 1s, do: {set-config: {topic: orders, config: {segment.bytes: 1MiB}}}}"),
+        testing::HasSubstr("changing segment.bytes at run time is not modeled yet"));
 }
 
 }  // namespace

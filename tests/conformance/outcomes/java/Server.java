@@ -17,9 +17,10 @@ import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.loader.LoaderManifest;
 import org.apache.kafka.image.publisher.MetadataPublisher;
+import org.apache.kafka.raft.LeaderAndEpoch;
 import scala.Option;
 
-/** A broker or the controller. It reports its metadata after every change. */
+/** A broker or a controller. It reports every change of its metadata and of the quorum's leader. */
 final class Server extends Guest {
     private volatile KafkaRaftServer server;
     private volatile Thread starting;
@@ -87,6 +88,12 @@ final class Server extends Guest {
         }
 
         @Override
+        public void onControllerChange(LeaderAndEpoch quorum) {
+            quorum.leaderId().ifPresent(leader -> report(
+                    List.of(Map.of("kind", "quorum", "leader", leader, "epoch", quorum.epoch()))));
+        }
+
+        @Override
         public void onMetadataUpdate(MetadataDelta delta, MetadataImage image, LoaderManifest m) {
             if (delta.topicsDelta() == null && delta.clusterDelta() == null) {
                 return;
@@ -99,8 +106,8 @@ final class Server extends Guest {
                             "replicas", state.replicas))));
             List<Integer> unfenced = image.cluster().brokers().values().stream()
                     .filter(broker -> !broker.fenced()).map(broker -> broker.id()).toList();
-            report(List.of(
-                    Map.of("kind", "metadata", "partitions", partitions, "unfenced", unfenced)));
+            report(List.of(Map.of("kind", "metadata", "offset", image.offset(),
+                    "partitions", partitions, "unfenced", unfenced)));
         }
     }
 }

@@ -255,6 +255,12 @@ clients:
     process: {emit: invoices, commit: after, on.abort: continue}
 expect: {}
 )");
+    const scenario::Scenario moving = scenario_from(R"(
+cluster: {brokers: 2, controllers: {combined: 2}, topics: {orders: {replicas: [[1]]}}}
+clients: {billing: {consumer: {client.rack: a}, assign: [orders/0]}}
+faults: [{at: 1s, do: {reassign: {partition: orders/0, replicas: [2]}}}]
+expect: {}
+)");
     Outcome outcome;
     outcome.report.faults.push_back({.action = "one.of", .fired = 1});
     outcome.report.counts = {.elections = 2, .rebalances = 2};
@@ -270,6 +276,7 @@ expect: {}
             }
     };
     try_changes(careless);
+    try_changes(moving);
     outcome.report.clients.push_back({.name = "shop", .stopped_by = "PRODUCER_FENCED"});
     try_changes(transactional);
     EXPECT_THAT(seen, testing::UnorderedElementsAreArray(change_ids()));

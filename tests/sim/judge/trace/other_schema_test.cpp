@@ -32,7 +32,7 @@ TEST(StoredSchema, comes_back_from_its_text) {
 
 TEST(StoredSchema, nonsense_is_none) {
     std::string large = "a.b\n";
-    for (int i = 0; i < 24; ++i) large += " f" + std::to_string(i) + " p integer\n";
+    for (std::size_t i = 0; i < words_max; ++i) large += " f" + std::to_string(i) + " p integer\n";
     const std::string many = std::string(600, 'a') + "\n";
     std::string kinds;
     for (int i = 0; i < 257; ++i) kinds += "a\n";

@@ -31,6 +31,22 @@ protected:
     std::uint64_t next_ = 0;
 };
 
+TEST_F(ViewTest, a_registration_belongs_to_its_broker_although_another_one_arrived_later) {
+    const trace::Name other = names_.intern("broker-2");
+    const trace::Name controller = names_.intern("controller-1");
+    for (const trace::Name node : {broker_, other}) {
+        tell(node, trace::NodeStarted{});
+        trace::MessageDelivered registration;
+        registration.from = node;
+        registration.api = core::ApiKey::broker_registration;
+        registration.kind = trace::Kind::request;
+        tell(controller, registration);
+    }
+    tell(controller, trace::BrokerRegistered{core::BrokerId{1}});
+    EXPECT_EQ(view_.node(broker_)->broker, core::BrokerId{1});
+    EXPECT_FALSE(view_.node(other)->registered);
+}
+
 TEST_F(ViewTest, a_log_is_its_batches_and_a_cut_takes_whole_ones) {
     tell(broker_, trace::LeaderStarted{orders_, core::LeaderEpoch{0}});
     for (int i = 0; i < 600; ++i) append(broker_, i * 3, 3);
