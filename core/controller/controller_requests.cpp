@@ -93,7 +93,8 @@ void Controller::Impl::api_versions(const Request& request) {
     handle<ApiVersionsRequest>(request, [&](const ApiVersionsRequest&) {
         for (const Api& api : api_table())
             if (api.is_served_by_controllers() &&
-                !(api.is_for_quorums() && raft_->is_only_voter()) &&
+                (!api.is_for_quorums() || !raft_->is_only_voter() ||
+                 (options_.advertises_tool_apis && api.key == ApiKey::describe_quorum)) &&
                 (options_.advertises_tool_apis || !api.is_for_reassignments()))
                 list(api.key);
         for (const auto& [name, level] : image().features()) {
