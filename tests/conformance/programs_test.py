@@ -33,7 +33,7 @@ class ProgramsTest(unittest.TestCase):
 
     def test_the_documentation_lists_only_tests_that_pass_on_kafka(self) -> None:
         listed = programs.read_listed(programs.PAGE.read_text())
-        self.assertIn("tools/reassign-partitions", listed)
+        self.assertIn("tools/features", listed)
         for suite in {pattern.partition("/")[0] for pattern in listed}:
             self.assertEqual(programs.stale(suite, programs.load(suite), listed), [])
 
