@@ -27,6 +27,8 @@ constexpr core::Duration calm_limit = core::seconds(10);
 constexpr std::uint64_t events_of_a_short_run = 50'000;
 /// With fewer events per input, as in an idle cluster, handing them over costs more than it saves.
 constexpr std::uint64_t events_per_busy_input = 3;
+constexpr trace::KindIndex activated_kind =
+    *trace::kind_index(trace::ControllerActivated::kind_name);
 
 /// Those who joined an earlier run come again by themselves, and show again what they do.
 scenario::Scenario without_joined(scenario::Scenario scenario) {
@@ -194,9 +196,7 @@ void Run::begin_boot() {
 }
 
 std::string Run::missing_at_boot() const {
-    constexpr trace::KindIndex activated =
-        *trace::kind_index(trace::ControllerActivated::kind_name);
-    if (scenario_.cluster.controllers.size() > 1 && !kinds_seen_[activated])
+    if (scenario_.cluster.controllers.size() > 1 && !kinds_seen_[activated_kind])
         return "the controllers elected no leader in 10 s; check the links and the latency between "
                "them, and controller.quorum.election.timeout.ms";
     std::string missing = boot_.missing();

@@ -1,6 +1,7 @@
 // The invariants when a log gets shorter: truncation, retention, compaction and recovery. See
 // invariants.h.
 
+#include "sim/judge/invariant/broker_number.h"
 #include "sim/judge/invariant/invariants.h"
 
 #include <fmt/format.h>
