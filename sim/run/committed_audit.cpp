@@ -91,11 +91,14 @@ CommittedAudit::CommittedAudit(World& world, const Invariants& invariants)
     : world_(world), invariants_(invariants) {
     const trace::Name* const topic = world.names().find(offsets_topic);
     if (topic == nullptr) return;
-    for (std::int32_t i = 0; invariants.knows({*topic, i}); ++i)
+    for (std::int32_t i = 0; invariants.knows({*topic, i}); ++i) {
         began_.push_back(invariants.leaders_watermark({*topic, i}));
+        deposed_[i] = invariants.deposed_leader_of({*topic, i});
+    }
 }
 
-std::vector<std::string> CommittedAudit::compare(const CommittedOffsets& answered) const {
+std::vector<CommittedAudit::Difference> CommittedAudit::compare(
+    const CommittedOffsets& answered) const {
     Replayed stored;
     std::set<std::int32_t> leaderless;
     for (std::size_t i = 0; i < began_.size(); ++i) {
@@ -110,11 +113,12 @@ std::vector<std::string> CommittedAudit::compare(const CommittedOffsets& answere
         replay(stored_files(world_, node, name), began_[i], invariants_.high_watermark(partition),
                stored);
     }
-    std::vector<std::string> found;
+    std::vector<Difference> found;
     for (const auto& [group, offsets] : answered) {
         const auto partitions = static_cast<std::int32_t>(began_.size());
-        if (partitions > 0 && leaderless.contains(core::coordinator_partition(group, partitions)))
-            continue;
+        const std::int32_t home =
+            partitions > 0 ? core::coordinator_partition(group, partitions) : -1;
+        if (leaderless.contains(home)) continue;
         auto& replayed = stored[group];
         for (const auto& [partition, offset] : offsets) replayed[partition];
         for (const auto& [partition, told] : replayed) {
@@ -123,9 +127,10 @@ std::vector<std::string> CommittedAudit::compare(const CommittedOffsets& answere
                 answer == offsets.end() ? Committed{} : Committed{answer->second};
             const Committed last = told.empty() ? Committed{} : told.back();
             if (committed == last || std::ranges::find(told, committed) != told.end()) continue;
-            found.push_back(fmt::format(
-                "the coordinator of group {} reports {} as committed for {}, but its log has {}",
-                group, text(committed), to_string(partition), text(last)));
+            found.push_back({fmt::format("the coordinator of group {} reports {} as committed for "
+                                         "{}, but its log has {}",
+                                         group, text(committed), to_string(partition), text(last)),
+                             home < 0 ? std::nullopt : deposed_.at(home)});
         }
     }
     return found;

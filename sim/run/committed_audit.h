@@ -7,6 +7,9 @@
 #include "sim/world/app/committed_reader.h"
 #include "sim/world/node/world.h"
 
+#include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,14 +21,20 @@ public:
     /// Both outlive it.
     CommittedAudit(World& world, const Invariants& invariants);
 
-    /// What differs, a sentence each. Groups that nobody answered for are left out, and those whose
+    struct Difference {
+        std::string what;
+        /// A former coordinator of the group that still acts as one, and may have responded.
+        std::optional<trace::Name> deposed;
+    };
+    /// Groups that nobody answered for are left out, and those whose
     /// log has lost its leader since.
-    std::vector<std::string> compare(const CommittedOffsets& answered) const;
+    std::vector<Difference> compare(const CommittedOffsets& answered) const;
 
 private:
     World& world_;
     const Invariants& invariants_;
     std::vector<core::Offset> began_;  ///< by partition: what its leader knew to be committed
+    std::map<std::int32_t, std::optional<trace::Name>> deposed_;  ///< by partition, at that time
 };
 
 }  // namespace brokerscope::sim

@@ -2,6 +2,7 @@
 
 #include "core/broker/broker.h"
 #include "sim/judge/guarantee/allowances.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/run/controllers.h"
 #include "sim/run/convergence.h"
 #include "sim/run/disk_audit.h"
@@ -285,8 +286,14 @@ void Run::judge_disks(trace::EventId ended) {
                                                  std::move(found.what));
     const auto* auditor = process_of<Auditor>(world_, world_.node("auditor"));
     if (auditor == nullptr) return;
-    for (std::string& fault : committed_audit_->compare(auditor->committed()))
-        observers_.invariants().add_committed_fault(ended, world_.now(), std::move(fault));
+    for (auto& [what, deposed] : committed_audit_->compare(auditor->committed())) {
+        if (deposed)
+            observers_.invariants().leave_unjudged(
+                Invariant::group, {.because = std::string(because::deposed_coordinator),
+                                   .subject = std::string(world_.names().text(*deposed))});
+        else
+            observers_.invariants().add_committed_fault(ended, world_.now(), std::move(what));
+    }
 }
 
 void Run::end() {

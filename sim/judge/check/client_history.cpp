@@ -11,11 +11,6 @@ namespace brokerscope::sim {
 
 namespace {
 
-std::uint64_t place_key(PartitionIndex partition, core::Offset base, trace::ContentHash content) {
-    const std::uint64_t key = core::hash_step(content.value, partition);
-    return core::hash_step(key, static_cast<std::uint64_t>(base.value));
-}
-
 std::uint64_t request_key(trace::Name client, std::int32_t correlation,
                           trace::Partition partition) {
     std::uint64_t key = core::hash_step(client.value, partition.topic.value);
@@ -231,10 +226,17 @@ void ClientHistory::on(const trace::Event& event, const trace::ProduceHandled& f
     if (sent == core::FlatMap::none) return;
     if (batches_[sent].partition != at) move(batches_[sent], at);
     const std::uint64_t place = place_key(at, fact.base_offset, batches_[sent].content);
-    // A deposed leader can put another client's equal bytes at the same offset, but will truncate
-    // them.
-    if (by_place_.find(place) != core::FlatMap::none && leaders_[fact.partition] != event.node)
-        return;
+    // Two leaders can put different clients' equal bytes at the same offset. The latest leader's
+    // batch counts, until a replica with the other one is elected.
+    if (const BatchIndex other = by_place_.find(place); other != core::FlatMap::none) {
+        Contested& contested =
+            contested_[at]
+                .try_emplace(place, Contested{.offset = fact.base_offset, .first = other})
+                .first->second;
+        contested.later[led_by_[{fact.partition, event.node}]] = sent;
+        contested.held_by[event.node] = sent;
+        if (leaders_[fact.partition] != event.node) return;
+    }
     by_place_.set(place, sent);
     if (const auto anew = recompressed_.extract(place))
         by_place_.set(place_key(at, fact.base_offset, anew.mapped()), sent);

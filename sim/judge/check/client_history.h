@@ -298,6 +298,7 @@ private:
     BatchState* batch(trace::Name node, trace::BatchNumber number);
     void join_transaction(BatchIndex batch, trace::Name node,
                           std::optional<core::ProducerId> producer);
+    static std::uint64_t place_key(PartitionIndex, core::Offset base, trace::ContentHash);
     void end_batch(trace::Name node, trace::BatchNumber number, BatchOutcome outcome,
                    trace::EventId event);
 
@@ -305,6 +306,7 @@ private:
     void on(const trace::Event&, const trace::LeaderElected&);
     void on(const trace::Event&, const trace::TopicDeleted&);
     void on(const trace::Event&, const trace::LeaderStarted&);
+    void on(const trace::Event&, const trace::BatchAppended&);
     void on(const trace::Event&, const trace::BatchRecompressed&);
     void on(const trace::Event&, const trace::RecordsCompacted&);
     void on(const trace::Event&, const trace::TombstoneMade&);
@@ -355,6 +357,16 @@ private:
     /// The latest epoch in which a broker has begun to lead.
     std::map<trace::Partition, core::LeaderEpoch> led_in_;
     std::map<trace::Partition, trace::Name> leaders_;  ///< in that epoch
+    /// The epoch in which each broker last began to lead a partition.
+    std::map<std::pair<trace::Partition, trace::Name>, core::LeaderEpoch> led_by_;
+    /// A place at which two leaders wrote different batches with equal bytes.
+    struct Contested {
+        core::Offset offset;
+        BatchIndex first = 0;
+        std::map<core::LeaderEpoch, BatchIndex> later;
+        std::map<trace::Name, BatchIndex> held_by;  ///< other replicas have `first`, or nothing
+    };
+    std::map<PartitionIndex, std::map<std::uint64_t, Contested>> contested_;
     TransactionHistory transactions_;
     std::map<trace::Name, ClientIndex> client_of_;
     std::map<trace::Partition, PartitionIndex> partition_of_;

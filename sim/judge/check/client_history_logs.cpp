@@ -2,10 +2,18 @@
 
 #include "sim/judge/check/client_history.h"
 
+#include "core/base/hash.h"
+
 #include <algorithm>
 #include <iterator>
 
 namespace brokerscope::sim {
+
+std::uint64_t ClientHistory::place_key(PartitionIndex partition, core::Offset base,
+                                       trace::ContentHash content) {
+    const std::uint64_t key = core::hash_step(content.value, partition);
+    return core::hash_step(key, static_cast<std::uint64_t>(base.value));
+}
 
 void ClientHistory::on(const trace::Event&, const trace::LeaderElected& fact) {
     if (!fact.first && fact.leader != core::no_broker) ++counts_.elections;
@@ -26,10 +34,31 @@ void ClientHistory::on(const trace::Event& event, const trace::TopicDeleted& fac
 void ClientHistory::on(const trace::Event& event, const trace::LeaderStarted& fact) {
     core::LeaderEpoch& latest = led_in_.try_emplace(fact.partition, fact.epoch).first->second;
     latest = deleted_.contains(fact.partition) ? fact.epoch : std::max(latest, fact.epoch);
-    if (latest == fact.epoch) leaders_[fact.partition] = event.node;
-    if (deleted_.erase(fact.partition) == 0) return;
-    const auto known = partition_of_.extract(fact.partition);
-    former_[fact.partition].push_back(known.mapped());
+    led_by_[{fact.partition, event.node}] = fact.epoch;
+    if (deleted_.erase(fact.partition) > 0)
+        former_[fact.partition].push_back(partition_of_.extract(fact.partition).mapped());
+    if (latest != fact.epoch) return;
+    leaders_[fact.partition] = event.node;
+    const auto known = partition_of_.find(fact.partition);
+    if (known == partition_of_.end() || !contested_.contains(known->second)) return;
+    for (const auto& [place, contested] : contested_.at(known->second)) {
+        if (contested.offset >= fact.log_end_offset) continue;
+        const auto held = contested.held_by.find(event.node);
+        by_place_.set(place, held == contested.held_by.end() ? contested.first : held->second);
+    }
+}
+
+void ClientHistory::on(const trace::Event& event, const trace::BatchAppended& fact) {
+    if (contested_.empty() || fact.role == trace::Role::leader) return;
+    const auto known = partition_of_.find(fact.partition);
+    if (known == partition_of_.end()) return;
+    auto& places = contested_[known->second];
+    const auto found = places.find(place_key(known->second, fact.base_offset, fact.content));
+    if (found == places.end()) return;
+    Contested& contested = found->second;
+    const auto later = contested.later.find(fact.epoch);
+    contested.held_by[event.node] =
+        later == contested.later.end() ? contested.first : later->second;
 }
 
 void ClientHistory::on(const trace::Event& event, const trace::AuditRead& fact) {

@@ -18,6 +18,8 @@ inline constexpr std::string_view unclean_election = "a fault forces an unclean 
 inline constexpr std::string_view topic_deleted = "a topic is deleted";
 inline constexpr std::string_view elr_cleared =
     "setting min.insync.replicas cleared the ELR of a partition that had no leader";
+inline constexpr std::string_view registered_late =
+    "a late request from a broker's previous process replaced its registration";
 inline constexpr std::string_view no_election_after_wipe =
     "a wiped disk left a partition without a leader, and auto.leader.rebalance.enable=false";
 
@@ -119,6 +121,8 @@ inline constexpr std::string_view never_a_consumer = "the run has no consumer";
 inline constexpr std::string_view partition_unreadable = "a partition could not be read at the end";
 inline constexpr std::string_view unconsumed =
     "records were still waiting to be consumed when the run ended";
+inline constexpr std::string_view deposed_coordinator =
+    "a former group coordinator was still responding at the end";
 inline constexpr std::string_view stopped_early = "the run was stopped before it ended";
 
 // Real clients.

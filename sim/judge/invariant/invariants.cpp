@@ -79,7 +79,8 @@ void Invariants::on_event(const trace::Event& event) {
     if (!deleted_logs_.on_event(event))
         visit_handled(event.payload, [&](const auto& fact) -> decltype(this->on(event, fact)) {
             if constexpr (requires { fact.partition.topic; }) {
-                if (!damaged.empty()) exemption_ = damage_of(fact.partition, event.node);
+                if (!damaged.empty() || circumstances_.incidents.damaged_controller)
+                    exemption_ = damage_of(fact.partition, event.node);
             }
             on(event, fact);
         });
@@ -262,8 +263,13 @@ void Invariants::on(const trace::Event& event, const trace::LogFlushed& fact) {
 
 void Invariants::on(const trace::Event& event, const trace::BrokerRegistered& fact) {
     controller_ = event.node;
-    for (auto& [node, registered] : registered_)
-        if (number_of_broker(names_.text(node)) == fact.broker) registered = true;
+    for (auto& [node, registered] : registered_) {
+        if (number_of_broker(names_.text(node)) != fact.broker) continue;
+        const core::BrokerEpoch before = std::exchange(broker_epochs_[node], fact.broker_epoch);
+        if (!registered) superseded_.erase(fact.broker);
+        if (registered && before != fact.broker_epoch) superseded_.insert(fact.broker);
+        registered = true;
+    }
     if (starting_.insert(fact.broker).second) return;
     // The previous process registered but never started up, so it did not store its epoch. The
     // controller takes that for an unclean shutdown (ClusterControlManager.registerBroker).
@@ -274,6 +280,7 @@ void Invariants::on(const trace::Event& event, const trace::BrokerRegistered& fa
 
 void Invariants::on(const trace::Event&, const trace::BrokerUnfenced& fact) {
     starting_.erase(fact.broker);
+    superseded_.erase(fact.broker);
 }
 
 /// One that comes back because a client asked for it may have fewer copies than it was declared

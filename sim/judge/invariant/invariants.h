@@ -152,6 +152,8 @@ public:
     std::optional<trace::Name> leader_of(trace::Partition partition) const;
     /// Has this broker not heard that another one leads a partition of its own?
     bool is_deposed_unheard(trace::Name node) const;
+    /// A broker that has not heard that another one leads this partition, if there is one.
+    std::optional<trace::Name> deposed_leader_of(trace::Partition partition) const;
     /// How far its leader knows a partition to be committed at this moment; a new one learns it.
     core::Offset leaders_watermark(trace::Partition partition) const;
     /// How far a partition is committed, by its legitimate leader's word.
@@ -355,6 +357,9 @@ private:
     DeletedLogs deleted_logs_;
     std::map<trace::Name, bool> registered_;  ///< under its present incarnation
     std::set<core::BrokerId> starting_;       ///< registered, and not unfenced since
+    std::map<trace::Name, core::BrokerEpoch> broker_epochs_;  ///< the latest
+    /// Brokers whose registration may have been replaced by a late one of their previous process.
+    std::set<core::BrokerId> superseded_;
     bool unclean_elections_ = false;
     bool has_eligible_leader_replicas_ = true;
     trace::Name controller_;

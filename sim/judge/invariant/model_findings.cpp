@@ -4,6 +4,8 @@
 
 #include "sim/judge/guarantee/because.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <ranges>
 #include <utility>
@@ -155,6 +157,14 @@ bool Invariants::is_deposed_unheard(trace::Name node) const {
     });
 }
 
+std::optional<trace::Name> Invariants::deposed_leader_of(trace::Partition partition) const {
+    const auto model = models_.find(partition);
+    if (model == models_.end()) return std::nullopt;
+    for (const auto& [node, replica] : model->second.replicas)
+        if (replica.leads && !is_legitimate(model->second, replica)) return node;
+    return std::nullopt;
+}
+
 core::Offset Invariants::leaders_watermark(trace::Partition partition) const {
     const auto leader = leader_of(partition);
     return leader ? models_.at(partition).replicas.at(*leader).hw : core::Offset{0};
@@ -240,7 +250,13 @@ void Invariants::judge_convergence(trace::EventId now, core::Instant time) {
         is_violated |= !damage && !is_only_busy;
     }
     // A damaged partition never converges, so its run ends at a time limit, maybe during a commit.
-    if (is_violated || (has_commit_in_flight && !has_damage)) add_unsettled(now, time);
+    if (!is_violated && (!has_commit_in_flight || has_damage)) return;
+    if (superseded_.empty()) return add_unsettled(now, time);
+    // Such a broker gets STALE_BROKER_EPOCH for every heartbeat, and does not register again
+    // (BrokerLifecycleManager.BrokerHeartbeatResponseEvent).
+    leave_unjudged(Invariant::conv,
+                   {.because = std::string(because::registered_late),
+                    .subject = fmt::format("broker-{}", superseded_.begin()->value)});
 }
 
 }  // namespace brokerscope::sim

@@ -12,7 +12,19 @@ using trace::TxnState;
 std::optional<std::string> TransactionDecisions::on_event(const trace::Event& event) {
     if (const auto* change = std::get_if<trace::TxnChanged>(&event.payload)) {
         if (!states_.on_change(event, *change)) return std::nullopt;
-        Known& known = ids_.try_emplace(change->transactional_id, Known{*change, {}}).first->second;
+        Known& known =
+            ids_.try_emplace(change->transactional_id, Known{*change, {}, {}}).first->second;
+        // A coordinator loads its log up to the end, not the high watermark
+        // (TransactionStateManager.loadTransactionMetadata), so its successor may know less.
+        if (change->cause != trace::TxnCause::loaded) {
+            known.replicated.reset();
+        } else if (!known.replicated) {
+            known.replicated = known.last;
+        } else if (known.replicated->state == change->state &&
+                   known.replicated->producer_epoch == change->producer_epoch) {
+            known.last = *known.replicated;
+            if (!states_.unfinished().contains(change->transactional_id)) known.partitions.clear();
+        }
         std::optional<std::string> fault = on_change(known, *change);
         known.last = *change;
         if (change->state == TxnState::dead) ids_.erase(change->transactional_id);

@@ -24,6 +24,8 @@ private:
     struct Known {
         core::trace::TxnChanged last;
         std::set<core::trace::Partition> partitions;
+        /// The last change that is known to be replicated, if `last` was only loaded.
+        std::optional<core::trace::TxnChanged> replicated;
     };
     std::optional<std::string> on_change(Known& known, const core::trace::TxnChanged& change);
 
