@@ -1,5 +1,6 @@
 // I-lso and I-txn. See invariants.h.
 
+#include "core/protocol/coordinator_partition.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/invariant/invariants.h"
 
@@ -10,6 +11,23 @@
 #include <variant>
 
 namespace brokerscope::sim {
+
+namespace {
+
+/// The transactional ID of an event that repeats what a coordinator knows, and changes nothing.
+std::optional<trace::Name> restated_id(const trace::Payload& payload) {
+    if (const auto* added = std::get_if<trace::TxnPartitionAdded>(&payload))
+        return added->transactional_id;
+    const auto* change = std::get_if<trace::TxnChanged>(&payload);
+    if (change == nullptr || change->cause != trace::TxnCause::loaded) return std::nullopt;
+    return change->transactional_id;
+}
+
+core::Offset first_of(const std::map<core::ProducerId, core::Offset>& open, core::Offset hw) {
+    return open.empty() ? hw : std::ranges::min(open | std::views::values);
+}
+
+}  // namespace
 
 void Invariants::check_transactions(const trace::Event& event) {
     const trace::Payload& payload = event.payload;
@@ -34,6 +52,17 @@ void Invariants::check_transactions(const trace::Event& event) {
             check_stable_offset(event, advanced->partition, model(advanced->partition));
     } else if (std::holds_alternative<trace::RunPhase>(payload)) {
         for (auto& [partition, known] : models_) check_stable_offset(event, partition, known);
+    }
+    // A broker can act on an old election, and load its log after its successor has.
+    if (const auto id = restated_id(payload)) {
+        const trace::Name* const topic = names_.find(core::transaction_state_topic);
+        std::int32_t partitions = 0;
+        while (topic != nullptr && knows({*topic, partitions})) ++partitions;
+        const auto coordinator =
+            partitions == 0
+                ? std::nullopt
+                : leader_of({*topic, core::coordinator_partition(names_.text(*id), partitions)});
+        if (coordinator && *coordinator != event.node) return;
     }
     std::optional<std::string> fault = decisions_.on_event(event);
     if (!fault) return;
@@ -66,12 +95,22 @@ void Invariants::check_stable_offset(const trace::Event& event, trace::Partition
             stable.open.try_emplace(bound->second.producer, batch->base);
     }
     stable.read_to = model.canonical.end();
-    const core::Offset first =
-        stable.open.empty() ? model.true_hw : std::ranges::min(stable.open | std::views::values);
+    const core::Offset first = first_of(stable.open, model.true_hw);
     const auto held = stable.held_at.find(*leader);
     const core::Offset reported = held == stable.held_at.end() ? model.true_hw : held->second;
     // Replicas know different parts of a transaction whose start was deleted.
     if (reported == first || (first < model.kept_from && reported >= first)) return;
+    // A snapshot of the producer state omits decided transactions whose marker is not replicated
+    // yet, so a restarted leader does not wait for them (ProducerStateManager.unreplicatedTxns).
+    const Replica& replica = model.replicas.at(*leader);
+    std::map<core::ProducerId, core::Offset> awaited = stable.open;
+    for (const TracedLog::Batch& batch : replica.log.batches()) {
+        if (batch.base < model.true_hw || batch.end() > replica.synced) continue;
+        const auto bound = stable.bounds.find({batch.base, batch.content});
+        if (bound != stable.bounds.end() && bound->second.is_marker)
+            awaited.erase(bound->second.producer);
+    }
+    if (reported > first && reported <= first_of(awaited, model.true_hw)) return;
     if (const auto damage = damage_of(partition, *leader))
         return leave_unjudged(Invariant::lso, *damage);
     if (model.replaced_in != core::no_leader_epoch)

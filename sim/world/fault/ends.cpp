@@ -112,7 +112,8 @@ bool Injector::Impl::may_run(NodeId node) const {
 }
 
 /// Servers of `core` that have ended themselves, as a broker does that could not register in time,
-/// are started again, now and later.
+/// are started again, now and later. So is a broker that took a directory offline only after the
+/// fault on its disk had ended.
 void Injector::Impl::keep_running(const std::set<trace::Name>& core) {
     for (const auto* servers : {&roles_.controllers(), &roles_.brokers()}) {
         for (const trace::Name name : *servers) {
@@ -120,6 +121,11 @@ void Injector::Impl::keep_running(const std::set<trace::Name>& core) {
             const NodeId node = node_id(name);
             supervised_.insert(node.value);
             if (!world_.has_process(node) && may_run(node)) world_.start(node);
+            const bool has_fault = std::ranges::any_of(effects_, [&](const auto& effect) {
+                return std::ranges::count(effect->nodes(), node) > 0;
+            });
+            if (offline_.contains(node.value) && !has_fault && !restarting_.contains(node.value))
+                start_on_mended(node, trace::no_event);
         }
     }
 }
