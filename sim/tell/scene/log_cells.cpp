@@ -2,6 +2,7 @@
 
 #include "sim/judge/view/batch_records.h"
 #include "sim/tell/scene/disk_signs.h"
+#include "sim/tell/scene/ghost_words.h"
 #include "sim/tell/scene/log_transactions.h"
 #include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/text_metrics.h"
@@ -370,8 +371,9 @@ void paint_lost(Easel& easel, const Moment& moment, const LogsPlan& plan) {
     TextStyle style{.size = plan.small, .bold = true, .colour = theme.violation};
     easel.box(row, 7 * plan.scale, {theme.harm_tint}, {});
     const Rect title{plan.legend_x, row.y, plan.cells_x - plan.legend_x - 2, row.height};
-    const bool fits = text_width(easel.say(lost_words), style) <= title.width;
-    easel.text(title, easel.say(fits ? lost_words : Bilingual{"lost", "丢失"}), style);
+    const Bilingual words = words_for(plan.ghosts);
+    const bool fits = text_width(easel.say(words), style) <= title.width;
+    easel.text(title, easel.say(fits ? words : Bilingual{"lost", "丢失"}), style);
     easel.text({plan.values_x, row.y, plan.values_width, row.height},
                fmt::format("{} {}", easel.say({"lost", "丢失"}), plan.ghosts.size()), style);
     style.align = Align::centre;
@@ -380,7 +382,7 @@ void paint_lost(Easel& easel, const Moment& moment, const LogsPlan& plan) {
         const Rect card{plan.x_of(ghost.before) + 1.5, row.y + 3, plan.column - 3, row.height - 6};
         const std::string name = to_string(ghost.record, moment.view.names());
         Sketch& sketch = easel.of(easel.entity(EntityKind::mark, "mark:lost:" + name, card, name,
-                                               std::string(easel.say(lost_words))));
+                                               std::string(easel.say(words_for({&ghost, 1})))));
         draw_card_shape(sketch, card, {theme.panel},
                         {theme.harm, theme.line * plan.scale, Dash::dashed});
         sketch.text(

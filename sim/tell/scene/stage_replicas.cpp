@@ -1,5 +1,6 @@
 // A replica's row in its broker's box: what it is, its log, its high watermark, and who reads it.
 
+#include "sim/tell/scene/ghost_words.h"
 #include "sim/tell/scene/stage_row.h"
 #include "sim/tell/scene/text_metrics.h"
 
@@ -382,7 +383,7 @@ void draw_tray(StageParts& parts, const ReplicaRowPlan& row) {
     if (row.foot == 0) return;
     const TextStyle style{
         .size = row.foot * 0.95, .bold = true, .align = Align::centre, .colour = theme.violation};
-    const std::string_view all = parts.say(lost_words);
+    const std::string_view all = parts.say(words_for(row.axis.ghosts));
     parts.sketch.text(
         {tray.x, std::min(tray.bottom() + 5, row.track.bottom()), tray.width, row.foot},
         text_width(all, style) <= tray.width ? all : parts.say({"lost", "丢失"}), style);
@@ -407,7 +408,7 @@ void draw_ghosts(StageParts& parts, const ReplicaView& replica, const ReplicaLoo
         const bool is_many = i == 0 && row.axis.ghosts_hidden > 0;
         parts.sketch.begin(EntityKind::mark,
                            fmt::format("mark:lost:{}:{}", name, where_is(parts, replica)), rect,
-                           name, std::string(parts.say(lost_words)));
+                           name, std::string(parts.say(words_for({&ghost, 1}))));
         const std::string label =
             is_many ? fmt::format("×{}", row.axis.ghosts_hidden + 1) : label_of(parts, cell);
         parts.cell(rect, label, {theme.harm_tint}, {theme.harm, parts.line(), Dash::dashed},

@@ -1,0 +1,18 @@
+#pragma once
+// The label for a group of lost records.
+
+#include "sim/tell/scene/harm_marks.h"
+
+#include <algorithm>
+#include <span>
+
+namespace brokerscope::sim::scene {
+
+/// With acks=0, records can count as delivered although no broker has ever acknowledged them.
+inline Bilingual words_for(std::span<const Ghost> ghosts) {
+    const bool any_arrived =
+        std::ranges::any_of(ghosts, [](const Ghost& ghost) { return ghost.offset.value >= 0; });
+    return any_arrived ? lost_words : Bilingual{"lost on the way", "途中丢失"};
+}
+
+}  // namespace brokerscope::sim::scene
