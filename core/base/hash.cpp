@@ -25,14 +25,24 @@ std::uint64_t load_little_endian(const std::byte* at, std::size_t count) {
         word |= std::to_integer<std::uint64_t>(at[i]) << (8 * i);
     return word;
 }
+
+/// `mix`. WebAssembly has no 128-bit product, and calling the compiler's routine for it is slow.
+std::uint64_t mix_inline(std::uint64_t a, std::uint64_t b) {
+    if constexpr (sizeof(void*) == 8) return mix(a, b);
+    constexpr std::uint64_t half = 0xffff'ffff;
+    const std::uint64_t first = (a >> 32) * (b & half) + ((a & half) * (b & half) >> 32);
+    const std::uint64_t second = (a & half) * (b >> 32) + (first & half);
+    return (a * b) ^ ((a >> 32) * (b >> 32) + (first >> 32) + (second >> 32));
+}
+
 /// Three strands that do not wait for each other: batches are long.
 std::uint64_t mix_long(const std::byte*& at, std::size_t& left, std::uint64_t state) {
     std::uint64_t second = state;
     std::uint64_t third = state;
     for (; left > 48; at += 48, left -= 48) {
-        state = mix(load_word(at) ^ secret_b, load_word(at + 8) ^ state);
-        second = mix(load_word(at + 16) ^ secret_a, load_word(at + 24) ^ second);
-        third = mix(load_word(at + 32) ^ secret_c, load_word(at + 40) ^ third);
+        state = mix_inline(load_word(at) ^ secret_b, load_word(at + 8) ^ state);
+        second = mix_inline(load_word(at + 16) ^ secret_a, load_word(at + 24) ^ second);
+        third = mix_inline(load_word(at + 32) ^ secret_c, load_word(at + 40) ^ third);
     }
     return state ^ second ^ third;
 }

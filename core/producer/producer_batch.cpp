@@ -59,9 +59,11 @@ ProducerBatch::ProducerBatch(const Options& options)
 std::size_t ProducerBatch::size(std::int32_t compressed_permille) const {
     if (is_closed()) return bytes_.size();
     if (codec_ == Codec::none) return builder_.size();
-    const std::size_t records = builder_.size() - batch_header_size;
-    return batch_header_size + records * static_cast<std::size_t>(compressed_permille) *
-                                   compression_margin_percent / 100'000;
+    // The product does not fit in WebAssembly's 32-bit size_t.
+    const std::uint64_t records = builder_.size() - batch_header_size;
+    return batch_header_size +
+           static_cast<std::size_t>(records * static_cast<std::uint64_t>(compressed_permille) *
+                                    compression_margin_percent / 100'000);
 }
 
 bool ProducerBatch::try_append(const ProducerRecord& record, WallTime timestamp,

@@ -193,7 +193,7 @@ void Producer::take(PartitionQueue& queue) {
         batch->close();
         if (options_.config.compression_type != Codec::none) {
             const auto observed =
-                static_cast<std::int32_t>((batch->size() - batch_header_size) * 1000 /
+                static_cast<std::int32_t>(std::uint64_t{batch->size() - batch_header_size} * 1000 /
                                           (batch->uncompressed_size() - batch_header_size));
             queue.topic->compressed_permille =
                 next_compression_estimate(queue.topic->compressed_permille, observed);

@@ -2,7 +2,7 @@
 add_executable(engine engine.cpp)
 target_link_libraries(engine PRIVATE sim_web brokerscope_flags)
 set_target_properties(engine PROPERTIES SUFFIX .mjs)
-# -O1 here only skips Binaryen's pass over the whole program, which takes minutes.
+# -O1 here skips Binaryen, whose version from conda-forge is too old for this Emscripten.
 target_link_options(engine PRIVATE -O1 -g0 -sASSERTIONS=0
     -sENVIRONMENT=worker -sALLOW_MEMORY_GROWTH -sINITIAL_MEMORY=64MB -sSTACK_SIZE=8MB
     -sDYNAMIC_EXECUTION=0 -sEXPORTED_FUNCTIONS=_brokerscope_handle,_free
@@ -14,6 +14,10 @@ foreach(library sim_actions sim_audit sim_fault_search sim_inspect sim_judge_cau
         sim_sandbox_screen sim_search sim_session sim_tell_explain sim_tell_export sim_tell_report
         sim_tell_scene sim_web)
     target_compile_options(${library} PRIVATE -Oz)
+endforeach()
+# These touch every byte of every record. At -Os, a vector of bytes is filled one byte at a time.
+foreach(library core_base core_record)
+    target_compile_options(${library} PRIVATE -O2)
 endforeach()
 
 # Debian's Boost predates the removal of std::unary_function from Emscripten's library.
