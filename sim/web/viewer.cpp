@@ -166,6 +166,8 @@ Frame Viewer::frame(scene::Size size, scene::Size timeline) {
         if (notes_) least += scene::notes_height({area.width / scale, least}, *context_.theme);
         area.height = std::max(area.height, scale * least);
     }
+    if (is_narrow && view_ == View::overview)
+        area.height = std::max(area.height, std::min(area.width, 420.0) * 1.1);
     if (beside_ == nullptr) add_panes(frame, *reel_, area, scale);
     for (std::size_t side = 0; beside_ != nullptr && side < 2; ++side) {
         Reel& reel = side == 0 ? *reel_ : *beside_;

@@ -147,9 +147,11 @@ private:
             for (const ActDone& act : acts_done_in(run, own_run().scenario().faults.size()))
                 add_tag(tags, {NoteTag::Kind::change, act_words(act.word, language_), act.target});
         if (prepared_.run == 0) return;
+        // A title such as "No failures" describes the run before the student's actions.
+        const bool has_acted = place_.judged != nullptr &&
+                               !acts_done_in(run, own_run().scenario().faults.size()).empty();
         add_tag(tags,
-                {NoteTag::Kind::change,
-                 {},
+                {NoteTag::Kind::change, has_acted ? say({"starting point:", "起点："}) : "",
                  title_of(place_.prepared, place_.prepared.variants[prepared_.run], language_)});
         Tags settings;
         add_differences(settings, own_run().scenario(), place_.prepared.runs[0]->scenario(),

@@ -15,7 +15,15 @@ namespace brokerscope::sim::scene {
 
 namespace {
 
-/// Lays out on a sheet of 1366 by 440, which is scaled to the picture's size.
+/// The places of the parts on a sheet that is scaled to the picture's size.
+struct OverviewSheet {
+    Size size;
+    Point producer, log, consumer;
+};
+constexpr OverviewSheet sheet_across{{1366, 440}, {40, 170}, {345, 170}, {1116, 170}};
+/// For a phone: the log is below the clients.
+constexpr OverviewSheet sheet_upright{{700, 640}, {20, 10}, {12, 380}, {470, 10}};
+
 class OverviewPainter {
 public:
     OverviewPainter(const Moment& moment, const Look& look)
@@ -23,8 +31,12 @@ public:
           theme_(look.theme),
           easel_(look),
           labels_(moment.scenario),
-          scale_(std::min(look.size.width / 1366, look.size.height / 440)),
-          origin_{(look.size.width - 1366 * scale_) / 2, (look.size.height - 440 * scale_) / 2} {
+          is_upright_(look.size.width < 600 && look.size.height > 0.7 * look.size.width),
+          sheet_(is_upright_ ? sheet_upright : sheet_across),
+          scale_(
+              std::min(look.size.width / sheet_.size.width, look.size.height / sheet_.size.height)),
+          origin_{(look.size.width - sheet_.size.width * scale_) / 2,
+                  (look.size.height - sheet_.size.height * scale_) / 2} {
         const std::vector<trace::Partition> partitions = partitions_in_order(moment);
         if (!partitions.empty()) log_ = moment.view.log_of(partitions.front());
     }
@@ -42,7 +54,6 @@ public:
     }
 
 private:
-    static constexpr double top = 170;
     static constexpr double height = 176;
     static constexpr std::int64_t slots = 6;
     static constexpr std::size_t cards_max = 3;
@@ -59,11 +70,12 @@ private:
         return std::max(log_->log_start, log_->log_end - (slots - 1));
     }
     double slot_x(core::Offset offset) const {
-        return 440 + 94 * static_cast<double>(offset - first_slot());
+        return sheet_.log.x + 95 + 94 * static_cast<double>(offset - first_slot());
     }
 
-    EntityIndex paint_part(std::string_view node, double x, double width, Bilingual role,
+    EntityIndex paint_part(std::string_view node, Point corner, double width, Bilingual role,
                            std::string_view purpose) {
+        const auto [x, top] = corner;
         const Rect box = at(x, top, width, height);
         const EntityIndex entity =
             easel_.entity(EntityKind::node, fmt::format("node:{}", node), box, std::string(node),
@@ -87,9 +99,10 @@ private:
         }
     }
 
-    void paint_client(const std::string& id, double x, Bilingual role, Bilingual purpose,
+    void paint_client(const std::string& id, Point corner, Bilingual role, Bilingual purpose,
                       std::span<const std::string> labels, Bilingual state, const CardStyle& card) {
-        const EntityIndex entity = paint_part(id, x, 210, role, easel_.say(purpose));
+        const auto [x, top] = corner;
+        const EntityIndex entity = paint_part(id, corner, 210, role, easel_.say(purpose));
         easel_.text(at(x, top + 16, 210, 34), id, style(22, theme_.ink, true), entity);
         paint_cards(labels, x + 105, top + 68, card, entity);
         if (!labels.empty())
@@ -98,15 +111,16 @@ private:
     }
 
     void paint_log() {
+        const double top = sheet_.log.y;
         const std::string leader(name(log_->node));
         const std::string where =
             partition_text(log_->partition, moment_.view.names()) + "@" + leader;
         const EntityIndex log = paint_part(
-            leader, 345, 676, {"Log", "日志"},
+            leader, sheet_.log, 676, {"Log", "日志"},
             fmt::format(
                 fmt::runtime(easel_.say({"keeps them in order, on {}", "按顺序保存消息，位于 {}"})),
                 leader));
-        easel_.text(at(355, top + 128, 80, 32), easel_.say({"offset", "偏移量"}),
+        easel_.text(at(sheet_.log.x + 10, top + 128, 80, 32), easel_.say({"offset", "偏移量"}),
                     style(20, theme_.quiet), log);
         for (core::Offset offset = first_slot(); offset < first_slot() + slots; ++offset) {
             const Rect slot = at(slot_x(offset), top + 20, 84, 100);
@@ -138,7 +152,7 @@ private:
                     if (const auto record = record_of(range, offset, log_, moment_.index))
                         done.push_back(labels_.of(*record, moment_.view.names()));
         }
-        paint_client(id, 1116, {"Consumer", "消费者"}, {"reads them", "读取消息"}, done,
+        paint_client(id, sheet_.consumer, {"Consumer", "消费者"}, {"reads them", "读取消息"}, done,
                      {"processed", "已处理"}, member_card(theme_, 0));
     }
 
@@ -159,8 +173,8 @@ private:
                         .push_back(labels_.of(id, batch.records.record_at(i)));
             }
         }
-        paint_client(id, 40, {"Producer", "生产者"}, {"writes records", "写入消息"}, waiting,
-                     {"waiting to be sent", "等待发送"}, follower_card(theme_));
+        paint_client(id, sheet_.producer, {"Producer", "生产者"}, {"writes records", "写入消息"},
+                     waiting, {"waiting to be sent", "等待发送"}, follower_card(theme_));
         if (!sent.empty() && log_ != nullptr) paint_request(sent, request);
     }
 
@@ -195,7 +209,13 @@ private:
         }
         share = 0.2 + 0.6 * std::clamp(share, 0.0, 1.0);
         const double end = slot_x(log_->log_end) + 42;
+        const double top = sheet_.log.y;
         const auto on_arc = [&](double part) {
+            if (is_upright_)  // between the clients, and then down
+                return Point{230 + (end - 230) * part * part * part +
+                                 520 * part * (1 - part) * (1 - part) +
+                                 260 * part * part * (1 - part),
+                             98 + (top - 102) * part};
             return Point{145 + (end - 145) * part, top - 4 - 400 * part * (1 - part)};
         };
         const auto arc = [&](double from, double to, Dash dash) {
@@ -231,6 +251,8 @@ private:
     const Theme& theme_;
     Easel easel_;
     RecordLabels labels_;
+    bool is_upright_;
+    OverviewSheet sheet_;
     double scale_;
     Point origin_;
     const ReplicaView* log_ = nullptr;
