@@ -6,7 +6,10 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { desktop, root, runTests, startSite } from './site.mjs'
 
-const few = ['group-basics', 'perf-batching', 'dup-inbox-race', 'txn-basics', 'disk-torn-tail']
+const few = [
+  'group-basics', 'perf-batching', 'dup-inbox-race', 'txn-basics', 'disk-torn-tail',
+  'why-it-is-fast', // its large compressed batches overflow 32-bit arithmetic
+]
 const named = process.argv.length > 2 ? process.argv.slice(2) : few
 const recorded = fs.readFileSync(path.join(root, 'tests/scenarios/hashes.txt'), 'utf8')
   .trim().split('\n').map(line => line.split(' '))
