@@ -285,7 +285,7 @@ void Run::judge_disks(trace::EventId ended) {
         observers_.invariants().add_stored_fault(found.partition, found.node, ended, world_.now(),
                                                  std::move(found.what));
     const auto* auditor = process_of<Auditor>(world_, world_.node("auditor"));
-    if (auditor == nullptr) return;
+    if (auditor == nullptr || !committed_audit_) return;
     for (auto& [what, deposed] : committed_audit_->compare(auditor->committed())) {
         if (deposed)
             observers_.invariants().leave_unjudged(
