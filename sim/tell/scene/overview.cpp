@@ -207,7 +207,7 @@ private:
             share =
                 static_cast<double>((moment_.time - request->sent).ns) / static_cast<double>(hop);
         }
-        share = 0.2 + 0.6 * std::clamp(share, 0.0, 1.0);
+        share = 0.2 + (is_upright_ ? 0.3 : 0.6) * std::clamp(share, 0.0, 1.0);
         const double end = slot_x(log_->log_end) + 42;
         const double top = sheet_.log.y;
         const auto on_arc = [&](double part) {
