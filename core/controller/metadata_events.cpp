@@ -122,7 +122,9 @@ private:
             isr = tell_expanded(name, std::move(isr), now, false);
         isr = tell_shrunk(name, isr, now);
         if (elected) {
-            const bool clean = !now.has_leader() || held_everything(before, now.leader);
+            // The replica that completes a move can join the ISR and take over in one change.
+            const bool clean = !now.has_leader() || held_everything(before, now.leader) ||
+                               contains(isr, now.leader);
             tell_elected(name, now, !clean, false);
         }
         tell_expanded(name, std::move(isr), now, elected);

@@ -45,7 +45,7 @@ bool Replication::is_open(const State& state) const {
     };
     if (!state.moving_to.empty() && std::ranges::all_of(state.moving_to, can_join)) return true;
     const auto leader = std::ranges::find_if(state.replicas, [&](const Replica& replica) {
-        return replica.runs && is_leader(state, replica);
+        return replica.runs && is_leader(state, replica) && !state.removed.contains(replica.node);
     });
     if (leader == state.replicas.end() || state.committed != leader->log_end) return true;
     return std::ranges::any_of(state.replicas, [&](const Replica& replica) {

@@ -67,15 +67,20 @@ bool awaits_truncation(const scenario::Scenario& scenario, const Invariants& inv
     return !scenario.cluster.fixes.is_behind() && !invariants.divergences().empty();
 }
 
-bool excuse_cleared_elr(const core::MetadataImage& image, Invariants& invariants) {
+bool excuse_leaderless(const core::MetadataImage& image, bool settings_can_change,
+                       Invariants& invariants) {
     for (const auto& [id, topic] : image.topics())
         for (const core::PartitionRegistration& partition : topic.partitions) {
-            if (!partition.isr.empty() || !partition.elr.empty() ||
-                !partition.last_known_elr.empty())
+            if (!partition.isr.empty() || !partition.elr.empty()) continue;
+            const bool is_cleared = partition.last_known_elr.empty();
+            if (is_cleared
+                    ? !settings_can_change
+                    : std::ranges::count(partition.replicas, partition.last_known_elr.front()) > 0)
                 continue;
             invariants.leave_unjudged(
-                Invariant::conv,
-                {.because = std::string(because::elr_cleared), .subject = topic.name});
+                Invariant::conv, {.because = std::string(is_cleared ? because::elr_cleared
+                                                                    : because::last_leader_removed),
+                                  .subject = topic.name});
             return true;
         }
     return false;

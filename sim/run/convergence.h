@@ -14,8 +14,10 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
                        Invariants& invariants);
 
 /// Leaves Q-conv unchecked, and returns true, if only an unclean election can give some partition
-/// a leader again: its ISR is empty, and a change of min.insync.replicas has cleared its ELR.
-bool excuse_cleared_elr(const core::MetadataImage& image, Invariants& invariants);
+/// a leader again. Its ISR and ELR are empty, and its last known leader was cleared by a change of
+/// min.insync.replicas or removed by a reassignment.
+bool excuse_leaderless(const core::MetadataImage& image, bool settings_can_change,
+                       Invariants& invariants);
 
 /// A follower can have as many records as its new leader, but other ones, until its next fetch.
 /// Without one of Kafka's fixes it may keep them forever, so there is nothing to wait for.

@@ -242,8 +242,8 @@ void Run::begin_audit() {
     const bool settings_can_change =
         guests_ ||
         std::ranges::any_of(judged_scenario().faults, changes_settings, &scenario::Fault::action);
-    if (!settings_can_change || metadata == nullptr ||
-        !excuse_cleared_elr(*metadata, observers_.invariants()))
+    if (metadata == nullptr ||
+        !excuse_leaderless(*metadata, settings_can_change, observers_.invariants()))
         judge_convergence(scenario_, impairments_, world_.names(), began, world_.now(),
                           observers_.invariants());
     for (const scenario::Broker& broker : scenario_.cluster.brokers)

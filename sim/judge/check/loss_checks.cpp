@@ -103,6 +103,7 @@ public:
         has_consumer_ = nodes.empty() ? scope.state == nullptr ||
                                             scope.state->stopped.size() < scope.rule.members
                                       : std::ranges::any_of(nodes, is_consuming);
+        unstable_offset_ = with_unstable_offset();
         if (scope.state != nullptr) mark_handled(*scope.state);
     }
 
@@ -219,7 +220,23 @@ private:
         const TransactionFates::Part* open = evidence_.fates().first_open(partition_);
         const bool waits =
             open != nullptr && open->offset < entry.offset && !scope_.rule.read_committed.empty();
-        return waits ? open->transaction : no_transaction;
+        return waits ? open->transaction : unstable_offset_;
+    }
+
+    /// While a transaction with an offset of this group is open, a new owner cannot fetch the
+    /// committed offset, whatever its isolation level (KIP-447: UNSTABLE_OFFSET_COMMIT).
+    TransactionIndex with_unstable_offset() const {
+        const ClientHistory& history = evidence_.history;
+        if (!history.transactions().is_used() ||
+            evidence_.fates().first_open(core::FlatMap::none) == nullptr)
+            return no_transaction;
+        for (const TransactionFates::Part& part : evidence_.fates().parts()) {
+            if (part.partition != core::FlatMap::none || part.marker != nullptr) continue;
+            // One such partition makes the whole OffsetFetch fail.
+            for (const auto& sent : history.transactions().all()[part.transaction].offsets)
+                if (evidence_.names.text(sent.group) == scope_.name) return part.transaction;
+        }
+        return no_transaction;
     }
 
     void add_unseen(const LogEntry& entry) {
@@ -278,6 +295,7 @@ private:
     RecordMarks polled_;   ///< or already counted as skipped
     RecordMarks effects_;  ///< or already counted as lost
     std::set<std::tuple<PartitionIndex, Check, Why>> gaps_;
+    TransactionIndex unstable_offset_ = no_transaction;
     bool has_consumer_ = true;
     PartitionIndex partition_ = 0;
     core::Offset position_;

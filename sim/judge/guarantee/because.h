@@ -18,6 +18,10 @@ inline constexpr std::string_view unclean_election = "a fault forces an unclean 
 inline constexpr std::string_view topic_deleted = "a topic is deleted";
 inline constexpr std::string_view elr_cleared =
     "setting min.insync.replicas cleared the ELR of a partition that had no leader";
+inline constexpr std::string_view elr_cleared_before_loss =
+    "setting min.insync.replicas cleared the ELR, and the last in-sync replica lost data";
+inline constexpr std::string_view last_leader_removed =
+    "no replica is eligible to lead, and a reassignment removed the last known leader";
 inline constexpr std::string_view registered_late =
     "a late request from a broker's previous process replaced its registration";
 inline constexpr std::string_view no_election_after_wipe =
@@ -220,7 +224,7 @@ inline constexpr std::string_view effect_outside =
 inline constexpr std::string_view no_rewind = "the application does not rewind after an abort";
 inline constexpr std::string_view never_ends = "the application leaves a transaction open";
 inline constexpr std::string_view behind_open_transaction =
-    "an open transaction holds the last stable offset back";
+    "an open transaction holds back the last stable offset or the group's offsets";
 inline constexpr std::string_view aborted_by_hand = "a tool wrote a transaction marker";
 inline constexpr std::string_view state_log_not_durable =
     "__transaction_state needs only one replica to be in sync";

@@ -43,6 +43,7 @@ struct LogLoss {
         too_many_failures,
         defect,          ///< an invariant was violated
         minimum_raised,  ///< the controller and the leader had different min.insync.replicas
+        elr_cleared,     ///< a complete replica was no longer eligible when the others failed
     };
     trace::Partition partition;
     Cause cause = Cause::defect;

@@ -271,14 +271,18 @@ std::int32_t effective_min_isr(const Scenario& scenario, const scenario::Topic& 
 
 std::int32_t highest_min_isr_set(const Scenario& scenario, const scenario::Topic& topic) {
     std::int64_t highest = 0;
+    std::int64_t replicas = topic.replication_factor;
     const auto note = [&](const scenario::Action& action) {
+        const auto* move = std::get_if<scenario::Reassign>(&action.what);
+        if (move != nullptr && move->partition.topic == topic.name)
+            replicas = std::max<std::int64_t>(replicas, std::ssize(move->replicas));
         const auto* change = std::get_if<scenario::SetConfig>(&action.what);
         if (change != nullptr && (change->topic == topic.name || change->topic.empty()))
             highest = std::max(highest, number_or(change->config, "min.insync.replicas", 0));
         return false;
     };
     for (const scenario::Fault& fault : scenario.faults) may_be(fault.action, note);
-    return static_cast<std::int32_t>(std::min<std::int64_t>(highest, topic.replication_factor));
+    return static_cast<std::int32_t>(std::min(highest, replicas));
 }
 
 Promises promises_of(const Scenario& scenario) {

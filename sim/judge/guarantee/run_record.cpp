@@ -101,6 +101,7 @@ Allowance RunRecord::allowance_for(std::size_t index) const {
     std::string_view why = because::too_many_replicas_failed;
     if (loss.cause == LogLoss::Cause::defect) why = because::without_replication_fix;
     if (loss.cause == LogLoss::Cause::minimum_raised) why = because::minimum_raised;
+    if (loss.cause == LogLoss::Cause::elr_cleared) why = because::elr_cleared_before_loss;
     if (loss.cause == LogLoss::Cause::unclean_election)
         why = topic_setting(scenario, names.text(loss.partition.topic),
                             "unclean.leader.election.enable", "false") == "true"

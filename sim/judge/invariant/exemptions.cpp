@@ -32,17 +32,24 @@ void Invariants::PartitionModel::set_isr(const trace::BrokerList& members) {
     if (std::cmp_greater_equal(members.count, raised_minimum)) committed_below_raised = false;
     if (std::cmp_greater_equal(members.count, min_insync_replicas)) eligible.clear();
     for (const std::int32_t member : members.view()) eligible.insert(core::BrokerId{member});
+    note_cleared();
+}
+
+std::int32_t Invariants::PartitionModel::failed_replicas() const {
+    return canceled_copies + static_cast<std::int32_t>(std::ranges::count_if(
+                                 replicas | std::views::values, &Replica::ended_badly));
 }
 
 /// What is committed lies on min.insync.replicas copies. Where that many ended without closing
 /// their logs, and one of them has lost a part of it, that one may be all that is left to elect
 /// (KIP-966: whoever comes back so leaves the ISR and the ELR).
-bool Invariants::may_be_replaced(const PartitionModel& model) {
+bool Invariants::may_be_replaced(const PartitionModel& model) const {
     if (model.is_led_uncleanly || model.is_led_from_stale_elr) return true;
-    std::int32_t in_doubt = model.canceled_copies;
+    std::int32_t in_doubt = model.failed_replicas();
     bool is_a_part_lost = false;
     for (const auto& [node, replica] : model.replicas) {
-        if (replica.ended_badly) ++in_doubt;
+        if (!replica.ended_badly && model.cleared.contains(number_of_broker(names_.text(node))))
+            ++in_doubt;
         is_a_part_lost |= replica.lost_a_part;
     }
     return is_a_part_lost && in_doubt >= model.min_insync_replicas;
@@ -56,7 +63,8 @@ bool Invariants::may_lead_incomplete(const PartitionModel& model, const Replica&
     if (!has_eligible_leader_replicas_) return true;
     return std::ranges::none_of(model.replicas, [&](const auto& entry) {
         const Replica& other = entry.second;
-        return model.eligible_before.contains(number_of_broker(names_.text(entry.first))) &&
+        const core::BrokerId id = number_of_broker(names_.text(entry.first));
+        return model.eligible_before.contains(id) && !model.cleared_before.contains(id) &&
                !other.ended_badly && !other.storage_lost && other.log.end() >= model.true_hw &&
                is_canonical(model, other.log, model.true_hw);
     });
@@ -88,6 +96,7 @@ bool Invariants::is_exempt_by_loss(Invariant invariant, trace::Partition partiti
     if (!may_be_replaced(model)) return false;
     if (unjudged(invariant)) return true;
     std::string_view why = because::too_many_replicas_failed;
+    if (model.failed_replicas() < model.min_insync_replicas) why = because::elr_cleared_before_loss;
     if (model.is_led_from_stale_elr) why = because::minimum_raised;
     if (model.is_led_uncleanly)
         why =

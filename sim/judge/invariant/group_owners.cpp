@@ -61,17 +61,9 @@ std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
             given_.clear();
         }
     } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&payload)) {
-        forget_topic(deleted->topic);
-    } else if (const auto* created = std::get_if<trace::TopicCreated>(&payload)) {
-        // An assignment of the deleted topic may have arrived since.
-        forget_topic(created->topic);
+        ++deletions_[deleted->topic];
     }
     return std::nullopt;
-}
-
-/// A new topic with the same name is another topic, and no member owns any of it yet.
-void GroupOwners::forget_topic(trace::Name topic) {
-    std::erase_if(held_, [&](const auto& held) { return held.first.second.topic == topic; });
 }
 
 void GroupOwners::note_static_member(const trace::Payload& payload) {
@@ -135,6 +127,13 @@ std::optional<std::string> GroupOwners::on_acquired(trace::Name node,
         return std::nullopt;
     const auto member = static_members_.find(before);
     if (member != static_members_.end() && !member->second.has_rejoined) return std::nullopt;
+    // A new topic with the same name is another topic, so its first owner need not wait for the
+    // old one's. Events have no topic IDs, and an assignment of the old topic can arrive at any
+    // time.
+    if (successions_[share] < deletions_[fact.partition.topic]) {
+        ++successions_[share];
+        return std::nullopt;
+    }
     return fmt::format(
         "{} is owned by {} in generation {}, but {} is still a member and has not revoked it",
         name(share), names_.text(node), fact.generation, names_.text(before));

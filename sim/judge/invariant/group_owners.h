@@ -36,7 +36,6 @@ private:
     void note_static_member(const trace::Payload& payload);
     void note_upgrade(const trace::Payload& payload);
     void forget(trace::Name node);
-    void forget_topic(trace::Name topic);
     std::string name(const Share& share) const;
 
     const trace::NameTable& names_;
@@ -55,6 +54,8 @@ private:
     std::set<trace::Name> classic_clients_;               ///< have sent a JoinGroup request
     /// Nodes that lost data, with the partitions that each has coordinated since.
     std::map<trace::Name, std::set<trace::Partition>> lost_storage_;
+    std::map<trace::Name, int> deletions_;   ///< by topic
+    std::map<Share, int> successions_;       ///< changes of owner that a deletion has explained
     std::map<trace::Name, int> rebalances_;  ///< by group: started since the last one completed
 };
 

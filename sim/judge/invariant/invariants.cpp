@@ -31,41 +31,6 @@ bool is_obsolete_from(const TracedLog& log, core::Offset offset, core::LeaderEpo
 
 }  // namespace
 
-void Invariants::set_rules(const std::vector<PartitionRule>& rules, const PartitionRule& others) {
-    others_ = others;
-    for (const PartitionRule& rule : rules) {
-        if (rule.partition.index == PartitionRule::all) {
-            topic_rules_[rule.partition.topic] = rule;
-            continue;
-        }
-        may_be_forced_ |= rule.may_be_forced;
-        partition_rules_[rule.partition] = rule;
-        PartitionRule::Declared now{rule.min_insync_replicas, rule.unclean_elections};
-        if (rule.declared && !reconfigured_.contains(rule.partition.topic)) now = *rule.declared;
-        model(rule.partition).min_insync_replicas = now.min_insync_replicas;
-        model(rule.partition).unclean_elections = now.unclean_elections;
-    }
-}
-
-/// What an administrator does excuses nothing that happened before.
-void Invariants::on(const trace::Event&, const trace::FaultFired& fact) {
-    const std::string_view action = names_.text(fact.action);
-    if (action == "elect" && may_be_forced_) forced_.emplace(names_.text(fact.target));
-    if (action != "set-config") return;
-    reconfigured_.insert(fact.target);
-    const bool is_for_all = names_.text(fact.target) == "all brokers";
-    for (const auto& [partition, rule] : partition_rules_) {
-        if (partition.topic != fact.target && !is_for_all) continue;
-        reconfigured_.insert(partition.topic);
-        PartitionModel& changed = model(partition);
-        if (rule.highest_min_isr_set > rule.min_insync_replicas)
-            changed.raised_minimum = rule.highest_min_isr_set;
-        changed.min_insync_replicas =
-            std::min(changed.min_insync_replicas, rule.min_insync_replicas);
-        changed.unclean_elections = rule.unclean_elections;
-    }
-}
-
 void Invariants::on_event(const trace::Event& event) {
     circumstance_finder_.on_event(event, circumstances_);
     if (is_record_step(event.payload)) return;  // the invariants are about brokers and groups
@@ -336,6 +301,7 @@ void Invariants::on(const trace::Event& event, const trace::LeaderElected& fact)
         std::ranges::count(model.isr.view(), fact.leader.value) == 0)
         model.is_led_from_stale_elr = true;
     model.eligible_before = model.eligible;
+    model.cleared_before = model.cleared;
     model.set_isr(fact.isr);
     // Where nobody allowed it, an unclean election is the controller's mistake, and excuses
     // nothing.
@@ -454,6 +420,8 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
         note_loss(event, fact.partition, model, replica, LogLoss::Cause::unclean_election);
     else if (!complete && model.is_led_from_stale_elr)
         note_loss(event, fact.partition, model, replica, LogLoss::Cause::minimum_raised);
+    else if (!complete && is_allowed && model.failed_replicas() < model.min_insync_replicas)
+        note_loss(event, fact.partition, model, replica, LogLoss::Cause::elr_cleared);
     else if (!complete)
         note_loss(event, fact.partition, model, replica,
                   is_allowed ? LogLoss::Cause::too_many_failures : LogLoss::Cause::defect);

@@ -233,6 +233,13 @@ private:
         /// The ISR and the eligible leader replicas (KIP-966), now and before the last election.
         std::set<core::BrokerId> eligible;
         std::set<core::BrokerId> eligible_before;
+        /// Were in the ELR when min.insync.replicas was set, which clears it (ClearElrRecord).
+        std::set<core::BrokerId> cleared;
+        std::set<core::BrokerId> cleared_before;
+        /// `set-config` faults for that setting which the controller may handle at any moment.
+        std::multiset<std::int32_t> minimum_changes;
+        void note_cleared();
+        std::int32_t failed_replicas() const;
         void set_isr(const trace::BrokerList& members);
         TracedLog canonical;
         core::Offset true_hw{0};
@@ -289,7 +296,7 @@ private:
 
     // exemptions.cpp
     void check_quorum(const trace::Event& event);
-    static bool may_be_replaced(const PartitionModel& model);
+    bool may_be_replaced(const PartitionModel& model) const;
     bool may_lead_incomplete(const PartitionModel& model, const Replica& leader) const;
     bool is_exempt_by_loss(Invariant invariant, trace::Partition, const PartitionModel& model);
     void note_loss(const trace::Event&, trace::Partition, const PartitionModel&,
@@ -319,6 +326,7 @@ private:
 
     void on(const trace::Event&, const trace::NodeStarted&);
     void on(const trace::Event&, const trace::FaultFired&);
+    void on(const trace::Event&, const trace::FaultTouched&);
     void on(const trace::Event&, const trace::NodeStopped&);
     void on(const trace::Event&, const trace::NodeCrashed&);
     void end_process(trace::Name node);
@@ -371,6 +379,7 @@ private:
     std::map<trace::Name, PartitionRule> topic_rules_;
     std::map<trace::Partition, PartitionRule> partition_rules_;
     std::set<trace::Name> reconfigured_;  ///< topics for which a `set-config` has fired
+    std::set<std::int32_t> config_faults_;
     bool may_be_forced_ = false;
     std::set<std::string, std::less<>> forced_;  ///< partitions for which an `elect` has fired
     Circumstances circumstances_;
