@@ -100,8 +100,10 @@ public:
         }
     }
     void operator()(const trace::TopicDeleted& fact) {
-        std::erase_if(ledger_.logs_,
-                      [&](const auto& log) { return log.first.topic == fact.topic; });
+        const auto is_deleted = [&](const auto& one) { return one.first.topic == fact.topic; };
+        std::erase_if(ledger_.logs_, is_deleted);
+        for (RecordLedger::Reader& reader : ledger_.readers_)
+            std::erase_if(reader.progress, is_deleted);
     }
 
     void operator()(const trace::RecordPolled& fact) {
@@ -109,9 +111,12 @@ public:
         if (reader == ledger_.reader_of_.end()) return;
         for (std::int32_t i = 0; i < fact.count; ++i)
             if (const auto id = ledger_.index_.record_at(fact.partition, fact.batch_offset,
-                                                         fact.content, fact.index + i))
+                                                         fact.content, fact.index + i)) {
                 ledger_.held_[{event_.node, fact.partition, fact.offset + i}] = {obtain(*id),
                                                                                  reader->second};
+                note_poll(ledger_.readers_[reader->second], fact.partition, fact.offset + i,
+                          obtain(*id));
+            }
     }
     void operator()(const trace::RecordRecognised& fact) {
         ledger_.held_.erase({event_.node, fact.partition, fact.offset});
@@ -313,6 +318,35 @@ private:
     const RecordLedger::Reader* reader_of(trace::Name node) const {
         const auto reader = ledger_.reader_of_.find(view_.names().text(node));
         return reader == ledger_.reader_of_.end() ? nullptr : &ledger_.readers_[reader->second];
+    }
+
+    /// After a log has lost records that were already polled, new records reuse their offsets. A
+    /// reader that keeps its position skips those.
+    void note_poll(RecordLedger::Reader& reader, trace::Partition partition, core::Offset offset,
+                   Place place) {
+        reader.has_polled.resize(ledger_.records_.size());
+        if (reader.has_polled[place]) return;
+        reader.has_polled[place] = true;
+        RecordLedger::Progress& progress = reader.progress[partition];
+        const auto ahead = std::span(ledger_.logs_[partition].copies).subspan(progress.copies);
+        const auto polled = std::ranges::find_if(
+            ahead, [&](const Copy& copy) { return copy.record == place && copy.offset == offset; });
+        const core::Offset end = std::exchange(progress.end, std::max(progress.end, offset + 1));
+        if (polled == ahead.end() || !polled->is_present) return;
+        for (const Copy& copy : std::span(ahead.begin(), polled)) {
+            const RecordId id = ledger_.records_[copy.record].id;
+            if (!copy.is_present || copy.offset >= end || reader.has_polled[copy.record] ||
+                ledger_.transactional_.contains(view_.names().text(id.client)))
+                continue;
+            begin(copy.record, {.kind = Kind::skipped,
+                                .record = id,
+                                .partition = partition,
+                                .offset = copy.offset,
+                                .other = ledger_.records_[place].id,
+                                .other_offset = offset,
+                                .node = event_.node});
+        }
+        progress.copies += static_cast<std::size_t>(polled - ahead.begin()) + 1;
     }
 
     /// The process is gone, and with it the records that it had polled.

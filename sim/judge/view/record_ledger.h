@@ -97,11 +97,18 @@ private:
         std::vector<Copy> copies;
         std::map<trace::Name, std::size_t> highest;  ///< by producer: its latest record's copy
     };
+    /// How far a reader has come in a log.
+    struct Progress {
+        std::size_t copies = 0;  ///< up to the latest that it polled
+        core::Offset end{0};     ///< after the highest offset that it polled
+    };
     struct Reader {
         std::string name;
         std::vector<trace::Name> first_by;  ///< by record: who had its first effect
         std::map<std::pair<trace::Name, std::uint64_t>, Effect> latest;  ///< by producer and key
         std::map<trace::Partition, std::vector<Effect>> effects;
+        std::vector<bool> has_polled;  ///< by record
+        std::map<trace::Partition, Progress> progress;
     };
     /// A record that a consumer has polled and not processed.
     struct Held {

@@ -5,6 +5,7 @@
 #include "sim/scenario/yaml_text.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -14,7 +15,7 @@ namespace brokerscope::sim::sandbox {
 
 namespace {
 
-/// A scenario may have 1,000 faults, and one command adds fewer than 100.
+/// A scenario may have 1,000 faults, and only a reassignment adds more than 100 at a time.
 constexpr std::size_t faults_max = 900;
 /// Keeps the file below its limit of 1 MiB, and its producers below that of 100 million records.
 constexpr std::size_t clients_max = 1500;
@@ -40,8 +41,7 @@ std::optional<Refusal> within(std::ptrdiff_t wanted, int least, int most) {
 }
 
 bool needs_new_topic(const Settings& before, const Settings& after) {
-    return after.partitions < before.partitions ||
-           after.replication_factor != before.replication_factor;
+    return after.partitions < before.partitions;
 }
 
 bool restarts_producers(const Settings& before, const Settings& after) {
@@ -162,6 +162,9 @@ std::optional<Refusal> Deployment::refuse(const Configure& change) const {
         if (limit) return limit;
     if (wanted.replication_factor > brokers_) return Refusal::too_few_brokers;
     if (wanted.min_insync_replicas > wanted.replication_factor) return Refusal::too_few_replicas;
+    if (wanted.replication_factor != topic.settings.replication_factor &&
+        faults_.size() + static_cast<std::size_t>(wanted.partitions) > faults_max)
+        return Refusal::script_is_full;
     if ((restarts_producers(topic.settings, wanted) && any_has_fault(topic.producers)) ||
         (restarts_consumers(topic.settings, wanted) && any_has_fault(topic.groups)))
         return Refusal::client_has_fault;
@@ -349,6 +352,9 @@ void Deployment::carry_out(const Configure& change) {
     if (after.min_insync_replicas != before.min_insync_replicas)
         add_fault(fmt::format("set-config: {{topic: {}, config: {{min.insync.replicas: {}}}}}",
                               topic.name, after.min_insync_replicas));
+    for (int index = 0; const std::vector<int>& brokers : change.assignment)
+        add_fault(fmt::format("reassign: {{partition: {}/{}, replicas: [{}]}}", topic.name, index++,
+                              fmt::join(brokers, ", ")));
     redeploy(topic, restarts_producers(before, after), restarts_consumers(before, after),
              restart_delay);
 }

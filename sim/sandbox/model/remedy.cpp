@@ -37,7 +37,8 @@ std::string same_client(const Deployment& deployment, const std::string& node) {
 std::optional<Remedy> remedy_for(const Harm& harm, const Script& script) {
     std::optional<Remedy> remedy;
     if (harm.kind == Harm::Kind::lost) remedy = Remedy::acks_all;
-    if (harm.kind == Harm::Kind::skipped) remedy = Remedy::commit_after;
+    if (harm.kind == Harm::Kind::skipped && harm.other_offset.value < 0)
+        remedy = Remedy::commit_after;
     if (harm.kind == Harm::Kind::written_twice || harm.kind == Harm::Kind::written_late)
         remedy = Remedy::idempotence;
     if (!remedy) return std::nullopt;

@@ -1,5 +1,7 @@
 #include "sim/sandbox/model/sandbox.h"
 
+#include "sim/sandbox/model/assignment.h"
+
 #include <algorithm>
 
 namespace brokerscope::sim::sandbox {
@@ -105,6 +107,19 @@ std::optional<Refusal> Sandbox::refusal(const Command& command) const {
     return refusal_by_cluster(command);
 }
 
+/// Adds what depends on the state of the cluster, so that the script alone determines the run.
+Command Sandbox::planned(Command command) const {
+    auto* change = std::get_if<Configure>(&command);
+    if (change == nullptr) return command;
+    const Topic& topic = deployment_.topics()[change->topic];
+    const Settings& wanted = change->settings;
+    if (wanted.replication_factor != topic.settings.replication_factor)
+        change->assignment =
+            plan_assignment(run_->view(), *run_->view().names().find(topic.name), wanted.partitions,
+                            wanted.replication_factor, deployment_.brokers());
+    return command;
+}
+
 std::optional<Refusal> Sandbox::perform(const Command& command) {
     if (const auto refused = refusal(command)) return refused;
     if (const auto* resize = std::get_if<Resize>(&command);
@@ -116,7 +131,7 @@ std::optional<Refusal> Sandbox::perform(const Command& command) {
     }
     remember();
     constexpr std::int64_t tick = core::milliseconds(1).ns;
-    const Step step{core::Instant{(state_.now.ns / tick + 1) * tick}, command};
+    const Step step{core::Instant{(state_.now.ns / tick + 1) * tick}, planned(command)};
     const bool had_future = std::erase_if(state_.script.steps, [&](const Step& one) {
                                 return one.time > state_.now;
                             }) > 0;

@@ -63,6 +63,7 @@ private:
 
     std::optional<Refusal> refusal_by_cluster(const Command& command) const;
     std::optional<Refusal> refusal_of_topic(std::size_t topic, int brokers_needed) const;
+    Command planned(Command command) const;
     void remember();
     void restore(std::deque<State>& from, std::deque<State>& to);
     void replay();

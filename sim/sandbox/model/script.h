@@ -65,11 +65,13 @@ struct Resize {
     std::size_t group = 0;
     Settings settings = {};  ///< of a new topic; it gets no more replicas than there are brokers
 };
-/// Client settings take effect by a restart, `min.insync.replicas` by a config change. With fewer
-/// partitions or another replication factor, a new topic replaces the old one.
+/// Client settings take effect by a restart, `min.insync.replicas` by a config change, and the
+/// replication factor by a reassignment. With fewer partitions, a new topic replaces the old one.
 struct Configure {
     std::size_t topic = 0;
     Settings settings;
+    /// For another replication factor: the brokers of each partition. The sandbox fills it in.
+    std::vector<std::vector<int>> assignment = {};
 };
 struct Send {
     std::string producer;

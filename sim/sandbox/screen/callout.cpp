@@ -40,6 +40,12 @@ Callout describe(const Pad& pad, const Harm& harm) {
     switch (harm.kind) {
         case Harm::Kind::lost: return loss(pad, harm, record);
         case Harm::Kind::skipped:
+            if (harm.other_offset.value >= 0)
+                return {
+                    pad.say("Record {} will never be processed.", "{} 永远不会被处理。", record),
+                    pad.say("It took offset {} from a lost record, and {} was already past it.",
+                            "它占用了一条丢失消息的偏移量 {}，而 {} 已经读过了那里。",
+                            harm.offset.value, node)};
             return {pad.say("Record {} will never be processed.", "{} 永远不会被处理。", record),
                     pad.say("{} committed past offset {} and stopped before processing it.",
                             "{} 提交的位置越过了偏移量 {}，还没处理就停止了。", node,

@@ -133,10 +133,12 @@ std::string Words::effect(const Command& command, const Settings& before) const 
         if (after.partitions < before.partitions)
             return say("Kafka cannot remove partitions, so a new topic replaces this one.",
                        "Kafka 不能删除分区，所以用一个新主题替换它。");
-        if (after.replication_factor != before.replication_factor)
-            return say("A new topic with {} replicas replaces this one. Its clients restart.",
-                       "用一个有 {} 个副本的新主题替换它，客户端随之重启。",
-                       after.replication_factor);
+        if (after.replication_factor > before.replication_factor)
+            return say("Each partition is reassigned: a new replica catches up and joins the ISR.",
+                       "逐个重新分配分区：新副本追上后加入 ISR。");
+        if (after.replication_factor < before.replication_factor)
+            return say("Each partition is reassigned: one replica deletes its log.",
+                       "逐个重新分配分区：一个副本会删除它的日志。");
         if (after.partitions > before.partitions)
             return say("Clients will notice the new partition, and some keys will move to it.",
                        "客户端会发现新分区，一些键会改到别的分区。");

@@ -159,7 +159,7 @@ TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_co
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
 }
 
-TEST_F(SandboxTest, another_replication_factor_replaces_the_topic) {
+TEST_F(SandboxTest, another_replication_factor_reassigns_the_partitions_with_their_records) {
     screen.press("button:replicas:+");
     EXPECT_THAT(texts(), HasSubstr("needs its own running broker"));
     press({"button:brokers:+"});
@@ -167,12 +167,39 @@ TEST_F(SandboxTest, another_replication_factor_replaces_the_topic) {
     EXPECT_THAT(texts(), HasSubstr("No replicas here"));
     press({"button:replicas:+"});
     wait(20);
-    EXPECT_THAT(texts(), HasSubstr("orders-v2"));
+    const auto in_sync = [&](std::int32_t index) -> int {
+        return run().view().partition({*run().view().names().find("orders"), index})->isr.count;
+    };
+    EXPECT_THAT((std::array{in_sync(0), in_sync(1)}), testing::Each(3));
     EXPECT_THAT(texts(), Not(HasSubstr("No replicas here")));
     const std::int64_t processed = run().ledger().processed();
-    wait(10);
+    press({"button:partitions:+", "button:replicas:-", "button:replicas:-"});
+    wait(20);
+    EXPECT_THAT((std::array{in_sync(0), in_sync(1), in_sync(2)}), testing::Each(1));
+    EXPECT_TRUE(run().is_running("producer-1")) << "no client restarts";
     EXPECT_GT(run().ledger().processed(), processed);
-    EXPECT_FALSE(run().harm().any());
+    EXPECT_EQ(run().harm().lost, 0);
+    EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+}
+
+TEST_F(SandboxTest, records_that_a_consumer_skips_at_reused_offsets_count_as_lost) {
+    Script script;
+    script.start.topics[0].settings = {.partitions = 1, .replication_factor = 1};
+    screen = Screen(script);
+    const sim::trace::Partition orders{*run().view().names().find("orders"), 0};
+    const std::string leader = "node:" + broker_name(run().view().partition(orders)->leader.value);
+    wait(2);
+    press(
+        {"button:crash", "node:consumer-1", "button:power-loss", leader, "button:restart", leader});
+    wait(40);
+    press({"button:restart", "node:consumer-1"});
+    wait(60);
+    const sim::Report report = saved_report();
+    ASSERT_GT(found_by(report, "lost-delivery"), 0);
+    EXPECT_EQ(run().harm().lost,
+              found_by(report, "lost-acked") + found_by(report, "lost-delivery"));
+    press({"button:score:lost"});
+    EXPECT_THAT(texts(), HasSubstr("will never be processed"));
 }
 
 TEST_F(SandboxTest, an_action_after_a_rewind_replaces_the_future) {
