@@ -175,7 +175,7 @@ void MainWindow::onLessonOpened() {
     const auto* player = lesson_->player();
     if (player != nullptr) top_->setTitle(toQt(player->lesson().title.in(workspace_.language())));
     if (player != nullptr) {
-        lesson_views_ = player->lesson().views_at(player->step());
+        lesson_views_ = player->lesson().views_at(player->pictured_step());
         showForNow(sim::view_of(lesson_views_));
     }
     focusPicture();  // the one that had the keys may be hidden now
@@ -190,7 +190,7 @@ void MainWindow::onLessonStep() {
     toast_->advance(60);  // what was said of the step before
     // What a person chose meanwhile stays until the lesson itself wants another view.
     if (const auto* player = lesson_->player()) {
-        const std::vector<std::string>& views = player->lesson().views_at(player->step());
+        const std::vector<std::string>& views = player->lesson().views_at(player->pictured_step());
         const WorldPanel::Shows picture = onePicture();
         if (views != lesson_views_ || (workspace_.presenter() && picture != lesson_picture_))
             showForNow(sim::view_of(views));

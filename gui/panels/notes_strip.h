@@ -23,6 +23,7 @@ public:
                    const std::optional<sim::scene::StopNotes>& second);
     void hideNotes();
     bool isEmpty() const;
+    bool isBrief() const { return first_notes_.is_brief; }
     /// The reference stays valid when the notes change.
     const sim::scene::RecordKeys& keys(bool second) const {
         return second ? second_notes_.keys : first_notes_.keys;

@@ -1,5 +1,6 @@
 #include "gui/panels/pictures.h"
 
+#include "sim/tell/scene/durability.h"
 #include "sim/tell/scene/overview.h"
 #include "sim/tell/scene/replica_axis.h"
 #include "sim/tell/scene/space_time.h"
@@ -30,6 +31,7 @@ sim::scene::DrawList stagePicture(Workspace& workspace, sim::scene::Size size, b
     look.keys = keys;
     Playback& playback = *workspace.playback();
     if (form == StageForm::overview) return sim::scene::overview(playback.moment(), look);
+    if (form == StageForm::durability) return sim::scene::durability(playback.moment(), look);
     if (form == StageForm::ownership)
         return sim::scene::ownership_chart(playback.ownership(), playback.moment(), look,
                                            scale.time);

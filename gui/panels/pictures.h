@@ -10,7 +10,7 @@
 namespace brokerscope::gui {
 
 /// What the stage's canvas can show.
-enum class StageForm : std::uint8_t { cluster, overview, ownership };
+enum class StageForm : std::uint8_t { cluster, overview, ownership, durability };
 
 /// What the two runs of a comparison share, so that they are drawn to the same scale.
 struct SharedScale {

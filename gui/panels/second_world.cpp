@@ -1,6 +1,7 @@
 #include "gui/panels/second_world.h"
 
 #include "sim/tell/scene/disk.h"
+#include "sim/tell/scene/durability.h"
 #include "sim/tell/scene/logs.h"
 #include "sim/tell/scene/overview.h"
 #include "sim/tell/scene/stage.h"
@@ -82,6 +83,7 @@ sim::scene::Look SecondWorld::look(sim::scene::Size size) {
 sim::scene::DrawList SecondWorld::stagePicture(sim::scene::Size size) {
     const sim::scene::Look shared = look(size);
     if (form_ == StageForm::overview) return sim::scene::overview(moment(), shared);
+    if (form_ == StageForm::durability) return sim::scene::durability(moment(), shared);
     if (form_ == StageForm::cluster) return sim::scene::stage(moment(), shared);
     const core::Instant beside = scale().time;
     const sim::scene::Moment now = moment();

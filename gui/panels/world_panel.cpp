@@ -191,6 +191,7 @@ void WorldPanel::setShows(Shows shows) {
 
 StageForm WorldPanel::form() const {
     if (shows_ == Shows::overview) return StageForm::overview;
+    if (shows_ == Shows::durability) return StageForm::durability;
     return shows_ == Shows::ownership ? StageForm::ownership : StageForm::cluster;
 }
 
@@ -280,8 +281,9 @@ void WorldPanel::resizeEvent(QResizeEvent* event) {
 
 /// A chart covers the notes only if there are none.
 void WorldPanel::placeNotes() {
-    const auto high = static_cast<int>(sim::scene::notes_height(
-        {static_cast<double>(width()), static_cast<double>(height())}, workspace_.theme()));
+    const auto high = static_cast<int>(
+        sim::scene::notes_height({static_cast<double>(width()), static_cast<double>(height())},
+                                 workspace_.theme(), notes_->isBrief()));
     notes_->setFixedHeight(high);
     layout()->activate();
     figures_->setGeometry(0, 0, width(), height() - (notes_->isEmpty() ? 0 : high));

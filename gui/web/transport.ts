@@ -10,7 +10,7 @@ import type { Stage } from './stage.js'
 const viewNames = () => [
   say('Cluster and logs', '集群和日志'), say('Cluster', '集群'), say('Logs', '日志'),
   say('Space-time', '时空图'), say('Metrics', '指标'), say('Disk', '磁盘'),
-  say('Overview', '概览'), say('Ownership', '分区归属'),
+  say('Overview', '概览'), say('Ownership', '分区归属'), say('Durability', '持久性'),
 ]
 
 function commandOf({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): string | undefined {

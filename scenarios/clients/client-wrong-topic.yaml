@@ -46,8 +46,8 @@ lesson:
   show: {views: [stage, logs], nodes: [shop, broker-1, billing], metrics: [phantom]}
   steps:
     - say:
-        en: "The shop sends three orders to broker-1 over a very slow link. After five seconds, they expire. The third hasn't even left the shop."
-        zh: 三笔订单正发往 broker-1，线路却慢得出奇。过了五秒，shop 不再等了，而第三笔还没离开 shop。
+        en: "The shop sends three orders to broker-1 over a very slow link. After five seconds, they expire. The third is still queued for the link."
+        zh: 三笔订单正发往 broker-1，线路却慢得出奇。过了五秒，shop 不再等了，而第三笔还在排队等着上线路。
       until: {batch.failed: {partition: orders/0}, nth: 3}
       focus: [shop, broker-1]
       pace: express

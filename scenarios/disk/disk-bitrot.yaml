@@ -67,7 +67,7 @@ lesson:
           why: {en: "That would silently skip an order.", zh: 那就少了一笔，还没人知道。}
       hints:
         - {en: "Each batch has a checksum. Which side decodes the batch when it is fetched?", zh: 每个批次都有校验和。是谁拆开批次？}
-      until: {record.processed: {node: billing, record: shop/4}}
+      until: end
       focus: [broker-1, billing]
       pace: express
       reveal:

@@ -71,11 +71,11 @@ lesson:
     - ask:
         en: "An operator kills all three brokers at the same time with kill -9, then restarts them. How many of the ten orders survive?"
         zh: 有人用 kill -9 同时杀掉三个 Broker，再启动它们。十笔还剩几笔？
-      show: {views: [stage]}
+      show: {views: [durability]}
       answers:
         - text: {en: "Ten", zh: 十笔}
           right: {lost-acked: 0}
-        - text: {en: "Five: the underlined ones", zh: 五笔：有横线的}
+        - text: {en: "Five: the ones on disk", zh: 五笔：已落盘的}
           right: {lost-acked: 5}
           why: {en: "The others were in memory, but not in the broker process's memory.", zh: 其余的虽在内存里，却不在 Broker 进程的内存里。}
         - text: {en: "None: the brokers had no time to save them", zh: 没有：谁都来不及保存}
@@ -84,7 +84,6 @@ lesson:
       hints:
         - {en: "Does the page cache belong to the broker process or to the operating system?", zh: 页缓存是谁的内存：程序的，还是操作系统的？}
       until: {isr.expanded: {partition: orders/0}, nth: 2}
-      focus: [broker-1, broker-2, broker-3]
       pace: express
       reveal:
         en: "All ten. The page cache belongs to the operating system, which kept running."
@@ -103,7 +102,7 @@ lesson:
           right: {lost-acked: 5}
         - text: {en: "None", zh: 没有}
           right: {lost-acked: 10}
-          why: {en: "The underlined orders are on disk.", zh: 有横线的已经在磁盘上了。}
+          why: {en: "The first five orders are on disk.", zh: 前五笔已经在磁盘上了。}
       hints:
         - {en: "Which orders are on disk just before the power fails?", zh: 断电前一刻，哪几笔在磁盘上？}
       until: {isr.expanded: {partition: orders/0}, nth: 2}
@@ -126,7 +125,7 @@ lesson:
           right: {lost-acked: 1}
           why: {en: "It was acknowledged, so it was already on disk.", zh: 它确认过，所以已经在磁盘上了。}
       hints:
-        - {en: "Compare the underlined orders on the left and on the right.", zh: 对比左右两边订单下面的横线。}
+        - {en: "Where is an order stored when its ack is sent?", zh: 发出确认时，订单存在哪里？}
       until: {isr.expanded: {partition: orders/0}, nth: 2}
       reveal:
         en: "Nothing is lost, but every order now waits for a disk. That is why Kafka doesn't do this by default."
@@ -150,7 +149,7 @@ lesson:
       goal: {lost-acked: ">= 1"}
       acts: {allow: [power-loss], at.most: 3}
       hints:
-        - {en: "Pause when some orders are not yet underlined.", zh: 等出现没有横线的订单时停下。}
+        - {en: "Pause when some orders are only in the page cache.", zh: 等出现仅在页缓存里的订单时停下。}
         - {en: "Every broker that has those orders must lose power before it writes them to disk. Cut power to all three.", zh: 存有这些订单的 Broker，都得在落盘之前断电：三个都切断。}
         - {en: "Some pages may reach the disk by chance. In the menu, choose “lose all unsynced pages.”", zh: 有的页可能碰巧已落盘。请在菜单里选“未同步的页全部丢失”。}
       solution:

@@ -55,11 +55,11 @@ lesson:
     - say:
         en: "broker-2 loses power while it appends order 5 to its log. Only half of the bytes have reached the disk."
         zh: broker-2 正把订单 5 复制进自己的日志，就在这时断电：只有一半字节写到了磁盘上。
-      until: {node.crashed: {node: broker-2}}
+      until: {disk.lost: {node: broker-2}}
       focus: [broker-2]
       pace: express
     - ask:
-        en: "The power is back. What does broker-2 do with the partial order?"
+        en: "When the power returns, what does broker-2 do with the partial order?"
         zh: 来电了。broker-2 怎么处理这半笔订单？
       kind: choice
       answers:

@@ -104,8 +104,8 @@ lesson:
       look: [acked]
       pace: express
       reveal:
-        en: "The old replicas keep serving. The move stays in progress until broker-3 catches up, or until it is canceled."
-        zh: 旧副本继续服务。迁移会一直进行，直到 broker-3 追上进度或迁移被取消。
+        en: "Writes continue, and the move waits for broker-3. Billing stalls only because broker-3 was also its group coordinator."
+        zh: 写入照常，迁移等着 broker-3。billing 停下只因 broker-3 也是它的组协调者。
   takeaway:
     en: "A reassignment adds the new replicas first, and removes the old ones only when the new ones are in sync."
     zh: 分区迁移先添加新副本，等新副本同步之后才移除旧副本。

@@ -72,7 +72,7 @@ lesson:
     - say:
         en: "Three brokers store ten acknowledged orders, and [[min-isr|min.insync.replicas]] is 2. Now broker-1 fails and loses its disk."
         zh: 十笔已确认的订单，三个 Broker 都有。同步副本少于两个就不写入（[[min-isr]]）。这时 broker-1 烧毁了。
-      until: {node.crashed: {node: broker-1}}
+      until: {disk.lost: {node: broker-1}}
       focus: [orders/0]
       pace: express
     - ask:
@@ -95,6 +95,7 @@ lesson:
     - compare: three-copies-lose-two
       pace: express
       look: [acked, failed, lost-acked]
+      until: {batch.failed: {node: shop, record: shop/15}}
       ask:
         en: "What if broker-2 also fails before the five new orders arrive?"
         zh: 如果在那之前 broker-2 也烧毁了呢？

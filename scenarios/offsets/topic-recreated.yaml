@@ -88,7 +88,7 @@ lesson:
       pace: express
       look: [processed, unseen]
       ask:
-        en: "Older clients checked only the [[leader-epoch|leader epoch]], which was 2 and is now 0. How many of the twenty orders do they charge?"
+        en: "Older clients checked only the [[leader-epoch|leader epoch]], which will go from 2 back to 0. How many of the twenty orders do they charge?"
         zh: 旧客户端只看 [[leader-epoch]]：原来是 2，现在是 0。二十笔里它会扣几笔？
       answers:
         - text: {en: "All twenty", zh: 全部二十笔}

@@ -112,8 +112,8 @@ lesson:
       pace: express
       look: [failed, lost-effect, call.latency.p50]
       ask:
-        en: "Now the shop calls only stock; mail and points consume from a topic. Mail is down for the same minute. What do customers notice?"
-        zh: 这里只调用库存，邮件和积分从主题里读订单。邮件同样停一分钟。顾客呢？
+        en: "Now each order is a call to stock plus a record for mail and points. Mail is down for the same minute. What do customers notice?"
+        zh: 现在每笔订单是一次库存调用，加一条给邮件和积分的消息。邮件同样停一分钟。顾客呢？
       answers:
         - text: {en: "They still cannot place orders", zh: 同样下不了单}
           right: {failed: ">= 1"}

@@ -76,9 +76,9 @@ lesson:
   show: {views: [metrics], nodes: [shop]}
   steps:
     - say:
-        en: "Billing is down, and 2.4 million orders pile up in three partitions. This is a scale model: one record represents 1,000 orders."
+        en: "Billing was down, and 2.4 million orders piled up in three partitions. This is a scale model: one record represents 1,000 orders."
         zh: billing 停机了，三个分区里积压了 240 万笔订单。这是缩小的模型：一条消息代表 1000 笔订单。
-      until: {batch.acknowledged: {record: shop/2400}}
+      until: {node.started: {node: billing}}
       pace: express
     - ask:
         en: "One consumer starts. It processes 100 records per second, and no new orders arrive. How long do the 2,400 records take?"

@@ -44,8 +44,8 @@ lesson:
   show: {views: [stage], nodes: [shop, broker-1, billing], metrics: [failed, acked]}
   steps:
     - say:
-        en: "The shop creates 1000 orders per second, but its network link carries only 200. Unsent orders wait in the producer's memory buffer."
-        zh: shop 每秒产生 1000 笔订单，线路只能送 200 笔。没送出的，先在 shop 自己内存的缓冲区里等着。
+        en: "The shop creates 1000 orders per second; its link carries 200. The rest wait in its buffer. (Two failed at startup, without metadata.)"
+        zh: shop 每秒产生 1000 笔订单，线路只能送 200 笔。其余在缓冲区里等。（头两笔因缺元数据失败。）
       until: {record.sent: {record: shop/60}}
       focus: [shop]
       pace: express

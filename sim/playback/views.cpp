@@ -18,6 +18,7 @@ View view_of(const std::vector<std::string>& views) {
         if (view == "disk") return View::disk;
         if (view == "overview") return View::overview;
         if (view == "ownership") return View::ownership;
+        if (view == "durability") return View::durability;
         stage = stage || view == "stage";
         logs = logs || view == "logs";
     }

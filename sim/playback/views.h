@@ -20,8 +20,9 @@ enum class View : std::uint8_t {
     space_time,
     load,
     disk,
-    overview,   ///< a producer, a log and a consumer
-    ownership,  ///< who consumed which partition when
+    overview,    ///< a producer, a log and a consumer
+    ownership,   ///< who consumed which partition when
+    durability,  ///< what each replica has on disk, and only in the page cache
 };
 
 /// For a lesson's `views`. Of several that exclude each other, the first.

@@ -12,9 +12,9 @@ const Shape word_list_shape{
     .what = "a name, or a list of names", .scalar = Form::text, .item = &words_shape};
 const Shape text_list_shape{.what = "a list of strings", .item = &text_shape, .items_most = 10};
 
-constexpr Words view_words[] = {"stage",  "logs",     "space-time", "metrics", "timeline",
-                                "events", "verdict",  "follow",     "groups",  "bytes",
-                                "disk",   "overview", "ownership"};
+constexpr Words view_words[] = {"stage",  "logs",     "space-time", "metrics",   "timeline",
+                                "events", "verdict",  "follow",     "groups",    "bytes",
+                                "disk",   "overview", "ownership",  "durability"};
 const Shape view_shape{.what = "a view", .words = view_words};
 const Shape views_shape{.what = "a list of views", .item = &view_shape};
 constexpr Key show_keys[] = {

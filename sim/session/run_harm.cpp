@@ -35,16 +35,21 @@ struct Jump {
 };
 
 /// A record that `reader` jumped over is lost from then on, although the checks find it later.
-void date_by_jump(Harm& harm, std::string_view reader, std::span<const Jump> jumps,
+/// Returns false if it is no harm, because the application chose to start after it.
+bool date_by_jump(Harm& harm, std::string_view reader, std::span<const Jump> jumps,
                   const RecordLedger& ledger, const trace::NameTable& names) {
     const auto jump = std::ranges::find_if(jumps, [&](const Jump& one) {
         const std::string_view node = names.text(one.node);
         return one.reset.partition == harm.partition && one.reset.from <= harm.offset &&
                harm.offset < one.reset.to && (node == reader || ledger.reader_of(node) == reader);
     });
-    if (jump == jumps.end() || jump->event > harm.since) return;
+    if (jump == jumps.end()) return true;
+    const std::string_view policy = names.text(jump->reset.policy);
+    if (jump->reset.from.value < 0 && (policy == "seek" || policy == "time")) return false;
+    if (jump->event > harm.since) return true;
     harm.since = jump->event;
     harm.node = jump->node;
+    return true;
 }
 
 /// Adds the witnesses of a check that `harms` lacks. `last` is the cluster at the end of the run.
@@ -69,7 +74,8 @@ void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const Clus
         harm.partition = record.partition;
         harm.offset = record.offset;
         harms.push_back(harm);
-        if (is_loss) date_by_jump(harms.back(), reader, jumps, ledger, last.names());
+        if (is_loss && !date_by_jump(harms.back(), reader, jumps, ledger, last.names()))
+            harms.pop_back();
     };
     for (const CheckRow::Seen& seen : check.witnesses) {
         const auto id =

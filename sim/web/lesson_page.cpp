@@ -224,7 +224,8 @@ private:
         const std::string& language = context_.language;
         const lesson::Library& library = catalog_.library();
         lesson::Screen screen = lesson::screen_of(player_, library.glossary, language);
-        if (const auto& views = player_.lesson().views_at(player_.step()); views != views_) {
+        if (const auto& views = player_.lesson().views_at(player_.pictured_step());
+            views != views_) {
             views_ = views;
             viewer_.set_view(view_of(views));
         }

@@ -5,6 +5,7 @@
 #include "sim/lesson/model/prepared_lesson.h"
 #include "sim/playback/marks.h"
 #include "sim/tell/scene/disk.h"
+#include "sim/tell/scene/durability.h"
 #include "sim/tell/scene/event_sentence.h"
 #include "sim/tell/scene/overview.h"
 #include "sim/tell/scene/replica_axis.h"
@@ -124,6 +125,7 @@ scene::DrawList Viewer::picture(Reel& reel, View view, scene::Look look) {
                                      other != nullptr ? other->load() : scene::LoadRun{});
         case View::disk: return disk_picture(reel, look);
         case View::overview: return scene::overview(reel.moment(), look);
+        case View::durability: return scene::durability(reel.moment(), look);
         case View::ownership:
             return scene::ownership_chart(
                 reel.ownership(), reel.moment(), look,
@@ -136,7 +138,8 @@ void Viewer::add_panes(Frame& frame, Reel& reel, scene::Rect area, double scale)
     const double rows = static_cast<int>(area.height / scale);
     const scene::Size whole{area.width / scale, rows};
     const scene::StopNotes* notes = notes_ ? &notes_->at(&reel == reel_.get() ? 0 : 1) : nullptr;
-    const double strip = notes != nullptr ? scene::notes_height(whole, *context_.theme) : 0;
+    const double strip =
+        notes != nullptr ? scene::notes_height(whole, *context_.theme, notes->is_brief) : 0;
     const double height = whole.height - strip;
     const double below = view_ == View::both
                              ? logs_height(recording()->scenario(), *context_.theme,

@@ -50,7 +50,7 @@ std::optional<Reply> Viewer::command(std::string_view name, const Json& request)
         reel_->set_reduced_motion(context_.reduces_motion);
     } else if (name == "view") {
         view_ = static_cast<View>(
-            std::clamp<int>(request.at("view"), 0, std::to_underlying(View::ownership)));
+            std::clamp<int>(request.at("view"), 0, std::to_underlying(View::durability)));
     } else if (name == "seek" && request.contains("event")) {
         reel_->seek(trace::EventId{request.at("event").get<std::uint64_t>()});
     } else if (name == "seek") {

@@ -1,6 +1,7 @@
 #include "sim/lesson/model/opening.h"
 
 #include "sim/lesson/model/find_stop.h"
+#include "sim/scenario/differences.h"
 
 #include <algorithm>
 #include <set>
@@ -29,13 +30,51 @@ std::optional<core::Instant> first_trigger(const std::vector<scenario::Fault>& f
     return first == core::Instant::never() ? std::nullopt : std::optional(first);
 }
 
-std::optional<core::Instant> first_send(const Recording& recording) {
+template <class... Facts>
+std::optional<core::Instant> first_time_of(const Recording& recording) {
     TraceReader reader(recording.store());
     for (std::size_t place = reader.lower_bound(core::Instant{0}); place < reader.size(); ++place)
         if (const trace::Event& event = reader.at(place);
-            std::holds_alternative<trace::RecordSent>(event.payload))
+            (std::holds_alternative<Facts>(event.payload) || ...))
             return event.time;
     return std::nullopt;
+}
+
+std::optional<core::Instant> first_send(const Recording& recording) {
+    return first_time_of<trace::RecordSent, trace::CallMade>(recording);
+}
+
+bool differ_in_consumers_only(const scenario::Scenario& one, const scenario::Scenario& other) {
+    return std::ranges::all_of(scenario::differences(one, other), [&](const auto& difference) {
+        return std::ranges::any_of(other.clients, [&](const scenario::Client& client) {
+            return !client.producer &&
+                   difference.path.starts_with("clients." + client.family + ".");
+        });
+    });
+}
+
+/// When a run without a fault has something to show: the log before the first poll, if that is the
+/// same in both runs.
+core::Instant opening_without_fault(const Recording& first, const Recording& second,
+                                    core::Instant start, core::Instant stop) {
+    if (start >= stop) return core::Instant{0};
+    if (!differ_in_consumers_only(first.scenario(), second.scenario())) return start;
+    const auto poll = [&](const Recording& run) {
+        return first_time_of<trace::RecordPolled, trace::PositionReset>(run).value_or(start);
+    };
+    return std::max(start, std::min({poll(first), poll(second), stop}) - core::nanoseconds(1));
+}
+
+/// The faults of the second run that the question is about. Those that the first run has too only
+/// set the scene, unless there are no others.
+std::vector<scenario::Fault> faults_in_question(const Recording& first, const Recording& second) {
+    std::vector<scenario::Fault> own = second.scenario().faults;
+    std::erase_if(own, [&](const scenario::Fault& fault) {
+        return std::ranges::any_of(first.scenario().faults, [&](const scenario::Fault& other) {
+            return other.trigger == fault.trigger && other.action == fault.action;
+        });
+    });
+    return own.empty() ? second.scenario().faults : own;
 }
 
 /// What the consumers did up to an instant: where they started, and which records had an effect.
@@ -62,8 +101,9 @@ std::vector<std::pair<Deed, core::Instant>> deeds_in(const Recording& recording,
 core::Instant opening_of(const Recording& first, const Recording& second, core::Instant stop) {
     const core::Instant start = first_send(second).value_or(core::Instant{0});
     const core::Duration instant = core::nanoseconds(1);
-    const auto fault = first_trigger(second.scenario().faults, second);
-    if (!fault || *fault <= start || *fault > stop) return start < stop ? start : core::Instant{0};
+    const auto fault = first_trigger(faults_in_question(first, second), second);
+    if (!fault || *fault <= start || *fault > stop)
+        return opening_without_fault(first, second, start, stop);
     const auto same = first_trigger(first.scenario().faults, first);
     // A fault that both runs have comes much later in one only if they have differed for long.
     if (same && *fault - *same >= core::seconds(1) &&
@@ -80,6 +120,17 @@ core::Instant opening_of(const Recording& first, const Recording& second, core::
     // The same fault may come a little earlier in the first run.
     if (same && fork - *same < lead_max) fork = std::min(fork, *same);
     return std::max(start, fork - instant);
+}
+
+core::Duration lag_at_opening(const Recording& first, const Recording& second,
+                              core::Instant opening) {
+    const auto ours = first_time_of<trace::BatchSent>(first);
+    const auto theirs = first_time_of<trace::BatchSent>(second);
+    if (!ours || !theirs || *ours > opening || *theirs <= opening || *theirs - *ours > lead_max)
+        return {};
+    const auto fault = first_trigger(second.scenario().faults, second);
+    if (!fault || *fault <= *theirs) return {};
+    return std::min(*theirs - *ours, *fault - opening - core::nanoseconds(1));
 }
 
 Stop opening_of(const Try& challenge, const Recording& undisturbed) {

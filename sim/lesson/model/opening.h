@@ -11,9 +11,13 @@ namespace brokerscope::sim::lesson {
 /// 0.
 Stop opening_of(const Try& challenge, const Recording& undisturbed);
 
-/// When the question of a comparison is asked: just before the second run's first fault, or before
-/// its consumers do anything that those of the first do not. Without a fault before `stop`, at the
-/// first send.
+/// When the question of a comparison is asked: just before the first fault that sets the second run
+/// apart, or before its consumers do anything that those of the first do not. Without a fault
+/// before `stop`, at the first send, or before the first poll if only the consumers differ.
 core::Instant opening_of(const Recording& first, const Recording& second, core::Instant stop);
+
+/// How much later the second run is at the same point, if its producer still waits for an ID.
+core::Duration lag_at_opening(const Recording& first, const Recording& second,
+                              core::Instant opening);
 
 }  // namespace brokerscope::sim::lesson

@@ -104,7 +104,7 @@ private:
             const core::Instant fork =
                 opening_of(one, other, done.stop_beside.value_or(Stop{}).time);
             done.opening = at_time(fork, one);
-            done.opening_beside = at_time(fork, other);
+            done.opening_beside = at_time(fork + lag_at_opening(one, other, fork), other);
             judge(*compare.question, done, *second, done.stop_beside);
         }
         for (const std::string& name : compare.look)

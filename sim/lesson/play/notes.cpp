@@ -2,17 +2,19 @@
 
 #include "sim/lesson/challenge/acts_done.h"
 #include "sim/lesson/model/challenge_words.h"
-#include "sim/lesson/model/contains.h"
 #include "sim/lesson/model/figure_value.h"
 #include "sim/lesson/model/find_stop.h"
 #include "sim/lesson/play/mentions.h"
+#include "sim/lesson/play/state_tags.h"
 #include "sim/lesson/play/tags.h"
+#include "sim/playback/views.h"
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/recap.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <optional>
 
 namespace brokerscope::sim::lesson {
@@ -36,7 +38,9 @@ public:
           prepared_(place.prepared.steps[place.step]),
           is_told_(place.phase == Phase::told || place.phase == Phase::finished),
           texts_(texts_of(step_, is_told_)),
-          words_(english_of(texts_)) {}
+          words_(english_of(texts_)) {
+        if (place.phase == Phase::finished) words_ += english_of(std::array{&lesson_.takeaway});
+    }
 
     /// `second`: of the run on the right.
     scene::StopNotes write(bool second, Screen& screen) const {
@@ -52,6 +56,9 @@ public:
             add_measurements(notes.tags, standing.cursor, stop, second);
             add_keys(notes.tags, notes.keys, run, stop.event);
             add_tables(notes.tags, run, stop.event, language_);
+            // A question that does not move the run may ask for this very state.
+            if (is_told_ || step_.until || !std::holds_alternative<Ask>(step_.what))
+                add_state(notes.tags, standing.cursor, words_, language_);
             std::vector<Thing> named = records_named(texts_, run.scenario());
             if (is_told_ && step_.until && step_.until->event && step_.until->event->record)
                 named.emplace_back(*step_.until->event->record);
@@ -146,7 +153,8 @@ private:
         if (place_.judged != nullptr)
             for (const ActDone& act : acts_done_in(run, own_run().scenario().faults.size()))
                 add_tag(tags, {NoteTag::Kind::change, act_words(act.word, language_), act.target});
-        if (prepared_.run == 0) return;
+        // The variant's title may name the very setting that the student has changed.
+        if (prepared_.run == 0 || !place_.sets.empty()) return;
         // A title such as "No failures" describes the run before the student's actions.
         const bool has_acted = place_.judged != nullptr &&
                                !acts_done_in(run, own_run().scenario().faults.size()).empty();
@@ -158,7 +166,7 @@ private:
                         words_);
         for (NoteTag& tag : settings) {
             tag.kind = NoteTag::Kind::setting;
-            if (place_.sets.empty()) add_tag(tags, std::move(tag));
+            add_tag(tags, std::move(tag));
         }
     }
 
@@ -237,6 +245,19 @@ void stress_differences(std::vector<Happening>& one, std::vector<Happening>& oth
         }
 }
 
+/// The overview introduces one thing at a time, and some pictures tell their story themselves.
+void shorten(scene::StopNotes& notes, View view, bool has_chart) {
+    if (has_chart || view == View::ownership || view == View::durability) {
+        notes.happenings.clear();
+        notes.is_brief = true;
+    } else if (view == View::overview) {
+        const Happening* callout = notes.callout();
+        notes = {
+            .happenings = callout != nullptr ? std::vector{*callout} : std::vector<Happening>{},
+            .is_brief = true};
+    }
+}
+
 }  // namespace
 
 bool is_conceptual(const Step& step) {
@@ -257,15 +278,13 @@ void fill_notes(Screen& screen, const NotesPlace& place, const Glossary& glossar
         stress_differences(screen.notes_below.happenings, screen.notes_beside->happenings);
     }
     const Step& step = place.prepared.lesson.steps[place.step];
-    // The overview introduces one thing at a time.
-    if (contains(place.prepared.lesson.views_at(place.step), std::string("overview"))) {
-        const Happening* callout = screen.notes_below.callout();
-        screen.notes_below = {.happenings = callout != nullptr ? std::vector{*callout}
-                                                               : std::vector<Happening>{}};
-    }
+    const View view = view_of(place.prepared.lesson.views_at(place.step));
+    shorten(screen.notes_below, view, !screen.chart.bars.empty());
+    if (screen.notes_beside) shorten(*screen.notes_beside, view, !screen.chart.bars.empty());
     if (place.phase == Phase::told && !place.is_yours && is_conceptual(step)) {
         const StandingRun standing(*place.target.recording, place.target.stop.event);
         screen.notes_below.happenings = writer.answers(standing.cursor);
+        screen.notes_below.is_brief = false;
         screen.notes_beside.reset();
     }
 }

@@ -167,11 +167,11 @@ private:
                         act_words(act.word, language_)));
         }
         if (std::ranges::any_of(judged.acts, &ActUse::is_undone))
-            add(judged.shown_at ? say({"The view shows the moment before the cluster recovers.",
-                                       "画面停在一切恢复工作之前的那一刻。"})
-                                : say({"All faults end when the run ends, so the view shows the "
-                                       "recovered cluster.",
-                                       "结束时一切都会恢复工作，画面显示的是那一刻。"}));
+            add(judged.shown_at
+                    ? say({"The view stops before the fault ends.", "画面停在故障结束之前。"})
+                    : say({"All faults end when the run ends, so the view shows the "
+                           "recovered cluster.",
+                           "结束时一切都会恢复工作，画面显示的是那一刻。"}));
         if (judged.used > judged.acts_max)
             add(say({"Too many actions: you used {}, and the limit is {}.", "操作过多：{} / {}。"},
                     judged.used, judged.acts_max));

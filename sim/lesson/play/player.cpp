@@ -19,9 +19,16 @@ const Try* LessonPlayer::challenge() const {
     return now() == nullptr ? nullptr : std::get_if<Try>(&lesson().steps[step_].what);
 }
 
+std::size_t LessonPlayer::pictured_step() const {
+    if (now() != nullptr) return step_;
+    const std::vector<Step>& steps = lesson().steps;
+    for (std::size_t i = steps.size(); i-- > 0;)
+        if (steps[i].until || steps[i].chart || std::holds_alternative<Compare>(steps[i].what))
+            return i;
+    return steps.size() - 1;
+}
+
 void LessonPlayer::enter(std::size_t step) {
-    // The last picture stays at the takeaway. It shows a solution only if one was just played.
-    if (step == lesson().steps.size() && phase_ == Phase::trying) solutions_.erase(step_);
     step_ = step;
     jump_ = false;
     yours_.reset();
@@ -315,7 +322,7 @@ Target LessonPlayer::own_target() const {
         now() != nullptr && std::holds_alternative<Compare>(lesson().steps[step_].what);
     Target target;
     if (phase_ == Phase::finished) {
-        target = at_step(prepared_->steps.size() - 1, true);
+        target = at_step(pictured_step(), true);
         target.open = true;
     } else if (phase_ == Phase::asking && compares) {
         // The question is about these two runs, not about the picture of the step before.

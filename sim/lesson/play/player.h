@@ -132,6 +132,9 @@ public:
     const std::shared_ptr<const PreparedLesson>& shared() const { return prepared_; }
     const Lesson& lesson() const { return prepared_->lesson; }
     std::size_t step() const { return step_; }
+    /// The step whose picture is shown. A challenge explores a side case, so the takeaway returns
+    /// to the last result before it.
+    std::size_t pictured_step() const;
     Phase phase() const { return phase_; }
     /// The challenge of this step; null: it is none.
     const Try* challenge() const;

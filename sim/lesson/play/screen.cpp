@@ -87,7 +87,7 @@ std::optional<std::size_t> LessonPlayer::charted() const {
                (lesson().has_table && !prepared_->steps[step].figures.empty());
     };
     if (yours_ != nullptr) return std::nullopt;
-    if (const std::size_t last = lesson().steps.size() - 1; now() == nullptr)
+    if (const std::size_t last = pictured_step(); now() == nullptr)
         return has_chart(last) ? std::optional(last) : std::nullopt;
     if (phase_ == Phase::told && has_chart(step_)) return step_;
     if (phase_ != Phase::asking) return std::nullopt;
@@ -119,7 +119,7 @@ void LessonPlayer::fill_chart(Screen& screen, std::string_view language) const {
 
 void LessonPlayer::fill_strips(Screen& screen, const Glossary& glossary,
                                std::string_view language) const {
-    const std::size_t at = std::min(step_, lesson().steps.size() - 1);
+    const std::size_t at = pictured_step();
     const Step& step = lesson().steps[at];
     // A chart that no run of this step leads to has nothing to do with the world behind it.
     const bool has_run =
@@ -129,23 +129,13 @@ void LessonPlayer::fill_strips(Screen& screen, const Glossary& glossary,
         (!has_run || is_table || (std::holds_alternative<Say>(step.what) && !step.until) ||
          charted().value_or(at) != at))
         return;
-    NotesPlace place{.prepared = *prepared_,
-                     .step = at,
-                     .phase = phase_,
-                     .target = target(),
-                     .is_yours = yours_ != nullptr,
-                     .judged = judged_seen_ && judged_ ? &*judged_ : nullptr,
-                     .sets = sets_};
-    if (phase_ == Phase::finished && std::holds_alternative<Try>(step.what)) {
-        const auto solved = solutions_.find(at);
-        if (solved == solutions_.end()) return;
-        const auto& [run, judged, sets] = solved->second;
-        place.target.recording = run;
-        place.target.stop = judged.shown_at.value_or(end_of(*run));
-        place.is_yours = true;
-        place.judged = &judged;
-        place.sets = sets;
-    }
+    const NotesPlace place{.prepared = *prepared_,
+                           .step = at,
+                           .phase = phase_,
+                           .target = target(),
+                           .is_yours = yours_ != nullptr,
+                           .judged = judged_seen_ && judged_ ? &*judged_ : nullptr,
+                           .sets = sets_};
     fill_notes(screen, place, glossary, language);
 }
 

@@ -31,7 +31,10 @@ bool tells_the_answer(const Question& question, const PreparedStep& prepared,
         if (one.starts_with("node:")) nodes.emplace_back(node_of(one));
     if (question.kind == QuestionKind::point)
         return std::ranges::any_of(prepared.points, [&](const std::string& right) {
-            return contains(framed, right) || contains(nodes, node_of(right));
+            // A partition's frame is drawn around its leader.
+            const auto is_partition = [](const auto& id) { return id.starts_with("partition:"); };
+            return contains(framed, right) || contains(nodes, node_of(right)) ||
+                   (right.starts_with("node:") && std::ranges::any_of(framed, is_partition));
         });
     bool of_right = false;
     bool of_wrong = false;

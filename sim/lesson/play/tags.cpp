@@ -43,6 +43,14 @@ std::string tag_name(std::string_view path) {
     return std::string(path.substr(says_nothing ? last + 1 : before));
 }
 
+/// The defaults of a client that only one run has are no differences.
+bool has_client_of(const scenario::Scenario& run, std::string_view path) {
+    return !path.starts_with("clients.") ||
+           std::ranges::any_of(run.clients, [&](const scenario::Client& client) {
+               return path.starts_with(fmt::format("clients.{}.", client.family));
+           });
+}
+
 Bilingual commit_words(scenario::Commit::When when) {
     using enum scenario::Commit::When;
     switch (when) {
@@ -147,7 +155,8 @@ std::map<std::string_view, Table> tables_at(const Recording& run, trace::EventId
 
 void add_tag(Tags& tags, NoteTag tag) {
     tag.name = core::printable(tag.name);
-    tag.value = core::printable(tag.value);
+    tag.value =
+        tag.value == std::to_string(INT64_MAX) ? "Long.MAX_VALUE" : core::printable(tag.value);
     const auto is_same = [&](const NoteTag& other) {
         return other.name == tag.name && other.value == tag.value;
     };
@@ -164,7 +173,8 @@ void add_differences(Tags& tags, const scenario::Scenario& run, const scenario::
                                 one.path.starts_with("clients.") ||
                                 one.path.starts_with("services.");
         const bool is_plumbing =
-            one.path.ends_with(".topic") || (one.second.empty() && one.first == "false");
+            one.path.ends_with(".topic") || one.path.ends_with(".to") ||
+            (one.second.empty() && (one.first == "false" || !has_client_of(other, one.path)));
         // Lists and maps cannot be read in a tag; the variant's title describes them.
         if (!is_setting || is_plumbing || one.first.empty() || one.first.size() > value_max ||
             one.first.find_first_of("{[") != std::string::npos)
@@ -182,18 +192,27 @@ void add_differences(Tags& tags, const scenario::Scenario& run, const scenario::
 
 void add_background(Tags& tags, const Lesson& lesson, const scenario::Scenario& run,
                     std::string_view text, std::string_view language) {
-    std::vector<const scenario::Settings*> all{&run.cluster.config};
-    for (const scenario::Topic& topic : run.cluster.topics) all.push_back(&topic.config);
+    std::vector<std::pair<std::string, const scenario::Settings*>> all{
+        {"broker", &run.cluster.config}};
+    for (const scenario::Topic& topic : run.cluster.topics)
+        all.emplace_back(topic.name, &topic.config);
     for (const scenario::Client& client : run.clients) {
-        if (client.producer) all.push_back(&client.producer->config);
-        if (client.consumer) all.push_back(&client.consumer->config);
+        if (client.producer) all.emplace_back(client.family, &client.producer->config);
+        if (client.consumer) all.emplace_back(client.family, &client.consumer->config);
     }
+    const auto add = [&](const std::string& owner, const std::string& name,
+                         const std::string& value) {
+        if (std::ranges::count(tags, name + "=", &NoteTag::name) > 0) return;
+        const bool is_ambiguous = std::ranges::any_of(all, [&](const auto& other) {
+            const auto same = other.second->find(name);
+            return same != other.second->end() && same->second != value;
+        });
+        add_tag(tags, {.name = (is_ambiguous ? owner + ": " : "") + name + "=", .value = value});
+    };
     const auto add_settings = [&](const auto& is_wanted) {
-        for (const scenario::Settings* settings : all)
+        for (const auto& [owner, settings] : all)
             for (const auto& [name, value] : *settings)
-                if (is_wanted(name) &&
-                    std::ranges::find(tags, name + "=", &NoteTag::name) == tags.end())
-                    add_tag(tags, {.name = name + "=", .value = value});
+                if (is_wanted(name)) add(owner, name, value);
     };
     add_settings([&](const std::string& name) { return text.contains(name); });
     add_settings([&](const std::string& name) {
@@ -217,7 +236,9 @@ void add_value(Tags& tags, Value value, const Cursor& cursor, std::string_view l
         return;
     }
     if (std::string text = text_at(value, cursor, language); text != "—")
-        add_tag(tags, {NoteTag::Kind::figure, name_of_value(value, language), std::move(text)});
+        add_tag(tags,
+                {NoteTag::Kind::figure,
+                 name_of_value(value, language) + filled({":", "："}, language), std::move(text)});
 }
 
 void add_tables(Tags& tags, const Recording& run, trace::EventId event, std::string_view language) {
@@ -243,8 +264,9 @@ void add_keys(Tags& tags, const scene::RecordKeys& keys, const Recording& run,
         for (const auto& [record, use] : keys.records)
             if (use.key == key && use.since <= event) records.push_back(record);
         if (records.empty()) continue;
-        const bool is_cut = records.size() > listed;
-        records.resize(std::min(records.size(), listed));
+        const bool is_cut = records.size() > listed &&
+                            scene::record_list(records, run.scenario(), run.names()).size() > 12;
+        if (is_cut) records.resize(listed);
         add_tag(
             tags,
             {NoteTag::Kind::key, keys.names[key] + ":",

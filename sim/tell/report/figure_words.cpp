@@ -27,7 +27,7 @@ constexpr FigureName figure_names[] = {
     {check_name(Check::lost_delivery), "never read", "没有取到"},
     {check_name(Check::lost_effect), "side effect missing", "没有生效"},
     {check_name(Check::lost_silent), "lost silently", "丢失且无人知晓"},
-    {check_name(Check::lost_unheard), "failure ignored", "放弃且无人理会"},
+    {check_name(Check::lost_unheard), "dropped without notice", "放弃且无人理会"},
     {check_name(Check::dup_log), "duplicates in log", "日志中重复"},
     {check_name(Check::dup_delivery), "delivered twice", "重复投递"},
     {check_name(Check::dup_effect), "duplicate effects", "重复生效"},

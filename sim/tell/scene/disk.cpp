@@ -332,8 +332,11 @@ private:
         if (segment.synced < first.position) {
             x = plan_.earlier.x + plan_.earlier.width * static_cast<double>(segment.synced) /
                                       static_cast<double>(first.position);
-            words = fmt::format(fmt::runtime(easel_.say({"synced: the first {}", "已刷盘：前 {}"})),
-                                bytes_text(segment.synced));
+            words = fmt::format(
+                fmt::runtime(
+                    easel_.say({"synced: the first {}; not synced: these and {} before them",
+                                "已刷盘：前 {}；未刷盘：这些及其之前的 {}"})),
+                bytes_text(segment.synced), bytes_text(first.position - segment.synced));
         } else {
             core::Offset end = first.first;
             for (const DiskCell& cell : plan_.cells) {

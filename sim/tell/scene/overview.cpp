@@ -3,6 +3,7 @@
 #include "sim/judge/view/record_at.h"
 #include "sim/tell/scene/easel.h"
 #include "sim/tell/scene/harm_marks.h"
+#include "sim/tell/scene/icons.h"
 #include "sim/tell/scene/logs_plan.h"
 #include "sim/tell/scene/record_label.h"
 
@@ -99,11 +100,14 @@ private:
         }
     }
 
-    void paint_client(const std::string& id, Point corner, Bilingual role, Bilingual purpose,
-                      std::span<const std::string> labels, Bilingual state, const CardStyle& card) {
+    void paint_client(const std::string& id, Point corner, Icon icon, Bilingual role,
+                      Bilingual purpose, std::span<const std::string> labels, Bilingual state,
+                      const CardStyle& card) {
         const auto [x, top] = corner;
         const EntityIndex entity = paint_part(id, corner, 210, role, easel_.say(purpose));
         easel_.text(at(x, top + 16, 210, 34), id, style(22, theme_.ink, true), entity);
+        if (labels.empty())
+            draw_icon(easel_.of(entity), icon, at(x + 105, top + 104), 52 * scale_, theme_.quiet);
         paint_cards(labels, x + 105, top + 68, card, entity);
         if (!labels.empty())
             easel_.text(at(x, top + 132, 210, 26), easel_.say(state), style(17, theme_.quiet),
@@ -129,7 +133,8 @@ private:
                             style(24, theme_.quiet), log);
             const auto record = record_at(log_, offset, moment_.index);
             if (!record) {
-                easel_.box(slot, 6 * scale_, {theme_.track}, {}, log);
+                easel_.box(slot, 6 * scale_, {theme_.track},
+                           offset == log_->log_end ? Pen{theme_.leader, 1.5} : Pen{}, log);
                 continue;
             }
             const EntityIndex card =
@@ -152,8 +157,9 @@ private:
                     if (const auto record = record_of(range, offset, log_, moment_.index))
                         done.push_back(labels_.of(*record, moment_.view.names()));
         }
-        paint_client(id, sheet_.consumer, {"Consumer", "消费者"}, {"reads them", "读取消息"}, done,
-                     {"processed", "已处理"}, member_card(theme_, 0));
+        paint_client(id, sheet_.consumer, Icon::consumer, {"Consumer", "消费者"},
+                     {"reads them", "读取消息"}, done, {"processed", "已处理"},
+                     member_card(theme_, 0));
     }
 
     void paint_producer(const std::string& id) {
@@ -173,8 +179,9 @@ private:
                         .push_back(labels_.of(id, batch.records.record_at(i)));
             }
         }
-        paint_client(id, sheet_.producer, {"Producer", "生产者"}, {"writes records", "写入消息"},
-                     waiting, {"waiting to be sent", "等待发送"}, follower_card(theme_));
+        paint_client(id, sheet_.producer, Icon::producer, {"Producer", "生产者"},
+                     {"writes records", "写入消息"}, waiting, {"waiting to be sent", "等待发送"},
+                     follower_card(theme_));
         if (!sent.empty() && log_ != nullptr) paint_request(sent, request);
     }
 

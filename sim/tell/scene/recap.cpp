@@ -49,7 +49,7 @@ constexpr std::pair<std::string_view, int> kind_weights[] = {
     {"txn.rejected", 80}, {"txn.skipped", 48}, {"marker.appended", 52},
     {"producer.identified", 62}, {"record.taken", 58},
     {"quorum.elected", 74}, {"vote.cast", 46}, {"voter.changed", 48}, {"reassignment.started", 78},
-    {"reassignment.ended", 78}, {"read.replica.changed", 74},
+    {"reassignment.ended", 78}, {"read.replica.changed", 74}, {"topic.created", 74},
 };
 // clang-format on
 
@@ -192,6 +192,11 @@ private:
             read_replicas_[{event.node, read->partition}] = read->replica;
         } else if (const auto* fired = std::get_if<trace::FaultFired>(&payload)) {
             actions_[fired->fault] = fired->action;
+        } else if (const auto* ended = std::get_if<trace::FaultEnded>(&payload)) {
+            fault_ends_[ended->fault] = event.time;
+        } else if (std::holds_alternative<trace::NodeStarted>(payload) ||
+                   std::holds_alternative<trace::NodeResumed>(payload)) {
+            returns_[event.node] = event.time;
         } else if (const auto* phase = std::get_if<trace::RunPhase>(&payload)) {
             is_settling_ = phase->phase >= trace::Phase::settle;
         }
@@ -289,6 +294,8 @@ private:
                 sorting.apart = (sorting.apart * 4096 + fact.partition.topic.value) * 4096 +
                                 fact.partition.index;
         }
+        if constexpr (std::is_same_v<Fact, trace::TopicCreated>)
+            sorting.is_told = !names_.text(fact.topic).starts_with("__");
         if constexpr (requires { fact.error; })
             sorting.apart = sorting.apart * 512 + static_cast<std::int64_t>(fact.error);
         if constexpr (requires { fact.role; })
@@ -314,6 +321,8 @@ private:
                     fact.fault};
         } else if constexpr (std::is_same_v<Fact, BatchSent>) {
             return {true, fact.to.value * 2 + (fact.attempt > 1 ? 1 : 0)};
+        } else if constexpr (std::is_same_v<Fact, RecordPolled>) {
+            return {true, source_of(event.node, fact.partition).value};
         } else if constexpr (std::is_same_v<Fact, BatchFailed>) {
             return {true, static_cast<std::int64_t>(fact.outcome)};
         } else if constexpr (std::is_same_v<Fact, BatchAppended>) {
@@ -399,13 +408,28 @@ private:
                std::holds_alternative<trace::LogStartAdvanced>(last);
     }
 
+    /// The picture shows a failure only while it lasts, so its line says when it ended.
+    std::string ending_of(const trace::Event& event) const {
+        const auto tell = [&](const auto& times, auto key, Bilingual words) {
+            const auto time = times.find(key);
+            if (time == times.end() || time->second <= event.time) return std::string();
+            return fmt::format(fmt::runtime(words.in(language_)), clock_text(time->second));
+        };
+        if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload))
+            return tell(fault_ends_, fired->fault, {" (until {})", "（至 {}）"});
+        const bool goes_away = std::holds_alternative<trace::NodeCrashed>(event.payload) ||
+                               std::holds_alternative<trace::NodeStopped>(event.payload) ||
+                               std::holds_alternative<trace::NodePaused>(event.payload);
+        return goes_away ? tell(returns_, event.node, {" (back at {})", "（{} 恢复）"}) : "";
+    }
+
     Happening happening_of(const EventGroup& group) const {
         const RecapLine line{group.last, group.events,
                              in_words(group.records, group.count, group.extremes),
                              names_.text(group.other), &group.first};
         return {
             .when = when(tells_state(group) ? group.last.time : group.first.time, group.last.time),
-            .text = core::printable(line_of(line, run_, language_)),
+            .text = core::printable(line_of(line, run_, language_) + ending_of(group.last)),
             .node = std::string(names_.text(group.last.node)),
             .weight = group.weight};
     }
@@ -444,6 +468,8 @@ private:
     std::map<trace::Partition, trace::Name> leaders_;
     std::map<std::pair<trace::Name, trace::Partition>, core::BrokerId> read_replicas_;
     std::map<std::int32_t, trace::Name> actions_;
+    std::map<std::int32_t, core::Instant> fault_ends_;
+    std::map<trace::Name, core::Instant> returns_;
     std::set<trace::Name> identified_;
     bool is_settling_ = false;
 };

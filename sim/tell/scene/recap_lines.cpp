@@ -87,6 +87,29 @@ struct RecapSentences : SentenceWriter {
             }
         return text;
     }
+    std::string target_of(const trace::FaultFired& fact) const {
+        const scenario::Fault* fault = run.scenario.fault(fact.fault);
+        if (fault == nullptr) return std::string(name(fact.target));
+        if (const auto* slow = std::get_if<scenario::Slow>(&fault->action.what);
+            slow != nullptr && slow->a.size() == 1 && slow->b.size() == 1)
+            return fmt::format("{} – {}", to_string(slow->a.front()), to_string(slow->b.front()));
+        if (const auto* growth = std::get_if<scenario::AddPartitions>(&fault->action.what))
+            return say({"{} now has {}", "{} 增至 {} 个"}, growth->topic, growth->to);
+        return std::string(name(fact.target));
+    }
+    bool allows_unclean_election(std::string_view topic) const {
+        const auto allows = [](const scenario::Settings& config) {
+            const auto setting = config.find("unclean.leader.election.enable");
+            return setting != config.end() && setting->second == "true";
+        };
+        const auto may_allow = [](const scenario::Fault& fault) {
+            return std::holds_alternative<scenario::Elect>(fault.action.what) ||
+                   std::holds_alternative<scenario::SetConfig>(fault.action.what);
+        };
+        const scenario::Topic* declared = run.scenario.topic(topic);
+        return allows(run.scenario.cluster.config) || declared == nullptr ||
+               allows(declared->config) || std::ranges::any_of(run.scenario.faults, may_allow);
+    }
     /// Null if the event's node has no deduplication table of this kind.
     const scenario::Sink* inbox(scenario::Sink::Inbox kind) const {
         const scenario::Client* client = run.scenario.client(node());
@@ -101,6 +124,14 @@ struct RecapSentences : SentenceWriter {
         if (line.events == 1 || line.first == nullptr || sentence_of(*line.first, teller) == text)
             return text + times();
         return say({"{} (the last of {})", "{}（共 {} 次中的最后一次）"}, text, line.events);
+    }
+    /// Kafka counts the return of the last known leader as unclean, whatever the settings say.
+    std::string operator()(const trace::LeaderElected& fact) const {
+        if (!fact.unclean || allows_unclean_election(name(fact.partition.topic)))
+            return sentence_of(event, teller);
+        return say({"{}, the last known leader of {}, is elected again in epoch {}",
+                    "{} 是 {} 最后的已知 leader，再次当选，epoch {}"},
+                   broker(fact.leader), in(fact.partition), fact.epoch.value);
     }
     std::string operator()(const trace::PositionReset& fact) const {
         if (name(fact.policy) != "time") return sentence_of(event, teller) + times();
@@ -135,7 +166,7 @@ struct RecapSentences : SentenceWriter {
     std::string operator()(const trace::FaultFired& fact) const {
         const Bilingual* words = fault_line(name(fact.action));
         if (words == nullptr) return sentence_of(event, teller);
-        std::string text = say(*words, in_words(name(fact.target)));
+        std::string text = say(*words, in_words(target_of(fact)));
         for (const std::string_view colon : {": ", "："})
             if (text.ends_with(colon)) text.erase(text.size() - colon.size());
         return text;

@@ -141,6 +141,26 @@ bool awaits_replicas(const StageParts& parts, trace::Name broker) {
     });
 }
 
+/// A Fetch stays parked for a moment after its broker has stopped leading.
+bool is_left_over(const StageParts& parts, const ParkedView& kept) {
+    const scenario::Client* client = parts.moment.scenario.client(parts.name(kept.client));
+    if (kept.api != core::ApiKey::fetch || client == nullptr || client->is_real() ||
+        !client->consumer || client->consumer->config.contains("client.rack"))
+        return false;
+    return std::ranges::count(replicas_on(parts, parts.name(kept.broker)), ReplicaRole::leader,
+                              &ReplicaView::role) == 0;
+}
+
+/// Do the clients only call services directly?
+bool is_bypassed(const scenario::Scenario& scenario) {
+    const auto calls = [](const scenario::Send& send) { return send.topic.empty(); };
+    return !scenario.services.empty() &&
+           std::ranges::all_of(scenario.clients, [&](const scenario::Client& client) {
+               return !client.consumer && client.producer &&
+                      std::ranges::all_of(client.producer->send, calls);
+           });
+}
+
 /// The clients that wait at a broker, as they stand on the stage.
 std::vector<Waiting> waiting_at(const StageParts& parts, std::string_view broker) {
     std::vector<Waiting> waiting;
@@ -151,7 +171,7 @@ std::vector<Waiting> waiting_at(const StageParts& parts, std::string_view broker
     for (const ThrottledClient& client : parts.moment.view.throttled())
         if (client.until > parts.moment.time) add(client.broker, {client.client, client.api, true});
     for (const ParkedView& kept : parts.moment.view.parked())
-        if (parts.name(kept.broker) == broker &&
+        if (parts.name(kept.broker) == broker && !is_left_over(parts, kept) &&
             (kept.api != core::ApiKey::produce || awaits_replicas(parts, kept.broker)))
             add(kept.broker, {kept.client, kept.api});
     std::ranges::sort(waiting, {}, [&](const Waiting& kept) {
@@ -311,8 +331,16 @@ void draw_broker(StageParts& parts, const StagePlace& place) {
     parts.sketch.end();
     draw_disks(parts, place.node, disks, down, ground);
     auto replicas = replicas_on(parts, place.node);
-    if (replicas.empty()) return;
     const double room = inner.height - head;
+    if (is_bypassed(parts.moment.scenario)) {
+        const std::string_view words =
+            parts.say({"not used: calls go directly", "未使用：直接调用"});
+        parts.sketch.text(
+            {inner.x, inner.y + head, inner.width, room}, words,
+            parts.shrunk(words, parts.centred(parts.small(theme.quiet)), inner.width));
+        return;
+    }
+    if (replicas.empty()) return;
     const double row_min = small * 1.4;
     auto fits = static_cast<std::size_t>(std::max(0.0, std::floor(room / row_min)));
     const bool all = replicas.size() <= fits;

@@ -68,6 +68,18 @@ struct ScorePart {
     Colour colour;
 };
 
+/// A record that a consumer has skipped is still in the log, where it does not look lost.
+Bilingual loss_words(const Moment& moment) {
+    const auto has = [&](Harm::Kind kind) {
+        return std::ranges::any_of(moment.harms, [&](const Harm& harm) {
+            return harm.kind == kind && harm.holds_at(moment.view.last_event());
+        });
+    };
+    if (!has(Harm::Kind::skipped)) return {"lost after ack", "条确认后丢失"};
+    return has(Harm::Kind::lost) ? Bilingual{"lost or skipped", "条丢失或跳过"}
+                                 : Bilingual{"lost: skipped", "条被跳过"};
+}
+
 /// A large number, and what it counts.
 void draw_score_part(StageParts& parts, Rect line, const ScorePart& part) {
     const Colour colour = part.count > 0 ? part.colour : parts.theme().quiet;
@@ -130,7 +142,7 @@ void draw_score(StageParts& parts) {
                                : Bilingual{"records out of order", "条消息乱序"};
     std::vector<ScorePart> all{
         {acked, parts.say({"acked", "条已确认"}), theme.ink},
-        {harm.lost, parts.say({"lost after ack", "条确认后丢失"}), theme.violation},
+        {harm.lost, parts.say(loss_words(parts.moment)), theme.violation},
         {harm.duplicated, parts.say({"duplicated", "条重复"}), theme.violation}};
     // Only the order within a partition or a key is counted, so a zero would claim too much.
     if (harm.out_of_order > 0) all.push_back({harm.out_of_order, parts.say(late), theme.violation});

@@ -35,6 +35,9 @@ ReplicaLook look_of(const StageParts& parts, const ReplicaView& replica, const N
     if (is_down(node) || replica.offline)
         return {theme.offline, Dash::solid, Hatch::diagonal,
                 std::string(parts.say({"offline", "离线"}))};
+    if (decided(parts, replica) == nullptr && replica.log_end > core::Offset{0})
+        return {theme.frame, Dash::dotted, Hatch::none,
+                std::string(parts.say({"topic deleted", "主题已删除"}))};
     if (replica.role == ReplicaRole::leader)
         return {theme.leader, Dash::solid, Hatch::none,
                 replica.epoch.value > 0

@@ -13,7 +13,10 @@ namespace brokerscope::sim::scene {
 namespace {
 
 /// The strip's height in letters. A projector has larger letters and fewer lines.
-double letters_high(const Theme& theme) { return theme.least < 1 ? 5.5 : 8; }
+double letters_high(const Theme& theme, bool is_brief) {
+    if (is_brief) return 3.6;
+    return theme.least < 1 ? 5.5 : 8;
+}
 
 bool is_answer(const Happening& one) {
     return one.kind == Happening::Kind::right || one.kind == Happening::Kind::wrong;
@@ -34,7 +37,7 @@ public:
         : notes_(notes),
           theme_(look.theme),
           sketch_(list),
-          unit_(look.size.height / letters_high(look.theme)),
+          unit_(look.size.height / letters_high(look.theme, notes.is_brief)),
           room_{unit_ * 0.8, 0, look.size.width - unit_ * 1.6, look.size.height - unit_ * 0.15} {}
 
     void paint(const DrawList* above) {
@@ -138,7 +141,7 @@ private:
     /// At the bottom, in one row; in two if the important ones need it.
     void paint_tags() {
         const double step = unit_ * 1.68;
-        const std::size_t rows_max = room_.height >= 2 * step + unit_ ? 2 : 1;
+        const std::size_t rows_max = notes_.is_brief || room_.height >= 2 * step + unit_ ? 2 : 1;
         std::vector<double> ends;
         std::vector<std::pair<std::size_t, Rect>> placed;
         for (std::size_t i = 0; i < notes_.tags.size(); ++i) {
@@ -156,7 +159,7 @@ private:
         }
         room_.height -= static_cast<double>(ends.size()) * step;
         for (auto& [number, box] : placed) {
-            box.y += room_.bottom() + unit_ * 0.15;
+            box.y += (notes_.is_brief ? room_.centre().y : room_.bottom()) + unit_ * 0.15;
             paint_tag(number, box);
         }
     }
@@ -222,10 +225,10 @@ const Happening* StopNotes::callout() const {
     return heaviest == happenings.end() || is_answer(*heaviest) ? nullptr : &*heaviest;
 }
 
-double notes_height(Size area, const Theme& theme) {
+double notes_height(Size area, const Theme& theme, bool is_brief) {
     const double letters = std::min(area.height / 33.5, area.width / 97);
     const double least = theme.least < 1 ? 16 : 14;
-    return std::round(std::clamp(letters, least, least * 1.3) * letters_high(theme));
+    return std::round(std::clamp(letters, least, least * 1.3) * letters_high(theme, is_brief));
 }
 
 DrawList stop_notes(const StopNotes& notes, const Look& look, const DrawList* above) {

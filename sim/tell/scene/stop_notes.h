@@ -55,15 +55,16 @@ struct StopNotes {
     std::vector<Happening> happenings;  ///< in the order in which they happened
     std::vector<NoteTag> tags;          ///< the most important first
     RecordKeys keys;                    ///< for `Look::keys` of the picture above
+    bool is_brief = false;              ///< the picture tells the story itself, so the strip is low
 
     /// Null if nothing has happened.
     const Happening* callout() const;
     friend bool operator==(const StopNotes&, const StopNotes&) = default;
 };
 
-/// The height of the strip in an area that it shares with its picture. It does not depend on the
-/// notes, so the picture keeps its size from step to step.
-double notes_height(Size area, const Theme& theme);
+/// The height of the strip in an area that it shares with its picture. It does not depend on their
+/// number, so the picture keeps its size from step to step.
+double notes_height(Size area, const Theme& theme, bool is_brief = false);
 
 /// `above`: the picture that the strip is below, of the same width; the callout points at its node
 /// there. Entities: `mark:callout`, `mark:happening:N`, `mark:tag:N`.

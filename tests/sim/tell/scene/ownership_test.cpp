@@ -1,6 +1,7 @@
-// The two pictures that replace the stage in some lessons: partition ownership and the overview.
+// The pictures that replace the stage in some lessons: ownership, the overview and durability.
 
 #include "sim/tell/scene/ownership.h"
+#include "sim/tell/scene/durability.h"
 #include "sim/tell/scene/overview.h"
 #include "tests/sim/tell/scene/film.h"
 #include "tests/sim/tell/scene/strict_eye.h"
@@ -57,11 +58,29 @@ TEST(Ownership, and_the_overview_can_be_read_in_every_scenario) {
                 for (int i = 0; i <= 4; ++i) {
                     const Moment moment = film.at(core::Instant{film.end().ns / 4 * i});
                     const Look look{light_theme(), language, size};
-                    for (const DrawList& list :
-                         {ownership_chart(rows, moment, look), overview(moment, look)})
+                    for (const DrawList& list : {ownership_chart(rows, moment, look),
+                                                 overview(moment, look), durability(moment, look)})
                         ASSERT_EQ(faults_of(list), std::vector<std::string>{})
                             << file << " " << size.width;
                 }
+    }
+}
+
+TEST(Durability, shows_what_a_power_loss_took_and_a_crash_left) {
+    const Look look{light_theme(), "en", {682, 340}};
+    const auto count = [](const DrawList& list, const char* text) {
+        return std::ranges::count(list.items, text, &Item::text);
+    };
+    for (const std::string variant : {"power", "killed"}) {
+        Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/disk/disk-power-all.yaml", variant);
+        const DrawList before = durability(film.at(core::Instant{1'900'000'000}), look);
+        EXPECT_EQ(count(before, "10 acked"), 1);
+        EXPECT_EQ(count(before, "only in the page cache"), 1);
+        EXPECT_EQ(count(before, "acked, but lost"), 0);
+        const DrawList after = durability(film.at(film.end()), look);
+        EXPECT_EQ(count(after, variant == "power" ? "5 of 10 survive" : "10 of 10 survive"), 1);
+        EXPECT_EQ(count(after, "acked, but lost"), variant == "power" ? 1 : 0);
+        EXPECT_EQ(count(after, "10"), 3) << "a lost record stays as a ghost";
     }
 }
 

@@ -1,0 +1,163 @@
+#include "sim/lesson/play/state_tags.h"
+
+#include "sim/tell/scene/bilingual.h"
+#include "sim/tell/scene/recap.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <initializer_list>
+#include <map>
+#include <ranges>
+#include <set>
+
+namespace brokerscope::sim::lesson {
+
+namespace {
+
+/// What one consumer process has been given, and what its threads have taken.
+struct ConsumerWork {
+    std::map<std::pair<trace::Partition, core::Offset>, RecordId> unprocessed;
+    std::map<std::int32_t, std::vector<RecordId>> by_thread;
+};
+
+std::map<trace::Name, ConsumerWork> work_at(const Cursor& cursor) {
+    std::map<trace::Name, ConsumerWork> all;
+    TraceReader reader(cursor.recording.store());
+    for (std::size_t place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        if (event.id > cursor.view.last_event()) break;
+        if (const auto* poll = std::get_if<trace::RecordPolled>(&event.payload)) {
+            const scenario::Client* client =
+                cursor.recording.scenario().client(reader.names().text(event.node));
+            if (client == nullptr || !client->consumer || !client->consumer->process.given)
+                continue;
+            for (std::int32_t i = 0; i < poll->count; ++i)
+                if (const auto id =
+                        cursor.recording.index().record_at(poll->content, poll->index + i))
+                    all[event.node].unprocessed[{poll->partition, poll->offset + i}] = *id;
+        } else if (const auto* taken = std::get_if<trace::RecordTaken>(&event.payload)) {
+            ConsumerWork& work = all[event.node];
+            const auto record = work.unprocessed.find({taken->partition, taken->offset});
+            std::vector<RecordId>& own = work.by_thread[taken->worker];
+            if (record != work.unprocessed.end() && (own.empty() || own.back() != record->second))
+                own.push_back(record->second);
+        } else if (const auto* done = std::get_if<trace::RecordProcessed>(&event.payload)) {
+            if (!done->failed) all[event.node].unprocessed.erase({done->partition, done->offset});
+        } else if (const auto* effect = std::get_if<trace::RecordEffect>(&event.payload)) {
+            all[event.node].unprocessed.erase({effect->partition, effect->offset});
+        } else if (const auto* moved = std::get_if<trace::RecordDerived>(&event.payload)) {
+            all[event.node].unprocessed.erase({moved->partition, moved->offset});
+        } else if (std::holds_alternative<trace::NodeCrashed>(event.payload) ||
+                   std::holds_alternative<trace::NodeStopped>(event.payload)) {
+            all.erase(event.node);
+        }
+    }
+    return all;
+}
+
+class StateTagger {
+public:
+    StateTagger(Tags& tags, const Cursor& cursor, std::string_view words, std::string_view language)
+        : tags_(tags), cursor_(cursor), view_(cursor.view), words_(words), language_(language) {}
+
+    void add_partitions() {
+        std::vector<const PartitionView*> declared;
+        for (const PartitionView& one : view_.partitions())
+            if (cursor_.recording.scenario().topic(name(one.partition.topic)) != nullptr)
+                declared.push_back(&one);
+        std::map<std::string_view, std::map<std::int32_t, std::int64_t>> sizes;
+        for (const PartitionView* one : declared) {
+            const std::string where =
+                fmt::format("{}/{}", name(one->partition.topic), one->partition.index);
+            if (one->adding.count + one->removing.count > 0)
+                add({"reassignment of {}:", "{} 的迁移："}, where, say({"in progress", "进行中"}));
+            if (declared.size() == 1 && speaks_of({"leader epoch", "leader-epoch"}))
+                add({"leader epoch of {}:", "{} 的 leader epoch："}, where,
+                    std::to_string(one->epoch.value));
+            if (declared.size() == 1 && speaks_of({"ISR", "isr", "in sync", "in-sync"}))
+                add({"ISR of {}:", "{} 的 ISR："}, where,
+                    fmt::format("[{}]", fmt::join(one->isr.view(), ", ")));
+            const ReplicaView* log = view_.log_of(one->partition);
+            sizes[name(one->partition.topic)][one->partition.index] =
+                log != nullptr ? log->log_end - log->log_start : 0;
+        }
+        // The stage has no room for more than three partitions.
+        for (const auto& [topic, records] : sizes)
+            if (records.size() > 3 && records.size() <= 8 && speaks_of({"partitions"}))
+                add({"records per partition:", "各分区的消息数："}, topic,
+                    fmt::format("{}", fmt::join(records | std::views::values, ", ")));
+    }
+
+    void add_idle_members() {
+        for (const GroupView& group : view_.groups()) {
+            const auto idle = std::ranges::count_if(group.members, [&](const MemberView& one) {
+                return std::ranges::count(group.partitions, one.client,
+                                          &GroupPartitionView::assigned) == 0;
+            });
+            if (idle > 0 && group.state == GroupState::stable && speaks_of({"idle"}))
+                add({"idle consumers in {}:", "{} 中空闲的消费者："}, name(group.group),
+                    fmt::format(fmt::runtime(say({"{} of {}", "{} / {}"})), idle,
+                                group.members.size()));
+        }
+    }
+
+    void add_work() {
+        const bool of_threads = speaks_of({"thread", "worker"});
+        const bool of_polls = speaks_of({"poll", "in memory", "fetche", "pause"});
+        if (!of_threads && !of_polls) return;
+        const std::map<trace::Name, ConsumerWork> all = work_at(cursor_);
+        for (const auto& [node, work] : all) {
+            const auto waiting = work.unprocessed | std::views::values;
+            if (of_polls && !waiting.empty() && all.size() <= 2)
+                add({"{} polled, not processed:", "{} 已 poll，未处理："}, name(node),
+                    list({waiting.begin(), waiting.end()}));
+            const scenario::Client* client = cursor_.recording.scenario().client(name(node));
+            if (!of_threads || all.size() > 1 || client == nullptr || !client->consumer) continue;
+            const auto threads = client->consumer->process.threads;
+            for (std::int32_t i = 0; threads > 1 && threads <= 4 && i < threads; ++i) {
+                const auto own = work.by_thread.find(i);
+                add({"thread {}:", "线程 {}："}, std::to_string(i + 1),
+                    own == work.by_thread.end() ? say({"idle", "空闲"}) : list(own->second));
+            }
+        }
+    }
+
+private:
+    std::string_view name(trace::Name id) const { return view_.names().text(id); }
+    std::string say(scene::Bilingual words) const { return std::string(words.in(language_)); }
+    bool speaks_of(std::initializer_list<std::string_view> terms) const {
+        return std::ranges::any_of(terms, [&](auto term) { return words_.contains(term); });
+    }
+    std::string list(const std::vector<RecordId>& records) const {
+        constexpr std::size_t bytes_max = 24;
+        std::string text = scene::record_list(records, cursor_.recording.scenario(), view_.names());
+        if (text.size() <= bytes_max) return text;
+        return fmt::format(fmt::runtime(say({"{} records", "{} 条消息"})), records.size());
+    }
+    /// Unless the text has quoted that value already.
+    void add(scene::Bilingual pattern, std::string_view subject, std::string value) {
+        std::string title = fmt::format(fmt::runtime(say(pattern)), subject);
+        if (std::ranges::count(tags_, title, &scene::NoteTag::name) == 0)
+            add_tag(tags_, {scene::NoteTag::Kind::figure, std::move(title), std::move(value)});
+    }
+
+    Tags& tags_;
+    const Cursor& cursor_;
+    const ClusterView& view_;
+    std::string_view words_;
+    std::string_view language_;
+};
+
+}  // namespace
+
+void add_state(Tags& tags, const Cursor& cursor, std::string_view words,
+               std::string_view language) {
+    StateTagger tagger(tags, cursor, words, language);
+    tagger.add_partitions();
+    tagger.add_idle_members();
+    tagger.add_work();
+}
+
+}  // namespace brokerscope::sim::lesson
