@@ -273,8 +273,8 @@ void LessonPanel::changed() {
 }
 
 void LessonPanel::follow() {
-    if (player_->finished()) {
-        // What was seen last stays on the screen.
+    if (player_->finished() && followed_step_ == player_->step()) {
+        // From the takeaway on, the person decides what is shown.
         if (Playback* playback = workspace_.playback()) playback->pause();
         return;
     }

@@ -1,5 +1,6 @@
 #include "gui/panels/second_world.h"
 
+#include "sim/playback/views.h"
 #include "sim/tell/scene/disk.h"
 #include "sim/tell/scene/durability.h"
 #include "sim/tell/scene/logs.h"
@@ -93,7 +94,10 @@ sim::scene::DrawList SecondWorld::stagePicture(sim::scene::Size size) {
 
 sim::scene::DrawList SecondWorld::logsPicture(sim::scene::Size size) {
     const sim::scene::Look shared = look(size);
-    return sim::scene::logs(moment(), shared);
+    sim::scene::LogsOptions options;
+    if (shown_ != nullptr && workspace_.isOpen())
+        options.partition = sim::same_partition(*shown_, workspace_.playback()->moment(), moment());
+    return sim::scene::logs(moment(), shared, options);
 }
 
 sim::scene::LoadRun SecondWorld::load() {

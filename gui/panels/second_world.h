@@ -47,6 +47,8 @@ public:
     sim::scene::DrawList logsPicture(sim::scene::Size size);
     /// For the colors of keys on the stage; it outlives this widget's pictures.
     void setKeys(const sim::scene::RecordKeys* keys) { keys_ = keys; }
+    /// The partition whose log the first run shows; it outlives this widget's pictures too.
+    void followPartition(const std::optional<sim::trace::Partition>* shown) { shown_ = shown; }
     void divide(const QList<int>& sizes);
     /// The same place as in the first run.
     void showDisk(const sim::DiskPlace& place);
@@ -73,6 +75,7 @@ private:
     std::optional<std::vector<sim::scene::LoadPoint>> points_;  ///< made when first wanted
     std::optional<sim::scene::Ownership> ownership_;            ///< likewise
     const sim::scene::RecordKeys* keys_ = nullptr;
+    const std::optional<sim::trace::Partition>* shown_ = nullptr;
     StageForm form_ = StageForm::cluster;
     std::function<Position()> position_;
 };

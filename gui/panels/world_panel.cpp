@@ -63,6 +63,7 @@ WorldPanel::WorldPanel(Workspace& workspace, QWidget* parent)
       second_title_(plainLabel(this)) {
     layOut(*this, {first_title_, splitter_}, {second_title_, second_}, notes_);
     second_->setKeys(&notes_->keys(true));
+    second_->followPartition(&logs_view_.partition);
     connect(notes_, &NotesStrip::changed, this, &WorldPanel::placeNotes);
     for (QLabel* title : {first_title_, second_title_}) {
         title->setObjectName(QStringLiteral("title"));
@@ -217,6 +218,7 @@ bool WorldPanel::pressInLogs(const std::string& id) {
             if ("partition:" + partitionName(partition, moment) == id)
                 logs_view_ = {.partition = partition, .first = {}};
         }
+        second_->logs().refresh();
         logs_->refresh();
         disk_->refresh();
         askForDisk();
@@ -300,6 +302,7 @@ void WorldPanel::followFocus() {
                                                logs_view_.partition);
     if (!other) return;
     logs_view_ = {.partition = other, .first = {}};
+    second_->logs().refresh();
     logs_->refresh();
     disk_->refresh();
     askForDisk();

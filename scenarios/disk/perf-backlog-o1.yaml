@@ -122,7 +122,6 @@ lesson:
         en: "A million orders have piled up, and no consumer is processing them. What does that cost?"
         zh: 积压了一百万笔，没人处理。代价是什么？
       kind: several
-      chart: {figure: append.latency.p50, of: [thousand, million]}
       answers:
         - text: {en: "Disk space", zh: 占磁盘空间}
           right: true

@@ -59,7 +59,7 @@ lesson:
     - say:
         en: "The transaction commits. Billing would commit its consumer offset next, but it crashes first."
         zh: 事务提交了。billing 接下来本该提交消费偏移量，却先宕机了。
-      until: {node.crashed: {node: billing}}
+      until: {hw.advanced: {node: broker-2, partition: invoices/0, hw: 6}}
       focus: [invoices/0]
     - ask:
         en: "Billing restarts. How many committed invoices will there be in the end?"
@@ -81,6 +81,7 @@ lesson:
     - compare: in-transaction
       pace: express
       look: [dup-log, eos-loop]
+      focus: [invoices/0]
       ask:
         en: "Now billing adds its offset to the transaction, and crashes right after the commit again. Are there duplicates?"
         zh: 现在 billing 把偏移量加进事务，同样在提交之后立刻宕机。还会重复吗？
@@ -96,6 +97,7 @@ lesson:
     - compare: [in-transaction, crash-before-commit]
       pace: express
       look: [dup-log, aborted-read, eos-loop]
+      focus: [invoices/0]
       ask:
         en: "This time billing crashes after three invoices, before the commit. What happens to those three?"
         zh: 这次 billing 写完三张发票、还没提交就宕机了。这三张会怎样？

@@ -78,7 +78,7 @@ lesson:
           why: {en: "The first three invoices are aborted with their transaction.", zh: 前三张发票随事务一起被中止了。}
       hints:
         - {en: "Which of the two can Kafka hide afterward?", zh: 这两样东西，哪一样 Kafka 事后还能藏起来？}
-      until: {txn.ended: {node: billing}}
+      until: end
       focus: [billing]
       pace: express
       reveal:

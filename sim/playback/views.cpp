@@ -69,6 +69,18 @@ std::optional<trace::Partition> partition_in_focus(const scene::Moment& moment,
     return other;
 }
 
+std::optional<trace::Partition> same_partition(std::optional<trace::Partition> shown,
+                                               const scene::Moment& first,
+                                               const scene::Moment& second) {
+    const std::vector<trace::Partition> known = scene::partitions_in_order(first);
+    if (!shown || std::ranges::count(known, *shown) == 0) return std::nullopt;
+    for (const trace::Partition partition : scene::partitions_in_order(second))
+        if (partition.index == shown->index &&
+            second.view.names().text(partition.topic) == first.view.names().text(shown->topic))
+            return partition;
+    return std::nullopt;
+}
+
 std::string_view broker_of(std::string_view entity, const scenario::Scenario& scenario) {
     std::string_view node = entity.substr(entity.find_last_of("@:") + 1);
     node = node.substr(0, node.find('#'));

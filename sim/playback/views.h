@@ -40,4 +40,9 @@ std::optional<trace::Partition> partition_in_focus(const scene::Moment& moment,
 /// The broker that an entity is, or is stored on; empty if there is none.
 std::string_view broker_of(std::string_view entity, const scenario::Scenario& scenario);
 
+/// For the second run of a comparison: the partition that the first run shows, if it has that one.
+std::optional<trace::Partition> same_partition(std::optional<trace::Partition> shown,
+                                               const scene::Moment& first,
+                                               const scene::Moment& second);
+
 }  // namespace brokerscope::sim

@@ -32,7 +32,17 @@ struct Jump {
     trace::Name node;
     trace::PositionReset reset;
     trace::EventId event;
+    bool is_intended = false;
 };
+
+/// Did the application choose where to start? A group expects to resume where it was.
+bool starts_by_choice(const scenario::Client* client, const trace::PositionReset& reset,
+                      std::string_view policy) {
+    if (reset.from.value >= 0) return false;
+    if (policy == "seek" || policy == "time") return true;
+    return (policy == "latest" || policy == "end") && client != nullptr && client->consumer &&
+           client->consumer->group().empty() && client->consumer->process.effect.empty();
+}
 
 /// A record that `reader` jumped over is lost from then on, although the checks find it later.
 /// Returns false if it is no harm, because the application chose to start after it.
@@ -44,8 +54,7 @@ bool date_by_jump(Harm& harm, std::string_view reader, std::span<const Jump> jum
                harm.offset < one.reset.to && (node == reader || ledger.reader_of(node) == reader);
     });
     if (jump == jumps.end()) return true;
-    const std::string_view policy = names.text(jump->reset.policy);
-    if (jump->reset.from.value < 0 && (policy == "seek" || policy == "time")) return false;
+    if (jump->is_intended) return false;
     if (jump->event > harm.since) return true;
     harm.since = jump->event;
     harm.node = jump->node;
@@ -91,7 +100,7 @@ void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const Clus
         add(*record);
     }
     // A report names only the first few. A consumer that skipped those skipped the next ones too.
-    if (harms.size() == before || check.name != "lost-effect") return;
+    if (harms.size() == before || !is_loss || check.name == "lost-acked") return;
     const Harm named = harm;
     std::int64_t unnamed = check.found - std::ssize(check.witnesses);
     for (const RecordLedger::Record& record : ledger.records())
@@ -113,7 +122,10 @@ std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& rep
         ledger.apply(event, view);
         view.apply(event);
         if (const auto* reset = std::get_if<trace::PositionReset>(&event.payload))
-            if (reset->to > reset->from) jumps.push_back({event.node, *reset, event.id});
+            if (reset->to > reset->from)
+                jumps.push_back({event.node, *reset, event.id,
+                                 starts_by_choice(scenario.client(view.names().text(event.node)),
+                                                  *reset, view.names().text(reset->policy))});
     }
     std::vector<Harm> harms(ledger.harms().begin(), ledger.harms().end());
     const std::size_t seen = harms.size();

@@ -196,7 +196,8 @@ private:
     /// Puts the viewer where the player wants it, after any change to the player.
     void follow() {
         Reel* playhead = &viewer_.playhead();
-        if (player_.finished()) {
+        // From the takeaway on, the person decides what is shown.
+        if (std::exchange(was_finished_, player_.finished()) && was_finished_) {
             playhead->pause();
             playhead->clear_horizon();
             return describe();
@@ -256,6 +257,7 @@ private:
     RecordingPtr solution_;
     std::uint64_t round_ = 0;  // of practice; 0: the lesson itself
     std::optional<std::vector<std::string>> views_;
+    bool was_finished_ = false;
     scene::FigureChart chart_;
     Json news_ = Json::object();
 };

@@ -118,7 +118,11 @@ scene::DrawList Viewer::picture(Reel& reel, View view, scene::Look look) {
         case View::stage: break;
         case View::logs:
             logs_size_ = look.size;
-            return scene::logs(reel.moment(), look, is_first ? logs_ : scene::LogsOptions{});
+            return scene::logs(reel.moment(), look,
+                               is_first ? logs_
+                                        : scene::LogsOptions{.partition = same_partition(
+                                                                 logs_.partition, reel_->moment(),
+                                                                 reel.moment())});
         case View::space_time: return scene::space_time(reel.moment(), look, reel.story());
         case View::load:
             return scene::load_chart(reel.load(), look,

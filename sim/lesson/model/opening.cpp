@@ -60,7 +60,9 @@ core::Instant opening_without_fault(const Recording& first, const Recording& sec
     if (start >= stop) return core::Instant{0};
     if (!differ_in_consumers_only(first.scenario(), second.scenario())) return start;
     const auto poll = [&](const Recording& run) {
-        return first_time_of<trace::RecordPolled, trace::PositionReset>(run).value_or(start);
+        return first_time_of<trace::RecordPolled, trace::PositionReset, trace::LogStartAdvanced,
+                             trace::RecordsCompacted>(run)
+            .value_or(start);
     };
     return std::max(start, std::min({poll(first), poll(second), stop}) - core::nanoseconds(1));
 }
@@ -109,7 +111,10 @@ core::Instant opening_of(const Recording& first, const Recording& second, core::
     if (same && *fault - *same >= core::seconds(1) &&
         first.scenario().faults == second.scenario().faults)
         return start;
-    core::Instant fork = *fault;
+    // What retention or compaction removes is often the answer.
+    core::Instant fork = std::min(
+        *fault,
+        first_time_of<trace::LogStartAdvanced, trace::RecordsCompacted>(second).value_or(*fault));
     const auto ours = deeds_in(first, end_of(first).time);
     const auto theirs = deeds_in(second, fork);
     std::set<Deed> known;

@@ -212,7 +212,7 @@ private:
         std::vector<std::string> names;
         if (const auto* compare = at ? std::get_if<Compare>(&lesson_.steps[*at].what) : nullptr)
             names = compare->look;
-        if (names.empty() && is_over) names = lesson_.metrics;
+        if (names.empty() && is_over && !step_.chart) names = lesson_.metrics;
         if (is_told_ && (is_over || !step_.until)) add_deciding_figures(names);
         // The question of a comparison has the values of the step before it.
         if (!at && place_.target.beside != nullptr) return;

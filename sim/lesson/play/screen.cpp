@@ -150,6 +150,9 @@ Screen LessonPlayer::screen(const Cursor& cursor, const Glossary& glossary,
     screen.can_go_on = phase_ != Phase::asking && phase_ != Phase::finished;
     fill_chart(screen, language);
     if (now() == nullptr) {
+        Subject subject = subject_of(*prepared_, pictured_step(), false, cursor);
+        screen.kept = std::move(subject.kept);
+        screen.focus = std::move(subject.pointed_at);
         fill_end(screen, cursor, glossary, language);
         fill_strips(screen, glossary, language);
         return screen;

@@ -85,7 +85,8 @@ public:
         }
         // The stage has no room for more than three partitions.
         for (const auto& [topic, records] : sizes)
-            if (records.size() > 3 && records.size() <= 8 && speaks_of({"partitions"}))
+            if (records.size() > 3 && records.size() <= 8 && speaks_of({"partitions"}) &&
+                !speaks_of({"ebalanc"}))
                 add({"records per partition:", "各分区的消息数："}, topic,
                     fmt::format("{}", fmt::join(records | std::views::values, ", ")));
     }

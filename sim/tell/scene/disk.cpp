@@ -119,7 +119,7 @@ private:
         paint_files();
         paint_index();
         paint_label(plan_.memory, {"In memory", "内存中"}, {"lost if power fails", "断电即丢失"});
-        paint_label(plan_.device, {"On disk", "磁盘上"}, {"survives a power loss", "断电不丢"});
+        paint_label(plan_.device, {"On disk", "磁盘上"}, {"synced file data", "已刷盘的文件数据"});
         for (const Rect& lane : {plan_.memory, plan_.device})
             easel_.box(lane, 3 * plan_.scale, {.colour = theme_.track}, {});
         if (plan_.earlier.width > 0) paint_earlier();

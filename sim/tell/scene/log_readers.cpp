@@ -57,14 +57,18 @@ private:
     /// What a real program does with its records, nobody sees.
     std::string done_text() const {
         std::int64_t polled = 0, processed = 0;
-        bool is_any_real = false;
+        bool only_polls = false;
         for (const Reading& one : row_.all) {
             polled += one.consumed->polled;
             processed += one.consumed->processed;
-            is_any_real |= moment_.scenario.is_real(moment_.view.names().text(one.consumed->node));
+            const std::string_view node = moment_.view.names().text(one.consumed->node);
+            const scenario::Client* client = moment_.scenario.client(node);
+            only_polls |=
+                moment_.scenario.is_real(node) ||
+                (client != nullptr && client->consumer && !client->consumer->process.given);
         }
-        return is_any_real ? fmt::format("{} {}", say({"polled", "已取得"}), polled)
-                           : fmt::format("{} {}", say({"processed", "已处理"}), processed);
+        return only_polls ? fmt::format("{} {}", say({"polled", "已取得"}), polled)
+                          : fmt::format("{} {}", say({"processed", "已处理"}), processed);
     }
     std::string position_text() const {
         if (const auto position = row_.position())

@@ -27,11 +27,20 @@ void paint_range(Easel& easel, const LogsPlan& plan, const ReplicaRow& row,
     const Colour colour = !transaction.marker        ? theme.out_of_sync
                           : transaction.is_committed ? theme.good
                                                      : theme.quiet;
-    easel.line({left, y}, {right, y},
-               {.colour = colour,
-                .width = 1.6 * theme.line * plan.scale,
-                .dash = transaction.marker ? Dash::solid : Dash::dashed},
-               mark);
+    const Pen pen{.colour = colour,
+                  .width = 1.6 * theme.line * plan.scale,
+                  .dash = transaction.marker ? Dash::solid : Dash::dashed};
+    // The line has a gap above the records of other producers.
+    const ReplicaLog& log = row.replica->log;
+    double from = left;
+    for (std::size_t i = log.lower_bound(std::max(transaction.first, plan.first));
+         i < log.size() && log[i].base < std::min(end, plan.last()); ++i) {
+        if (log[i].producer == transaction.producer) continue;
+        if (const double to = plan.x_of(log[i].base) - 3; to > from)
+            easel.line({from, y}, {to, y}, pen, mark);
+        from = plan.x_of(log[i].end()) + 3;
+    }
+    if (from < right) easel.line({from, y}, {right, y}, pen, mark);
 }
 
 void paint_stable_offset(Easel& easel, const LogsPlan& plan, const ReplicaRow& row,

@@ -46,7 +46,7 @@ constexpr std::pair<std::string_view, int> kind_weights[] = {
     {"offsets.expired", 84}, {"commit.rejected", 86}, {"record.recognised", 90},
     {"record.parked", 80}, {"row.written", 46}, {"row.undone", 80}, {"call.answered", 42},
     {"call.refused", 82}, {"service.effect", 48}, {"txn.ended", 62}, {"txn.failed", 78},
-    {"txn.rejected", 80}, {"txn.skipped", 48}, {"marker.appended", 52},
+    {"txn.rejected", 80}, {"txn.skipped", 30}, {"marker.appended", 52},
     {"producer.identified", 62}, {"record.taken", 58},
     {"quorum.elected", 74}, {"vote.cast", 46}, {"voter.changed", 48}, {"reassignment.started", 78},
     {"reassignment.ended", 78}, {"read.replica.changed", 74}, {"topic.created", 74},
@@ -365,6 +365,11 @@ private:
             return {true, fact.commit ? 1 : 0, fact.commit ? 0 : 14};
         } else if constexpr (std::is_same_v<Fact, MemberLeft>) {
             return {true, fact.client.value, fact.departure == Departure::left ? -14 : 0};
+        } else if constexpr (std::is_same_v<Fact, OffsetsCommitted>) {
+            // A commit that moves its group back keeps its line.
+            const bool is_lower =
+                fact.offset < std::exchange(committed_[{fact.group, fact.partition}], fact.offset);
+            return {true, fact.group.value * 2 + (is_lower ? 1 : 0), is_lower ? 70 : 0};
         } else if constexpr (std::is_same_v<Fact, RowWritten>) {
             return {true, fact.table.value};
         } else if constexpr (std::is_same_v<Fact, CallAnswered>) {
@@ -470,6 +475,7 @@ private:
     std::map<std::int32_t, trace::Name> actions_;
     std::map<std::int32_t, core::Instant> fault_ends_;
     std::map<trace::Name, core::Instant> returns_;
+    std::map<std::pair<trace::Name, trace::Partition>, core::Offset> committed_;
     std::set<trace::Name> identified_;
     bool is_settling_ = false;
 };

@@ -90,9 +90,16 @@ struct RecapSentences : SentenceWriter {
     std::string target_of(const trace::FaultFired& fact) const {
         const scenario::Fault* fault = run.scenario.fault(fact.fault);
         if (fault == nullptr) return std::string(name(fact.target));
-        if (const auto* slow = std::get_if<scenario::Slow>(&fault->action.what);
-            slow != nullptr && slow->a.size() == 1 && slow->b.size() == 1)
-            return fmt::format("{} – {}", to_string(slow->a.front()), to_string(slow->b.front()));
+        const auto side = [](const scenario::NodeRefs& nodes) {
+            std::string text;
+            for (const scenario::NodeRef& one : nodes)
+                text += (text.empty() ? "" : ", ") + to_string(one);
+            return text;
+        };
+        if (const auto* slow = std::get_if<scenario::Slow>(&fault->action.what))
+            return side(slow->a) + " – " + side(slow->b);
+        if (const auto* cut = std::get_if<scenario::Cut>(&fault->action.what))
+            return side(cut->a) + " – " + side(cut->b);
         if (const auto* growth = std::get_if<scenario::AddPartitions>(&fault->action.what))
             return say({"{} now has {}", "{} 增至 {} 个"}, growth->topic, growth->to);
         return std::string(name(fact.target));
@@ -179,7 +186,7 @@ struct RecapSentences : SentenceWriter {
     }
     std::string operator()(const trace::RecordSent& fact) const {
         if (line.events > 1) return tell({"{0} calls send() for {1}", "{0} 对 {1} 调用 send()"});
-        return tell({"{0} calls send(): {1} is in its buffer, for {2}",
+        return tell({"{0} calls send(), which buffers {1} for {2}",
                      "{0} 调用 send()：{1} 进入缓冲区，发往 {2}"},
                     in(fact.partition));
     }
@@ -239,16 +246,27 @@ struct RecapSentences : SentenceWriter {
     std::string operator()(const trace::GroupRebalanced&) const {
         return sentence_of(event, teller);
     }
-    std::string operator()(const trace::LogStartAdvanced&) const {
-        return sentence_of(event, teller);
+    std::string operator()(const trace::LogStartAdvanced& fact) const {
+        return tell({"{0} deletes the records of {2} before offset {3}",
+                     "{0} 删除 {2} 中偏移量 {3} 之前的消息"},
+                    in(fact.partition), fact.log_start_offset.value);
+    }
+    std::string operator()(const trace::MarkerAppended& fact) const {
+        return tell(
+                   fact.commit
+                       ? Bilingual{"{0} appends a commit marker to {2}", "{0} 向 {2} 写入提交标记"}
+                       : Bilingual{"{0} appends an abort marker to {2}", "{0} 向 {2} 写入中止标记"},
+                   in(fact.partition)) +
+               times();
     }
     std::string operator()(const trace::NodeStopped&) const {
         return tell({"{0} shuts down", "{0} 关闭"}) + times();
     }
     std::string operator()(const trace::ProduceHandled& fact) const {
         if (!fact.duplicate) return sentence_of(event, teller);
-        return tell({"{0} detects a duplicate by its sequence number: {1} is acked, not appended",
-                     "{0} 凭序号认出重复：确认 {1}，但不再写入"});
+        return tell(
+            {"{0} detects a duplicate by its sequence number, and acks {1} without appending",
+             "{0} 凭序号认出重复：确认 {1}，但不再写入"});
     }
     std::string operator()(const trace::ProduceAnswered& fact) const {
         if (fact.error == core::ErrorCode::none)

@@ -16,7 +16,18 @@ using scenario::first_characters;
 RecordLabels::RecordLabels(const scenario::Scenario& scenario) {
     for (const scenario::Client& client : scenario.clients)
         if (client.producer) prefixes_.emplace_back(client.id, "");
-    if (prefixes_.size() < 2) return;
+    // A processor numbers its results itself, so they must not look like its input.
+    std::vector<std::string> processors;
+    for (const scenario::Client& client : scenario.clients)
+        if (!client.producer && client.consumer && !client.consumer->process.emit.empty())
+            processors.push_back(client.id);
+    if (prefixes_.size() < 2) {
+        for (int number = 1; const std::string& id : processors)
+            prefixes_.emplace_back(id,
+                                   std::string(first_characters(id, 1)) +
+                                       (processors.size() > 1 ? fmt::format("{}:", number++) : ""));
+        return;
+    }
     std::set<std::string> taken;
     bool are_clear = true;
     for (auto& [client, prefix] : prefixes_) {

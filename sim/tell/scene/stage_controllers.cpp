@@ -2,6 +2,7 @@
 
 #include "sim/tell/scene/cards.h"
 #include "sim/tell/scene/stage_parts.h"
+#include "sim/tell/scene/text_metrics.h"
 #include "sim/tell/scene/voter_words.h"
 
 #include <fmt/format.h>
@@ -56,7 +57,11 @@ void draw_only_controller(StageParts& parts, const StagePlace& place) {
     const Colour ground = parts.node_card(place.rect, down);
     const TextStyle style = parts.centred(parts.small(down ? ink_on(ground, theme) : theme.quiet));
     const Rect words = place.rect.inset(parts.layout.small * 0.25);
-    parts.sketch.text(words, place.node, parts.shrunk(place.node, style, words.width));
+    std::string title =
+        down ? std::string(parts.say({"controller down", "控制器已停止"})) : place.node;
+    if (text_width(title, parts.shrunk(title, style, words.width)) > words.width)
+        title = place.node;
+    parts.sketch.text(words, title, parts.shrunk(title, style, words.width));
     parts.sketch.end();
 }
 

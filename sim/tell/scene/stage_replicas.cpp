@@ -116,8 +116,9 @@ Places places_in(const StageParts& parts, const ReplicaRowPlan& row, const Repli
     const double small = parts.layout.small;
     const double gap = small * 0.3;
     const double label = widest_label(parts, longest_of(parts, replica));
+    // The same in rows of any height, so that equal offsets line up.
     const double wide =
-        std::max({std::min(row.track.height * 0.8, small * 2.7), small * 1.9, label + small * 0.4});
+        std::max(small * (row.track.width > small * 24 ? 2.7 : 2.1), label + small * 0.4);
     const double narrow =
         std::max(small * 1.1, label + small * (row.track.width > small * 26 ? 0.9 : 0.3));
     const auto fit = [&](double width, double apart) {
@@ -225,7 +226,15 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
     Pen pen{look.fill, line * 0.8, committed ? look.edge : Dash::dashed};
     if (look.fill == theme.follower) pen.colour = theme.in_sync;
     if (look.hatch != Hatch::none || look.edge == Dash::dotted) pen.colour = theme.edge;
-    if (look.has_no_power && cell.offset >= replica.synced) {  // the page cache is gone
+    const LogTransaction* transaction =
+        replica.log.transaction_of(replica.log[replica.log.lower_bound(cell.offset)]);
+    const bool is_aborted = transaction != nullptr && transaction->is_aborted();
+    const bool is_erased = look.has_no_power && cell.offset >= replica.synced;
+    if (is_aborted) {
+        fill.colour = theme.panel;
+        pen.colour = theme.edge;
+    }
+    if (is_erased) {  // with the page cache
         fill.colour = theme.offline;
         pen.dash = Dash::dotted;
     }
@@ -234,9 +243,14 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
         const double r = rect.height * 0.4;
         parts.sketch.polygon({{c.x, c.y - r}, {c.x + r, c.y}, {c.x, c.y + r}, {c.x - r, c.y}}, fill,
                              pen);
+        if (transaction != nullptr && r > parts.layout.small * 0.5)
+            parts.sketch.text(rect, is_aborted ? "A" : "C",
+                              parts.centred(parts.bold(parts.small(ink_on(fill.colour, theme)))));
     } else {
         parts.cell(rect, label_of(parts, cell), fill, pen, look.widest);
         parts.mark_key(rect, cell.record);
+        if (is_aborted || is_erased)
+            parts.sketch.line({rect.x, rect.y}, {rect.right(), rect.bottom()}, {theme.quiet, line});
     }
     if (cell.tombstone) {
         parts.has_tombstone = true;
@@ -433,6 +447,8 @@ void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
     look.committed_end = parts.moment.view.committed_end(replica);
     look.late = harmed(parts.moment, replica.partition, Harm::Kind::written_late);
     look.has_no_power = is_down(node) && node != nullptr && node->power_lost;
+    if (look.has_no_power && replica.synced < replica.log_end)
+        look.role = parts.say({"cache erased", "页缓存已清空"});
     const bool offline = look.hatch != Hatch::none;
     const double bands = room_for_readers(parts);
     const ReplicaRowPlan row =

@@ -198,8 +198,12 @@ TEST_F(SandboxTest, records_that_a_consumer_skips_at_reused_offsets_count_as_los
     ASSERT_GT(found_by(report, "lost-delivery"), 0);
     EXPECT_EQ(run().harm().lost,
               found_by(report, "lost-acked") + found_by(report, "lost-delivery"));
-    press({"button:score:lost"});
-    EXPECT_THAT(texts(), HasSubstr("will never be processed"));
+    std::string callouts;
+    for (int i = 0; i < run().harm().lost; ++i) {
+        press({"button:score:lost"});
+        callouts += texts();
+    }
+    EXPECT_THAT(callouts, HasSubstr("will never be processed"));
 }
 
 TEST_F(SandboxTest, an_action_after_a_rewind_replaces_the_future) {
