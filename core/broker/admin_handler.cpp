@@ -168,8 +168,10 @@ void AdminHandler::pass_on(const Request& request) {
     renew(*body);
     using Response = Body::Response;
     Response failed = failed_response(*body, ErrorCode::request_timed_out);
-    // Without any time, the request expires in the controller's queue (ControllerApis).
-    if constexpr (requires { body->timeout_ms; })
+    // Without any time, the request expires in the controller's queue (ControllerApis). Only
+    // handleListPartitionReassignments sets no deadline.
+    if constexpr (requires { body->timeout_ms; } &&
+                  Body::api != ApiKey::list_partition_reassignments)
         if (body->timeout_ms <= 0) return responder_.answer(request.id, failed);
     controller_.send<Body>(*std::move(body), [this, id = request.id, failed = std::move(failed)](
                                                  const Answer<Response>& answer) {

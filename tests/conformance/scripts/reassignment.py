@@ -45,6 +45,7 @@ def reassignment(s: Session) -> None:
     move(s, "cancel-nothing", topic.name, None)
     s.check("no-topics", ALTER)
     ongoing(s, "list-none", topic.name, s.name("none"))
+    s.check("list-without-time", LIST, TimeoutMs=0, Topics=[])
     if s.version(ALTER) >= 1:
         move(s, "fixed-factor", topic.name, [1, 2, 3], AllowReplicationFactorChange=False)
     steps = {"same": [1, 2], "reorder": [2, 1], "shrink": [2], "elsewhere": [3], "grow": [3, 1]}
