@@ -49,7 +49,7 @@ lesson:
     - say:
         en: "Billing has two worker threads. One needs ten seconds for order 1. Meanwhile, the other has finished orders 2 to 5."
         zh: billing 有两个线程。一个忙着处理订单 1，要十秒；另一个已经把订单 2 到 5 做完了。
-      until: {record.effect: {record: shop/5}}
+      until: {offsets.committed: {group: billing, offset: 5}}
       focus: ["owner(orders/0, billing)"]
       pace: express
     - ask:

@@ -104,7 +104,7 @@ lesson:
       pace: express
       look: [processed, lost-effect, dup-effect]
       ask:
-        en: "On the right is the usual design: no table; charge first, then commit. What happens there after the same crash?"
+        en: "On the right is the usual design: no input table; charge first, then commit. What happens there after the same crash?"
         zh: 右边是常见做法：不存表，先扣款，后提交。同样宕机，那里会怎样？
       answers:
         - text: {en: "The same: each order is charged once", zh: 一样：各扣一次}

@@ -103,9 +103,16 @@ void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const Clus
     if (harms.size() == before || !is_loss || check.name == "lost-acked") return;
     const Harm named = harm;
     std::int64_t unnamed = check.found - std::ssize(check.witnesses);
+    // Another group may have processed what this one jumped over.
+    const auto was_jumped = [&](const RecordLedger::Record& record) {
+        return std::ranges::any_of(jumps, [&](const Jump& one) {
+            return one.node == harms[before].node && one.reset.partition == record.partition &&
+                   one.reset.from <= record.offset && record.offset < one.reset.to;
+        });
+    };
     for (const RecordLedger::Record& record : ledger.records())
         if (record.partition == named.partition && record.offset > named.offset &&
-            !record.is_processed && unnamed-- > 0)
+            (!record.is_processed || was_jumped(record)) && unnamed-- > 0)
             add(record);
 }
 

@@ -351,6 +351,7 @@ private:
 
     /// The process is gone, and with it the records that it had polled.
     void abandon() {
+        if (const auto* own = reader_of(event_.node); own != nullptr && own->stores) return;
         auto held = ledger_.held_.lower_bound({event_.node, {}, core::Offset{-1}});
         while (held != ledger_.held_.end() && std::get<0>(held->first) == event_.node)
             ledger_.abandoned_.insert(ledger_.held_.extract(held++));
@@ -401,7 +402,10 @@ RecordLedger::RecordLedger(const scenario::Scenario& scenario) {
         const std::string& name = group.empty() ? client.id : group;
         const auto known = std::ranges::find(readers_, name, &Reader::name);
         reader_of_[client.id] = static_cast<std::size_t>(known - readers_.begin());
-        if (known == readers_.end()) readers_.push_back({.name = name});
+        if (known == readers_.end())
+            readers_.push_back(
+                {.name = name,
+                 .stores = client.consumer->process.commit.when == scenario::Commit::When::stored});
     }
 }
 

@@ -107,6 +107,7 @@ private:
         std::vector<trace::Name> first_by;  ///< by record: who had its first effect
         std::map<std::pair<trace::Name, std::uint64_t>, Effect> latest;  ///< by producer and key
         std::map<trace::Partition, std::vector<Effect>> effects;
+        bool stores = false;  ///< what it has polled is in its database, and survives a crash
         std::vector<bool> has_polled;  ///< by record
         std::map<trace::Partition, Progress> progress;
     };

@@ -152,7 +152,8 @@ private:
         }
         if (place_.judged != nullptr)
             for (const ActDone& act : acts_done_in(run, own_run().scenario().faults.size()))
-                add_tag(tags, {NoteTag::Kind::change, act_words(act.word, language_), act.target});
+                add_tag(tags, {NoteTag::Kind::change, act_words(act.word, language_),
+                               scene::target_in_words(act.target, language_)});
         // The variant's title may name the very setting that the student has changed.
         if (prepared_.run == 0 || !place_.sets.empty()) return;
         // A title such as "No failures" describes the run before the student's actions.

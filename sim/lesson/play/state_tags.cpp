@@ -22,6 +22,12 @@ struct ConsumerWork {
     std::map<std::int32_t, std::vector<RecordId>> by_thread;
 };
 
+/// Does it keep polled records in its database until it has processed them?
+bool stores_input(const scenario::Client& client) {
+    return client.consumer &&
+           client.consumer->process.commit.when == scenario::Commit::When::stored;
+}
+
 std::map<trace::Name, ConsumerWork> work_at(const Cursor& cursor) {
     std::map<trace::Name, ConsumerWork> all;
     TraceReader reader(cursor.recording.store());
@@ -51,7 +57,9 @@ std::map<trace::Name, ConsumerWork> work_at(const Cursor& cursor) {
             all[event.node].unprocessed.erase({moved->partition, moved->offset});
         } else if (std::holds_alternative<trace::NodeCrashed>(event.payload) ||
                    std::holds_alternative<trace::NodeStopped>(event.payload)) {
-            all.erase(event.node);
+            const scenario::Client* client =
+                cursor.recording.scenario().client(reader.names().text(event.node));
+            if (client == nullptr || !stores_input(*client)) all.erase(event.node);
         }
     }
     return all;
@@ -107,15 +115,22 @@ public:
     void add_work() {
         const bool of_threads = speaks_of({"thread", "worker"});
         const bool of_polls = speaks_of({"poll", "in memory", "fetche", "pause"});
-        if (!of_threads && !of_polls) return;
+        const scenario::Scenario& scenario = cursor_.recording.scenario();
+        if (!of_threads && !of_polls && std::ranges::none_of(scenario.clients, stores_input))
+            return;
         const std::map<trace::Name, ConsumerWork> all = work_at(cursor_);
         for (const auto& [node, work] : all) {
             const auto waiting = work.unprocessed | std::views::values;
-            if (of_polls && !waiting.empty() && all.size() <= 2)
+            const scenario::Client* client = scenario.client(name(node));
+            if (client == nullptr || !client->consumer) continue;
+            if (stores_input(*client))
+                add({"unfinished rows in the input table of {}:", "{} 输入表中未完成的行："},
+                    name(node),
+                    waiting.empty() ? say({"none", "无"}) : list({waiting.begin(), waiting.end()}));
+            else if (of_polls && !waiting.empty() && all.size() <= 2)
                 add({"{} polled, not processed:", "{} 已 poll，未处理："}, name(node),
                     list({waiting.begin(), waiting.end()}));
-            const scenario::Client* client = cursor_.recording.scenario().client(name(node));
-            if (!of_threads || all.size() > 1 || client == nullptr || !client->consumer) continue;
+            if (!of_threads || all.size() > 1) continue;
             const auto threads = client->consumer->process.threads;
             for (std::int32_t i = 0; threads > 1 && threads <= 4 && i < threads; ++i) {
                 const auto own = work.by_thread.find(i);

@@ -215,6 +215,10 @@ void add_background(Tags& tags, const Lesson& lesson, const scenario::Scenario& 
                 if (is_wanted(name)) add(owner, name, value);
     };
     add_settings([&](const std::string& name) { return text.contains(name); });
+    for (std::size_t i = 0; i < core::fix_count; ++i)
+        if (const auto fix = static_cast<core::Fix>(i); run.cluster.fixes.is_taken_out(fix))
+            add_tag(tags, {.name = filled({"Kafka before", "Kafka 尚无"}, language),
+                           .value = std::string(core::to_string(fix))});
     add_settings([&](const std::string& name) {
         return name != "group.id" && contains(lesson.practice.settings, name);
     });

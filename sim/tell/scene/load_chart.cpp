@@ -108,6 +108,8 @@ private:
         std::vector<Slice> slices;
         const std::int64_t now = run.now.ns;
         const std::int64_t reach = reach_of(run);
+        // The first few records say nothing about a rate.
+        if (now < core::milliseconds(20).ns && at(run.points, now).arrived < 20) return slices;
         for (std::int64_t end = width_; end - width_ < now; end += width_) {
             const std::int64_t to = std::min(end, now);
             const std::int64_t from = std::max<std::int64_t>(to - reach, 0);

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 namespace brokerscope::sim::scene {
 
@@ -166,6 +167,7 @@ private:
         std::vector<std::string> waiting;
         std::vector<std::string> sent;
         const MessageView* request = nullptr;
+        std::int64_t in_flight = 0;
         for (const ProducerView& producer : moment_.view.producers()) {
             if (name(producer.node) != id) continue;
             for (const ProducerBatchView& batch : producer.batches) {
@@ -174,6 +176,7 @@ private:
                     carrier != nullptr || (batch.in_flight && !has_arrived(producer.node, batch));
                 if (carrier != nullptr) request = carrier;
                 if (batch.in_flight && !is_sending) continue;
+                if (is_sending) in_flight += batch.count;
                 for (std::int32_t i = 0; i < std::min<std::int32_t>(batch.count, cards_max); ++i)
                     (is_sending ? sent : waiting)
                         .push_back(labels_.of(id, batch.records.record_at(i)));
@@ -182,7 +185,7 @@ private:
         paint_client(id, sheet_.producer, Icon::producer, {"Producer", "生产者"},
                      {"writes records", "写入消息"}, waiting, {"waiting to be sent", "等待发送"},
                      follower_card(theme_));
-        if (!sent.empty() && log_ != nullptr) paint_request(sent, request);
+        if (!sent.empty() && log_ != nullptr) paint_request(sent, in_flight, request);
     }
 
     const MessageView* request_of(trace::Name producer, const ProducerBatchView& batch) const {
@@ -202,7 +205,8 @@ private:
 
     /// On an arc from the producer to the next free slot. `request` is null in the instants before
     /// it leaves and after it arrives.
-    void paint_request(std::span<const std::string> labels, const MessageView* request) {
+    void paint_request(std::span<const std::string> labels, std::int64_t records,
+                       const MessageView* request) {
         const auto arrives = [&](const trace::Event& event) {
             const auto* fact = std::get_if<trace::MessageDelivered>(&event.payload);
             return fact != nullptr && fact->api == core::ApiKey::produce && fact->to == log_->node;
@@ -241,7 +245,10 @@ private:
         const Point middle = on_arc(share);
         const double half = 29 * static_cast<double>(std::min(labels.size(), cards_max)) + 5;
         const Rect box = at(middle.x - half, middle.y - 35, 2 * half, 70);
-        const std::string words(easel_.say({"one request", "一个请求"}));
+        const std::string words =
+            std::cmp_greater(records, cards_max)
+                ? fmt::format(fmt::runtime(easel_.say({"{} records", "{} 条消息"})), records)
+                : std::string(easel_.say({"one request", "一个请求"}));
         const EntityIndex entity =
             request == nullptr
                 ? -1

@@ -35,6 +35,9 @@ struct RecapSpan {
 
 std::vector<Happening> recap(const RecapRun& run, const RecapSpan& span, std::string_view language);
 
+/// A fault's target, with roles such as `leader(orders/0)` spelled out.
+std::string target_in_words(std::string_view target, std::string_view language);
+
 /// In their order, as on their cards: `#1–3, #5`.
 std::string record_list(std::span<const RecordId> records, const scenario::Scenario& scenario,
                         const trace::NameTable& names);

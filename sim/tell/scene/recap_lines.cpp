@@ -75,18 +75,6 @@ struct RecapSentences : SentenceWriter {
         return message(flight->api, flight->kind, flight->from, flight->to);
     }
 
-    /// A fault's target, with roles such as `leader(orders/0)` spelled out.
-    std::string in_words(std::string_view target) const {
-        std::string text(target);
-        for (const auto& [role, words] : role_words)
-            for (std::size_t at = 0; (at = text.find(role)) != std::string::npos;) {
-                const std::size_t from = at + role.size();
-                const std::size_t end = std::min(text.find(')', from), text.size());
-                const std::size_t first_end = std::min(text.find(',', from), end);
-                text.replace(at, end + 1 - at, say(words, text.substr(from, first_end - from)));
-            }
-        return text;
-    }
     std::string target_of(const trace::FaultFired& fact) const {
         const scenario::Fault* fault = run.scenario.fault(fact.fault);
         if (fault == nullptr) return std::string(name(fact.target));
@@ -173,7 +161,7 @@ struct RecapSentences : SentenceWriter {
     std::string operator()(const trace::FaultFired& fact) const {
         const Bilingual* words = fault_line(name(fact.action));
         if (words == nullptr) return sentence_of(event, teller);
-        std::string text = say(*words, in_words(target_of(fact)));
+        std::string text = say(*words, target_in_words(target_of(fact), teller.language));
         for (const std::string_view colon : {": ", "："})
             if (text.ends_with(colon)) text.erase(text.size() - colon.size());
         return text;
@@ -370,6 +358,20 @@ Bilingual harm_line(Harm::Kind kind) {
 }
 
 }  // namespace
+
+std::string target_in_words(std::string_view target, std::string_view language) {
+    std::string text(target);
+    for (const auto& [role, words] : role_words)
+        for (std::size_t at = 0; (at = text.find(role)) != std::string::npos;) {
+            const std::size_t from = at + role.size();
+            const std::size_t end = std::min(text.find(')', from), text.size());
+            const std::size_t first_end = std::min(text.find(',', from), end);
+            text.replace(
+                at, end + 1 - at,
+                fmt::format(fmt::runtime(words.in(language)), text.substr(from, first_end - from)));
+        }
+    return text;
+}
 
 bool has_own_line(std::string_view action) { return fault_line(action) != nullptr; }
 

@@ -237,6 +237,20 @@ void add_work(const StageParts& parts, const ConsumedView& read, std::vector<Chi
     }
 }
 
+void draw_work(Column& column, std::vector<Chip> work) {
+    StageParts& parts = column.parts;
+    Rect line = column.take(chip_line(parts));
+    const std::string_view words = parts.say({"working on", "正在处理"});
+    const TextStyle style = parts.small(parts.theme().quiet);
+    const double lead = text_width(words, style) + parts.layout.small * 0.4;
+    if (line.width > lead + 2 * line.height && lines_of(parts, work, line.width - lead) == 1) {
+        parts.sketch.text({line.x, line.y, lead, line.height}, words, style);
+        line.x += lead;
+        line.width -= lead;
+    }
+    draw_chips(parts, line, std::move(work));
+}
+
 void fill_consumer(Column& whole, const scenario::Client& client) {
     StageParts& parts = whole.parts;
     const Theme& theme = parts.theme();
@@ -283,7 +297,7 @@ void fill_consumer(Column& whole, const scenario::Client& client) {
                     parts.bold(parts.small(theme.ink)));
     if (!column.down && client.consumer->process.given && !work.empty() &&
         column.fits(chip_line(parts)))
-        draw_chips(parts, column.take(chip_line(parts)), std::move(work));
+        draw_work(column, std::move(work));
     whole.room = {column.room.x, column.room.y, column.room.width, column.room.height + below};
     fill_effects(whole, client);
 }

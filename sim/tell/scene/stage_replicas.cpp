@@ -467,7 +467,7 @@ void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
     for (std::size_t place = 0; place < row.axis.shown.size(); ++place)
         for (int i = 0; i < 3 && row.axis.gap_before(place); ++i)
             parts.sketch.circle({row.edge_of(place), row.track.centre().y + (i - 1) * small * 0.4},
-                                small * 0.11, {theme.quiet});
+                                small * 0.14, {theme.ink});
     parts.sketch.end();
     const std::vector<LogCell> cells = cells_on(parts, replica, row.axis);
     std::vector<LogCell> labeled = cells;
