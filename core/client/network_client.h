@@ -264,7 +264,8 @@ private:
 
 template <class Response>
 NetworkClient::OnRaw NetworkClient::decoding(Peer& from, OnAnswer<Response> on_answer) {
-    return [this, &from, on_answer = std::move(on_answer)](std::expected<RawAnswer, Failure> raw) {
+    // Only a response with a throttle time needs `this` and `from`.
+    return [&, on_answer = std::move(on_answer)](std::expected<RawAnswer, Failure> raw) {
         if (!raw) return on_answer(std::unexpected(raw.error()));
         auto body = decode_response<Response>(raw->frame, raw->version);
         if (!body) return on_answer(std::unexpected(Failure{Failure::Kind::malformed, true}));
