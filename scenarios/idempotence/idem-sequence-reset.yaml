@@ -49,7 +49,7 @@ lesson:
     - say:
         en: "The shop has written three orders with [[sequence-number|sequence numbers]]. Then, for two seconds, the cluster reports that the topic doesn't exist."
         zh: 三笔订单带着[[sequence-number]]写入了。随后有两秒钟，集群说没有这个主题。
-      until: {record.sent: {record: shop/4}}
+      until: {fault.touched: {}}
       focus: [shop, orders/0]
       pace: express
     - ask:

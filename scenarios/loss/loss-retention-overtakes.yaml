@@ -141,7 +141,6 @@ lesson:
           why: {en: "The value none turns off the automatic reset.", zh: none 的意思是：别替我选位置。}
       hints:
         - {en: "No offset lets billing resume without a gap. Who should decide what to do?", zh: 没有合适的位置可以继续。该由谁来决定？}
-      until: {application.stopped: {node: billing}}
       reveal:
         en: "It stops with an exception. The other two values hide the gap. Now an operator notices and can recover the five orders elsewhere."
         zh: 它停下了。前两种只是掩盖缺口；这一种会惊动人，好去别处补回那五笔。

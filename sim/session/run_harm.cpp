@@ -70,7 +70,7 @@ void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const Clus
     std::set<RecordId> known;
     for (const Harm& harm : harms)
         if (harm.lasts() && (is_loss ? harm.is_loss() : harm.is_duplicate()))
-            known.insert(harm.record);
+            known.insert({harm.record, ledger.origin(harm.record)});
     // A record that is lost in this way is still in the log, so it has no ghost there.
     Harm harm{.kind = is_loss                   ? Harm::Kind::skipped
                       : check.name == "dup-log" ? Harm::Kind::written_twice

@@ -95,6 +95,12 @@ public:
     std::vector<Place> life_of(RecordId record) const;
     /// It has a key and no value.
     bool is_tombstone(RecordId record) const { return tombstones_.contains(record); }
+    /// The record from which a consumer made this one; nothing if a producer made it.
+    std::optional<RecordId> source_of(RecordId record) const {
+        const auto source = sources_.find(record);
+        if (source == sources_.end()) return std::nullopt;
+        return record_at(source->second.content, source->second.index);
+    }
 
 private:
     friend class TraceIndexBuilder;
@@ -119,6 +125,7 @@ private:
 
     std::map<trace::ContentHash, trace::ContentHash> as_sent_;
     std::set<RecordId> tombstones_;
+    std::map<RecordId, RecordInBatch> sources_;
     std::vector<std::uint32_t> first_edge_{0};
     std::vector<InEdge> edges_;
     std::vector<trace::Name> nodes_;

@@ -541,15 +541,10 @@ void TraceIndexBuilder::process(trace::Partition partition, core::Offset offset,
     const std::uint64_t taken = key(taken_tag, {event_->node.value, partition.topic.value,
                                                 word(partition.index), word(offset.value)});
     join(last_.find(taken), JoinKind::processed);
-    const auto& polls = polled_[{event_->node, partition}];
-    // The last poll that gave this record; a consumer works on what it polled lately.
-    for (std::size_t i = polls.size(); i-- > 0 && polls.size() - i <= 4096;) {
-        const Polled& poll = polls[i];
-        if (offset < poll.from || poll.to <= offset) continue;
+    if (const Polled* poll = poll_of(partition, offset)) {
         if (std::holds_alternative<trace::RecordTaken>(event_->payload))
-            join(poll.place, JoinKind::processed);
-        touch(poll.identity, offset - poll.batch, 1);
-        break;
+            join(poll->place, JoinKind::processed);
+        touch(poll->identity, offset - poll->batch, 1);
     }
     if (std::holds_alternative<trace::RecordTaken>(event_->payload)) last_.set(taken, place_);
     if (ends) last_.erase(taken);

@@ -130,6 +130,8 @@ private:
     void on(const trace::LogRecovered& fact);
     void on(const trace::RecordMade& fact);
     void on(const trace::TombstoneMade& fact);
+    void on(const trace::RecordDerived& fact);
+    const Polled* poll_of(trace::Partition partition, core::Offset offset);
     void on(const trace::RecordSent& fact);
     void on(const trace::BatchSent& fact);
     void on(const trace::BatchRetried& fact);

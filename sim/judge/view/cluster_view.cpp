@@ -522,7 +522,7 @@ struct ViewFold {
         if (at != read.in_work.end() && *at == fact.offset) read.in_work.erase(at);
     }
     void operator()(const trace::RecordEffect& fact) {
-        note_effect(consumed(fact.partition), fact);
+        note_effect(consumed(fact.partition), fact, node().effects++);
     }
 
     template <class Fact>

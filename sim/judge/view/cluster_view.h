@@ -41,6 +41,7 @@ struct NodeView {
     /// Of a running controller that is one of several.
     std::optional<trace::VoterState> voter = {};
     core::LeaderEpoch quorum_epoch = core::no_leader_epoch;
+    std::int64_t effects = 0;  ///< of a consumer, in all partitions
 };
 
 struct ConnectionView {
@@ -130,6 +131,9 @@ struct EffectRange {
     /// The batch in which they lay, if a new leader came without it: other records may have their
     /// offsets now, and these had no effect by it.
     std::optional<LogBatch> lost;
+    /// How many effects its consumer had before. The first `ordered_max` can be sorted by it.
+    std::int64_t turn = 0;
+    static constexpr std::int64_t ordered_max = 256;
 };
 
 /// One partition in one consumer.

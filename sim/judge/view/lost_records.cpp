@@ -91,15 +91,17 @@ void note_poll(ConsumedView& read, const trace::RecordPolled& fact, const Cluste
                                  .epoch = fact.epoch});
 }
 
-void note_effect(ConsumedView& read, const trace::RecordEffect& fact) {
+void note_effect(ConsumedView& read, const trace::RecordEffect& fact, std::int64_t turn) {
     const std::optional<LogBatch> lost = lost_batch_at(read, fact.offset);
     std::vector<EffectRange>& effects = read.effects;
     // Records are mostly processed in order: the next one continues the last range.
     if (!effects.empty() && effects.back().effect == fact.effect && effects.back().lost == lost &&
-        effects.back().to == fact.offset)
+        effects.back().to == fact.offset &&
+        (turn >= EffectRange::ordered_max ||
+         effects.back().turn + (fact.offset - effects.back().from) == turn))
         effects.back().to = fact.offset + 1;
     else
-        effects.push_back({fact.effect, fact.offset, fact.offset + 1, lost});
+        effects.push_back({fact.effect, fact.offset, fact.offset + 1, lost, turn});
 }
 
 }  // namespace brokerscope::sim

@@ -14,6 +14,6 @@ const LogBatch* batch_in_any_log(const ClusterView& view, trace::Partition parti
 /// The partition has a new leader, whose log ends at `end`.
 void lose_records(ConsumedView& read, core::Offset end, const ClusterView& view);
 void note_poll(ConsumedView& read, const trace::RecordPolled& fact, const ClusterView& view);
-void note_effect(ConsumedView& read, const trace::RecordEffect& fact);
+void note_effect(ConsumedView& read, const trace::RecordEffect& fact, std::int64_t turn);
 
 }  // namespace brokerscope::sim

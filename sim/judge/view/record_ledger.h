@@ -64,6 +64,8 @@ public:
     /// Its place in `records()`.
     std::optional<std::size_t> place_of(RecordId id) const;
     const Record* record(RecordId id) const;
+    /// For a dead letter or a result, the record that it stands for.
+    RecordId origin(RecordId id) const { return index_.origin(id); }
     std::optional<RecordId> record_in(trace::Partition partition, const LogBatch& batch,
                                       core::Offset offset) const;
     /// In the order in which it happened, including harm that was undone.

@@ -44,27 +44,19 @@ std::optional<core::Instant> first_send(const Recording& recording) {
     return first_time_of<trace::RecordSent, trace::CallMade>(recording);
 }
 
+/// What retention or compaction removes is often the answer.
+core::Instant first_removal(const Recording& recording) {
+    return first_time_of<trace::LogStartAdvanced, trace::RecordsCompacted>(recording).value_or(
+        core::Instant::never());
+}
+
 bool differ_in_consumers_only(const scenario::Scenario& one, const scenario::Scenario& other) {
     return std::ranges::all_of(scenario::differences(one, other), [&](const auto& difference) {
         return std::ranges::any_of(other.clients, [&](const scenario::Client& client) {
             return !client.producer &&
-                   difference.path.starts_with("clients." + client.family + ".");
+                   (difference.path + ".").starts_with("clients." + client.family + ".");
         });
     });
-}
-
-/// When a run without a fault has something to show: the log before the first poll, if that is the
-/// same in both runs.
-core::Instant opening_without_fault(const Recording& first, const Recording& second,
-                                    core::Instant start, core::Instant stop) {
-    if (start >= stop) return core::Instant{0};
-    if (!differ_in_consumers_only(first.scenario(), second.scenario())) return start;
-    const auto poll = [&](const Recording& run) {
-        return first_time_of<trace::RecordPolled, trace::PositionReset, trace::LogStartAdvanced,
-                             trace::RecordsCompacted>(run)
-            .value_or(start);
-    };
-    return std::max(start, std::min({poll(first), poll(second), stop}) - core::nanoseconds(1));
 }
 
 /// The faults of the second run that the question is about. Those that the first run has too only
@@ -98,6 +90,24 @@ std::vector<std::pair<Deed, core::Instant>> deeds_in(const Recording& recording,
     return deeds;
 }
 
+/// Without a fault: the first send, or the last moment at which both runs are the same if only
+/// their consumers differ.
+core::Instant opening_without_fault(const Recording& first, const Recording& second,
+                                    core::Instant start, core::Instant stop) {
+    if (start >= stop) return core::Instant{0};
+    if (!differ_in_consumers_only(first.scenario(), second.scenario())) return start;
+    const auto ours = deeds_in(first, stop);
+    const auto theirs = deeds_in(second, stop);
+    const auto [one, other] = std::ranges::mismatch(ours, theirs);
+    if (one == ours.end() && other == theirs.end()) return start;
+    const auto forward =
+        first_time_of<trace::RecordDerived, trace::RecordParked, trace::ApplicationStopped>(second);
+    const core::Instant fork = std::min({one == ours.end() ? stop : one->second,
+                                         other == theirs.end() ? stop : other->second,
+                                         forward.value_or(stop), first_removal(second)});
+    return std::max(start, fork - core::nanoseconds(1));
+}
+
 }  // namespace
 
 core::Instant opening_of(const Recording& first, const Recording& second, core::Instant stop) {
@@ -111,10 +121,7 @@ core::Instant opening_of(const Recording& first, const Recording& second, core::
     if (same && *fault - *same >= core::seconds(1) &&
         first.scenario().faults == second.scenario().faults)
         return start;
-    // What retention or compaction removes is often the answer.
-    core::Instant fork = std::min(
-        *fault,
-        first_time_of<trace::LogStartAdvanced, trace::RecordsCompacted>(second).value_or(*fault));
+    core::Instant fork = std::min(*fault, first_removal(second));
     const auto ours = deeds_in(first, end_of(first).time);
     const auto theirs = deeds_in(second, fork);
     std::set<Deed> known;

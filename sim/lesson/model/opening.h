@@ -13,7 +13,7 @@ Stop opening_of(const Try& challenge, const Recording& undisturbed);
 
 /// When the question of a comparison is asked: just before the first fault that sets the second run
 /// apart, or before its consumers do anything that those of the first do not. Without a fault
-/// before `stop`, at the first send, or before the first poll if only the consumers differ.
+/// before `stop`, at the first send, or where the runs part if only the consumers differ.
 core::Instant opening_of(const Recording& first, const Recording& second, core::Instant stop);
 
 /// How much later the second run is at the same point, if its producer still waits for an ID.

@@ -286,6 +286,8 @@ void fill_notes(Screen& screen, const NotesPlace& place, const Glossary& glossar
         const StandingRun standing(*place.target.recording, place.target.stop.event);
         screen.notes_below.happenings = writer.answers(standing.cursor);
         screen.notes_below.is_brief = false;
+        // These would now seem to be about both runs.
+        if (screen.notes_beside) screen.notes_below.tags.clear();
         screen.notes_beside.reset();
     }
 }

@@ -2,6 +2,7 @@
 
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/recap.h"
+#include "sim/tell/scene/record_label.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -42,7 +43,9 @@ std::map<trace::Name, ConsumerWork> work_at(const Cursor& cursor) {
             for (std::int32_t i = 0; i < poll->count; ++i)
                 if (const auto id =
                         cursor.recording.index().record_at(poll->content, poll->index + i))
-                    all[event.node].unprocessed[{poll->partition, poll->offset + i}] = *id;
+                    all[event.node].unprocessed[{poll->partition, poll->offset + i}] =
+                        scene::shown_as(*id, cursor.recording.scenario(), cursor.recording.index(),
+                                        reader.names());
         } else if (const auto* taken = std::get_if<trace::RecordTaken>(&event.payload)) {
             ConsumerWork& work = all[event.node];
             const auto record = work.unprocessed.find({taken->partition, taken->offset});
@@ -114,7 +117,7 @@ public:
 
     void add_work() {
         const bool of_threads = speaks_of({"thread", "worker"});
-        const bool of_polls = speaks_of({"poll", "in memory", "fetche", "pause"});
+        const bool of_polls = speaks_of({"poll", "in memory", "fetche", "pause", "wait", "block"});
         const scenario::Scenario& scenario = cursor_.recording.scenario();
         if (!of_threads && !of_polls && std::ranges::none_of(scenario.clients, stores_input))
             return;

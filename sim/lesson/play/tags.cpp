@@ -174,6 +174,7 @@ void add_differences(Tags& tags, const scenario::Scenario& run, const scenario::
                                 one.path.starts_with("services.");
         const bool is_plumbing =
             one.path.ends_with(".topic") || one.path.ends_with(".to") ||
+            one.path.ends_with(".is") ||
             (one.second.empty() && (one.first == "false" || !has_client_of(other, one.path)));
         // Lists and maps cannot be read in a tag; the variant's title describes them.
         if (!is_setting || is_plumbing || one.first.empty() || one.first.size() > value_max ||
@@ -183,6 +184,9 @@ void add_differences(Tags& tags, const scenario::Scenario& run, const scenario::
         std::erase(value, '"');
         add_tag(found, {NoteTag::Kind::change, tag_name(one.path) + "=", std::move(value)});
     }
+    // Two client libraries differ in many defaults, of which this one changes the most.
+    std::ranges::stable_partition(
+        found, [](const NoteTag& tag) { return tag.name == "enable.idempotence="; });
     std::ranges::stable_partition(found, [&](const NoteTag& tag) {
         return text.contains(std::string_view(tag.name).substr(0, tag.name.size() - 1));
     });

@@ -193,10 +193,10 @@ private:
         } else if (const auto* fired = std::get_if<trace::FaultFired>(&payload)) {
             actions_[fired->fault] = fired->action;
         } else if (const auto* ended = std::get_if<trace::FaultEnded>(&payload)) {
-            fault_ends_[ended->fault] = event.time;
+            fault_ends_.emplace(ended->fault, event.time);
         } else if (std::holds_alternative<trace::NodeStarted>(payload) ||
                    std::holds_alternative<trace::NodeResumed>(payload)) {
-            returns_[event.node] = event.time;
+            returns_.emplace(event.node, event.time);
         } else if (const auto* phase = std::get_if<trace::RunPhase>(&payload)) {
             is_settling_ = phase->phase >= trace::Phase::settle;
         }
@@ -310,7 +310,7 @@ private:
             return {event.time > core::Instant{0} && !is_settling_, fact.incarnation > 1 ? 1 : 0};
         } else if constexpr (std::is_same_v<Fact, FaultFired>) {
             // What is done before the first record only sets the scene.
-            return {has_own_line(names_.text(fact.action)), fact.fault, batches_.empty() ? -34 : 0};
+            return {has_own_line(names_.text(fact.action)), fact.fault, batches_.empty() ? -55 : 0};
         } else if constexpr (std::is_same_v<Fact, FaultEnded>) {
             return {has_own_line(action_of(fact.fault)) && !is_settling_,
                     actions_[fact.fault].value};
@@ -385,7 +385,10 @@ private:
     std::string in_words(std::span<const RecordId> records, std::int64_t count,
                          const std::optional<std::pair<RecordId, RecordId>>& extremes) const {
         const auto list = [&](std::span<const RecordId> some) {
-            return record_list(some, run_.scenario, names_);
+            std::vector<RecordId> shown;
+            for (const RecordId one : some)
+                shown.push_back(shown_as(one, run_.scenario, run_.index, names_));
+            return record_list(shown, run_.scenario, names_);
         };
         if (std::ssize(records) == count && count > 0)
             if (std::string all = list(records); all.size() <= list_bytes) return all;
@@ -416,8 +419,8 @@ private:
     /// The picture shows a failure only while it lasts, so its line says when it ended.
     std::string ending_of(const trace::Event& event) const {
         const auto tell = [&](const auto& times, auto key, Bilingual words) {
-            const auto time = times.find(key);
-            if (time == times.end() || time->second <= event.time) return std::string();
+            const auto time = times.upper_bound({key, event.time});
+            if (time == times.end() || time->first != key) return std::string();
             return fmt::format(fmt::runtime(words.in(language_)), clock_text(time->second));
         };
         if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload))
@@ -473,8 +476,8 @@ private:
     std::map<trace::Partition, trace::Name> leaders_;
     std::map<std::pair<trace::Name, trace::Partition>, core::BrokerId> read_replicas_;
     std::map<std::int32_t, trace::Name> actions_;
-    std::map<std::int32_t, core::Instant> fault_ends_;
-    std::map<trace::Name, core::Instant> returns_;
+    std::set<std::pair<std::int32_t, core::Instant>> fault_ends_;
+    std::set<std::pair<trace::Name, core::Instant>> returns_;
     std::map<std::pair<trace::Name, trace::Partition>, core::Offset> committed_;
     std::set<trace::Name> identified_;
     bool is_settling_ = false;

@@ -155,6 +155,11 @@ struct RecapSentences : SentenceWriter {
         Bilingual words{"{} is stuck in the network", "{}滞留在网络中"};
         if (line.other == "lose") words = {"{} is lost", "{}丢失"};
         if (line.other == "delay") words = {"{} is delayed", "{}被延迟"};
+        if (const scenario::Fault* fault = run.scenario.fault(fact.fault))
+            if (const auto* answer = std::get_if<scenario::Answer>(&fault->action.what))
+                return say({"{}: error {}", "{}：错误 {}"}, message(fact.message),
+                           core::to_string(answer->error)) +
+                       times();
         if (line.other == "answer") words = {"{} is rejected", "{}被拒绝"};
         return say(words, message(fact.message)) + times();
     }

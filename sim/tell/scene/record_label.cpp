@@ -13,6 +13,20 @@ namespace brokerscope::sim::scene {
 
 using scenario::first_characters;
 
+RecordId shown_as(RecordId record, const scenario::Scenario& scenario, const TraceIndex& index,
+                  const trace::NameTable& names) {
+    constexpr int hops_max = 8;
+    for (int hop = 0; hop < hops_max; ++hop) {
+        const std::optional<RecordId> source = index.source_of(record);
+        if (!source) break;
+        const scenario::Client* client = scenario.client(names.text(record.client));
+        if (client == nullptr || !client->consumer || !client->consumer->process.emit.empty())
+            break;
+        record = *source;
+    }
+    return record;
+}
+
 RecordLabels::RecordLabels(const scenario::Scenario& scenario) {
     for (const scenario::Client& client : scenario.clients)
         if (client.producer) prefixes_.emplace_back(client.id, "");

@@ -13,17 +13,29 @@
 
 namespace brokerscope::sim::scene {
 
+/// A dead letter is shown as the record that it forwards. A processor's result is its own record.
+RecordId shown_as(RecordId record, const scenario::Scenario& scenario, const TraceIndex& index,
+                  const trace::NameTable& names);
+
 class RecordLabels {
 public:
     explicit RecordLabels(const scenario::Scenario& scenario);
+    /// Also knows which records are dead letters. `moment` outlives it.
+    explicit RecordLabels(const Moment& moment) : RecordLabels(moment.scenario) {
+        moment_ = &moment;
+    }
 
     /// `3`, or `s3` if several clients produce.
     std::string of(std::string_view client, std::int64_t number) const;
     std::string of(const RecordId& record, const trace::NameTable& names) const {
-        return of(names.text(record.client), record.number.value);
+        const RecordId shown = moment_ == nullptr
+                                   ? record
+                                   : shown_as(record, moment_->scenario, moment_->index, names);
+        return of(names.text(shown.client), shown.number.value);
     }
 
 private:
+    const Moment* moment_ = nullptr;
     std::vector<std::pair<std::string, std::string>> prefixes_;  // by client
 };
 

@@ -196,14 +196,9 @@ DrawList stage(const Moment& moment, const Look& look) {
     list.size = look.size;
     list.ground = look.theme.ground;
     const StageLayout layout = stage_layout(moment.scenario, look.size, look.theme);
-    StageParts parts{moment,
-                     look,
-                     layout,
-                     RecordLabels(moment.scenario),
-                     Barriers(moment),
-                     DiskSigns(moment),
-                     list,
-                     Sketch(list)};
+    StageParts parts{
+        moment, look,        layout, RecordLabels(moment), Barriers(moment), DiskSigns(moment),
+        list,   Sketch(list)};
     draw_client_headings(parts);
     draw_links(parts);
     draw_controllers(parts);

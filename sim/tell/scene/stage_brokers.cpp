@@ -187,7 +187,7 @@ std::string waiting_in_words(const StageParts& parts, const Waiting& kept) {
     Bilingual reason = kept.for_quota ? Bilingual{"is throttled", "等配额"} : reason_of(kept.api);
     for (const ConsumedView& one : parts.moment.view.consumed())
         if (!kept.for_quota && kept.api == core::ApiKey::fetch && one.node == kept.client &&
-            !one.in_work.empty())
+            (!one.in_work.empty() || one.failing))
             reason = {"prefetches", "请求更多消息"};  // it is at work meanwhile
     return fmt::format("{} {}", parts.name(kept.client), parts.say(reason));
 }

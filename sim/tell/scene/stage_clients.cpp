@@ -1,6 +1,7 @@
 // Producers and consumers: what they have in their hands, and what they have brought to an end.
 
 #include "sim/judge/view/record_at.h"
+#include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/icons.h"
 #include "sim/tell/scene/membership.h"
 #include "sim/tell/scene/stage_column.h"
@@ -269,10 +270,10 @@ void fill_consumer(Column& whole, const scenario::Client& client) {
         if (parts.name(read.node) == client.id && read.failing) {
             const auto record = record_at(parts.moment.view.log_of(read.partition), *read.failing,
                                           parts.moment.index);
-            column.text(
-                parts.fill({"{}: failed ×{}", "{}：失败 {} 次"},
-                           {label_of(parts, record, *read.failing), fmt::format("{}", read.tries)}),
-                parts.bold(parts.small(theme.ink)));
+            column.text(parts.fill({"{}: failed ×{}", "{}：失败 {} 次"},
+                                   {numbered(label_of(parts, record, *read.failing)),
+                                    fmt::format("{}", read.tries)}),
+                        parts.bold(parts.small(theme.ink)));
         }
     std::vector<Chip> work;
     bool reads = false;

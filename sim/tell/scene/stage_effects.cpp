@@ -23,14 +23,18 @@ constexpr std::int64_t looked_at = 256;
 /// `visit(read, offset, record)` for the last effects of a name on the nodes that `is_meant` names.
 template <class IsMeant, class Visit>
 void each_effect(const StageParts& parts, trace::Name effect, IsMeant is_meant, Visit visit) {
+    std::vector<std::pair<const EffectRange*, const ConsumedView*>> ranges;
     for (const ConsumedView& read : parts.moment.view.consumed()) {
         if (read.effects.empty() || !is_meant(parts.name(read.node))) continue;
-        const ReplicaView* log = parts.moment.view.log_of(read.partition);
         for (const EffectRange& range : read.effects)
-            if (range.effect == effect)
-                for (core::Offset at = std::max(range.from, range.to - looked_at); at < range.to;
-                     at = at + 1)
-                    visit(read, at, record_of(range, at, log, parts.moment.index));
+            if (range.effect == effect) ranges.emplace_back(&range, &read);
+    }
+    std::ranges::stable_sort(ranges, {}, [](const auto& one) { return one.first->turn; });
+    for (const auto& [range, read] : ranges) {
+        const ReplicaView* log = parts.moment.view.log_of(read->partition);
+        for (core::Offset at = std::max(range->from, range->to - looked_at); at < range->to;
+             at = at + 1)
+            visit(*read, at, record_of(*range, at, log, parts.moment.index));
     }
 }
 
@@ -106,6 +110,8 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
         done.chips.push_back(std::move(chip));
     });
     done.earlier = done.count - std::ssize(done.chips);
+    std::ranges::sort(skipped, {},
+                      [](const Chip& one) { return std::pair(one.label.size(), one.label); });
     // A wall of skipped records would hide the processed ones.
     constexpr std::size_t skipped_max = 12;
     if (skipped.size() > skipped_max) {

@@ -1,0 +1,22 @@
+// Which polled record a consumer is working on. See trace_index_builder.h.
+
+#include "sim/judge/trace/trace_index_builder.h"
+
+namespace brokerscope::sim {
+
+/// The last poll that gave this record; a consumer works on what it polled lately.
+const TraceIndexBuilder::Polled* TraceIndexBuilder::poll_of(trace::Partition partition,
+                                                            core::Offset offset) {
+    const auto& polls = polled_[{event_->node, partition}];
+    for (std::size_t i = polls.size(); i-- > 0 && polls.size() - i <= 4096;)
+        if (polls[i].from <= offset && offset < polls[i].to) return &polls[i];
+    return nullptr;
+}
+
+void TraceIndexBuilder::on(const trace::RecordDerived& fact) {
+    if (const Polled* poll = poll_of(fact.partition, fact.offset))
+        index_.sources_[{event_->node, fact.record}] = {
+            poll->identity, static_cast<std::int32_t>(fact.offset - poll->batch)};
+}
+
+}  // namespace brokerscope::sim
