@@ -102,9 +102,10 @@ core::Instant opening_without_fault(const Recording& first, const Recording& sec
     if (one == ours.end() && other == theirs.end()) return start;
     const auto forward =
         first_time_of<trace::RecordDerived, trace::RecordParked, trace::ApplicationStopped>(second);
-    const core::Instant fork = std::min({one == ours.end() ? stop : one->second,
-                                         other == theirs.end() ? stop : other->second,
-                                         forward.value_or(stop), first_removal(second)});
+    const core::Instant fork = std::min(
+        {one == ours.end() ? stop : one->second, other == theirs.end() ? stop : other->second,
+         forward == first_time_of<trace::RecordDerived>(first) ? stop : forward.value_or(stop),
+         first_removal(second)});
     return std::max(start, fork - core::nanoseconds(1));
 }
 

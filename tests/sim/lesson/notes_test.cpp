@@ -124,6 +124,55 @@ TEST(Comparison, does_not_stop_before_the_first_run_has_sent_anything) {
         << "it waits for replicas";
 }
 
+/// At the takeaway, with every challenge skipped.
+LessonPlayer at_the_end_of(const char* file, std::string_view id) {
+    LessonPlayer player(prepare(from_library(file, id)).value());
+    player.stand_at(player.lesson().steps.size());
+    while (!player.finished()) {
+        player.pass();
+        player.arrived();
+        player.go_on();
+    }
+    return player;
+}
+
+TEST(Notes, of_a_takeaway_are_those_of_the_last_result_with_its_idle_thread) {
+    const Screen screen =
+        shown_by(at_the_end_of("ordering/order-consumer-workers.yaml", "many-hands"));
+    EXPECT_THAT(lines_in(screen.notes_below), Contains("thread 2:|#2, #4"));
+    EXPECT_THAT(lines_in(screen.notes_beside.value_or(scene::StopNotes{})),
+                Contains("thread 2:|idle"));
+}
+
+TEST(Notes, show_stored_input_after_a_crash_and_do_not_call_it_lost) {
+    LessonPlayer player(
+        prepare(from_library("patterns/store-then-ack.yaml", "store-then-ack")).value());
+    player.stand_at(2);
+    const std::vector<std::string> lines = lines_in(shown_by(player).notes_below);
+    EXPECT_THAT(lines, Contains("unfinished rows in the input table of billing:|#3–5"));
+    EXPECT_THAT(lines, Not(Contains(HasSubstr("never processed"))));
+}
+
+TEST(Notes, count_every_record_that_a_second_group_skipped_and_say_when_a_node_was_back) {
+    const Screen screen =
+        shown_by(at_the_end_of("patterns/flow-decouple-async.yaml", "one-more-reader"));
+    EXPECT_THAT(lines_in(screen.notes_beside.value_or(scene::StopNotes{})),
+                Contains("skipped, never processed: #1–29"));
+    EXPECT_THAT(lines_in(screen.notes_below), Contains("mail crashes (back at 13.500 s)"));
+}
+
+TEST(Opening, of_a_comparison_comes_after_what_both_runs_have_in_common) {
+    const auto bitrot = prepare(from_library("disk/disk-bitrot.yaml", "one-bit")).value();
+    EXPECT_GT(bitrot->steps[2].opening.time, core::Instant{} + core::seconds(1))
+        << "the bit has flipped";
+    const auto backlog =
+        prepare(from_library("patterns/flow-backlog-drain.yaml", "clear-the-backlog")).value();
+    const PreparedStep& step = backlog->steps[2];
+    const StandingRun left(*backlog->runs[step.run], step.opening.event);
+    EXPECT_EQ(number_at(parse_value("count(acked)").value(), left.cursor), 2400);
+    EXPECT_EQ(number_at(parse_value("count(processed)").value(), left.cursor), 0);
+}
+
 TEST(Mentions, records_that_a_text_names_are_kept_in_the_picture) {
     const Text text{.by_language = {{"en", parse_caption("Orders 1, 6 and 11 follow order 20; "
                                                          "orders 3 to 5 and shop/8 take 100 ms.")

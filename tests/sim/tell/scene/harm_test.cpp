@@ -42,6 +42,23 @@ bool has_harm_colour(const DrawList& list) {
     });
 }
 
+TEST(Harm, a_dead_letter_keeps_its_label_and_its_place_among_the_side_effects) {
+    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/patterns/flow-poison-pill.yaml", "dead-letter");
+    const DrawList list = stage(film.at(film.end()), wide_look());
+    const Entity* effects = list.find("effect:charge@billing");
+    ASSERT_NE(effects, nullptr);
+    std::string cards;
+    for (const Item& item : list.items)
+        if (item.text.starts_with('#') && effects->bounds.contains(item.rect.centre()))
+            cards += item.text;
+    EXPECT_EQ(cards, "#1#2#4#5#3");
+}
+
+TEST(Harm, a_consumer_that_chooses_where_to_start_has_lost_nothing) {
+    const Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/disk/log-find-offset.yaml");
+    EXPECT_EQ(lasting(film.recording(), Harm::Kind::skipped), 0);
+}
+
 TEST(Harm, the_ledger_agrees_with_the_verdict) {
     for (const std::string& file : library_files()) {
         Film film(file);
