@@ -150,6 +150,8 @@ std::optional<trace::Name> Invariants::leader_of(trace::Partition partition) con
 }
 
 bool Invariants::is_deposed_unheard(trace::Name node) const {
+    // A broker that has missed a deletion would serve the old topic under the new one's name.
+    if (deleted_logs_.has_any_on([&](trace::Name holder) { return holder == node; })) return true;
     return std::ranges::any_of(models_, [&](const auto& entry) {
         const auto at = entry.second.replicas.find(node);
         return at != entry.second.replicas.end() && at->second.leads &&
