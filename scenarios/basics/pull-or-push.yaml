@@ -112,6 +112,7 @@ lesson:
     - compare: direct
       pace: express
       look: [acked, failed, processed]
+      focus: [shop, billing]
       ask:
         en: "Now there is no log. The shop pushes each order directly to billing, which can queue 100. What happens?"
         zh: 不要日志：shop 把每笔订单直接推给 billing，那里最多排 100 笔。结果如何？

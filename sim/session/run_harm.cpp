@@ -35,13 +35,22 @@ struct Jump {
     bool is_intended = false;
 };
 
-/// Did the application choose where to start? A group expects to resume where it was.
-bool starts_by_choice(const scenario::Client* client, const trace::PositionReset& reset,
-                      std::string_view policy) {
-    if (reset.from.value >= 0) return false;
-    if (policy == "seek" || policy == "time") return true;
-    return (policy == "latest" || policy == "end") && client != nullptr && client->consumer &&
-           client->consumer->group().empty() && client->consumer->process.effect.empty();
+/// Did the application or an operator choose where this consumer starts? Otherwise a group expects
+/// to resume where it was.
+bool starts_by_choice(const scenario::Scenario& scenario, std::string_view node,
+                      const trace::PositionReset& reset, std::string_view policy) {
+    const scenario::Client* client = scenario.client(node);
+    if (reset.from.value >= 0 || client == nullptr || !client->consumer) return false;
+    const scenario::ConsumerSpec& consumer = *client->consumer;
+    if (policy == "latest" || policy == "end")
+        return consumer.group().empty() && consumer.process.effect.empty();
+    if (policy != "committed") return policy == "seek" || policy == "time";
+    return std::ranges::any_of(scenario.faults, [&](const scenario::Fault& fault) {
+        using To = scenario::ResetOffsets::To;
+        const auto* moved = std::get_if<scenario::ResetOffsets>(&fault.action.what);
+        return moved != nullptr && moved->group == consumer.group() && moved->to != To::latest &&
+               moved->to != To::earliest;
+    });
 }
 
 /// A record that `reader` jumped over is lost from then on, although the checks find it later.
@@ -131,8 +140,8 @@ std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& rep
         if (const auto* reset = std::get_if<trace::PositionReset>(&event.payload))
             if (reset->to > reset->from)
                 jumps.push_back({event.node, *reset, event.id,
-                                 starts_by_choice(scenario.client(view.names().text(event.node)),
-                                                  *reset, view.names().text(reset->policy))});
+                                 starts_by_choice(scenario, view.names().text(event.node), *reset,
+                                                  view.names().text(reset->policy))});
     }
     std::vector<Harm> harms(ledger.harms().begin(), ledger.harms().end());
     const std::size_t seen = harms.size();

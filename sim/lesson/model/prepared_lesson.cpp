@@ -101,8 +101,12 @@ private:
             done.stop = at_time(stop->time + head_start(one, other, stop->time), one);
         }
         if (compare.question) {
-            const core::Instant fork =
-                opening_of(one, other, done.stop_beside.value_or(Stop{}).time);
+            const core::Instant end = done.stop_beside.value_or(Stop{}).time;
+            core::Instant fork = opening_of(one, other, end);
+            // A chart of rates is empty at the first send.
+            if (std::ranges::count(prepared_->lesson.views_at(prepared_->steps.size()), "metrics") >
+                0)
+                fork = std::max(fork, core::Instant{end.ns / 50});
             done.opening = at_time(fork, one);
             done.opening_beside = at_time(fork + lag_at_opening(one, other, fork), other);
             judge(*compare.question, done, *second, done.stop_beside);

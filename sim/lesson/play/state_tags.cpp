@@ -91,6 +91,12 @@ public:
                 add({"ISR of {}:", "{} 的 ISR："}, where,
                     fmt::format("[{}]", fmt::join(one->isr.view(), ", ")));
             const ReplicaView* log = view_.log_of(one->partition);
+            if (declared.size() == 1 && log != nullptr && log->log.size() == 1 &&
+                log->log[0].count > 1 && speaks_of({"batch"}))
+                add({"{} stores", "{} 存储"}, name(log->node),
+                    fmt::format(fmt::runtime(say({"one whole batch of {} records",
+                                                  "一个含 {} 条消息的完整批次"})),
+                                log->log[0].count));
             sizes[name(one->partition.topic)][one->partition.index] =
                 log != nullptr ? log->log_end - log->log_start : 0;
         }

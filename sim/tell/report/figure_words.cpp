@@ -31,7 +31,7 @@ constexpr FigureName figure_names[] = {
     {check_name(Check::dup_log), "duplicates in log", "日志中重复"},
     {check_name(Check::dup_delivery), "delivered twice", "重复投递"},
     {check_name(Check::dup_effect), "duplicate effects", "重复生效"},
-    {check_name(Check::order_log), "pairs out of order in the log", "日志中乱序的消息对"},
+    {check_name(Check::order_log), "reordered pairs of one producer", "同一生产者乱序的消息对"},
     {check_name(Check::order_key), "pairs out of order by key", "同键乱序的消息对"},
     {check_name(Check::order_global), "pairs out of order overall", "整体乱序的消息对"},
     {check_name(Check::ghost_effect), "partial dual writes", "只做了一半"},

@@ -53,7 +53,7 @@ private:
     /// The first ones matter most where there is no room for all.
     std::vector<Figure> all() const {
         std::vector<Figure> figures{
-            {{"only in memory", "只在内存中"},
+            {{"unsynced, all files", "所有文件未刷盘"},
              &DiskSample::dirty_bytes,
              theme().out_of_sync,
              true,

@@ -39,12 +39,12 @@ public:
                    {theme_.hairline, 1.5});
         if (log_ == nullptr) return std::move(easel_).finish();
         paint_failure();
-        paint_survivors();
         paint_zones();
         for (double y = top; const ReplicaView* replica : replicas_) {
             paint_replica(*replica, y);
             y += row_height_;
         }
+        paint_survivors();  // last, so that Tab reaches the brokers first
         return std::move(easel_).finish();
     }
 

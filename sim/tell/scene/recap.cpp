@@ -363,7 +363,16 @@ private:
         } else if constexpr (std::is_same_v<Fact, TxnEnded> ||
                              std::is_same_v<Fact, MarkerAppended>) {
             return {true, fact.commit ? 1 : 0, fact.commit ? 0 : 14};
-        } else if constexpr (std::is_same_v<Fact, MemberLeft>) {
+        } else {
+            return sort_by_subject(fact);
+        }
+    }
+
+    /// Events about a group, a table or a service.
+    template <class Fact>
+    Sorting sort_by_subject(const Fact& fact) {
+        using namespace core::trace;
+        if constexpr (std::is_same_v<Fact, MemberLeft>) {
             return {true, fact.client.value, fact.departure == Departure::left ? -14 : 0};
         } else if constexpr (std::is_same_v<Fact, OffsetsCommitted>) {
             // A commit that moves its group back keeps its line.

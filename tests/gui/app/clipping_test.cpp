@@ -93,7 +93,7 @@ TEST(Displays, are_as_large_as_the_windows_pictures) {
             EXPECT_NEAR(canvas.width(), size.width, 4) << display.name;
             EXPECT_NEAR(canvas.height(), size.height, 4) << display.name;
         };
-        it.lines({"lesson who-reads-what", "wait idle"});
+        it.lines({"lesson store-then-ack", "wait idle"});
         close_to(it.window.world().stage(), display.stage);
         it.lines({"lesson once-or-twice", "wait idle"});
         if (it.window.world().logs().isVisible()) {
