@@ -8,8 +8,10 @@ namespace brokerscope::sim {
 const TraceIndexBuilder::Polled* TraceIndexBuilder::poll_of(trace::Partition partition,
                                                             core::Offset offset) {
     const auto& polls = polled_[{event_->node, partition}];
-    for (std::size_t i = polls.size(); i-- > 0 && polls.size() - i <= 4096;)
-        if (polls[i].from <= offset && offset < polls[i].to) return &polls[i];
+    for (std::size_t back = 1; back <= polls.size() && back <= 4096; ++back) {
+        const Polled& poll = polls[polls.size() - back];
+        if (poll.from <= offset && offset < poll.to) return &poll;
+    }
     return nullptr;
 }
 
