@@ -62,6 +62,9 @@ std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
         }
     } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&payload)) {
         ++deletions_[deleted->topic];
+    } else if (const auto* created = std::get_if<trace::TopicCreated>(&payload)) {
+        std::erase_if(successions_,
+                      [&](const auto& one) { return one.first.second.topic == created->topic; });
     }
     return std::nullopt;
 }
@@ -123,17 +126,16 @@ std::optional<std::string> GroupOwners::on_acquired(trace::Name node,
     // Who hears late of an older generation is fenced with its first word.
     if (held_[share].generation > fact.generation) return std::nullopt;
     const trace::Name before = std::exchange(held_[share], {fact.generation, node}).by;
+    // A new topic with the same name is another topic, so its first owner need not wait for the old
+    // one's. Events have no topic IDs, and the first assignment may still be of the old topic.
+    if (deletions_.contains(fact.partition.topic) && successions_[share] < 2) {
+        ++successions_[share];
+        return std::nullopt;
+    }
     if (before == trace::Name{} || before == node || !in_[fact.group].contains(before))
         return std::nullopt;
     const auto member = static_members_.find(before);
     if (member != static_members_.end() && !member->second.has_rejoined) return std::nullopt;
-    // A new topic with the same name is another topic, so its first owner need not wait for the
-    // old one's. Events have no topic IDs, and an assignment of the old topic can arrive at any
-    // time.
-    if (successions_[share] < deletions_[fact.partition.topic]) {
-        ++successions_[share];
-        return std::nullopt;
-    }
     return fmt::format(
         "{} is owned by {} in generation {}, but {} is still a member and has not revoked it",
         name(share), names_.text(node), fact.generation, names_.text(before));
