@@ -28,7 +28,9 @@ void Invariants::on(const trace::Event& event, const trace::LogTruncated& fact) 
     PartitionModel& model = this->model(fact.partition);
     Replica& replica = model.replicas[event.node];
     const bool in_sync = model.isr.contains(number_of_broker(names_.text(event.node)));
-    if (in_sync && fact.to < std::min(model.true_hw, replica.log.end()) &&
+    // An empty log that moves its start back removes no record.
+    if (in_sync &&
+        std::max(fact.to, replica.log.start()) < std::min(model.true_hw, replica.log.end()) &&
         !is_exempt_by_loss(Invariant::trunc, fact.partition, model))
         broke(Invariant::trunc, event,
               fmt::format("{} is in the ISR and truncated {} to offset {}, but records below "
@@ -80,8 +82,12 @@ void Invariants::on(const trace::Event& event, const trace::LogRecovered& fact) 
     // The metadata log is opened too; it is the controller's, and no partition of the cluster.
     if (names_.text(fact.partition.topic) == "__cluster_metadata") return;
     PartitionModel& model = this->model(fact.partition);
-    // A broker may have deleted it just before it died.
-    if (fact.log_end_offset == core::Offset{0} &&
+    // A broker may have deleted it just before it died. If it is a replica again, and a wipe or a
+    // power loss explains the empty log, that failure still counts.
+    const Replica& before = model.replicas[event.node];
+    const bool has_lost_all =
+        before.storage_lost && before.synced == core::Offset{0} && is_assigned(model, event.node);
+    if (fact.log_end_offset == core::Offset{0} && !has_lost_all &&
         !model.isr.contains(number_of_broker(names_.text(event.node))))
         forget_if_removed(model, event.node);
     Replica& replica = model.replicas[event.node];

@@ -15,7 +15,8 @@ brokerscope_library(sim/judge/trace
         trace_difference.cpp
         trace_file.cpp
         trace_index.cpp
-        trace_index_builder.cpp trace_index_polls.cpp
+        trace_index_builder.cpp
+        trace_index_polls.cpp
         trace_store.cpp
         packed_event.cpp
         whole_file.cpp
