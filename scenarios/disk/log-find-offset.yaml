@@ -91,8 +91,8 @@ lesson:
       focus: [shop/4711]
       pace: express
       reveal:
-        en: "Just {figure(device.reads.bytes)}, including the order and its neighbors. The broker didn't read the rest of the log."
-        zh: 只读了 {figure(device.reads.bytes)}，其中还包括这笔订单和它的邻居。其余的动都没动。
+        en: "Just {figure(device.reads.bytes)}, including the order and its neighbors. The clerk skipped the earlier orders, so the broker never read them."
+        zh: 只读了 {figure(device.reads.bytes)}，其中还包括这笔订单和它的邻居。客服跳过了前面的订单，Broker 也就没有读它们。
     - ask:
         en: "Each segment is named after its base (first) offset: 0, 1968, 3936, 5904, 7872… Which one does the broker open for offset 7000?"
         zh: 文件以第一个偏移量命名：0、1968、3936、5904、7872……要找偏移量 7000，Broker 打开哪一个？

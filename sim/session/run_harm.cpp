@@ -35,8 +35,8 @@ struct Jump {
     bool is_intended = false;
 };
 
-/// Did the application or an operator choose where this consumer starts? Otherwise a group expects
-/// to resume where it was.
+/// Did the application choose where this consumer starts? Otherwise a group expects to resume where
+/// it was, and loses the records that an operator's reset jumps over.
 bool starts_by_choice(const scenario::Scenario& scenario, std::string_view node,
                       const trace::PositionReset& reset, std::string_view policy) {
     const scenario::Client* client = scenario.client(node);
@@ -44,13 +44,7 @@ bool starts_by_choice(const scenario::Scenario& scenario, std::string_view node,
     const scenario::ConsumerSpec& consumer = *client->consumer;
     if (policy == "latest" || policy == "end")
         return consumer.group().empty() && consumer.process.effect.empty();
-    if (policy != "committed") return policy == "seek" || policy == "time";
-    return std::ranges::any_of(scenario.faults, [&](const scenario::Fault& fault) {
-        using To = scenario::ResetOffsets::To;
-        const auto* moved = std::get_if<scenario::ResetOffsets>(&fault.action.what);
-        return moved != nullptr && moved->group == consumer.group() && moved->to != To::latest &&
-               moved->to != To::earliest;
-    });
+    return policy == "seek" || policy == "time";
 }
 
 /// A record that `reader` jumped over is lost from then on, although the checks find it later.

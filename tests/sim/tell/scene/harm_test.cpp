@@ -55,7 +55,7 @@ TEST(Harm, a_dead_letter_keeps_its_label_and_its_place_among_the_side_effects) {
 }
 
 TEST(Harm, a_consumer_that_chooses_where_to_start_has_lost_nothing) {
-    const Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/disk/log-find-offset.yaml");
+    const Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/disk/log-find-offset.yaml", "by-time");
     EXPECT_EQ(lasting(film.recording(), Harm::Kind::skipped), 0);
 }
 
