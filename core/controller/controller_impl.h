@@ -144,6 +144,7 @@ private:
     ReplicationControl replication_;
     BrokerSessions sessions_;
     MetadataFetches fetches_;
+    FetchResponse fetch_response_;  ///< overwritten for each response, which keeps its memory
     std::map<ConnectionId, Connection> connections_;
     /// Their request was answered while another request was decided: what waits behind it comes
     /// after that, never inside.

@@ -99,10 +99,10 @@ void Controller::Impl::answer_fetch(const ParkedFetch& fetch) {
         quiet = (quiet && active_ && !commits_news) ||
                 (response.error != ErrorCode::none && response.epoch <= fetch.request.epoch);
     }
-    FetchResponse wire;
-    to_wire(response, wire);
+    to_wire(response, fetch_response_);
     send(fetch.connection, fetch.header,
-         encode_response({fetch.header.correlation_id}, wire, fetch.header.api_version), quiet);
+         encode_response({fetch.header.correlation_id}, fetch_response_, fetch.header.api_version),
+         quiet);
 }
 
 void Controller::Impl::unpark(const std::vector<ParkedFetch>& fetches) {

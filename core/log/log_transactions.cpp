@@ -25,6 +25,7 @@ std::expected<std::uint64_t, LogError> Log::start_verification(ProducerId id, Pr
 }
 
 Offset Log::last_stable_offset(Offset high_watermark) const {
+    if (!producers_.has_transactions()) return high_watermark;  // every idle fetch asks
     const std::optional<Offset> unstable = producers_.first_unstable_offset(high_watermark);
     if (!unstable || mutated(Mutant::lso_ignored)) return high_watermark;
     // Retention does not wait for open transactions.

@@ -224,10 +224,9 @@ std::optional<Offset> ProducerStateManager::first_open_offset() const {
 }
 
 std::optional<Offset> ProducerStateManager::first_unstable_offset(Offset hw) const {
-    const std::optional<Offset> open = first_open_offset();
     for (const auto& [first, marker] : unreplicated_)
-        if (marker >= hw) return std::min(first, open.value_or(first));
-    return open;
+        if (marker >= hw) return std::min(first, first_open_offset().value_or(first));
+    return first_open_offset();
 }
 
 void ProducerStateManager::on_high_watermark(Offset hw) {

@@ -94,6 +94,8 @@ public:
     std::optional<Offset> first_unstable_offset(Offset hw) const;
     /// Where the earliest open transaction begins.
     std::optional<Offset> first_open_offset() const;
+    /// Is a transaction open, or is its marker not yet committed?
+    bool has_transactions() const { return !open_.empty() || !unreplicated_.empty(); }
     /// Forgets the transactions whose markers are committed.
     void on_high_watermark(Offset hw);
 

@@ -176,9 +176,11 @@ std::optional<RaftFetch> from_wire(const FetchRequest& request) {
 }
 
 void to_wire(const RaftResponse& response, FetchResponse& wire) {
-    auto& topic = wire.responses.emplace_back();
+    wire.responses.resize(1);
+    auto& topic = wire.responses.front();
     topic.topic = metadata_topic;
     topic.topic_id = metadata_topic_id;
+    topic.partitions.clear();
     auto& partition = topic.partitions.emplace_back();
     partition.error_code = response.error;
     partition.high_watermark = partition.last_stable_offset = response.high_watermark.value;
