@@ -499,15 +499,40 @@ PartitionRule rule_of_internal_topics(const scenario::Scenario& scenario) {
                 "true"};
 }
 
+namespace {
+
+bool is_unclean(const scenario::Scenario& scenario, const scenario::Topic& topic) {
+    return topic_setting(scenario, topic, "unclean.leader.election.enable", "false") == "true";
+}
+
+std::map<std::int32_t, PartitionRule::Declared> settings_by_fault(
+    const scenario::Scenario& scenario, const scenario::Topic& topic) {
+    std::map<std::int32_t, PartitionRule::Declared> settings;
+    std::int32_t number = -1;
+    scenario::Topic widest = topic;  // a move can add the replicas that a higher minimum needs
+    widest.replication_factor = highest_min_isr_set(scenario, topic);
+    for (const scenario::Fault& fault : scenario.faults) {
+        ++number;
+        const bool elects = std::holds_alternative<scenario::Elect>(fault.action.what);
+        if (!elects && !changes_settings(fault.action)) continue;
+        scenario::Scenario alone;
+        alone.cluster.config = scenario.cluster.config;
+        alone.faults = {fault};
+        settings[number] = {effective_min_isr(alone, topic),
+                            is_unclean(alone, topic) || asks_unclean_election(fault.action),
+                            highest_min_isr_set(alone, widest)};
+    }
+    return settings;
+}
+
+}  // namespace
+
 std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
                                            trace::NameTable& names) {
     std::vector<PartitionRule> rules;
     scenario::Scenario declared;
     declared.cluster = scenario.cluster;
     declared.came.topic_settings = scenario.came.topic_settings;
-    const auto is_unclean = [](const scenario::Scenario& in, const scenario::Topic& topic) {
-        return topic_setting(in, topic, "unclean.leader.election.enable", "false") == "true";
-    };
     const bool may_be_forced =
         std::ranges::any_of(scenario.faults, asks_unclean_election, &scenario::Fault::action);
     for (const scenario::Topic& topic : scenario.cluster.topics) {
@@ -518,6 +543,8 @@ std::vector<PartitionRule> partition_rules(const scenario::Scenario& scenario,
                                                                is_unclean(declared, topic)},
                            .may_be_forced = may_be_forced,
                            .highest_min_isr_set = highest_min_isr_set(scenario, topic)};
+        // With real programs, faults are numbered as they arrive and not as they are listed.
+        if (!scenario.came.outside) rule.by_fault = settings_by_fault(scenario, topic);
         for (; rule.partition.index < topic.partitions_max(); ++rule.partition.index)
             rules.push_back(rule);
     }

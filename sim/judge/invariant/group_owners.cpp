@@ -61,7 +61,7 @@ std::optional<std::string> GroupOwners::on_event(const trace::Event& event) {
             given_.clear();
         }
     } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&payload)) {
-        ++deletions_[deleted->topic];
+        deleted_topics_.insert(deleted->topic);
     } else if (const auto* created = std::get_if<trace::TopicCreated>(&payload)) {
         std::erase_if(successions_,
                       [&](const auto& one) { return one.first.second.topic == created->topic; });
@@ -128,7 +128,7 @@ std::optional<std::string> GroupOwners::on_acquired(trace::Name node,
     const trace::Name before = std::exchange(held_[share], {fact.generation, node}).by;
     // A new topic with the same name is another topic, so its first owner need not wait for the old
     // one's. Events have no topic IDs, and the first assignment may still be of the old topic.
-    if (deletions_.contains(fact.partition.topic) && successions_[share] < 2) {
+    if (deleted_topics_.contains(fact.partition.topic) && successions_[share] < 2) {
         ++successions_[share];
         return std::nullopt;
     }

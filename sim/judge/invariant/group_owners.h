@@ -54,8 +54,8 @@ private:
     std::set<trace::Name> classic_clients_;               ///< have sent a JoinGroup request
     /// Nodes that lost data, with the partitions that each has coordinated since.
     std::map<trace::Name, std::set<trace::Partition>> lost_storage_;
-    std::map<trace::Name, int> deletions_;   ///< by topic
-    std::map<Share, int> successions_;       ///< changes of owner that a deletion has explained
+    std::set<trace::Name> deleted_topics_;
+    std::map<Share, int> successions_;       ///< owners since a deleted topic was created again
     std::map<trace::Name, int> rebalances_;  ///< by group: started since the last one completed
 };
 

@@ -81,12 +81,18 @@ struct PartitionRule {
     struct Declared {
         std::int32_t min_insync_replicas = 1;
         bool unclean_elections = false;
+        std::int32_t highest_min_isr_set = 0;
     };
     /// If the values above come from a `set-config`: what holds until one fires for this topic.
     std::optional<Declared> declared = std::nullopt;
     /// A fault may ask for an unclean election, which is allowed wherever an `elect` has fired.
     bool may_be_forced = false;
     std::int32_t highest_min_isr_set = 0;  ///< by a `set-config`
+    /// By number of a `set-config` or `elect` fault: the weakest settings that it alone brings. A
+    /// fault that is not listed may bring the weakest of the whole run.
+    std::map<std::int32_t, Declared> by_fault = {};
+
+    Declared after(std::int32_t fault, Declared before) const;
 };
 
 class Invariants {
@@ -378,7 +384,8 @@ private:
     PartitionRule others_;
     std::map<trace::Name, PartitionRule> topic_rules_;
     std::map<trace::Partition, PartitionRule> partition_rules_;
-    std::set<trace::Name> reconfigured_;  ///< topics for which a `set-config` has fired
+    /// By topic: the `set-config` faults that have fired.
+    std::map<trace::Name, std::set<std::int32_t>> reconfigured_;
     std::set<std::int32_t> config_faults_;
     bool may_be_forced_ = false;
     std::set<std::string, std::less<>> forced_;  ///< partitions for which an `elect` has fired

@@ -78,5 +78,23 @@ TEST_F(GroupChecks, a_partition_has_one_owner_in_a_generation) {
               1);
 }
 
+TEST_F(GroupChecks, a_deleted_topic_excuses_only_its_first_two_owners) {
+    story_.join("billing-2", "billing");
+    story_.emit("controller-1", trace::TopicDeleted{.topic = story_.partition().topic});
+    std::int32_t generation = 1;
+    const auto violations_once_taken_by = [&](std::string_view member) {
+        story_.emit(member, trace::PartitionAcquired{.group = story_.name("billing"),
+                                                     .generation = ++generation,
+                                                     .partition = story_.partition()});
+        return story_.invariants().broken(Invariant::group);
+    };
+    for (const char* member : {"billing-1", "billing-2"})
+        story_.emit("broker-1", trace::MemberJoined{.group = story_.name("billing"),
+                                                    .client = story_.name(member)});
+    EXPECT_EQ(violations_once_taken_by("billing-2"), 0);
+    EXPECT_EQ(violations_once_taken_by("billing-1"), 0);
+    EXPECT_EQ(violations_once_taken_by("billing-2"), 1);
+}
+
 }  // namespace
 }  // namespace brokerscope::sim::test

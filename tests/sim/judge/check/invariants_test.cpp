@@ -131,13 +131,16 @@ TEST(Invariants, an_unclean_leader_may_replace_what_was_committed) {
 }
 
 /// What is broken by an unclean election, with `action` on `target` before or after it.
-std::string broken_with(std::string_view action, std::string_view target, bool comes_first) {
+std::string broken_with(std::string_view action, std::string_view target, bool comes_first,
+                        std::int32_t fault = 0) {
     InvariantStory story;
     story.invariants().set_rules({{.partition = story.partition(),
                                    .unclean_elections = true,
                                    .declared = PartitionRule::Declared{},
-                                   .may_be_forced = true}});
-    const trace::FaultFired fired{.action = story.name(action), .target = story.name(target)};
+                                   .may_be_forced = true,
+                                   .by_fault = {{1, {}}}}});
+    const trace::FaultFired fired{
+        .fault = fault, .action = story.name(action), .target = story.name(target)};
     story.elect(1, 0, {1});
     story.lead(1, 0, 0);
     story.append(1, 0, 0, "a", trace::Role::leader);
@@ -156,6 +159,11 @@ TEST(Invariants, an_administrator_excuses_only_later_elections_of_that_partition
     EXPECT_EQ(broken_with("elect", "orders/0", true), "");
     EXPECT_EQ(broken_with("elect", "orders/0", false), "I-leader I-truehw");
     EXPECT_EQ(broken_with("elect", "orders/1", true), "I-leader I-truehw");
+}
+
+TEST(Invariants, a_harmless_change_does_not_bring_the_settings_of_a_later_one) {
+    EXPECT_EQ(broken_with("set-config", "orders", true, 1), "I-leader I-truehw");
+    EXPECT_EQ(broken_with("elect", "orders/0", true, 1), "I-leader I-truehw");
 }
 
 TEST(Invariants, a_follower_that_commits_other_records) {
