@@ -11,6 +11,7 @@
 #include <QGridLayout>
 #include <QInputDialog>
 #include <QLabel>
+#include <QPainter>
 #include <QSplitter>
 
 #include <algorithm>
@@ -139,6 +140,13 @@ void WorldPanel::watchWorkspace() {
     connect(&workspace_, &Workspace::focusChanged, this, &WorldPanel::followFocus);
     connect(&workspace_, &Workspace::opened, this, &WorldPanel::startAgain);
     connect(&workspace_, &Workspace::closed, this, &WorldPanel::startAgain);
+}
+
+/// The line between two runs, in the gap that the layout leaves.
+void WorldPanel::paintEvent(QPaintEvent*) {
+    if (!second_->isVisible()) return;
+    QPainter(this).fillRect(second_->x() - 1, 0, 1, second_->geometry().bottom(),
+                            palette().color(QPalette::PlaceholderText));
 }
 
 void WorldPanel::compareWith(const RecordingPtr& recording, std::function<Position()> position,

@@ -228,6 +228,7 @@ lesson:
           - {en: "Look at the log. Which of billing's markers is still there?", zh: "看日志：billing 的哪个标记还在？"}
           - {en: "Only one of billing's offsets was stored on a broker.", zh: 只有一个数是为它记下来的。}
         until: {position.reset: {node: billing, partition: orders/0}, nth: 2}
+        recap: true
         focus: [billing, orders/0]
         pace: express
         reveal:

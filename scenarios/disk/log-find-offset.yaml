@@ -42,13 +42,13 @@ expect:
     - {metric: device.reads.bytes, variant: no-index, at.most: 0.2x}
 variants:
   - name: by-number
-    title: {en: "10,000 orders", zh: 一万笔订单}
+    title: {en: "10,000 orders, by offset", zh: 一万笔订单，按偏移量找}
   - name: longer
-    title: {en: "30,000 orders", zh: 三万笔订单}
+    title: {en: "30,000 orders, by offset", zh: 三万笔订单，按偏移量找}
     set: {clients.shop.send.to: 3s}
     expect: {acked: 30000, polled: 1, lost-acked: 0, metrics: {device.reads.bytes: "<= 64KiB"}}
   - name: by-time
-    title: {en: "Lookup by timestamp", zh: 按时间找，不按编号}
+    title: {en: "10,000 orders, by timestamp", zh: 一万笔订单，按时间戳找}
     set: {clients.clerk.seek: 471ms}
     expect: {acked: 10000, polled: 1, lost-acked: 0, metrics: {device.reads.bytes: "<= 64KiB"}}
   - name: no-index
@@ -89,6 +89,7 @@ lesson:
         - {en: "The log is sorted by offset. How does that help a search?", zh: 日志按偏移量排好了序，这一点能怎么利用？}
       until: end
       focus: [shop/4711]
+      recap: true
       pace: express
       reveal:
         en: "Just {figure(device.reads.bytes)}, including the order and its neighbors. The clerk skipped the earlier orders, so the broker never read them."

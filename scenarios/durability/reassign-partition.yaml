@@ -89,6 +89,7 @@ lesson:
       until: {leader.started: {node: broker-2, partition: orders/0}}
       focus: [broker-1, broker-2, broker-3]
     - compare: target-down
+      from: {node.crashed: {node: broker-3}}
       ask:
         en: "Suppose broker-3 is down when the move starts. What happens to the shop's writes?"
         zh: 假设迁移开始时 broker-3 已宕机。shop 的写入会怎样？

@@ -93,9 +93,10 @@ lesson:
         en: "They are written. The in-sync replicas are {isr(orders/0)}, and two are enough."
         zh: 能写入：同步副本是 {isr(orders/0)}，两个就够了。
     - compare: three-copies-lose-two
+      from: {node.crashed: {node: broker-2}}
       pace: express
       look: [acked, failed, lost-acked]
-      until: {batch.failed: {node: shop, record: shop/15}}
+      until: {produce.answered: {node: broker-3, error: NOT_ENOUGH_REPLICAS}, nth: 6}
       ask:
         en: "What if broker-2 also fails before the five new orders arrive?"
         zh: 如果在那之前 broker-2 也烧毁了呢？

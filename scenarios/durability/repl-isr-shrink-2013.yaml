@@ -53,7 +53,7 @@ variants:
         for: ever
     expect: {sent: 10, acked: 3, failed: 6, unknown: 1, alarms: 7, lost-acked: 0, reaches: [isr.shrunk, leader.elected]}
   - name: patient
-    title: {en: "The same, with retries until the network recovers", zh: 同上，但重试坚持到网络恢复}
+    title: {en: "min.insync.replicas=2, with retries", zh: "min.insync.replicas=2，并持续重试"}
     set:
       'cluster.config."min.insync.replicas"': 2
       'cluster.config."unclean.leader.election.enable"': false
@@ -102,6 +102,7 @@ lesson:
         - {en: "Which replicas does “all” refer to?", zh: “全部”指的是哪些？}
         - {en: "replica.lag.time.max.ms limits how long a follower can lag behind.", zh: replica.lag.time.max.ms 规定 Follower 最多能落后多久。}
       until: {batch.acknowledged: {record: shop/4}}
+      recap: true
       focus: [broker-1, controller-1]
       pace: express
       reveal:
@@ -132,7 +133,7 @@ lesson:
           why: {en: "No running broker has the missing records.", zh: 找谁补？别人都没有。}
       hints:
         - {en: "No in-sync replica is running.", zh: 没有一个同步副本还活着。}
-      until: {leader.started: {partition: orders/0, node: broker-2}}
+      until: {leader.elected: {partition: orders/0, leader: 2}}
       focus: [controller-1]
       pace: express
       reveal:
@@ -151,6 +152,7 @@ lesson:
         en: "The rest were acknowledged with acks=all and lost anyway, because the ISR had shrunk to one replica."
         zh: 其余的经过 acks=all 确认，也丢了：同步副本集合早已缩到只剩一个。
     - compare: min-isr-2
+      from: {record.appended: {record: shop/4, node: broker-1}}
       pace: express
       look: [acked, failed, unknown, alarms, lost-acked]
       ask:

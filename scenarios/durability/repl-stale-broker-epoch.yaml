@@ -75,15 +75,15 @@ lesson:
           why: {en: "The controller can't tell that the request was sent before the restart.", zh: "控制器看不出这个请求是重启之前发出的。"}
       hints:
         - {en: "Does the request identify only the broker, or also which run of that broker?", zh: 请求里写的是哪个 Broker，还是它的哪一次启动？}
-      until: {node.crashed: {node: broker-2}}
+      until: {isr.expanded: {partition: orders/0}}
       focus: [orders/0, controller-1]
       pace: express
       reveal:
-        en: "Yes, and now both brokers that have the orders crash. Since KIP-903, the request carries a broker epoch, so a stale one is rejected."
-        zh: 会。偏偏这时存有订单的两个宕机了。KIP-903 之后，请求会用 broker epoch 写明是哪一次启动。
+        en: "Yes, although its log is empty. Since KIP-903, the request carries a broker epoch, so a stale one is rejected."
+        zh: 会，尽管它的日志是空的。KIP-903 之后，请求会用 broker epoch 写明是哪一次启动。
     - say:
-        en: "{leader(orders/0)} becomes leader, and the others truncate their logs to match. {count(lost-acked)} acknowledged orders are lost."
-        zh: '{leader(orders/0)} 当了 Leader，其余的跟着截断：{count(lost-acked)} 笔已确认的订单没了。'
+        en: "Both other brokers crash. {leader(orders/0)} becomes leader, and they later truncate their logs to match. {count(lost-acked)} acknowledged orders are lost."
+        zh: '另外两个宕机，{leader(orders/0)} 当了 Leader，其余的跟着截断：{count(lost-acked)} 笔已确认的订单没了。'
       until: end
       pace: express
   takeaway:

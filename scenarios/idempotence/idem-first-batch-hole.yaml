@@ -48,7 +48,7 @@ lesson:
     - say:
         en: "The shop, a new idempotent producer, sends five batches, each with a sequence number. The first is rejected with a retriable error."
         zh: 一个新的 shop 同时发出头五笔订单，五个批次都有编号。第一个暂时被拒绝：请重试。
-      until: {message.sent: {api: Produce, kind: response, to: shop}}
+      until: {fault.touched: {fault: 0}}
       focus: [shop, broker-1]
       pace: express
     - ask:

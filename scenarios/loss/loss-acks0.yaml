@@ -56,7 +56,7 @@ lesson:
     - say:
         en: "With [[acks|acks]]=0, the shop treats an order as delivered as soon as it is sent. It already counts all five as delivered."
         zh: 使用 [[acks]]=0 时，订单一发出就算完成。五笔都已经“完成”了。
-      until: {batch.acknowledged: {record: shop/5}}
+      until: {record.appended: {record: shop/2, node: broker-1}}
       focus: [shop]
       pace: express
     - ask:

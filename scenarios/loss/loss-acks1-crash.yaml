@@ -118,8 +118,8 @@ lesson:
         en: "Both followers are in sync, and {leader(orders/0)} comes first in the replica list. Neither has order 3: only the crashed leader does."
         zh: 两个都是同步副本，{leader(orders/0)} 排在前面。原 Leader 比它们多知道一条，可现在问不到它。
     - ask:
-        en: "Order 4 goes to the new leader. Which offset will it get?"
-        zh: 订单 4 发给新 Leader。它会得到哪个偏移量？
+        en: "The dashed #3 only marks what is missing. Order 4 goes to the new leader. Which offset will it get?"
+        zh: 虚线的订单 3 只表示缺了它。订单 4 发给新 Leader。它会得到哪个偏移量？
       kind: number
       answer: offset(shop/4)
       hints:

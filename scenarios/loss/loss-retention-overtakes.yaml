@@ -106,6 +106,8 @@ lesson:
         en: "Order 11. Billing reset to the end of the log, skipping three orders that were still there. The client logs this but throws no exception."
         zh: "订单 11。它跳到日志末端，连还在的三笔也漏了。客户端不抛异常，只记一行 INFO 日志。"
     - compare: earliest
+      recap: true
+      from: {log.start.advanced: {partition: orders/0, log_start_offset: 7}}
       pace: express
       look: [processed, lost-effect]
       ask:
@@ -127,6 +129,8 @@ lesson:
         en: "Five. Billing reads the orders that are left. Again there is no exception, only an INFO log message about the offset reset."
         zh: "五笔：剩下的它都拿了。同样不抛异常，只有一行重置偏移量的 INFO 日志。"
     - compare: none
+      until: {application.stopped: {node: billing}}
+      from: {log.start.advanced: {partition: orders/0, log_start_offset: 7}}
       pace: express
       ask:
         en: "What does billing do with auto.offset.reset=none?"

@@ -69,6 +69,7 @@ lesson:
       hints:
         - {en: "Does the coordinator know that billing abandoned that connection?", zh: 协调者知道那条连接已被放弃吗？}
       until: {offsets.committed: {group: billing, offset: 6}}
+      recap: true
       focus: [orders/0]
       pace: express
       reveal:

@@ -85,6 +85,7 @@ lesson:
         en: "All twenty. Billing's position has a leader epoch that the new log never had, so the position is reset and billing starts over."
         zh: 全部：billing 的位置带着旧的 epoch，新日志里从没有过。位置失效，billing 便从头读起。
     - compare: before-3-2
+      from: {fault.fired: {fault: 2}}
       pace: express
       look: [processed, unseen]
       ask:

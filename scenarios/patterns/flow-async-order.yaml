@@ -109,11 +109,13 @@ lesson:
         en: "They cannot place orders: {count(failed)} attempts have failed. A mail outage blocks every purchase, even though the items are in stock."
         zh: 下不了单：已失败 {count(failed)} 次。就因为发不了邮件，明明有货，谁也买不成。
     - compare: queue
+      from: {node.crashed: {node: mail}}
+      recap: true
       pace: express
       look: [failed, lost-effect, call.latency.p50]
       ask:
-        en: "Now each order is a call to stock plus a record for mail and points. Mail is down for the same minute. What do customers notice?"
-        zh: 现在每笔订单是一次库存调用，加一条给邮件和积分的消息。邮件同样停一分钟。顾客呢？
+        en: "Now each order is a call to stock (odd #) and a record for mail and points (even #). Mail fails again. What do customers notice?"
+        zh: 现在每笔订单是一次库存调用（奇数号），加一条给邮件和积分的消息（偶数号）。邮件同样停一分钟。顾客呢？
       answers:
         - text: {en: "They still cannot place orders", zh: 同样下不了单}
           right: {failed: ">= 1"}

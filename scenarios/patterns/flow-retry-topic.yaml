@@ -23,8 +23,7 @@ clients:
     producer: {acks: all, linger.ms: 0}
     send:
       - {topic: orders, count: 3, start: 2s, every: 200ms, key: "customer-{2 - n % 2}", value: "order {n}"}
-      # 00:30:08 on January 1, 2026; the clocks show 00:00 at time 0.
-      - {topic: orders, count: 1, start: 8s, key: customer-3, value: "order 4", timestamp: 1767227408000}
+      - {topic: orders, count: 1, start: 8s, key: customer-3, value: "order 4", timestamp: now + 30min}
   billing:
     consumer: {group.id: billing, auto.offset.reset: earliest}
     subscribe: [orders]
@@ -89,6 +88,7 @@ lesson:
         en: "Order 2 failed too. The retry topic's consumer, retrier, waited until each order was due, and has now charged both."
         zh: 订单 2 也失败了。重试主题的消费者 retrier 等每笔订单到期再处理，现在两笔都已扣款。
       until: {record.effect: {partition: retry-5s/0, offset: 1}}
+      recap: true
       focus: [retrier]
       pace: express
     - say:
@@ -98,7 +98,7 @@ lesson:
       focus: [shop/4]
       pace: express
     - ask:
-        en: "The broker has appended order 4. When does billing receive it?"
+        en: "The broker has appended order 4 with that timestamp. When does billing receive it?"
         zh: Broker 已经写入订单 4。billing 什么时候收到它？
       answers:
         - text: {en: "In 30 minutes", zh: 30 分钟后}
@@ -129,6 +129,7 @@ lesson:
         en: "The long delay blocks the short one. Use one topic per delay, such as 5 s, 1 min and 10 min: then the oldest record is always due first."
         zh: 长延迟挡住了短延迟。每种延迟各用一个主题（如 5 秒、1 分钟、10 分钟），最旧的消息就总是最先到期。
     - compare: in-place
+      until: {record.effect: {record: shop/3}}
       pace: express
       look: [order-key, lost-effect]
       ask:

@@ -173,6 +173,12 @@ private:
                     place,
                     fmt::format("this stop (event #{}) comes before the previous step's stop (#{})",
                                 done.stop->event.value, done.begin.event.value));
+            const auto* compare = std::get_if<Compare>(&step.what);
+            if (compare == nullptr || !compare->from || !done.beside || !done.stop_beside) continue;
+            const auto from = find_stop(*compare->from, *prepared.runs[*done.beside]);
+            if (!from || from->event >= done.stop_beside->event)
+                complain(compare->from->place,
+                         "the second run does not reach this event before the step's stop");
         }
     }
 

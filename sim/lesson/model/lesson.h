@@ -98,6 +98,7 @@ struct Compare {
     std::vector<std::string> look;  ///< names of `expect`
     Text reveal;
     Place place;
+    std::optional<StopAt> from = std::nullopt;  ///< where the question is asked
 };
 /// A setting that a challenge lets a person choose.
 struct SettingChoice {
@@ -134,6 +135,7 @@ struct Step {
     Pace pace = Pace::normal;
     std::vector<Text> hints;
     Place place;
+    bool is_recap = false;  ///< the takeaway shows its picture
 
     /// Of Ask, and of Compare if it asks.
     const Question* question() const;

@@ -109,6 +109,12 @@ private:
                 fork = std::max(fork, core::Instant{end.ns / 50});
             done.opening = at_time(fork, one);
             done.opening_beside = at_time(fork + lag_at_opening(one, other, fork), other);
+            if (const auto from = compare.from ? find_stop(*compare.from, other) : std::nullopt) {
+                done.opening_beside = *from;
+                done.opening = find_stop(*compare.from, one).value_or(at_time(from->time, one));
+                if (done.stop && done.opening.time > done.stop->time)
+                    done.opening = at_time(from->time, one);
+            }
             judge(*compare.question, done, *second, done.stop_beside);
         }
         for (const std::string& name : compare.look)

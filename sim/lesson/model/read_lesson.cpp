@@ -161,6 +161,7 @@ private:
         }
         set_stage(view, found[0]);
         if (view["until"].in_file()) step.until = stop(view["until"]);
+        step.is_recap = view["recap"].boolean();
         step.focus = things(view["focus"], told());
         step.views = strings(view["show"]["views"]);
         if (view["chart"].in_file()) step.chart = chart(view["chart"]);
@@ -203,9 +204,10 @@ private:
         refuse(asks || kind == "compare", "ask or compare", {"reveal"});
         refuse(asks || kind == "try", "ask or try", {"hints"});
         refuse(kind == "compare", "compare", {"look"});
+        refuse(kind == "compare" && asks, "compare and ask", {"from"});
         refuse(kind == "try", "try",
                {"in", "goal", "acts", "solution", "solution.set", "debrief", "impossible"});
-        refuse(kind != "try", "say, ask or compare", {"until", "pace", "chart"});
+        refuse(kind != "try", "say, ask or compare", {"until", "pace", "chart", "recap"});
     }
 
     StopAt stop(const ShapedValue& view) {
@@ -329,6 +331,7 @@ private:
         if (asks) compare.question = question(view);
         for (const ShapedValue& item : view["look"].items_or_self())
             compare.look.push_back(figure(item));
+        if (view["from"].in_file()) compare.from = stop(view["from"]);
         compare.reveal = text(view["reveal"]);
         return compare;
     }

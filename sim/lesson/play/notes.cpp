@@ -122,6 +122,9 @@ private:
             span.is_event = step.until && step.until->event && (second || !prepared.beside);
             if (!prepared.beside) span.since = prepared.begin.event;
         }
+        if (const auto* compare = std::get_if<Compare>(&step_.what);
+            compare != nullptr && compare->from && !is_told_)
+            span.is_event = find_stop(*compare->from, run) == stop;
         if (is_told_ && question != nullptr && (second || !prepared_.beside))
             for (const Answer& answer : question->answers)
                 if (const auto* occurs = std::get_if<Occurs>(&answer.right))

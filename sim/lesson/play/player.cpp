@@ -23,6 +23,8 @@ std::size_t LessonPlayer::pictured_step() const {
     if (now() != nullptr) return step_;
     const std::vector<Step>& steps = lesson().steps;
     for (std::size_t i = steps.size(); i-- > 0;)
+        if (steps[i].is_recap) return i;
+    for (std::size_t i = steps.size(); i-- > 0;)
         if (steps[i].until || steps[i].chart || std::holds_alternative<Compare>(steps[i].what))
             return i;
     return steps.size() - 1;

@@ -108,6 +108,21 @@ public:
                     fmt::format("{}", fmt::join(records | std::views::values, ", ")));
     }
 
+    /// A stage with many partitions shows only some of their leaders.
+    void add_leaders() {
+        std::map<std::string_view, std::map<std::int32_t, std::string_view>> leaders;
+        for (const ReplicaView& replica : view_.replicas())
+            if (replica.role == ReplicaRole::leader &&
+                view_.log_of(replica.partition) == &replica &&
+                cursor_.recording.scenario().topic(name(replica.partition.topic)) != nullptr)
+                leaders[name(replica.partition.topic)][replica.partition.index] =
+                    name(replica.node);
+        for (const auto& [topic, nodes] : leaders)
+            if (nodes.size() > 3 && nodes.size() <= 6 && speaks_of({"brokers", "leaders"}))
+                add({"leaders of {}:", "{} 的各 leader："}, topic,
+                    fmt::format("{}", fmt::join(nodes | std::views::values, ", ")));
+    }
+
     void add_idle_members() {
         for (const GroupView& group : view_.groups()) {
             const auto idle = std::ranges::count_if(group.members, [&](const MemberView& one) {
@@ -180,6 +195,7 @@ private:
 void add_state(Tags& tags, const Cursor& cursor, std::string_view words,
                std::string_view language) {
     StateTagger tagger(tags, cursor, words, language);
+    tagger.add_leaders();
     tagger.add_partitions();
     tagger.add_idle_members();
     tagger.add_work();

@@ -65,13 +65,16 @@ Bilingual commit_words(scenario::Commit::When when) {
     UNREACHABLE("a commit without words");
 }
 
+bool has_own_profile(const scenario::Client& client) {
+    return !client.profile.empty() && client.profile != "java-4.1" &&
+           client.profile != scenario::Client::java;
+}
+
 void add_habits(Tags& tags, const scenario::Client& client, std::string_view language) {
     const auto add = [&](Bilingual name, std::string value) {
         add_tag(tags, {.name = filled(name, language, client.family), .value = std::move(value)});
     };
-    if (!client.profile.empty() && client.profile != "java-4.1" &&
-        client.profile != scenario::Client::java)
-        add({"{} uses", "{} 使用"}, client.profile);
+    if (has_own_profile(client)) add({"{} uses", "{} 使用"}, client.profile);
     if (client.producer && client.producer->send.size() == 1)
         if (const scenario::Send& send = client.producer->send.front();
             send.count >= 20 && send.every > core::Duration{})
@@ -89,6 +92,20 @@ void add_habits(Tags& tags, const scenario::Client& client, std::string_view lan
                                         language, process.threads));
     if (!client.consumer->group().empty())
         add({"{} commits", "{} 提交偏移量："}, filled(commit_words(process.commit.when), language));
+}
+
+/// Records whose timestamp is not the time at which they are sent.
+void add_timestamps(Tags& tags, const scenario::Client& client, std::string_view language) {
+    if (!client.producer) return;
+    for (const scenario::Send& send : client.producer->send)
+        if (send.timestamp_shift > core::Duration{})
+            add_tag(
+                tags,
+                {NoteTag::Kind::change,
+                 filled({"timestamp of what {} sends from {} on:", "{} 从 {} 起所发消息的时间戳："},
+                        language, client.family, time_words(send.start)),
+                 filled({"{} in the future", "{} 之后"}, language,
+                        time_words(send.timestamp_shift))});
 }
 
 std::string name_of_value(const Value& value, std::string_view language) {
@@ -223,9 +240,16 @@ void add_background(Tags& tags, const Lesson& lesson, const scenario::Scenario& 
         if (const auto fix = static_cast<core::Fix>(i); run.cluster.fixes.is_taken_out(fix))
             add_tag(tags, {.name = filled({"Kafka before", "Kafka 尚无"}, language),
                            .value = std::string(core::to_string(fix))});
+    // A default of another client library would look like a setting that the application made.
+    for (const scenario::Client& client : run.clients)
+        if (has_own_profile(client) && client.producer)
+            std::erase_if(all,
+                          [&](const auto& one) { return one.second == &client.producer->config; });
     add_settings([&](const std::string& name) {
         return name != "group.id" && contains(lesson.practice.settings, name);
     });
+    if (text.contains("timestamp"))
+        for (const scenario::Client& client : run.clients) add_timestamps(tags, client, language);
     for (const scenario::Client& client : run.clients) add_habits(tags, client, language);
 }
 

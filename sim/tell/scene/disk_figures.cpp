@@ -60,7 +60,7 @@ private:
              true},
             {{"written", "写入设备"}, &DiskSample::written_bytes, theme().leader},
             {{"read", "从设备读取"}, &DiskSample::read_bytes, theme().in_sync},
-            {{"pages not in memory", "缓存未命中的页"},
+            {{"cache misses (pages)", "缓存未命中的页"},
              &DiskSample::pages_missed,
              theme().consumer,
              false}};

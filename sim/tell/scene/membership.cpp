@@ -27,6 +27,13 @@ Membership membership_of(const Moment& moment, std::string_view client) {
 
 bool commits_now(const Moment& moment, const GroupPartitionView& partition, core::Offset position) {
     if (position <= partition.committed.value_or(core::Offset{0})) return false;
+    // A commit below the position has just been stored, and only its response is still due.
+    const auto is_stored = [&](const trace::Event& event) {
+        const auto* stored = std::get_if<trace::OffsetsCommitted>(&event.payload);
+        return stored != nullptr && event.time == moment.view.now() &&
+               stored->client == partition.assigned && stored->partition == partition.partition;
+    };
+    if (std::ranges::any_of(moment.lately, is_stored)) return false;
     const auto is_commit = [](core::ApiKey api) {
         return api == core::ApiKey::offset_commit || api == core::ApiKey::txn_offset_commit;
     };

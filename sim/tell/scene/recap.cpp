@@ -186,6 +186,10 @@ private:
                                                    polled->offset + polled->count}));
             polls_[{event.node, polled->partition, polled->offset}] = {
                 polled->count, polled->content, polled->index};
+        } else if (std::holds_alternative<trace::BatchAppended>(payload)) {
+            last_appends_.insert_or_assign(event.node, event);
+        } else if (const auto* lost = std::get_if<trace::DiskLost>(&payload)) {
+            note_torn_write(event, *lost);
         } else if (const auto* led = std::get_if<trace::LeaderStarted>(&payload)) {
             leaders_[led->partition] = event.node;
         } else if (const auto* read = std::get_if<trace::ReadReplicaChanged>(&payload)) {
@@ -200,6 +204,25 @@ private:
         } else if (const auto* phase = std::get_if<trace::RunPhase>(&payload)) {
             is_settling_ = phase->phase >= trace::Phase::settle;
         }
+    }
+
+    /// A loss of less than the last batch leaves a part of that batch on disk.
+    void note_torn_write(const trace::Event& event, const trace::DiskLost& lost) {
+        const auto last = last_appends_.find(event.node);
+        if (last == last_appends_.end()) return;
+        const auto& batch = std::get<trace::BatchAppended>(last->second.payload);
+        const std::string_view file = names_.text(lost.file);
+        const std::string directory =
+            fmt::format("{}-{}/", names_.text(batch.partition.topic), batch.partition.index);
+        if (lost.bytes >= batch.bytes || !file.starts_with(directory) || !file.ends_with(".log"))
+            return;
+        EventGroup torn{event, event};
+        add(torn, last->second);
+        const Bilingual words{"torn write on {0}: only {1} of the {2} bytes of {3} are on disk",
+                              "{0} 只写了一部分：{3} 共 {2} 字节，只有 {1} 字节落盘"};
+        torn_writes_[event.id] = fmt::format(
+            fmt::runtime(words.in(language_)), names_.text(event.node), batch.bytes - lost.bytes,
+            batch.bytes, in_words(torn.records, torn.count, torn.extremes));
     }
 
     trace::Name source_of(trace::Name consumer, trace::Partition partition) {
@@ -309,8 +332,10 @@ private:
         if constexpr (std::is_same_v<Fact, NodeStarted>) {
             return {event.time > core::Instant{0} && !is_settling_, fact.incarnation > 1 ? 1 : 0};
         } else if constexpr (std::is_same_v<Fact, FaultFired>) {
-            // What is done before the first record only sets the scene.
-            return {has_own_line(names_.text(fact.action)), fact.fault, batches_.empty() ? -55 : 0};
+            // What is done before the first record, or the first poll, only sets the scene.
+            const std::string_view action = names_.text(fact.action);
+            const bool is_setup = action == "reset-offsets" ? polls_.empty() : batches_.empty();
+            return {has_own_line(action), fact.fault, is_setup ? -55 : 0};
         } else if constexpr (std::is_same_v<Fact, FaultEnded>) {
             return {has_own_line(action_of(fact.fault)) && !is_settling_,
                     actions_[fact.fault].value};
@@ -444,9 +469,12 @@ private:
         const RecapLine line{group.last, group.events,
                              in_words(group.records, group.count, group.extremes),
                              names_.text(group.other), &group.first};
+        const auto torn = torn_writes_.find(group.last.id);
+        const std::string text =
+            torn != torn_writes_.end() ? torn->second : line_of(line, run_, language_);
         return {
             .when = when(tells_state(group) ? group.last.time : group.first.time, group.last.time),
-            .text = core::printable(line_of(line, run_, language_) + ending_of(group.last)),
+            .text = core::printable(text + ending_of(group.last)),
             .node = std::string(names_.text(group.last.node)),
             .weight = group.weight};
     }
@@ -488,6 +516,8 @@ private:
     std::set<std::pair<std::int32_t, core::Instant>> fault_ends_;
     std::set<std::pair<trace::Name, core::Instant>> returns_;
     std::map<std::pair<trace::Name, trace::Partition>, core::Offset> committed_;
+    std::map<trace::Name, trace::Event> last_appends_;
+    std::map<trace::EventId, std::string> torn_writes_;
     std::set<trace::Name> identified_;
     bool is_settling_ = false;
 };

@@ -184,6 +184,10 @@ struct RecapSentences : SentenceWriter {
                     in(fact.partition));
     }
     std::string operator()(const trace::RecordRefused& fact) const {
+        // No request has timed out: this is the producer's own TimeoutException.
+        if (fact.error == core::ErrorCode::request_timed_out)
+            return tell({"send() fails for {1}: no buffer space or metadata within max.block.ms",
+                         "{1} 的 send() 失败：max.block.ms 内没有等到缓冲区或元数据"});
         return tell({"send() fails immediately for {1}: {2}", "{1} 的 send() 立即失败：{2}"},
                     core::to_string(fact.error));
     }

@@ -230,7 +230,14 @@ void fill_position(Column& column, const scenario::Client& client, const Consume
 /// What it has taken and not finished, a chip each.
 void add_work(const StageParts& parts, const ConsumedView& read, std::vector<Chip>& work) {
     const ReplicaView* log = parts.moment.view.log_of(read.partition);
+    // Next to the side effect that it has just had, a record would look like a duplicate.
+    const auto& lately = parts.moment.lately;
+    const auto* done = lately.empty() || lately.back().node != read.node
+                           ? nullptr
+                           : std::get_if<trace::RecordEffect>(&lately.back().payload);
     for (const core::Offset offset : read.in_work) {
+        if (done != nullptr && done->partition == read.partition && done->offset == offset)
+            continue;
         Chip chip = chip_of(parts, read, offset, record_at(log, offset, parts.moment.index));
         chip.fill = {parts.theme().panel};
         chip.pen = {parts.theme().consumer, parts.line() * 1.6, Dash::dashed};

@@ -77,7 +77,7 @@ Bilingual loss_words(const Moment& moment) {
     };
     if (!has(Harm::Kind::skipped)) return {"lost after ack", "条确认后丢失"};
     return has(Harm::Kind::lost) ? Bilingual{"lost or skipped", "条丢失或跳过"}
-                                 : Bilingual{"lost: skipped", "条被跳过"};
+                                 : Bilingual{"skipped", "条被跳过"};
 }
 
 /// A large number, and what it counts.

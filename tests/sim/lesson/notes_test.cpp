@@ -161,6 +161,29 @@ TEST(Notes, count_every_record_that_a_second_group_skipped_and_say_when_a_node_w
     EXPECT_THAT(lines_in(screen.notes_below), Contains("mail crashes (back at 13.500 s)"));
 }
 
+TEST(Notes, of_a_takeaway_are_those_of_the_recap_step) {
+    const Screen screen = shown_by(at_the_end_of("offsets/commit-regress.yaml", "the-late-note"));
+    ASSERT_NE(screen.notes_below.callout(), nullptr);
+    EXPECT_THAT(screen.notes_below.callout()->text, HasSubstr("commits offset 6"));
+}
+
+TEST(Notes, say_how_much_of_a_torn_batch_is_on_disk) {
+    LessonPlayer player(prepare(from_library("disk/disk-torn-tail.yaml", "half-an-order")).value());
+    player.arrived();
+    EXPECT_THAT(lines_in(shown_by(player).notes_below),
+                Contains("torn write on broker-2: only 42 of the 85 bytes of #5 are on disk"));
+}
+
+TEST(Opening, of_a_comparison_can_be_an_event_that_only_the_second_run_has) {
+    const auto move =
+        prepare(from_library("durability/reassign-partition.yaml", "moving-a-partition")).value();
+    const PreparedStep& step = move->steps[4];
+    EXPECT_EQ(step.opening.time, core::Instant{} + core::seconds(5));
+    TraceReader reader(move->runs[step.beside.value_or(0)]->store());
+    EXPECT_EQ(trace::kind_of(reader.at(reader.lower_bound(step.opening_beside.event)).payload),
+              "node.crashed");
+}
+
 TEST(Opening, of_a_comparison_comes_after_what_both_runs_have_in_common) {
     const auto bitrot = prepare(from_library("disk/disk-bitrot.yaml", "one-bit")).value();
     EXPECT_GT(bitrot->steps[2].opening.time, core::Instant{} + core::seconds(1))
