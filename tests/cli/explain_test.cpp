@@ -325,6 +325,30 @@ expect: {}
     expect_facts(text, {"的偏移量 0 和 orders/4 的偏移量 0"}, {"没有 Leader"});
 }
 
+TEST_F(Explain, a_restarted_producer_does_not_send_the_request_of_its_previous_process) {
+    expect_facts(sample("crash-before-request-leaves.yaml"),
+                 {"Before shop/3 was acknowledged, shop crashed"}, {"writes shop/3", "ompaction"});
+}
+
+TEST_F(Explain, the_summary_names_a_batch_that_overtook_the_first_one) {
+    expect_facts(part(explain("idem-first-batch-hole"), "failed:", " What happened "),
+                 {"had no state for shop and accepted a later batch first"});
+}
+
+TEST_F(Explain, a_timeout_that_the_broker_reports_is_not_logged_as_a_disconnect) {
+    expect_facts(sample("broker-times-out.yaml"),
+                 {"Got error produce response with correlation id 15 "},
+                 {"PRODUCE request with correlation id 15 "});
+}
+
+TEST_F(Explain, metrics_forget_a_revoked_partition_and_a_removed_replica) {
+    const auto ends_above_zero = [&](const char* file, const std::string& metric) {
+        return std::regex_search(sample(file), std::regex(metric + R"( \d+ → \d+ → [1-9])"));
+    };
+    EXPECT_FALSE(ends_above_zero("revoked-partition.yaml", "billing-1 records-lag-max"));
+    EXPECT_FALSE(ends_above_zero("moved-partition.yaml", "UnderReplicatedPartitions"));
+}
+
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {
     for (const char* question : {"", " --check failed", " --check lost-unheard"}) {
         expect_facts(sample(std::string("refused-invoice.trace") + question),

@@ -91,6 +91,20 @@ bool blames_processing(TraceReader& reader, const Explanation& explanation) {
     return false;
 }
 
+/// A sentence that says "writes shop/3" must cite a batch that holds shop/3.
+void expect_own_batch(const Recording& recording, const Explanation& explanation,
+                      const Sentence& sentence, const trace::Event& event) {
+    const auto* batch = std::get_if<trace::BatchAppended>(&event.payload);
+    for (const std::string& record : explanation.records) {
+        if (batch == nullptr || !sentence.text.contains(" writes " + record + " ")) continue;
+        bool holds_it = false;
+        for (std::int32_t i = 0; i < batch->count; ++i)
+            holds_it |= recording.index().record_at(recording.index().as_sent(batch->content), i) ==
+                        parse_record(record, recording.names());
+        EXPECT_TRUE(holds_it) << sentence.text;
+    }
+}
+
 void expect_relevant_events(const Recording& recording, const Explanation& explanation) {
     const Subject subject(recording, explanation);
     TraceReader reader(recording.store());
@@ -100,6 +114,7 @@ void expect_relevant_events(const Recording& recording, const Explanation& expla
                 const std::size_t place = reader.lower_bound(id);
                 ASSERT_LT(place, reader.size()) << sentence.text;
                 const trace::Event& event = reader.at(place);
+                expect_own_batch(recording, explanation, sentence, event);
                 EXPECT_TRUE(event.id == id && subject.concerns(event))
                     << "#" << id.value << " " << trace::kind_of(event.payload) << " in \""
                     << sentence.text << "\" for: " << explanation.headline;

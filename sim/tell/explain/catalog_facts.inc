@@ -69,6 +69,10 @@ MESSAGE(fact_rejected, "{node} rejected {record} with {meaning}",
     "{node} 拒绝了 {record}：{meaning}")
 MESSAGE(fact_error_after_write, "{node} had written {record}, but responded with {meaning}",
     "{node} 已经写入 {record}，却返回了 {meaning}")
+MESSAGE(fact_sequence_overtaken,
+    "{node} had no state for {sender} and accepted a later batch first, so the sequence number of "
+    "{record} no longer fit",
+    "{node} 没有 {sender} 的状态，先接受了后面的批次，{record} 的序号因此对不上了")
 MESSAGE(fact_no_key,
     "{record} has no key, which the compacted topic {topic} requires, so its whole batch failed",
     "{record} 没有键，而启用日志压缩的主题 {topic} 要求有键，所以整个批次失败")
@@ -460,8 +464,8 @@ MESSAGE(error_not_enough_replicas_after_append,
 MESSAGE(error_invalid_record, "a record in the batch failed validation", "批次中有消息没有通过校验")
 MESSAGE(error_invalid_timestamp, "a timestamp is too far from the broker's clock",
     "时间戳与 Broker 的时钟相差太大")
-MESSAGE(error_out_of_order_sequence_number, "an earlier batch of this producer is missing",
-    "缺少这个生产者更早的批次")
+MESSAGE(error_out_of_order_sequence_number, "the leader expects another sequence number",
+    "Leader 期待的是另一个序号")
 MESSAGE(error_unknown_producer_id, "the broker has no state for this producer",
     "Broker 没有这个生产者的状态")
 MESSAGE(error_kafka_storage_error, "the broker's disk failed", "Broker 的磁盘出了故障")

@@ -395,7 +395,7 @@ MESSAGE(fault_clock_skew, "a clock error of {value} on {target}", "{target} 的�
 MESSAGE(fault_clock_forward, "a wait of {target}", "等待 {target}")
 MESSAGE(fault_clock_drift, "clock drift on {target}", "{target} 的时钟漂移")
 MESSAGE(fault_wipe, "a disk wipe on {target}", "清空 {target} 的磁盘")
-MESSAGE(fault_heal, "the end of other faults", "结束其他故障")
+MESSAGE(fault_heal, "the recovery from earlier faults", "从先前的故障中恢复")
 MESSAGE(fault_scale, "a change in the number of {first} instances to {second}",
     "把 {first} 的实例数改为 {second}")
 MESSAGE(fault_create_topic, "the creation of topic {target}", "创建主题 {target}")

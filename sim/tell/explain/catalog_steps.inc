@@ -85,6 +85,9 @@ MESSAGE(step_truncated, "{node} truncates {partition} from offset {from} to {to}
 MESSAGE(step_truncated_record,
     "{node} truncates {partition} to offset {end}, which removes {record} (offset {at})",
     "{node} 把 {partition} 截断到偏移量 {end}，{record}（偏移量 {at}）被删除")
+MESSAGE(step_sequence_overtaken,
+    "{node} accepts a later batch of {sender}, which has overtaken {record}",
+    "{node} 接受了 {sender} 后面的批次，它超过了 {record}")
 MESSAGE(step_recovered_without,
     "The log of {partition} on {node} now ends at offset {end}, without {record} (offset {at})",
     "{node} 上 {partition} 的日志现在止于偏移量 {end}，不含 {record}（偏移量 {at}）")

@@ -21,7 +21,7 @@ namespace {
 std::vector<Fact> weightiest(const std::vector<Fact>& facts, std::size_t count,
                              std::int32_t least = 1) {
     std::set<std::size_t> chosen;
-    for (std::int32_t weight = 3; weight >= least; --weight) {
+    for (std::int32_t weight = Fact::weight_max; weight >= least; --weight) {
         std::vector<std::size_t> equals;
         for (std::size_t i = 0; i < facts.size(); ++i)
             if (facts[i].weight == weight) equals.push_back(i);

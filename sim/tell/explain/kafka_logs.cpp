@@ -117,6 +117,7 @@ private:
         core::Instant sent;
         trace::Name to;
         std::int32_t correlation_id = 0;
+        bool is_answered = false;
     };
     /// What a broker itself knows of a partition's leader.
     struct KnownLeader {
@@ -171,6 +172,7 @@ private:
             attempts_[{event_->node, fact.batch}] = {event_->time, fact.to, fact.correlation_id};
     }
     void on(const trace::BatchAcknowledged& fact) { attempts_.erase({event_->node, fact.batch}); }
+    void on(const trace::MessageDelivered& fact);
     void on(const trace::BatchRetried&);
     void on(const trace::BatchFailed&);
     void on(const trace::PositionReset&);
@@ -316,6 +318,13 @@ void KafkaLog::on(const trace::BatchFailed& fact) {
     add_stale_metadata(fact.partition, fact.error, "");
 }
 
+void KafkaLog::on(const trace::MessageDelivered& fact) {
+    if (fact.api != core::ApiKey::produce || fact.kind != trace::Kind::response) return;
+    for (auto& [batch, attempt] : attempts_)
+        attempt.is_answered |= batch.first == fact.to && attempt.to == fact.from &&
+                               attempt.correlation_id == fact.correlation_id;
+}
+
 void KafkaLog::on(const trace::BatchRetried& fact) {
     const auto entry = attempts_.extract({event_->node, fact.batch});
     if (entry.empty()) return;
@@ -329,7 +338,7 @@ void KafkaLog::on(const trace::BatchRetried& fact) {
     std::string message;
     if (fact.error == core::ErrorCode::network_exception)
         message = fmt::format("Disconnected from node {}", id_of(attempt->to));
-    if (fact.error == core::ErrorCode::request_timed_out) {
+    if (fact.error == core::ErrorCode::request_timed_out && !attempt->is_answered) {
         // The client gave up waiting: it has closed the connection by itself.
         message = fmt::format("Disconnected from node {} due to timeout", id_of(attempt->to));
         add("INFO", network_client,

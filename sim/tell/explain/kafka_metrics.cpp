@@ -22,7 +22,8 @@ private:
     struct PartitionState {
         core::BrokerId leader = core::no_broker;
         std::int32_t in_sync = 0;
-        std::int32_t replicas = 0;  ///< the most that ever were in sync
+        std::int32_t replicas = 0;  ///< without those that a reassignment is adding
+        bool was_moved = false;     ///< until then, `replicas` is the largest ISR so far
         std::int32_t min_isr = 1;   ///< what its leader asks for
     };
 
@@ -39,13 +40,14 @@ private:
     }
     std::string here() const { return std::string(names_.text(event_->node)); }
     void count_replicas();
-    void note_lag(trace::Name reader, trace::Partition partition);
+    void note_lag(trace::Name reader);
 
     void on(const trace::LeaderElected& fact) {
         PartitionState& state = partitions_[fact.partition];
         state.leader = fact.leader;
         state.in_sync = fact.isr.count;
-        state.replicas = std::max<std::int32_t>(state.replicas, fact.isr.count);
+        if (!state.was_moved)
+            state.replicas = std::max<std::int32_t>(state.replicas, fact.isr.count);
         if (fact.first) state.min_isr = Words{names_, what_.scenario, "en"}.min_isr(fact.partition);
         if (fact.unclean && fact.leader != core::no_broker)
             add(here(), "UncleanLeaderElectionsPerSec", "kafka.controller:type=ControllerStats", 1);
@@ -55,13 +57,24 @@ private:
                 std::string_view name) {
         PartitionState& state = partitions_[partition];
         state.in_sync = isr.count;
-        state.replicas = std::max<std::int32_t>(state.replicas, isr.count);
+        if (!state.was_moved) state.replicas = std::max<std::int32_t>(state.replicas, isr.count);
         if (!is_before()) add(broker(state.leader), name, std::string(replica_manager), 1);
         count_replicas();
     }
     void on(const trace::IsrShrunk& fact) { on_isr(fact.partition, fact.isr, "IsrShrinksPerSec"); }
     void on(const trace::IsrExpanded& fact) {
         on_isr(fact.partition, fact.isr, "IsrExpandsPerSec");
+    }
+    void on(const trace::ReassignmentStarted& fact) {
+        partitions_[fact.partition].was_moved = true;
+    }
+    void on(const trace::ReassignmentEnded& fact) {
+        PartitionState& state = partitions_[fact.partition];
+        state.was_moved = true;
+        state.replicas = fact.replicas.count;
+        state.in_sync = fact.isr.count;
+        state.min_isr = std::min(state.min_isr, state.replicas);
+        count_replicas();
     }
     void on(const trace::TopicDeleted& fact) {
         std::erase_if(partitions_, [&](const auto& one) { return one.first.topic == fact.topic; });
@@ -76,20 +89,28 @@ private:
     }
     void on(const trace::RecordPolled& fact) {
         positions_[{event_->node, fact.partition}] = fact.offset + fact.count;
-        note_lag(event_->node, fact.partition);
+        note_lag(event_->node);
+    }
+    void on(const trace::PartitionRevoked& fact) {
+        if (positions_.erase({event_->node, fact.partition}) > 0) note_lag(event_->node);
+    }
+    void on(const trace::NodeCrashed&) { forget_positions(); }
+    void on(const trace::NodeStopped&) { forget_positions(); }
+    void forget_positions() {
+        if (std::erase_if(positions_,
+                          [&](const auto& one) { return one.first.first == event_->node; }) > 0)
+            note_lag(event_->node);
     }
     void on(const trace::HwAdvanced& fact) {
         if (fact.role != trace::Role::leader) return;
         ends_[fact.partition] = fact.hw;
         for (const auto& [reader, position] : positions_)
-            if (reader.second == fact.partition) note_lag(reader.first, fact.partition);
+            if (reader.second == fact.partition) note_lag(reader.first);
     }
-    void on(const trace::GroupRebalanced& fact) {
+    void on(const trace::GroupRebalanced&) {
         if (is_before()) return;
         add(here(), "group-completed-rebalance-count",
-            fmt::format("kafka.server:type=group-coordinator-metrics (group {})",
-                        names_.text(fact.group)),
-            1);
+            "kafka.server:type=group-coordinator-metrics", 1);
     }
     template <class Other>
     void on(const Other&) {}
@@ -144,12 +165,13 @@ void Gauges::count_replicas() {
     set(here(), "OfflinePartitionsCount", "kafka.controller:type=KafkaController", offline);
 }
 
-void Gauges::note_lag(trace::Name reader, trace::Partition partition) {
-    const auto end = ends_.find(partition);
-    if (end == ends_.end()) return;
+/// The largest lag among the partitions that the consumer still reads.
+void Gauges::note_lag(trace::Name reader) {
     const std::string client(names_.text(reader));
-    const std::int64_t lag =
-        std::max<std::int64_t>(end->second - positions_[{reader, partition}], 0);
+    std::int64_t lag = 0;
+    for (auto at = positions_.lower_bound({reader, {}});
+         at != positions_.end() && at->first.first == reader; ++at)
+        lag = std::max<std::int64_t>(lag, ends_[at->first.second] - at->second);
     set(client, "records-lag-max",
         fmt::format("kafka.consumer:type=consumer-fetch-manager-metrics,client-id={}", client),
         lag);

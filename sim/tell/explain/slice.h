@@ -52,6 +52,7 @@ struct Focus {
 
 /// Something that decided the fate of a record.
 struct Fact {
+    static constexpr std::int32_t weight_max = 4;  ///< no summary makes sense without it
     Place place = 0;
     std::int32_t weight = 1;  ///< 1: background; 2: a step toward the harm; 3: the deciding step
     Statement statement;

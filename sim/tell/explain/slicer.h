@@ -47,7 +47,8 @@ private:
         trace::Name awaits;                                ///< the broker of the request in flight
         core::ErrorCode response = core::ErrorCode::none;  ///< to the last request
         core::ErrorCode retried_for = core::ErrorCode::none;  ///< the first retry
-        std::int32_t rejections = 0;  ///< requests that were answered with an error
+        std::int32_t rejections = 0;              ///< requests that were answered with an error
+        std::optional<trace::BatchSent> request;  ///< the last one
         std::optional<trace::BatchAppended> first_write;
         bool kept_a_retry = false;  ///< the first copy in the final log was written by a retry
         std::vector<Replica> replicas;
@@ -158,6 +159,7 @@ private:
     void about(const trace::CallAnswered&);
     void about(const trace::CallRefused&);
     void about(const trace::ServiceEffect&);
+    void on(const trace::BatchAppended&);
     void on(const trace::ProducerIdentified&);
     bool is_stalled_producer(trace::Partition partition) const;
     void on(const trace::BatchRetried&);
@@ -292,6 +294,7 @@ private:
     std::map<trace::MessageId, Watched> watched_;
     std::map<trace::Name, std::string> down_;                ///< with a clause that says how
     std::pair<trace::Partition, core::Offset> first_input_;  ///< of the first record, if emitted
+    std::set<trace::Name> harmlessly_down_;  ///< by a fault that the harm does not need
     std::set<trace::Name> halting_, wiped_, lost_unsynced_, damaged_;
     std::set<trace::Name> deleted_topics_;
     std::set<trace::Partition> reassigned_;

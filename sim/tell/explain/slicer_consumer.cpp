@@ -288,8 +288,13 @@ void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
     if (fact.offset <= offset_ || cursor.committed > offset_) return;
     tells = true;
     const auto read = progress().readings.find(group);
+    const scenario::Client* client = words_.scenario.client(words_.name(fact.client));
+    const bool commits_first =
+        client != nullptr && client->consumer &&
+        client->consumer->process.commit.when == scenario::Commit::When::before;
+    const std::string how = commits_first ? "commit: before" : "";
     const Arguments arguments{
-        {"how", words_.aside(auto_committing_.contains(fact.client) ? "enable.auto.commit" : "")}};
+        {"how", words_.aside(auto_committing_.contains(fact.client) ? "enable.auto.commit" : how)}};
     if (read == progress().readings.end())
         note(aspect::skipped, members_.contains(fact.client) ? 1 : 3,
              Message::fact_committed_unpolled, arguments);

@@ -102,7 +102,9 @@ bool Slicer::drop_from(trace::Partition partition, core::Offset end, Message ste
         offset_ = cut->offset;
         std::erase_if(replicas, is_cut);
         dropped = true;
-        tell(step, {{"end", end}});
+        // That one replica has to fetch it again does not matter to a consumer.
+        if (tells_log_ || replicas.empty() || fate().readable.empty() || fate().writes.size() > 1)
+            tell(step, {{"end", end}});
         note(aspect::erased, replicas.empty() && fact != Message::fact_truncated ? 3 : 2, fact,
              {{"end", end}});
     });

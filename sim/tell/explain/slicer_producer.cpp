@@ -98,6 +98,7 @@ void Slicer::about(const trace::BatchSent& fact) {
     Progress& sending = progress();
     ++sending.attempts;
     sending.awaits = fact.to;
+    sending.request = fact;
     sending.response = ErrorCode::none;
     if (!tells_log_) return;
     tell(fact.attempt > 1 ? Message::step_request_again : Message::step_request,
@@ -131,11 +132,11 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     constexpr unsigned aspects = unwritten | reordered | delayed | unpaired;
     if (error == ErrorCode::not_enough_replicas)
         return note(aspects, 3, Message::fact_isr_too_small, arguments);
-    note(aspects | (is_written ? rewritten : 0), 3,
-         is_written ? Message::fact_error_after_write : Message::fact_rejected, arguments);
     if (error == ErrorCode::invalid_record && !fate().has_key &&
         topic_setting(words_.scenario, topic, "cleanup.policy", "delete").contains("compact"))
         note(unwritten, 3, Message::fact_no_key, {{"topic", topic}});
+    note(aspects | (is_written ? rewritten : 0), 3,
+         is_written ? Message::fact_error_after_write : Message::fact_rejected, arguments);
 }
 
 void Slicer::about(const trace::ProduceAnswered& fact) {
@@ -220,6 +221,24 @@ void Slicer::about(const trace::BatchFailed& fact) {
 }
 
 void Slicer::about(const trace::AlarmRaised&) { tell(Message::step_alarm); }
+
+/// A leader that has no state for a producer accepts any sequence number
+/// (ProducerAppendInfo.checkSequence).
+void Slicer::on(const trace::BatchAppended& fact) {
+    if (fact.role != trace::Role::leader || fact.control || fact.producer_id.value < 0) return;
+    for_each_record([&] {
+        const std::optional<trace::BatchSent>& ours = progress().request;
+        if (!ours || !progress().pending || progress().first_write ||
+            ours->partition != fact.partition || ours->producer_id != fact.producer_id ||
+            ours->producer_epoch != fact.producer_epoch ||
+            ours->base_sequence >= fact.base_sequence)
+            return;
+        const std::size_t facts = slice_.facts.size();
+        note(unwritten | reordered | delayed | unpaired, Fact::weight_max,
+             Message::fact_sequence_overtaken);
+        if (slice_.facts.size() > facts) tell(Message::step_sequence_overtaken);
+    });
+}
 
 void Slicer::on(const trace::ProducerIdentified&) {
     for_each_record([&] {

@@ -238,6 +238,7 @@ void Slicer::on(const trace::ConnectionClosed& fact) {
         const bool is_refused = fact.reason == trace::CloseCause::refused;
         tell(is_refused ? Message::step_connection_refused : Message::step_connection_timed_out, {},
              words_.name(fact.to));
+        if (is_refused && harmlessly_down_.contains(fact.to)) return;
         note(aspect::unwritten, 1,
              is_refused ? Message::fact_connection_refused : Message::fact_connection_timed_out);
     });
@@ -248,6 +249,10 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
     const std::string event = words_.state(fact, {}, event_).clause;
     tell_node(step);
     if (ends_process) down_[node] = event;
+    harmlessly_down_.erase(node);
+    if (const Firing* firing = firing_behind();
+        firing != nullptr && focus_.irrelevant_faults.contains(firing->fact.fault))
+        harmlessly_down_.insert(node);
     for_each_record([&] {
         const std::vector<Replica>& replicas = progress().replicas;
         if (!replicas.empty() && std::ranges::all_of(replicas, [&](const Replica& replica) {

@@ -69,7 +69,10 @@ private:
     }
 
     void on(const trace::NodeStarted&) {
-        if (is_sender()) batches_.clear();
+        if (!is_sender()) return;
+        // Batch numbers and correlation IDs start over, also those of a request that never left.
+        batches_.clear();
+        leaving_.clear();
     }
     void on(const trace::RecordMade& fact) {
         if (!includes(fact.record, 1)) return;
