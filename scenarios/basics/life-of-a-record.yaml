@@ -150,6 +150,7 @@ lesson:
         - {en: "Billing has read all three records. Are any missing from the leader's log?", zh: "看 Leader 的日志：三条 billing 都读过了。少了什么吗？"}
         - {en: "Unlike a traditional queue, a log keeps a record after it is read.", zh: "日志像一本书，不像信箱：读了不会少。"}
       until: {record.processed: {record: shop/3}}
+      recap: true
       focus: [orders/0]
       reveal:
         en: "Reading removes nothing. Another consumer could read all three records, even tomorrow."

@@ -53,10 +53,9 @@ void draw_harm_sign(Sketch& sketch, Point centre, double radius, HarmSign sign,
             sketch.line(at(-0.35, -0.35), at(0.35, 0.35), pen);
             return sketch.line(at(-0.35, 0.35), at(0.35, -0.35), pen);
         case HarmSign::duplicate:
-            // Two sheets, because a digit would be read as the number of copies.
-            sketch.polyline({at(-0.42, 0.2), at(-0.42, -0.42), at(0.2, -0.42)}, pen);
-            return sketch.polygon({at(-0.15, -0.15), at(0.5, -0.15), at(0.5, 0.5), at(-0.15, 0.5)},
-                                  {theme.panel});
+            // An equals sign, because a digit would be read as the number of copies.
+            sketch.line(at(-0.42, -0.22), at(0.42, -0.22), pen);
+            return sketch.line(at(-0.42, 0.22), at(0.42, 0.22), pen);
         case HarmSign::out_of_order:
             sketch.line(at(0.45, 0), at(-0.45, 0), pen);
             return sketch.polyline({at(-0.1, -0.35), at(-0.45, 0), at(-0.1, 0.35)}, pen);

@@ -191,7 +191,10 @@ private:
         } else if (const auto* lost = std::get_if<trace::DiskLost>(&payload)) {
             note_torn_write(event, *lost);
         } else if (const auto* led = std::get_if<trace::LeaderStarted>(&payload)) {
-            leaders_[led->partition] = event.node;
+            former_leaders_[led->partition] = {std::exchange(leaders_[led->partition], event.node),
+                                               event.id};
+        } else if (const auto* came = std::get_if<trace::MessageDelivered>(&payload)) {
+            if (came->api == core::ApiKey::fetch) last_fetches_[{came->to, came->from}] = event.id;
         } else if (const auto* read = std::get_if<trace::ReadReplicaChanged>(&payload)) {
             read_replicas_[{event.node, read->partition}] = read->replica;
         } else if (const auto* fired = std::get_if<trace::FaultFired>(&payload)) {
@@ -227,7 +230,12 @@ private:
 
     trace::Name source_of(trace::Name consumer, trace::Partition partition) {
         const auto follower = read_replicas_.find({consumer, partition});
-        if (follower == read_replicas_.end()) return leaders_[partition];
+        if (follower == read_replicas_.end()) {
+            // What a poll returns may have been fetched before the leader changed.
+            const auto [former, change] = former_leaders_[partition];
+            const bool is_older = last_fetches_[{consumer, leaders_[partition]}] < change;
+            return is_older && former != trace::Name{} ? former : leaders_[partition];
+        }
         const trace::Name* name =
             run_.store.names().find(fmt::format("broker-{}", follower->second.value));
         return name != nullptr ? *name : leaders_[partition];
@@ -516,6 +524,8 @@ private:
     std::set<std::pair<std::int32_t, core::Instant>> fault_ends_;
     std::set<std::pair<trace::Name, core::Instant>> returns_;
     std::map<std::pair<trace::Name, trace::Partition>, core::Offset> committed_;
+    std::map<trace::Partition, std::pair<trace::Name, trace::EventId>> former_leaders_;
+    std::map<std::pair<trace::Name, trace::Name>, trace::EventId> last_fetches_;  ///< by to, from
     std::map<trace::Name, trace::Event> last_appends_;
     std::map<trace::EventId, std::string> torn_writes_;
     std::set<trace::Name> identified_;

@@ -16,6 +16,7 @@ namespace {
 struct LinkState {
     bool connected = false;
     bool busy = false;  ///< it carries more than routine, or has just lost a message
+    int heading = 0;    ///< messages on their way there, less those on their way back
     Barrier there = Barrier::none;
     Barrier back = Barrier::none;
 };
@@ -37,7 +38,9 @@ std::map<Pair, LinkState> links_of(const StageParts& parts) {
     const auto use = [&](trace::Name from, trace::Name to) {
         const auto link =
             links.find(std::minmax(std::string(parts.name(from)), std::string(parts.name(to))));
-        if (link != links.end()) link->second.busy = true;
+        if (link == links.end()) return;
+        link->second.busy = true;
+        link->second.heading += parts.name(from) < parts.name(to) ? 1 : -1;
     };
     const Moment& moment = parts.moment;
     for (const MessageView& one : moment.view.in_flight())
@@ -141,21 +144,23 @@ void draw_links(StageParts& parts) {
         const std::string& id = parts.list.entities.back().id;
         if (link.busy || link.there != Barrier::none || link.back != Barrier::none ||
             parts.look.selected.contains(id) || parts.look.focus.contains(id))
-            parts.sketch.polyline(way, {quiet       ? faded(theme.link, 0.6)
-                                        : link.busy ? theme.in_sync
-                                                    : theme.edge,
+            parts.sketch.polyline(way, {quiet                           ? faded(theme.link, 0.6)
+                                        : link.busy && !(there && back) ? theme.in_sync
+                                                                        : theme.edge,
                                         parts.line() * (quiet ? 0.6 : 1.5),
                                         link.connected ? Dash::solid : Dash::dotted});
-        const double middle = length_of(way) / 2;
+        // A queue of messages reaches past the middle, and must not cover what holds it up.
+        const double share = link.heading > 1 ? 0.84 : link.heading < -1 ? 0.16 : 0.5;
+        const double mark = length_of(way) * share;
         if (there || back) {
-            draw_gap(parts, way, middle);
+            draw_gap(parts, way, mark);
             if (there != back) {
                 std::vector<Point> open = way;
                 if (there) std::ranges::reverse(open);
-                draw_arrow(parts, open, middle + parts.layout.small * 1.6);
+                draw_arrow(parts, open, length_of(way) / 2 + parts.layout.small * 1.6);
             }
         } else if (link.there == Barrier::slow || link.back == Barrier::slow) {
-            draw_spring(parts, way, middle);
+            draw_spring(parts, way, mark);
         }
         parts.sketch.end();
     }
