@@ -349,6 +349,30 @@ TEST_F(Explain, metrics_forget_a_revoked_partition_and_a_removed_replica) {
     EXPECT_FALSE(ends_above_zero("moved-partition.yaml", "UnderReplicatedPartitions"));
 }
 
+TEST_F(Explain, a_rerun_has_the_same_harm_only_if_it_has_the_same_cause) {
+    expect_facts(sample("stops-for-another-reason.yaml"),
+                 {"The cause is fault 0", "web stops with REQUEST_TIMED_OUT is 0"});
+    expect_facts(sample("loss-changes-its-reason.yaml"), {"The cause is fault 0"},
+                 {"partly due to fault 1"});
+}
+
+TEST_F(Explain, the_effects_of_a_fault_that_was_not_needed_are_no_reasons) {
+    expect_facts(sample("slow-transaction.yaml"),
+                 {"No fault was needed", "outlasted transaction.timeout.ms"},
+                 {"was unavailable", "transaction.timeout.ms=10000 for web"});
+    expect_facts(sample("harmless-deletion.yaml"), {"No fault was needed: billing committed"});
+}
+
+TEST_F(Explain, transactions_are_told_apart_and_their_ids_can_expire) {
+    expect_facts(sample("transaction-never-started.yaml"), {"shop asks to commit"},
+                 {"decides to commit"});
+    expect_facts(sample("expired-transactional-id.yaml"),
+                 {"forgotten the idle transactional.id of pipeline-2",
+                  "transactional.id.expiration.ms=604800000"},
+                 {"pipeline-3 stops"});
+    expect_facts(sample("all-aborted.yaml"), {"A rerun with isolation.level=read_committed"});
+}
+
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {
     for (const char* question : {"", " --check failed", " --check lost-unheard"}) {
         expect_facts(sample(std::string("refused-invoice.trace") + question),

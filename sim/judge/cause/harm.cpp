@@ -238,8 +238,9 @@ std::int64_t measure(const Harm& harm, const Outcome& outcome) {
         }
         case Harm::Kind::not_reached: return std::ranges::count(report.not_reached, harm.name);
         case Harm::Kind::stopped:
-            return sum_over_clients(harm, report, [](const ClientRow& client) {
-                return client.stopped_by.empty() ? 0 : 1;
+            return sum_over_clients(harm, report, [&](const ClientRow& client) {
+                const bool is_other = harm.others > 0 && client.stopped_by != harm.name;
+                return client.stopped_by.empty() || is_other ? 0 : 1;
             });
         case Harm::Kind::failed_sends: return failed_sends_in(harm, outcome);
         case Harm::Kind::stall: {

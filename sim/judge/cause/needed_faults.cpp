@@ -42,9 +42,12 @@ void note_topic_changes(const scenario::Action& action, std::vector<scenario::To
 class FaultSearch {
 public:
     FaultSearch(Lab& lab, const Harm& harm)
-        : lab_(lab), harm_(harm), has_one_reason_(harm.others == 0) {
+        : lab_(lab), harm_(harm), similar_(harm), has_one_reason_(harm.others == 0) {
         // A fault is a cause even if, without it, something else would have done similar harm.
         harm_.others = INT64_MAX;
+        if (harm.kind == Harm::Kind::failed_sends && harm.reason.empty())
+            for (const auto& [key, count] : lab.original().failures)
+                if (key.first == harm.who && count >= harm.amount) harm_.reason = key.second;
         const std::vector<FaultRow>& rows = lab.original().report.faults;
         for (std::size_t i = 0; i < lab.scenario().faults.size(); ++i) {
             const auto fault = static_cast<std::int32_t>(i);
@@ -68,10 +71,10 @@ public:
         }
         if (!lab_.reproduces(harm_)) return std::move(found_);
         const Outcome* calm = with_only({});
-        if (calm != nullptr) found_.without_any = value_of(harm_, *calm);
+        if (calm != nullptr) found_.without_any = value_in(*calm);
         const bool needs_faults = !keeps_harm(calm);
         const bool adds_nothing =
-            calm != nullptr && measure(harm_, *calm) >= harm_.amount - harm_.amount / 10;
+            calm != nullptr && amount_in(*calm) >= harm_.amount - harm_.amount / 10;
         // Dropping faults in groups narrows them down with fewer reruns than testing each one.
         in_groups_ =
             suspects_.size() > tested_singly_max ||
@@ -94,6 +97,21 @@ public:
     }
 
 private:
+    /// While some of the harm keeps its reason, the rest has not gone by getting another one.
+    const Harm& counted_in(const Outcome& outcome) const {
+        return harm_.kind == Harm::Kind::check && measure(harm_, outcome) > 0 ? similar_ : harm_;
+    }
+    std::int64_t amount_in(const Outcome& outcome) const {
+        return measure(counted_in(outcome), outcome);
+    }
+    std::int64_t value_in(const Outcome& outcome) {
+        const std::int64_t value = value_of(counted_in(outcome), outcome);
+        const Harm all{.kind = harm_.kind, .name = harm_.name};
+        const bool is_count = all.kind == Harm::Kind::check || all.kind == Harm::Kind::stopped ||
+                              all.kind == Harm::Kind::failed_sends;
+        found_.counts_a_part |= is_count && measure(all, outcome) > value;
+        return value;
+    }
     FaultRole& role_of(std::int32_t fault) {
         return found_.faults[static_cast<std::size_t>(fault)];
     }
@@ -119,7 +137,7 @@ private:
     /// such as a group's first rebalance.
     bool keeps_harm(const Outcome* outcome) const {
         const std::int64_t least = harm_.amount - harm_.amount / (harm_.stall ? 5 : 2);
-        return outcome != nullptr && measure(harm_, *outcome) >= std::max<std::int64_t>(least, 1);
+        return outcome != nullptr && amount_in(*outcome) >= std::max<std::int64_t>(least, 1);
     }
     /// Removing any fault shifts the timing a little, so small differences mean nothing.
     bool differs(std::int64_t amount) const {
@@ -134,9 +152,9 @@ private:
         for (std::size_t i = 0; i < faults.size(); ++i) {
             const Outcome* outcome = outcome_of(reruns[i]);
             if (outcome == nullptr) continue;
-            const std::int64_t amount = measure(harm_, *outcome);
+            const std::int64_t amount = amount_in(*outcome);
             FaultRole& role = role_of(faults[i]);
-            role.without = value_of(harm_, *outcome);
+            role.without = value_in(*outcome);
             role.role = amount == 0             ? Role::needed
                         : !differs(amount)      ? Role::irrelevant
                         : amount < harm_.amount ? Role::contributes
@@ -242,6 +260,7 @@ private:
 
     Lab& lab_;
     Harm harm_;
+    Harm similar_;  ///< also counts what has only changed its reason
     bool has_one_reason_;
     Faults idle_, repairs_, suspects_;
     Faults essential_;  ///< without any one of them, `keeps_harm` is false

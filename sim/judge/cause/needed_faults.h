@@ -40,6 +40,8 @@ struct NeededFaults {
     /// For a check: the violation of the original run to tell. If possible it is one that also
     /// occurs with only the `sufficient` faults.
     std::optional<CheckRow::Seen> example;
+    /// A rerun had more harm of this name, for another reason or elsewhere, than its value says.
+    bool counts_a_part = false;
 };
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm);

@@ -141,7 +141,7 @@ bool Situation::on_node_event(const trace::Event& event) {
         Node& node = nodes_[event.node];
         node = {.runs = true,
                 .incarnation = started->incarnation,
-                .changed = {.event = event.id},
+                .changed = {.event = event.id, .fault = node.changed.fault},
                 .is_fenced = node.is_fenced};
     } else if (std::holds_alternative<trace::NodeCrashed>(fact) ||
                std::holds_alternative<trace::NodeStopped>(fact)) {

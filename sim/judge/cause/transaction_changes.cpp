@@ -99,9 +99,20 @@ void long_transactions(Draft& d) {
 }
 
 void short_transactions(Draft& d) {
-    for (const scenario::Client& client : d.scenario.clients)
-        if (is_transactional(d, client) && !client.profile.starts_with("librdkafka"))
+    for (const scenario::Client& client : d.scenario.clients) {
+        const scenario::Settings* settings = scenario::producer_settings_of(client);
+        const bool is_short =
+            settings != nullptr && number_in(in_force(core::ConfigRole::producer, *settings,
+                                                      "transaction.timeout.ms")) <= 10'000;
+        if (is_transactional(d, client) && !is_short && !client.profile.starts_with("librdkafka"))
             set_producer(d, client, "transaction.timeout.ms", "10000");
+    }
+}
+
+void transactional_id_expiration(Draft& d) {
+    if (std::ranges::count(d.outcome.report.clients, "INVALID_PRODUCER_ID_MAPPING",
+                           &ClientRow::stopped_by) > 0)
+        d.set_brokers("transactional.id.expiration.ms", "604800000");
 }
 
 /// A read_committed consumer gets a record only once its transaction has ended.
@@ -136,6 +147,15 @@ constexpr ChangeRow transaction_rows[] = {
     {"strict-markers", strict_markers, {.loss = 4, .isolation = 5, .atomicity = 7}},
     {"verification", verification, {.slow_read = 8, .atomicity = 8}},
     {"long-transactions", long_transactions, {.failure = 7}},
+    {"transactional-id-expiration",
+     transactional_id_expiration,
+     {.loss = 9,
+      .unprocessed = 9,
+      .duplicate = 9,
+      .redelivery = 9,
+      .failure = 9,
+      .slow_read = 9,
+      .repeated_effect = 9}},
     {"short-transactions", short_transactions, {.slow_read = 5}},
     {"commit-every-record", commit_every_record, {.slow_read = 8}},
 };

@@ -73,6 +73,9 @@ MESSAGE(fact_sequence_overtaken,
     "{node} had no state for {sender} and accepted a later batch first, so the sequence number of "
     "{record} no longer fit",
     "{node} 没有 {sender} 的状态，先接受了后面的批次，{record} 的序号因此对不上了")
+MESSAGE(fact_stale_leader,
+    "{node} accepted {record}, because it had not learned that {broker} was the new leader",
+    "{node} 还不知道 {broker} 已是新 Leader，于是接受了 {record}")
 MESSAGE(fact_no_key,
     "{record} has no key, which the compacted topic {topic} requires, so its whole batch failed",
     "{record} 没有键，而启用日志压缩的主题 {topic} 要求有键，所以整个批次失败")

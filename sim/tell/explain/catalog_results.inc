@@ -179,6 +179,8 @@ MESSAGE(summary_reduced,
     "{before}",
     "试过的改动都不能避免它，但改用 {change} 后，{measure} 从 {before} 变为 {after}")
 MESSAGE(summary_no_fix, "No change that was tried prevents it", "试过的改动都不能避免它")
+MESSAGE(summary_no_proven_fix, "No rerun proves that one of the changes tried prevents it",
+    "没有哪次重新运行能证明试过的改动可以避免它")
 MESSAGE(why_no_fault, "No fault was needed: the configuration alone does it",
     "不需要任何故障：仅凭配置就会如此")
 MESSAGE(why_no_fault_rerun,
@@ -277,6 +279,10 @@ MESSAGE(measure_failed_with, "the number of sends that fail with {error}",
 MESSAGE(measure_stopped, "the number of stopped applications", "停止的应用数量")
 MESSAGE(measure_stall, "the stall", "停滞时间")
 MESSAGE(measure_such, "the number of such {check} cases", "这类 {check} 的数量")
+MESSAGE(measure_such_stops, "the number of times that {client} stops with {check}",
+    "{client} 因 {check} 停止的次数")
+MESSAGE(measure_such_failures, "the number of sends of {client} that fail in this way",
+    "{client} 这样失败的发送数量")
 MESSAGE(measure_not_judged, "the number of checks not judged", "无法判定的检查数量")
 MESSAGE(group_violations, "{check}: {count}{where}; {reason}", "{check}：{count}{where}；{reason}")
 MESSAGE(group_failed, "failed: {count} ({sender}); {error}", "failed：{count}（{sender}）；{error}")

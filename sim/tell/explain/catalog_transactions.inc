@@ -36,8 +36,8 @@ MESSAGE(step_decides_abort,
     "Coordinator {node} decides to abort the transaction of {id}",
     "协调者 {node} 决定中止 {id} 的事务")
 MESSAGE(step_commit_marker,
-    "The commit marker at offset {offset} of {partition} makes {record} visible",
-    "{partition} 偏移量 {offset} 处的提交标记使 {record} 可见")
+    "The commit marker at offset {offset} of {partition} commits {record}",
+    "{partition} 偏移量 {offset} 处的提交标记提交了 {record}")
 MESSAGE(step_abort_marker,
     "The abort marker at offset {offset} of {partition} aborts {record} (offset {at})",
     "{partition} 偏移量 {offset} 处的中止标记中止了 {record}（偏移量 {at}）")
@@ -80,8 +80,12 @@ MESSAGE(fact_abort_marker,
     "transaction {number} of {owner}",
     "{partition} 偏移量 {offset} 处的标记中止了属于 {owner} 的事务 {number} 的 {record}")
 MESSAGE(fact_aborts,
-    "{owner} aborted transaction {number}",
-    "{owner} 中止了事务 {number}")
+    "{owner} asked to abort transaction {number}",
+    "{owner} 请求中止事务 {number}")
+MESSAGE(fact_transactional_id_expired,
+    "The coordinator had forgotten the idle transactional.id of {node} "
+    "(transactional.id.expiration.ms)",
+    "协调者已经删除了 {node} 闲置的 transactional.id（transactional.id.expiration.ms）")
 MESSAGE(fact_aborts_without_rewind,
     "{owner} aborted transaction {number} with the output for {record}, and did not seek back "
     "to read that record again",
@@ -145,6 +149,9 @@ MESSAGE(change_verification,
 MESSAGE(change_long_transactions,
     "The coordinator then waits longer before it aborts a transaction",
     "这样协调者会等待更久才中止事务")
+MESSAGE(change_transactional_id_expiration,
+    "The coordinator then keeps an idle transactional.id for a week",
+    "这样协调者会把闲置的 transactional.id 保留一周")
 MESSAGE(change_short_transactions,
     "The coordinator then aborts an abandoned transaction sooner",
     "这样协调者会更早中止被遗弃的事务")

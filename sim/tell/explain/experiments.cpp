@@ -156,8 +156,15 @@ Arguments Experiments::measured(std::int64_t value) const {
     // Reruns count only the violations that have the same consumer, topic and reason.
     const bool is_part = harm_.kind == cause::Harm::Kind::check &&
                          std::ranges::count(findings_.harms, harm_.name, &cause::Harm::name) > 1;
-    return {{"measure", is_part ? words_.say(Message::measure_such, {{"check", harm_.name}})
-                                : measure_name(harm_, words_)},
+    std::string name = measure_name(harm_, words_);
+    if (is_part || needed_.counts_a_part) {
+        Message such = Message::measure_such;
+        if (harm_.kind == cause::Harm::Kind::stopped) such = Message::measure_such_stops;
+        if (harm_.kind == cause::Harm::Kind::failed_sends) such = Message::measure_such_failures;
+        if (such != Message::measure_such_failures || harm_.reason.empty())
+            name = words_.say(such, {{"check", harm_.name}, {"client", harm_.who}});
+    }
+    return {{"measure", name},
             {"before", measure_text(harm_, value_before())},
             {"after", measure_text(harm_, value)}};
 }
@@ -181,7 +188,9 @@ std::vector<Sentence> Experiments::fault_sentences() const {
     std::vector<std::int32_t> irrelevant, untested;
     for (const cause::FaultRole& one : needed_.faults) {
         const bool is_main = contains(main, one.fault);
-        if (!is_main && one.role == FaultRole::untested) untested.push_back(one.fault);
+        if (!is_main && one.role == FaultRole::untested &&
+            !contains(needed_.alternative, one.fault))
+            untested.push_back(one.fault);
         if (!is_main && one.role == FaultRole::irrelevant) irrelevant.push_back(one.fault);
         const bool mitigates = !is_main && one.role == FaultRole::mitigates && !needs_no_fault();
         if (!is_main && !mitigates && one.role != FaultRole::contributes &&
@@ -316,7 +325,9 @@ std::string Experiments::fix() const {
         arguments.emplace_back("change", describe(partial->change));
         words_.append(text, Message::summary_reduced, arguments);
     } else if (!others.empty()) {
-        words_.append(text, Message::summary_no_fix);
+        const bool is_open = contains(others, Result::avoids_fault, &cause::Attempt::result) ||
+                             contains(others, Result::avoids_work, &cause::Attempt::result);
+        words_.append(text, is_open ? Message::summary_no_proven_fix : Message::summary_no_fix);
     }
     return text;
 }

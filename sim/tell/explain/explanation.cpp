@@ -25,7 +25,8 @@ std::vector<Fact> weightiest(const std::vector<Fact>& facts, std::size_t count,
         std::vector<std::size_t> equals;
         for (std::size_t i = 0; i < facts.size(); ++i)
             if (facts[i].weight == weight) equals.push_back(i);
-        if (!equals.empty() && chosen.size() < count) chosen.insert(equals.front());
+        const bool has_start = weight == Fact::weight_max - 1 && !chosen.empty();
+        if (!equals.empty() && chosen.size() < count && !has_start) chosen.insert(equals.front());
         for (; !equals.empty() && chosen.size() < count; equals.pop_back())
             chosen.insert(equals.back());
     }

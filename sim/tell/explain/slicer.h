@@ -113,6 +113,7 @@ private:
     void interrupt(Message step, Message fact, bool ends_process);
     const Firing* firing_behind() const;
     bool is_irrelevant_disk_trouble() const;
+    bool is_irrelevant_deletion(trace::Name topic) const;
     bool hits_slice(const trace::FaultFired& fact);
     bool is_our_log(trace::Name file) const;
     void tell_message(const Watched& watched, Message message, Message fact, Arguments arguments);
@@ -290,7 +291,8 @@ private:
     std::set<trace::Name> auto_committing_;
     std::map<trace::Name, trace::TxnBegun> begun_;  ///< the open transaction of each client
     std::vector<Followed> transactions_;
-    std::map<std::int32_t, Firing> firings_;  ///< the last of each fault
+    std::set<std::string, std::less<>> expired_ids_;  ///< transactional IDs
+    std::map<std::int32_t, Firing> firings_;          ///< the last of each fault
     std::map<trace::MessageId, Watched> watched_;
     std::map<trace::Name, std::string> down_;                ///< with a clause that says how
     std::pair<trace::Partition, core::Offset> first_input_;  ///< of the first record, if emitted

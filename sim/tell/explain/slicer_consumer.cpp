@@ -289,10 +289,12 @@ void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
     tells = true;
     const auto read = progress().readings.find(group);
     const scenario::Client* client = words_.scenario.client(words_.name(fact.client));
-    const bool commits_first =
-        client != nullptr && client->consumer &&
-        client->consumer->process.commit.when == scenario::Commit::When::before;
-    const std::string how = commits_first ? "commit: before" : "";
+    std::string how;
+    if (client != nullptr && client->consumer) {
+        const scenario::Commit::When when = client->consumer->process.commit.when;
+        if (when == scenario::Commit::When::before) how = "commit: before";
+        if (when == scenario::Commit::When::stored) how = "commit: stored";
+    }
     const Arguments arguments{
         {"how", words_.aside(auto_committing_.contains(fact.client) ? "enable.auto.commit" : how)}};
     if (read == progress().readings.end())

@@ -57,6 +57,9 @@ void Slicer::about(const trace::BatchAppended& fact) {
         return;
     }
     tell(writing.first_write ? Message::step_written_again : Message::step_written);
+    if (const core::BrokerId elected = leadership_[fact.partition].last_leader;
+        elected != core::no_broker && words_.broker(elected) != words_.name(event_->node))
+        note(aspect::erased, 3, Message::fact_stale_leader, {{"broker", words_.broker(elected)}});
     if (has_it && latest_transaction() == nullptr) note_rewrite(fact);
     note_late_write();
     if (const auto& kept = fate().readable;
@@ -236,13 +239,13 @@ void Slicer::on(const trace::TopicDeleted& fact) {
     if (!concerns_topic(fact.topic)) return;
     deleted_topics_.insert(fact.topic);
     tell(Message::step_topic_deleted);
-    note(aspect::all, 3, Message::fact_topic_deleted);
+    if (!is_irrelevant_deletion(fact.topic)) note(aspect::all, 3, Message::fact_topic_deleted);
 }
 
 void Slicer::on(const trace::TopicCreated& fact) {
     if (!concerns_topic(fact.topic)) return;
     tell(Message::step_topic_created);
-    if (deleted_topics_.contains(fact.topic))
+    if (deleted_topics_.contains(fact.topic) && !is_irrelevant_deletion(fact.topic))
         note(aspect::unwritten | aspect::skipped | aspect::reread, 2,
              Message::fact_topic_recreated);
 }
@@ -288,7 +291,7 @@ void Slicer::on(const trace::LeaderElected& fact) {
     tell(fact.unclean ? Message::step_elected_unclean : Message::step_elected, arguments,
          words_.broker(fact.leader));
     const bool is_written = progress_.empty() || progress_.front().first_write.has_value();
-    if (fact.unclean && is_written)
+    if (fact.unclean && is_written && slice_.trail.replicas[fact.partition].size() > 1)
         note(aspect::erased, 3, Message::fact_elected_unclean, arguments);
 }
 

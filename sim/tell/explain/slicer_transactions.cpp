@@ -1,6 +1,7 @@
 // The transactions that hold the records: who ended them, who fenced whom, and which marker
 // decided.
 
+#include "sim/scenario/transactions.h"
 #include "sim/tell/explain/slicer.h"
 
 #include <algorithm>
@@ -137,9 +138,20 @@ void Slicer::on(const trace::TxnFailed& fact) {
     const std::size_t told = steps_.size();
     for_own_transaction(fact.transaction, [&](const Followed&) { tell(message); });
     if (steps_.size() == told && focus_.nodes.contains(event_->node)) tell(message);
+    const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
+    if (fact.error == core::ErrorCode::invalid_producer_id_mapping && client != nullptr &&
+        follows(event_->node) && expired_ids_.contains(scenario::transactional_id_of(*client)))
+        note(aspect::all & ~aspect::erased, Fact::weight_max,
+             Message::fact_transactional_id_expired);
 }
 
 void Slicer::on(const trace::TxnChanged& fact) {
+    if (fact.state == trace::TxnState::dead)
+        expired_ids_.emplace(words_.names.text(fact.transactional_id));
+    // The ID is initialized again. A transaction that its coordinator never heard of is over too.
+    if (fact.state == trace::TxnState::empty && fact.cause != trace::TxnCause::loaded)
+        for (Followed& one : transactions_)
+            one.is_decided |= one.as.transactional_id == fact.transactional_id;
     const bool commits = fact.state == trace::TxnState::prepare_commit;
     if (!commits && fact.state != trace::TxnState::prepare_abort) return;
     const Message forced = fact.cause == trace::TxnCause::fenced
@@ -154,7 +166,7 @@ void Slicer::on(const trace::TxnChanged& fact) {
             continue;
         const Arguments arguments = arguments_of({client, open}, words_);
         tell(forced, arguments);
-        note(aspect::all, 3, forced, arguments);
+        note(aspect::all, Fact::weight_max, forced, arguments);
         return;
     }
     for_each_transaction(

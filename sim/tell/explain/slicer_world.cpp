@@ -58,6 +58,19 @@ bool Slicer::is_irrelevant_disk_trouble() const {
     return has_fault;
 }
 
+/// The controller deletes a topic some requests after the fault that asked for it.
+bool Slicer::is_irrelevant_deletion(trace::Name topic) const {
+    bool has_fault = false;
+    for (const auto& [number, firing] : firings_) {
+        if (firing.fact.target != topic ||
+            words_.names.text(firing.fact.action) != scenario::DeleteTopic::word)
+            continue;
+        if (!focus_.irrelevant_faults.contains(number)) return false;
+        has_fault = true;
+    }
+    return has_fault;
+}
+
 /// Tells an event of a node, and names the fault that caused it in place of that fault's own step.
 bool Slicer::tell_node(Message message, const Arguments& arguments) {
     const Firing* firing = firing_behind();
@@ -300,7 +313,7 @@ void Slicer::on(const trace::NodeStarted&) {
 }
 
 void Slicer::on(const trace::ApplicationStopped& fact) {
-    if (!follows(event_->node) && !members_.contains(event_->node)) return;
+    if (!follows(event_->node) && !(members_.contains(event_->node) && progress_.empty())) return;
     const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
     const bool is_policy = !progress_.empty() && client != nullptr && client->producer &&
                            client->producer->on_failure == scenario::OnFailure::stop;
