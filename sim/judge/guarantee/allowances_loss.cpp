@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 namespace brokerscope::sim {
 
@@ -61,6 +62,16 @@ bool may_miss_downgrade(const RunRecord& run, const GroupTerms& group) {
                                [&](const Leadership& leader) { return leader.from > left; });
 }
 
+/// The partitions that a producer's transactions have written to.
+std::set<PartitionIndex> partitions_of(const RunRecord& run, trace::Name producer) {
+    std::set<PartitionIndex> partitions;
+    for (const Transaction& transaction : run.history.transactions().all())
+        if (transaction.client == producer)
+            for (const BatchIndex batch : transaction.batches)
+                partitions.insert(run.history.batches()[batch].partition);
+    return partitions;
+}
+
 }  // namespace
 
 Allowance Allowances::lost_acked(const Case& one) const {
@@ -91,6 +102,14 @@ Allowance Allowances::unsent(trace::Name producer, const Case& one) const {
         const auto& transactions = run_.history.transactions().all();
         const auto own = std::ranges::find(transactions, producer, &Transaction::client);
         if (own != transactions.end()) needed.push_back(state_partition(*own));
+        // Nor while the coordinator cannot write the markers of an earlier one.
+        if (own != transactions.end() &&
+            run_.history.transactions().states().unfinished().contains(own->as.transactional_id)) {
+            if (Allowance lost = run_.rewritten(needed.back(), std::nullopt, trace::no_event))
+                return lost;
+            for (const PartitionIndex partition : partitions_of(run_, producer))
+                needed.push_back(name_of(partition));
+        }
     }
     return run_.unfinished(std::array{producer}, needed);
 }
