@@ -64,6 +64,20 @@ bool date_by_jump(Harm& harm, std::string_view reader, std::span<const Jump> jum
     return true;
 }
 
+/// A record of a transaction is a duplicate once both copies are committed, although only the final
+/// audit finds that.
+void date_by_commit(Harm& harm, std::span<const trace::Event> commits) {
+    std::optional<trace::EventId> last;
+    for (const trace::Event& event : commits) {
+        const auto& marker = std::get<trace::MarkerAppended>(event.payload);
+        for (const core::Offset copy : {harm.offset, harm.other_offset})
+            if (marker.partition == harm.partition && marker.first_offset >= core::Offset{0} &&
+                marker.first_offset <= copy && copy < marker.offset)
+                last = event.id;
+    }
+    harm.since = std::min(harm.since, last.value_or(harm.since));
+}
+
 /// Adds the witnesses of a check that `harms` lacks. `last` is the cluster at the end of the run.
 void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const ClusterView& last,
                    std::span<const Jump> jumps, std::vector<Harm>& harms) {
@@ -100,6 +114,8 @@ void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const Clus
         // Only the final audit finds that a record cannot be read.
         harm.since = seen.event && check.name != "lost-acked" ? trace::EventId{*seen.event}
                                                               : last.last_event();
+        if (check.name == "dup-log" && !seen.offsets.empty())
+            harm.other_offset = core::Offset{seen.offsets.front()};
         add(*record);
     }
     // A report names only the first few. A consumer that skipped those skipped the next ones too.
@@ -127,10 +143,13 @@ std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& rep
     RecordLedger ledger(scenario);
     ClusterView view(reader.names());
     std::vector<Jump> jumps;
+    std::vector<trace::Event> commits;
     for (std::size_t place = 0; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         ledger.apply(event, view);
         view.apply(event);
+        if (const auto* marker = std::get_if<trace::MarkerAppended>(&event.payload))
+            if (marker->commit && marker->role == trace::Role::leader) commits.push_back(event);
         if (const auto* reset = std::get_if<trace::PositionReset>(&event.payload))
             if (reset->to > reset->from)
                 jumps.push_back({event.node, *reset, event.id,
@@ -144,8 +163,10 @@ std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& rep
         for (const CheckRow& check : report.checks)
             if (found_harm(check) && (check.name == "lost-effect") == first)
                 add_witnesses(check, ledger, view, jumps, harms);
-    for (Harm& harm : std::span(harms).subspan(seen))
+    for (Harm& harm : std::span(harms).subspan(seen)) {
+        if (harm.kind == Harm::Kind::written_twice) date_by_commit(harm, commits);
         harm.time = reader.at(std::min(reader.lower_bound(harm.since), reader.size() - 1)).time;
+    }
     std::ranges::stable_sort(harms, {}, &Harm::since);
     return harms;
 }

@@ -1,5 +1,6 @@
 #include "sim/lesson/play/state_tags.h"
 
+#include "sim/judge/trace/batch_identity.h"
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/recap.h"
 #include "sim/tell/scene/record_label.h"
@@ -41,8 +42,8 @@ std::map<trace::Name, ConsumerWork> work_at(const Cursor& cursor) {
             if (client == nullptr || !client->consumer || !client->consumer->process.given)
                 continue;
             for (std::int32_t i = 0; i < poll->count; ++i)
-                if (const auto id =
-                        cursor.recording.index().record_at(poll->content, poll->index + i))
+                if (const auto id = cursor.recording.index().record_at(
+                        identity_of(cursor.recording.index(), event), poll->index + i))
                     all[event.node].unprocessed[{poll->partition, poll->offset + i}] =
                         scene::shown_as(*id, cursor.recording.scenario(), cursor.recording.index(),
                                         reader.names());

@@ -43,6 +43,7 @@ constexpr FigureName figure_names[] = {
     {check_name(Check::eos_loop), "not processed exactly once", "未做到精确一次"},
     {check_name(Check::write_cycle), "interleaved transactions", "交错的事务"},
     {check_name(Check::read_cycle), "circular reads", "循环读取"},
+    {check_name(Check::inconsistent_offset), "offsets with two records", "对应两条消息的偏移量"},
     {check_name(Check::phantom), "read but never sent there", "读到了，却没人发到这里"},
     {check_name(Check::unseen), "not yet consumed", "消费者没有读到"},
     {"requests.fetch", "Fetch requests", "Fetch 请求"},

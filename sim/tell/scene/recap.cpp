@@ -1,6 +1,7 @@
 #include "sim/tell/scene/recap.h"
 
 #include "core/base/printable.h"
+#include "sim/judge/trace/batch_identity.h"
 #include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/recap_lines.h"
 #include "sim/tell/scene/record_label.h"
@@ -46,6 +47,7 @@ constexpr std::pair<std::string_view, int> kind_weights[] = {
     {"offsets.expired", 84}, {"commit.rejected", 86}, {"record.recognised", 90},
     {"record.parked", 80}, {"row.written", 46}, {"row.undone", 80}, {"call.answered", 42},
     {"call.refused", 82}, {"service.effect", 48}, {"txn.ended", 62}, {"txn.failed", 78},
+    {"marker.rejected", 90},
     {"txn.rejected", 80}, {"txn.skipped", 30}, {"marker.appended", 52},
     {"producer.identified", 62}, {"record.taken", 58},
     {"quorum.elected", 74}, {"vote.cast", 46}, {"voter.changed", 48}, {"reassignment.started", 78},
@@ -177,7 +179,7 @@ private:
                 batch.first.reset();
             batch.count += sent->count;
         } else if (const auto* batch = std::get_if<trace::BatchSent>(&payload)) {
-            const RecordSpan records{batch->count, batch->content};
+            const RecordSpan records{batch->count, identity_of(run_.index, event)};
             batches_[{event.node, batch->batch}] = records;
             requests_[{event.node, batch->partition, batch->correlation_id}] = records;
         } else if (const auto* polled = std::get_if<trace::RecordPolled>(&payload)) {
@@ -185,7 +187,7 @@ private:
             polls_.erase(from, polls_.lower_bound({event.node, polled->partition,
                                                    polled->offset + polled->count}));
             polls_[{event.node, polled->partition, polled->offset}] = {
-                polled->count, polled->content, polled->index};
+                polled->count, identity_of(run_.index, event), polled->index};
         } else if (std::holds_alternative<trace::BatchAppended>(payload)) {
             last_appends_.insert_or_assign(event.node, event);
         } else if (const auto* lost = std::get_if<trace::DiskLost>(&payload)) {
@@ -242,14 +244,15 @@ private:
     }
 
     template <class Fact>
-    RecordSpan records_in(trace::Name node, const Fact& fact) {
+    RecordSpan records_in(const trace::Event& event, const Fact& fact) {
+        const trace::Name node = event.node;
         if constexpr (std::is_same_v<Fact, trace::RecordPolled>) {
-            return {fact.count, fact.content, fact.index};
+            return {fact.count, identity_of(run_.index, event), fact.index};
         } else if constexpr (std::is_same_v<Fact, trace::RecordsCompacted>) {
             return {fact.to - fact.from, run_.index.as_sent(fact.content),
                     static_cast<std::int32_t>(fact.from - fact.batch_offset)};
         } else if constexpr (requires { fact.content, fact.count; }) {
-            return {fact.count, run_.index.as_sent(fact.content)};
+            return {fact.count, run_.index.as_sent(identity_of(run_.index, event))};
         } else if constexpr (requires { fact.record, fact.count; }) {
             return {.count = fact.count, .first = RecordId{node, fact.record}};
         } else if constexpr (requires { fact.record, fact.client; }) {
@@ -286,7 +289,7 @@ private:
         ++group.events;
         std::visit(
             [&]<class Fact>(const Fact& fact) {
-                group.last_span = records_in(event.node, fact);
+                group.last_span = records_in(event, fact);
                 if constexpr (requires { fact.error; })
                     group.is_repetitive = fact.error != core::ErrorCode::none;
                 if constexpr (requires { fact.failed; }) group.is_repetitive = fact.failed;

@@ -80,6 +80,15 @@ TEST(Harm, the_ledger_agrees_with_the_verdict) {
     }
 }
 
+TEST(Harm, the_output_of_a_zombie_is_a_duplicate_from_its_commit_on) {
+    const Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/transactions/txn-zombie-generation.yaml");
+    TraceReader reader(film.recording().store());
+    ASSERT_EQ(lasting(film.recording(), Harm::Kind::written_twice), 3);
+    for (const Harm& harm : film.recording().harms())
+        EXPECT_EQ(trace::kind_of(reader.at(reader.lower_bound(harm.since)).payload),
+                  "marker.appended");
+}
+
 TEST(Harm, records_are_lost_when_a_reset_jumps_over_them) {
     Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/loss/loss-retention-overtakes.yaml");
     const Recording& run = film.recording();
