@@ -373,6 +373,16 @@ TEST_F(Explain, transactions_are_told_apart_and_their_ids_can_expire) {
     expect_facts(sample("all-aborted.yaml"), {"A rerun with isolation.level=read_committed"});
 }
 
+TEST_F(Explain, only_a_leader_that_asks_for_an_isr_change_logs_and_counts_it) {
+    expect_facts(sample("fenced-leader.yaml"), {"UnderReplicatedPartitions"},
+                 {"IsrShrinksPerSec", "ISR updated to"});
+}
+
+TEST_F(Explain, a_reason_that_is_over_or_came_too_late_is_not_given) {
+    expect_facts(sample("batch-given-up.yaml"), {"gave up"}, {"kept retrying"});
+    expect_facts(sample("skipped-before-a-late-marker.yaml"), {"1 of 400 such cases"});
+}
+
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {
     for (const char* question : {"", " --check failed", " --check lost-unheard"}) {
         expect_facts(sample(std::string("refused-invoice.trace") + question),

@@ -3,6 +3,7 @@
 
 #include "subject.h"
 
+#include "sim/judge/trace/batch_identity.h"
 #include "sim/scenario/load.h"
 #include "sim/search/ordinary_scenario.h"
 #include "sim/session/trial.h"
@@ -99,7 +100,7 @@ void expect_own_batch(const Recording& recording, const Explanation& explanation
         if (batch == nullptr || !sentence.text.contains(" writes " + record + " ")) continue;
         bool holds_it = false;
         for (std::int32_t i = 0; i < batch->count; ++i)
-            holds_it |= recording.index().record_at(recording.index().as_sent(batch->content), i) ==
+            holds_it |= recording.index().record_at(identity_of(recording.index(), event), i) ==
                         parse_record(record, recording.names());
         EXPECT_TRUE(holds_it) << sentence.text;
     }

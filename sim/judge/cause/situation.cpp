@@ -268,6 +268,8 @@ bool Situation::on_client_event(const trace::Event& event) {
         nodes_[event.node].retrying[retried->partition] = {retried->error, event.id};
     } else if (const auto* acked = std::get_if<trace::BatchAcknowledged>(&event.payload)) {
         nodes_[event.node].retrying.erase(acked->partition);
+    } else if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload)) {
+        nodes_[event.node].retrying.erase(failed->partition);
     } else if (const auto* throttled = std::get_if<trace::ClientThrottled>(&event.payload)) {
         Node& node = nodes_[throttled->client];
         node.throttled_until = event.time + core::milliseconds(throttled->throttle_time_ms);

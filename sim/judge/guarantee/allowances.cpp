@@ -85,7 +85,14 @@ Allowance Allowances::of(Check check, const std::string& scope, const Witness& w
 Allowance Allowances::decide(Check check, const std::string& scope, const Case& one) const {
     if (is_about_transactions(check)) return by_transactions(check, one);
     if (run_.history.transactions().is_used())
-        if (Allowance allowance = by_transactions_of_record(check, one)) return allowance;
+        if (Allowance allowance = by_transactions_of_record(check, one)) {
+            // A record before the consumer's start was skipped, whatever its transaction did.
+            const bool is_skip = (check == Check::lost_delivery || check == Check::lost_effect) &&
+                                 !one.is_hypothetical && one.group != nullptr &&
+                                 one.partition != core::FlatMap::none;
+            Allowance skip = is_skip ? skipped(*one.group, one) : Allowance{};
+            return skip && skip.because == one.group->starts_at_earliest ? skip : allowance;
+        }
     switch (check) {
         case Check::lost_silent: return {because::no_setting};
         case Check::dup_delivery:

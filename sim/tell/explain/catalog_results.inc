@@ -181,6 +181,9 @@ MESSAGE(summary_reduced,
 MESSAGE(summary_no_fix, "No change that was tried prevents it", "试过的改动都不能避免它")
 MESSAGE(summary_no_proven_fix, "No rerun proves that one of the changes tried prevents it",
     "没有哪次重新运行能证明试过的改动可以避免它")
+MESSAGE(why_processed_later,
+    "{record} was processed after that commit, so it was at risk but not lost",
+    "{record} 在这次提交之后得到了处理，所以只是有风险，并没有丢失")
 MESSAGE(why_no_fault, "No fault was needed: the configuration alone does it",
     "不需要任何故障：仅凭配置就会如此")
 MESSAGE(why_no_fault_rerun,
@@ -401,6 +404,8 @@ MESSAGE(fault_clock_skew, "a clock error of {value} on {target}", "{target} 的�
 MESSAGE(fault_clock_forward, "a wait of {target}", "等待 {target}")
 MESSAGE(fault_clock_drift, "clock drift on {target}", "{target} 的时钟漂移")
 MESSAGE(fault_wipe, "a disk wipe on {target}", "清空 {target} 的磁盘")
+MESSAGE(fault_reassign, "a reassignment of {target}", "迁移 {target}")
+MESSAGE(fault_cancel, "the cancellation of a reassignment of {target}", "取消 {target} 的迁移")
 MESSAGE(fault_heal, "the recovery from earlier faults", "从先前的故障中恢复")
 MESSAGE(fault_scale, "a change in the number of {first} instances to {second}",
     "把 {first} 的实例数改为 {second}")

@@ -284,8 +284,20 @@ std::optional<Sentence> Experiments::settings_that_mattered() const {
         }
     // Of several changes together, no single one was shown to matter.
     if (smallest == nullptr || smallest->rows.size() > 1) return std::nullopt;
-    return Sentence{.text = words_.sentence(words_.say(
-                        Message::why_settings, {{"settings", settings_text(*smallest, true)}}))};
+    // A change is made for all producers of a topic, but the story is about one of them.
+    cause::Change own = *smallest;
+    const auto& example = needed_.example;
+    if (example && example->records.size() == 1) {
+        const std::string& record = example->records.front();
+        const scenario::Client* sender =
+            words_.scenario.client(record.substr(0, record.rfind('/')));
+        if (sender != nullptr && contains(own.settings, sender->family, &cause::Setting::target))
+            std::erase_if(own.settings, [&](const cause::Setting& one) {
+                return one.owner == cause::Setting::Owner::producer && one.target != sender->family;
+            });
+    }
+    return Sentence{.text = words_.sentence(words_.say(Message::why_settings,
+                                                       {{"settings", settings_text(own, true)}}))};
 }
 
 std::string Experiments::side_effects(const cause::Attempt& attempt) const {

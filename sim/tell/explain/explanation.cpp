@@ -61,6 +61,7 @@ private:
     void tell_facts(const std::vector<Fact>& facts);
     std::optional<Fact> shared_client_id(const Subject& subject) const;
     void tell_guarantee(const cause::Harm& harm, bool in_summary);
+    void tell_later_processing(const cause::Harm& harm);
     void tell_logs();
     bool tell_life(std::string_view label);
     void tell_vacuous();
@@ -140,6 +141,15 @@ void Explainer::tell_guarantee(const cause::Harm& harm, bool in_summary) {
                               {"reason", in_words(*promise, words_.language)}};
     add_why(message, arguments);
     if (in_summary) add_to_summary(message, arguments);
+}
+
+/// The story of an early commit ends at that commit, which would suggest a loss.
+void Explainer::tell_later_processing(const cause::Harm& harm) {
+    if (harm.name != Check::commit_ahead || slice_.trail.fates.empty()) return;
+    const Fate& fate = slice_.trail.fates.front();
+    if (std::ranges::any_of(fate.processed_by,
+                            [&](trace::Name node) { return words_.group_of(node) == harm.who; }))
+        add_why(Message::why_processed_later, {{"record", fate.label}});
 }
 
 void Explainer::tell_logs() {
@@ -260,6 +270,7 @@ void Explainer::tell_harm(const cause::Harm& harm) {
 
     made_.why = experiments.fault_sentences();
     tell_facts(facts);
+    tell_later_processing(harm);
     if (const auto settings = experiments.settings_that_mattered()) made_.why.push_back(*settings);
     if (what_.scenario.came.producers_share_a_name && subject.focus.consumer.empty())
         add_why(Message::why_shared_by_producers);

@@ -205,6 +205,7 @@ private:
     const trace::Event* event_ = nullptr;
     Place place_ = 0;
     std::map<trace::Partition, PartitionState> states_;
+    std::set<std::pair<trace::Name, trace::Partition>> proposers_;  ///< of an ISR change
     std::map<std::pair<trace::Name, trace::Partition>, KnownLeader> leader_of_;
     std::set<trace::Name> stopped_;
     std::map<std::pair<trace::Name, trace::BatchNumber>, Attempt> attempts_;
@@ -490,11 +491,8 @@ void KafkaLog::on(const trace::IsrProposed& fact) {
     const trace::BrokerList& was = states_[fact.partition].isr;
     const std::string prefix = fmt::format("[Partition {} broker={}] ",
                                            topic_partition(fact.partition), id_of(event_->node));
-    if (fact.isr.count >= was.count) {
-        add("INFO", partition_log,
-            fmt::format("{}Expanding ISR from {} to {}", prefix, ids(was), ids(fact.isr)));
-        return;
-    }
+    proposers_.emplace(event_->node, fact.partition);
+    if (fact.isr.count >= was.count) return;
     std::string out;
     for (const std::int32_t id : was.view())
         if (!fact.isr.contains(core::BrokerId{id}))
@@ -506,8 +504,9 @@ void KafkaLog::on(const trace::IsrProposed& fact) {
                     prefix, ids(was), ids(fact.isr), out));
 }
 
+/// Partition.handleAlterPartitionUpdate logs only the changes that the leader asked for.
 void KafkaLog::on(const trace::IsrAdopted& fact) {
-    if (!concerns(fact.partition)) return;
+    if (proposers_.erase({event_->node, fact.partition}) == 0) return;
     add("INFO", partition_log,
         fmt::format("[Partition {} broker={}] ISR updated to {} {} and version updated to {}",
                     topic_partition(fact.partition), id_of(event_->node), ids(fact.isr),

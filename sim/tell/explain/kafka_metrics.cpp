@@ -25,6 +25,7 @@ private:
         std::int32_t replicas = 0;  ///< without those that a reassignment is adding
         bool was_moved = false;     ///< until then, `replicas` is the largest ISR so far
         std::int32_t min_isr = 1;   ///< what its leader asks for
+        std::optional<trace::BrokerList> proposed;
     };
 
     void set(std::string node, std::string_view name, std::string mbean, std::int64_t value);
@@ -45,6 +46,7 @@ private:
     void on(const trace::LeaderElected& fact) {
         PartitionState& state = partitions_[fact.partition];
         state.leader = fact.leader;
+        state.proposed.reset();
         state.in_sync = fact.isr.count;
         if (!state.was_moved)
             state.replicas = std::max<std::int32_t>(state.replicas, fact.isr.count);
@@ -58,9 +60,15 @@ private:
         PartitionState& state = partitions_[partition];
         state.in_sync = isr.count;
         if (!state.was_moved) state.replicas = std::max<std::int32_t>(state.replicas, isr.count);
-        if (!is_before()) add(broker(state.leader), name, std::string(replica_manager), 1);
+        // A leader counts the changes that it asked for, not those after a broker is fenced.
+        const bool was_proposed =
+            state.proposed && std::ranges::is_permutation(state.proposed->view(), isr.view());
+        if (was_proposed) state.proposed.reset();
+        if (was_proposed && !is_before())
+            add(broker(state.leader), name, std::string(replica_manager), 1);
         count_replicas();
     }
+    void on(const trace::IsrProposed& fact) { partitions_[fact.partition].proposed = fact.isr; }
     void on(const trace::IsrShrunk& fact) { on_isr(fact.partition, fact.isr, "IsrShrinksPerSec"); }
     void on(const trace::IsrExpanded& fact) {
         on_isr(fact.partition, fact.isr, "IsrExpandsPerSec");

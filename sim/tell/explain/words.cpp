@@ -220,6 +220,9 @@ std::string Words::action(const trace::FaultFired& fired) const {
             {{"api", written.substr(0, written.find(' '))}});
     if (written.empty() && known != nullptr && !nodes_of(*known).empty())
         parts = sides_of(*known, *this);
+    const auto* move = known != nullptr ? std::get_if<scenario::Reassign>(&known->what) : nullptr;
+    if (move != nullptr && move->replicas.empty())
+        return say(Message::fault_cancel, {{"target", whom}});
     return say(find_message("fault", word).value_or(Message::fault_other),
                {{"action", word},
                 {"target", whom},
