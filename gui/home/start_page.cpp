@@ -137,10 +137,11 @@ QWidget* StartPage::makeCourseDoor() {
     const std::vector<const Lesson*> lessons = inOrder(library_);
     const auto done = std::ranges::count_if(
         lessons, [&](const Lesson* lesson) { return progress_.finished(lesson->id); });
-    column->addWidget(wrapped(workspace_.say({"%1 of %2 lessons completed", "已完成 %1 / %2 课"})
-                                  .arg(done)
-                                  .arg(lessons.size()),
-                              QStringLiteral("quiet"), door));
+    column->addWidget(
+        wrapped(workspace_.say({"%1 of %2 core lessons completed", "已完成 %1 / %2 节主干课"})
+                    .arg(done)
+                    .arg(lessons.size()),
+                QStringLiteral("quiet"), door));
     column->addStretch();
     const Lesson* next = nextLesson();
     if (next != nullptr) {

@@ -143,10 +143,10 @@ void Acting::onActed(int branch) {
             std::get<scenario::AtInstant>(made.recording->edits().back().trigger).at;
         if (workspace_.playback()->time() < at) workspace_.playback()->seek(at);
     }
-    const QString from =
-        workspace_
-            .say({"Branch %1 starts at %2. Press Ctrl+Z to undo.", "%1，始于 %2。撤销：Ctrl+Z"})
-            .arg(toQt(made.name), seconds(made.from));
+    const QString from = workspace_
+                             .say({"The branch “%1” starts at %2. Press Ctrl+Z to undo.",
+                                   "%1，始于 %2。撤销：Ctrl+Z"})
+                             .arg(toQt(made.name), seconds(made.from));
     Q_EMIT told(what, from);
 }
 

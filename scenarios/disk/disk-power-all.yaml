@@ -128,8 +128,8 @@ lesson:
         - {en: "Where is an order stored when its ack is sent?", zh: 发出确认时，订单存在哪里？}
       until: {isr.expanded: {partition: orders/0}, nth: 2}
       reveal:
-        en: "Nothing is lost, but every order now waits for a disk. That is why Kafka doesn't do this by default."
-        zh: 一笔不丢。但每笔订单都要等磁盘，所以默认不这样做。
+        en: "Nothing is lost, but each order waits for the disk: briefly on this SSD, far longer on an HDD. So Kafka doesn't do this by default."
+        zh: 一笔不丢。但每笔订单都要等磁盘：这块 SSD 很快，机械硬盘就慢得多。所以默认不这样做。
     - try:
         en: "Your turn: the brokers don't fsync. Try to lose an acknowledged order by cutting power to one broker."
         zh: 轮到你了，不刷盘：切断一个 Broker 的电源，让已确认的订单丢失。
@@ -153,9 +153,9 @@ lesson:
         - {en: "Every broker that has those orders must lose power before it writes them to disk. Cut power to all three.", zh: 存有这些订单的 Broker，都得在落盘之前断电：三个都切断。}
         - {en: "Some pages may reach the disk by chance. In the menu, choose “lose all unsynced pages.”", zh: 有的页可能碰巧已落盘。请在菜单里选“未同步的页全部丢失”。}
       solution:
-        - {at: 1500ms, do: {power-loss: broker-1}}
-        - {at: 1500ms, do: {power-loss: broker-2}}
-        - {at: 1500ms, do: {power-loss: broker-3}}
+        - {at: 1500ms, do: {power-loss: {node: broker-1, keep: none}}}
+        - {at: 1500ms, do: {power-loss: {node: broker-2, keep: none}}}
+        - {at: 1500ms, do: {power-loss: {node: broker-3, keep: none}}}
       debrief:
         en: "A record is lost if every replica loses power before writeback, even seconds apart. Spread replicas across racks and power supplies."
         zh: 只要每个副本都在落盘前断电，消息就会丢，不必同时。所以要把副本分开：不同机架、不同电路、不同机房。

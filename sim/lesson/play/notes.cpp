@@ -160,8 +160,8 @@ private:
         // The variant's title may name the very setting that the student has changed.
         if (prepared_.run == 0 || !place_.sets.empty()) return;
         // A title such as "No failures" describes the run before the student's actions.
-        const bool has_acted = place_.judged != nullptr &&
-                               !acts_done_in(run, own_run().scenario().faults.size()).empty();
+        const bool has_acted =
+            place_.is_yours && !acts_done_in(run, own_run().scenario().faults.size()).empty();
         add_tag(tags,
                 {NoteTag::Kind::change, has_acted ? say({"starting point:", "起点："}) : "",
                  title_of(place_.prepared, place_.prepared.variants[prepared_.run], language_)});

@@ -68,7 +68,8 @@ FigureRow row_of(const Figure& figure, std::string_view language) {
                   .second = figure_text(figure.name, figure.second)};
     if (figure.line.by_language.empty()) return row;
     row.line = figure.line.in(language);
-    row.factor = factor_text(figure.second, figure.first);
+    const auto [less, more] = std::minmax(figure.first, figure.second);
+    row.factor = factor_text(more, less);  // as on its bar
     return row;
 }
 

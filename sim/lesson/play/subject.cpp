@@ -53,6 +53,10 @@ Subject subject_of(const PreparedLesson& prepared, std::size_t step, bool asking
     if (asking && question != nullptr &&
         tells_the_answer(*question, prepared.steps[step], subject.pointed_at))
         std::swap(subject.pointed_at, subject.kept);
+    if (const auto* attempt = std::get_if<Try>(&what.what);
+        attempt != nullptr && what.focus.empty())
+        for (const std::string& target : attempt->on)
+            subject.pointed_at.push_back("node:" + target);
     if (what.focus.empty())
         for (const std::string& node : prepared.lesson.nodes)
             subject.kept.push_back("node:" + node);

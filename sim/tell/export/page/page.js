@@ -513,15 +513,15 @@ const lesson = {
       box.append(element("p", "", say(`Your answer: ${this.chosen[0] ?? "—"}. Correct answer: ${scene.number}.`,
                                       `你的答案：${this.chosen[0] ?? "—"}；实际是 ${scene.number}。`)));
     if (scene.figures.length && scene.figures[0].length > 3) {
-      const table = element("table", "", element("tr", "", element("th", ""), element("th", ""),
-                                                 element("th", "", say("With", "开")),
-                                                 element("th", "", say("Without", "关")),
-                                                 element("th", "")));
-      for (const [name, first, second, line, factor] of scene.figures)
-        table.append(element("tr", "", element("td", "", line), element("td", "", name),
-                             element("td", "", first), element("td", "", second),
-                             element("td", "", element("b", "", factor))));
-      box.append(table);
+      const times = (row) => Number(row[4].replace(/[^\d.]/g, ""));
+      const rows = [...scene.figures].sort((one, other) => times(other) - times(one));
+      for (const row of rows) {
+        const [name, first, second, line, factor] = row;
+        const bar = element("div", "bar");
+        bar.style.width = `${75 * times(row) / Math.max(1, times(rows[0]))}%`;
+        box.append(element("div", "", `${line}: ${name}, ${first} → ${second}`),
+                   element("div", "measured", bar, element("b", "", factor)));
+      }
     } else if (scene.figures.length) {
       const table = element("table", "", element("tr", "", element("th", ""),
                                                  element("th", "", scene.name),
