@@ -240,6 +240,21 @@ expect: {lost-acked: 0, acked: 200}
     EXPECT_LT(result.json["virtual_time_ns"], 2'000'000'000);
 }
 
+TEST_F(OwnFacts, a_later_deletion_does_not_hide_records_that_a_consumer_skipped) {
+    const JudgedRun result = run(R"(
+cluster: {brokers: 1, topics: {orders: {partitions: 1}}}
+clients:
+  shop: {send: {topic: orders, count: 10, every: 1s}}
+  billing: {start: 4500ms, consumer: {auto.offset.reset: latest}, assign: [orders/0]}
+faults:
+  - {at: 3s, do: {delete-records: {partition: orders/0, before: 2}}}
+  - {at: 8s, do: {delete-records: {partition: orders/0, before: 6}}}
+expect: {lost-delivery: 0}
+)");
+    EXPECT_EQ(result.json["verdict"], "not-as-expected");
+    EXPECT_EQ(result.check("lost-delivery")["found"], 3);
+}
+
 TEST_F(OwnFacts, an_outbox_guarantees_that_each_row_has_its_record) {
     EXPECT_EQ(JudgedRun("loss-dual-write", "").check("ghost-effect")["promised"], false);
     EXPECT_EQ(JudgedRun("loss-dual-write", "--variant outbox").check("ghost-effect")["promised"],

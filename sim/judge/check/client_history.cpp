@@ -394,11 +394,17 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordPolled& fac
     counts_of_[event.node].polled += fact.count;
 }
 
+void ClientHistory::on(const trace::Event&, const trace::LogStartAdvanced& fact) {
+    core::Offset& start = log_starts_[fact.partition];
+    start = std::max(start, fact.log_start_offset);
+}
+
 void ClientHistory::on(const trace::Event& event, const trace::PositionReset& fact) {
     auto& progress = scope(event.node).partitions[partition(fact.partition)];
     const bool is_subscriber = std::ranges::any_of(
         progress.resets, [](const PositionReset& reset) { return reset.to < core::Offset{0}; });
-    progress.resets.push_back({event.node, fact.from, fact.to, event.id, fact.policy});
+    progress.resets.push_back(
+        {event.node, fact.from, fact.to, event.id, fact.policy, log_starts_[fact.partition]});
     // A member with a manual assignment owns its partition once it has a position.
     if (progress.reader.owner == trace::Name{} && !is_subscriber)
         progress.reader.acquire(member(event.node));

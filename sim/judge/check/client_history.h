@@ -134,7 +134,8 @@ struct PositionReset {
     core::Offset from;
     core::Offset to;
     trace::EventId event = trace::no_event;
-    trace::Name policy;  ///< as in the event: `committed`, `latest`, `seek` and so on
+    trace::Name policy;         ///< as in the event: `committed`, `latest`, `seek` and so on
+    core::Offset log_start{0};  ///< the highest of any replica at that time
 };
 
 /// An offset that a group's coordinator stored.
@@ -309,6 +310,7 @@ private:
     void on(const trace::Event&, const trace::BatchAppended&);
     void on(const trace::Event&, const trace::BatchRecompressed&);
     void on(const trace::Event&, const trace::RecordsCompacted&);
+    void on(const trace::Event&, const trace::LogStartAdvanced&);
     void on(const trace::Event&, const trace::TombstoneMade&);
     void on(const trace::Event&, const trace::ProduceHandled&);
     void on(const trace::Event&, const trace::RecordMade&);
@@ -405,6 +407,7 @@ private:
     /// The latest: a reader works on one record of a partition after the other. Nothing else may
     /// happen meanwhile.
     std::optional<Desk> desk_;
+    std::map<trace::Partition, core::Offset> log_starts_;
 };
 
 }  // namespace brokerscope::sim

@@ -265,7 +265,7 @@ private:
     }
 
     /// Records that retention or compaction removed count only if the consumer had started before
-    /// them.
+    /// them, or jumped over them while they were still there.
     void judge_removed(const ScopeState::PartitionProgress& progress) {
         const auto was_reset_past = [&](core::Offset offset) {
             return std::ranges::any_of(progress.resets, [&](const PositionReset& reset) {
@@ -273,9 +273,17 @@ private:
                        evidence_.names.text(reset.policy) != "committed";
             });
         };
+        const auto first = std::ranges::find_if(progress.resets, [](const PositionReset& reset) {
+            return reset.to >= core::Offset{0};
+        });
+        const auto was_skipped_at_start = [&](core::Offset offset) {
+            return first != progress.resets.end() && first->log_start <= offset &&
+                   offset < first->to && !evidence_.is_superseded(partition_, offset);
+        };
         evidence_.for_each_let_go(partition_, [&](const LogEntry& entry) {
             if (entry.offset >= position_) return;
-            if (was_polled(entry.offset) && !was_reset_past(entry.offset))
+            if (was_polled(entry.offset) ? !was_reset_past(entry.offset)
+                                         : was_skipped_at_start(entry.offset))
                 judge_passed(entry, Witness::Removed::no);
             else if (was_polled(entry.offset) || progress.passed_over(entry.offset))
                 judge_passed(entry, Witness::Removed::by_retention);
