@@ -9,6 +9,29 @@
 
 namespace brokerscope::sim {
 
+namespace {
+
+/// Does the witness's consumer fetch from the rack of a replica that had been corrupted (KIP-392)?
+bool reads_damaged_follower(const RunRecord& run, trace::Partition partition,
+                            const Witness& witness) {
+    const scenario::Cluster& cluster = run.scenario.cluster;
+    const auto damaged = run.incidents.damaged_replicas.find(partition);
+    if (damaged == run.incidents.damaged_replicas.end() || witness.event < damaged->second.event ||
+        !cluster.config.contains("replica.selector.class"))
+        return false;
+    const auto broker = std::ranges::find(cluster.brokers, run.names.text(damaged->second.node),
+                                          &scenario::Broker::id);
+    if (broker == cluster.brokers.end() || broker->rack.empty()) return false;
+    return std::ranges::any_of(run.scenario.clients, [&](const scenario::Client& client) {
+        return client.consumer &&
+               setting_or(client.consumer->config, "client.rack", "") == broker->rack &&
+               (witness.consumer.empty() || witness.consumer == client.id ||
+                witness.consumer == client.consumer->group());
+    });
+}
+
+}  // namespace
+
 bool is_about_consumers(Check check) {
     return std::ranges::any_of(
         std::array{Check::lost_delivery, Check::lost_effect, Check::dup_effect, Check::order_key,
@@ -79,7 +102,14 @@ Allowance Allowances::of(Check check, const std::string& scope, const Witness& w
         if (state.sends > 0 && !state.called && state.partition < run_.history.partitions().size())
             one.partition = state.partition;
     }
-    return decide(check, scope, one);
+    if (Allowance allowance = decide(check, scope, one)) return allowance;
+    const bool is_unreadable = check == Check::lost_delivery || check == Check::lost_effect ||
+                               check == Check::unseen || check == Check::phantom ||
+                               (check == Check::inconsistent_offset && !record);
+    if (is_unreadable && one.partition != core::FlatMap::none &&
+        reads_damaged_follower(run_, name_of(one.partition), witness))
+        return {because::disk_broke_contract, run_.partition_name(name_of(one.partition))};
+    return {};
 }
 
 Allowance Allowances::decide(Check check, const std::string& scope, const Case& one) const {

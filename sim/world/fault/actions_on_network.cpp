@@ -28,14 +28,12 @@ bool Coverage::covers(trace::Name from, trace::Name to) const {
         case Kind::between: return (in(0, from) && in(1, to)) || (in(1, from) && in(0, to));
         case Kind::one_way: return in(0, from) && in(1, to);
         case Kind::around: return in(0, from) != in(0, to);
-        case Kind::apart: {
-            std::size_t from_side = sides.size(), to_side = sides.size();
-            for (std::size_t i = 0; i < sides.size(); ++i) {
-                if (in(i, from)) from_side = i;
-                if (in(i, to)) to_side = i;
-            }
-            return from_side != sides.size() && to_side != sides.size() && from_side != to_side;
-        }
+        case Kind::apart:
+            // A role can put a node on two sides. It is then cut off from both, as in `Paths`.
+            for (std::size_t i = 0; i < sides.size(); ++i)
+                for (std::size_t j = 0; in(i, from) && j < sides.size(); ++j)
+                    if (i != j && in(j, to)) return true;
+            return false;
     }
     UNREACHABLE("a kind that is none");
 }
