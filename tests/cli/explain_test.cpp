@@ -275,7 +275,7 @@ clients:
     send: [{topic: orders, count: 1}, {topic: orders, count: 1, start: 3s}]
 faults: [{at: 2s, do: {isolate: shop}, for: 5s}, {at: 2s, do: {pause: broker-1}, for: 5s}]
 )"),
-                 {"It is caused by fault 0", "and independently by fault 1"});
+                 {"Such cases are caused by fault 0", "and independently by fault 1"});
 }
 
 TEST_F(Explain, a_rebalance_loop_is_tested_on_its_beginning) {
@@ -381,6 +381,14 @@ TEST_F(Explain, only_a_leader_that_asks_for_an_isr_change_logs_and_counts_it) {
 TEST_F(Explain, a_reason_that_is_over_or_came_too_late_is_not_given) {
     expect_facts(sample("batch-given-up.yaml"), {"gave up"}, {"kept retrying"});
     expect_facts(sample("skipped-before-a-late-marker.yaml"), {"1 of 400 such cases"});
+}
+
+TEST_F(Explain, what_only_adds_cases_or_never_happened_is_not_the_cause) {
+    expect_facts(sample("skipped-anyway.yaml"),
+                 {"also happens without faults, but more often with fault 0"});
+    expect_facts(sample("never-aborts.yaml"), {"read_uncommitted"},
+                 {"does not rewind after an abort (explained"});
+    expect_facts(sample("fewer-resends.yaml"), {"replication.factor=3"}, {"proves little"});
 }
 
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {

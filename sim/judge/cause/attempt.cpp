@@ -59,7 +59,10 @@ bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& aft
             return one.was == "resend" || one.was == "again" ||
                    one.value.contains("in-transaction");
         });
-    if (!stops_resending && after.sent * 10 < before.sent * 9) return true;
+    const bool has_fewer_failures = after.acked >= before.acked &&
+                                    after.failed + after.unknown < before.failed + before.unknown &&
+                                    after.acked == after.sent;
+    if (!stops_resending && !has_fewer_failures && after.sent * 10 < before.sent * 9) return true;
     // Rejecting every write is a way to keep a guarantee, and it is reported as a cost.
     return !attempt.guaranteed &&
            ((before.acked > 0 && after.acked == 0) || (before.polled > 0 && after.polled == 0));

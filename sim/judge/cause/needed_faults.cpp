@@ -92,7 +92,7 @@ public:
         found_.tested = calm != nullptr || has_role(Role::needed);
         if (!found_.tested) found_.sufficient.clear();
         if (found_.tested) mark_the_rest();
-        choose_example();
+        choose_example(calm);
         return std::move(found_);
     }
 
@@ -246,16 +246,26 @@ private:
         return examples;
     }
 
-    void choose_example() {
+    bool has_example(const Outcome* outcome, const CheckRow::Seen& seen) const {
+        return outcome != nullptr && std::ranges::count(examples_in(*outcome), seen.records,
+                                                        &CheckRow::Seen::records) > 0;
+    }
+
+    /// The best example occurs with the sufficient faults, and not without them.
+    void choose_example(const Outcome* calm) {
         if (harm_.kind != Harm::Kind::check || !found_.tested) return;
-        const Outcome* reduced = with_only(minus(found_.sufficient, repairs_));
-        if (reduced == nullptr) return;
-        const std::vector<CheckRow::Seen> there = examples_in(*reduced);
+        const Faults faults = minus(found_.sufficient, repairs_);
+        const Outcome* reduced = with_only(faults);
+        const auto is_harmed_anyway = [&](const CheckRow::Seen& seen) {
+            return !faults.empty() && !seen.records.empty() && has_example(calm, seen);
+        };
+        int best = 0;
         for (const CheckRow::Seen& seen : examples_in(lab_.original())) {
-            if (std::ranges::count(there, seen.records, &CheckRow::Seen::records) == 0) continue;
-            found_.example = seen;
-            return;
+            const int fit = !has_example(reduced, seen) ? 0 : is_harmed_anyway(seen) ? 1 : 2;
+            if (fit > best) found_.example = seen;
+            best = std::max(best, fit);
         }
+        found_.example_needs_no_fault = found_.example && is_harmed_anyway(*found_.example);
     }
 
     Lab& lab_;

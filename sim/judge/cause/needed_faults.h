@@ -42,6 +42,7 @@ struct NeededFaults {
     std::optional<CheckRow::Seen> example;
     /// A rerun had more harm of this name, for another reason or elsewhere, than its value says.
     bool counts_a_part = false;
+    bool example_needs_no_fault = false;  ///< although most of the violations do
 };
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm);

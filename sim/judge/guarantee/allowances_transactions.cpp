@@ -199,9 +199,15 @@ Allowance Allowances::emitted_twice(std::string_view topic, const Case& one, int
 
 Allowance Allowances::loop_broken(const GroupTerms& group, const Case& one) const {
     if (!group.emits) return {};
-    for (const Obstacle obstacle : {group.loops_once, group.commits_done, group.retries_failures})
-        if (!obstacle.empty()) return {obstacle, group.name};
     const std::vector<trace::Name> nodes = nodes_of(group);
+    const bool has_aborted =
+        std::ranges::any_of(run_.history.transactions().all(), [&](const Transaction& own) {
+            return !own.is_committed && std::ranges::count(nodes, own.client) > 0;
+        });
+    for (const Obstacle obstacle : {group.loops_once, group.commits_done, group.retries_failures})
+        if (!obstacle.empty() &&
+            (obstacle != because::no_rewind || has_aborted || one.is_hypothetical))
+            return {obstacle, group.name};
     for (const trace::Name node : nodes)
         if (Allowance torn = any_broken(node)) return torn;
     if (!group.reads_committed.empty() && has_uncommitted(run_, run_.topic_of(one.partition)))

@@ -155,16 +155,19 @@ MESSAGE(life_unsent, "{record} never reached a producer's buffer",
 MESSAGE(summary_facts, "{facts}", "{facts}")
 MESSAGE(summary_faults, "The cause is {faults}", "原因是{faults}")
 MESSAGE(summary_faults_and_facts, "The cause is {faults}: {facts}", "原因是{faults}：{facts}")
-MESSAGE(summary_either, "It is caused by {faults}, and independently by {others}",
+MESSAGE(summary_either, "Such cases are caused by {faults}, and independently by {others}",
     "原因是{faults}；{others}也能单独造成它")
 MESSAGE(summary_either_and_facts,
-    "It is caused by {faults}, and independently by {others}: {facts}",
+    "Such cases are caused by {faults}, and independently by {others}; in this one, {facts}",
     "原因是{faults}；{others}也能单独造成它：{facts}")
 MESSAGE(summary_some_faults, "The cause is {faults}, perhaps together with other faults",
     "原因是{faults}，可能还有其他故障")
 MESSAGE(summary_some_faults_and_facts,
     "The cause is {faults}, perhaps together with other faults: {facts}",
     "原因是{faults}，可能还有其他故障：{facts}")
+MESSAGE(summary_more_with_faults,
+    "It also happens without faults, but more often with {faults}: {facts}",
+    "没有故障时也会发生，但{faults}使它更多：{facts}")
 MESSAGE(summary_with_faults, "It occurs with {faults}", "它伴随{faults}出现")
 MESSAGE(summary_with_faults_and_facts, "It occurs with {faults}: {facts}",
     "它伴随{faults}出现：{facts}")

@@ -244,7 +244,9 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     const std::string others = experiments.other_faults();
     const Arguments cause{
         {"faults", faults}, {"others", others}, {"facts", in_one_sentence(facts, true)}};
-    if (blamed != needed.sufficient)
+    if (needed.example_needs_no_fault && !facts.empty())
+        add_to_summary(Message::summary_more_with_faults, cause);
+    else if (blamed != needed.sufficient)
         add_to_summary(
             facts.empty() ? Message::summary_some_faults : Message::summary_some_faults_and_facts,
             cause);

@@ -154,6 +154,7 @@ void Slicer::on(const trace::TxnChanged& fact) {
             one.is_decided |= one.as.transactional_id == fact.transactional_id;
     const bool commits = fact.state == trace::TxnState::prepare_commit;
     if (!commits && fact.state != trace::TxnState::prepare_abort) return;
+    if (fact.cause == trace::TxnCause::loaded) return;  // an earlier decision
     const Message forced = fact.cause == trace::TxnCause::fenced
                                ? Message::fact_producer_fenced
                                : Message::fact_transaction_timed_out;
