@@ -391,6 +391,15 @@ TEST_F(Explain, what_only_adds_cases_or_never_happened_is_not_the_cause) {
     expect_facts(sample("fewer-resends.yaml"), {"replication.factor=3"}, {"proves little"});
 }
 
+TEST_F(Explain, the_story_is_that_of_the_copy_that_was_harmed) {
+    expect_facts(sample("truncated-first-copy.yaml"), {"billing-2 crashed"},
+                 {"although it was already written"});
+    expect_facts(sample("never-ended.yaml"), {"is in an aborted transaction"},
+                 {"is in no log", "cannot be read"});
+    expect_facts(sample("skipped-without-a-group.yaml"), {"went on (on.error: skip)"},
+                 {"has no group (explained"});
+}
+
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {
     for (const char* question : {"", " --check failed", " --check lost-unheard"}) {
         expect_facts(sample(std::string("refused-invoice.trace") + question),

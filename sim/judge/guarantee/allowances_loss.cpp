@@ -171,7 +171,9 @@ Allowance Allowances::commits_unprocessed(const GroupTerms& group, const Case& o
 Allowance Allowances::lost_effect(const GroupTerms& group, const Case& one) const {
     if (!group.processes) return {};
     if (Allowance never_polled = skipped(group, one)) return never_polled;
-    if (Allowance early = commits_unprocessed(group, one)) return early;
+    Allowance early = commits_unprocessed(group, one);
+    if (early && (early.because != because::no_group || group.retries_failures.empty()))
+        return early;
     if (!group.retries_failures.empty()) return {group.retries_failures, group.name};
     // Records that are committed once they are stored exist only in the application's database.
     if (group.stores_nothing.empty()) return {};

@@ -76,6 +76,8 @@ MESSAGE(fact_sequence_overtaken,
 MESSAGE(fact_stale_leader,
     "{node} accepted {record}, because it had not learned that {broker} was the new leader",
     "{node} 还不知道 {broker} 已是新 Leader，于是接受了 {record}")
+MESSAGE(fact_failed_and_skipped, "{node} failed to process {record} and went on (on.error: skip)",
+    "{node} 处理 {record} 失败，随后跳过了它（on.error: skip）")
 MESSAGE(fact_no_key,
     "{record} has no key, which the compacted topic {topic} requires, so its whole batch failed",
     "{record} 没有键，而启用日志压缩的主题 {topic} 要求有键，所以整个批次失败")

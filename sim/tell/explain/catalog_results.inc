@@ -440,6 +440,10 @@ MESSAGE(logs_expired,
     "生产者不会为超时的消息写日志。只有 send() 的回调或 future 会得到“TimeoutException: Expiring "
     "… record(s) for {partition}:… ms has passed since batch creation”")
 MESSAGE(logs_repeated, "(repeats: {count})", "（另有 {count} 次）")
+MESSAGE(logs_other_library,
+    "The lines of {client} are shown as the Java client would log them; its own library uses "
+    "other words",
+    "{client} 的日志按 Java 客户端的写法显示；它自己的库措辞不同")
 MESSAGE(logs_nothing, "At the default log level, nothing is logged about this",
     "在默认日志级别下，不会留下任何相关日志")
 
@@ -477,7 +481,7 @@ MESSAGE(word_on_partition, " on {partition}", "在 {partition} 上")
 MESSAGE(word_fault, "fault {number}", "故障 {number}")
 MESSAGE(word_named_fault, "fault {number} \"{id}\"", "故障 {number}“{id}”")
 MESSAGE(word_fired_once, "{what} at {time}", "{time} 时{what}")
-MESSAGE(word_fired_often, "{what}, {count} times from {time}", "{what}，从 {time} 起共 {count} 次")
+MESSAGE(word_fired_often, "{what}, triggered {count} times from {time}", "{what}，从 {time} 起共 {count} 次")
 MESSAGE(word_messages, "messages", "报文")
 MESSAGE(word_requests, "requests", "请求")
 MESSAGE(word_responses, "responses", "响应")

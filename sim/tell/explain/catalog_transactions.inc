@@ -79,6 +79,16 @@ MESSAGE(fact_abort_marker,
     "The marker at offset {offset} of {partition} aborted {record}, which was part of "
     "transaction {number} of {owner}",
     "{partition} 偏移量 {offset} 处的标记中止了属于 {owner} 的事务 {number} 的 {record}")
+MESSAGE(head_aborted_unheard,
+    "{record} is in an aborted transaction, and {sender} neither resent it nor reported a failure",
+    "{record} 所在的事务已中止，{sender} 既没有重发，也没有报告失败")
+MESSAGE(head_row_aborted,
+    "{sender} committed the database row for {record}, but the record's transaction was aborted",
+    "{sender} 提交了 {record} 的数据库记录，但消息所在的事务已中止")
+MESSAGE(end_aborted, "At the end of the run, {record} is in {partition}, but aborted",
+    "运行结束时，{record} 在 {partition} 中，但已被中止")
+MESSAGE(step_below_watermark, "The high watermark rises to {hw}, past {record}",
+    "高水位升到 {hw}，越过了 {record}")
 MESSAGE(fact_aborts,
     "{owner} asked to abort transaction {number}",
     "{owner} 请求中止事务 {number}")

@@ -181,6 +181,11 @@ void Explainer::tell_logs() {
     if (made_.check.starts_with("lost-") && !made_.records.empty() &&
         made_.logs_note.size() == notes)
         note(Message::logs_loss_silent, {{"record", made_.records.front()}});
+    for (const scenario::Client& client : what_.scenario.clients)
+        if (!client.profile.empty() && !client.profile.starts_with("java") && !client.is_real() &&
+            std::ranges::any_of(made_.logs,
+                                [&](const auto& line) { return line.node == client.id; }))
+            note(Message::logs_other_library, {{"client", client.id}});
     if (made_.logs.empty() && made_.logs_note.empty() && !is_recording())
         note(Message::logs_nothing);
 }

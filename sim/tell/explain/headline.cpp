@@ -35,6 +35,10 @@ Message violation_message(const cause::Harm& harm, const Subject& subject, const
     if (harm.name == Check::dup_effect && slice.trail.fates.size() > 1)
         return Message::head_dup_effect_emitted;
     if (harm.name == Check::dup_log && fate->sends > 1) return Message::head_dup_log_resent;
+    if (fate->is_aborted && fate->readable.empty() && !words.is_real(fate->id.client)) {
+        if (harm.name == Check::ghost_effect) return Message::head_row_aborted;
+        if (harm.name == Check::lost_unheard) return Message::head_aborted_unheard;
+    }
     if (harm.name == Check::ghost_effect && fate->readable.empty()) return Message::head_row_alone;
     if (harm.name == Check::lost_unheard && words.is_real(fate->id.client))
         return Message::head_lost_unheard_real;

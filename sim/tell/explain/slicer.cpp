@@ -196,7 +196,8 @@ Slice Slicer::run() && {
 void Slicer::finish() {
     note_order();
     // An early acknowledgment did not cause the loss of a record that was committed later.
-    if (contains(steps_, Message::step_committed, &Step::message))
+    if (contains(steps_, Message::step_committed, &Step::message) ||
+        contains(steps_, Message::step_below_watermark, &Step::message))
         std::erase_if(slice_.facts, [&](const Fact& fact) {
             if (fact.place >= reader_.size()) return false;
             const auto* response =

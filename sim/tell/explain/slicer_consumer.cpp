@@ -149,8 +149,11 @@ void Slicer::about(const trace::RecordProcessed& fact) {
         // An application that skips the record is done with it, whatever interrupts it later.
         const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
         if (client != nullptr && client->consumer &&
-            client->consumer->process.on_error == scenario::OnError::skip)
+            client->consumer->process.on_error == scenario::OnError::skip) {
             state->holders.erase(event_->node);
+            return note(aspect::skipped | aspect::reordered | aspect::delayed, 3,
+                        Message::fact_failed_and_skipped);
+        }
         return note(aspect::skipped | aspect::reordered | aspect::delayed, 3,
                     Message::fact_processing_failed);
     }

@@ -86,7 +86,10 @@ void Slicer::on(const trace::HwAdvanced& fact) {
                 continue;
             for (Replica& other : progress().replicas)
                 other.committed = other.committed || other.offset == replica.offset;
-            if (tells_log_) tell(Message::step_committed);
+            if (!tells_log_) continue;
+            // In a transaction, "committed" would be taken for its outcome.
+            tell(latest_transaction() != nullptr ? Message::step_below_watermark
+                                                 : Message::step_committed);
         }
     });
 }
@@ -356,7 +359,7 @@ void Slicer::on(const trace::AuditEnded& fact) {
         if (!offsets.empty())
             conclude(Message::end_readable, {{"offsets", words_.offsets(offsets)}});
         else if (fate().partition == fact.partition && fate().readable.empty())
-            conclude(Message::end_not_readable, {});
+            conclude(fate().is_aborted ? Message::end_aborted : Message::end_not_readable, {});
     });
 }
 

@@ -317,6 +317,12 @@ void Locator::find_wait() {
     const Trail trail = follow_records(reader_, {about.records.front()});
     const Fate& fate = trail.fates.front();
     if (trail.touches.empty()) return;
+    // A second write explains no redelivery if consumers only ever got one of the copies.
+    if (about.aspects == (reread | rewritten) && about.records.size() == 1 &&
+        fate.polled_copies.size() == 1) {
+        subject_.focus.aspects = reread;
+        return;
+    }
     cause::Stall wait{.subject = Stalled::producer, .name = words_.name(fate.id.client)};
     if (fate.partition.topic != trace::Name{}) wait.partition = words_.partition(fate.partition);
     wait.from = wait.to = reader_.at(fate.first).time;

@@ -197,6 +197,7 @@ private:
         if (at == nullptr) return;
         polled_.insert({node_, fact.partition, at->offset});
         fate().polled_by.push_back(node_);
+        fate().polled_copies.emplace(at->partition, at->offset, at->epoch);
         touch(at->offset);
     }
     void on(const trace::RecordProcessed& fact) {
@@ -215,7 +216,10 @@ private:
     void on(const trace::AuditRead& fact) {
         const Placement* at = placed(fact.partition, fact.base_offset, fact.count, fact.epoch);
         if (at == nullptr) return;
-        if (!aborted_[{at->partition, at->offset, at->epoch}]) fate().readable.push_back(*at);
+        if (aborted_[{at->partition, at->offset, at->epoch}])
+            fate().is_aborted = true;
+        else
+            fate().readable.push_back(*at);
         touch(at->offset);
     }
     /// A fetch returns a whole batch, also its records below the log start offset.

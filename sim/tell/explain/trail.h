@@ -10,6 +10,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 namespace brokerscope::sim::narrative {
@@ -43,6 +44,8 @@ struct Fate {
     std::vector<Placement> readable;  ///< at the end of the run, and not aborted
     std::vector<trace::Name> polled_by;
     std::set<trace::Name> processed_by;
+    bool is_aborted = false;  ///< the final log has it in an aborted transaction
+    std::set<std::tuple<trace::Partition, core::Offset, core::LeaderEpoch>> polled_copies;
 };
 
 struct Trail {
