@@ -400,6 +400,11 @@ TEST_F(Explain, the_story_is_that_of_the_copy_that_was_harmed) {
                  {"has no group (explained"});
 }
 
+TEST_F(Explain, a_fault_is_not_dismissed_because_another_record_is_lost_without_it) {
+    expect_facts(sample("another-record-instead.yaml"),
+                 {"In this case,", "perhaps not this very case"}, {"Not needed"});
+}
+
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {
     for (const char* question : {"", " --check failed", " --check lost-unheard"}) {
         expect_facts(sample(std::string("refused-invoice.trace") + question),

@@ -39,6 +39,14 @@ void note_topic_changes(const scenario::Action& action, std::vector<scenario::To
     }
 }
 
+/// Does the run have this very stall: of the same partition, from about the same time?
+bool has_stall(const Outcome& outcome, const Stall& stall) {
+    return std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
+        return other.name == stall.name && other.partition == stall.partition &&
+               std::abs((other.from - stall.from).ns) <= stall.length().ns / 10;
+    });
+}
+
 class FaultSearch {
 public:
     FaultSearch(Lab& lab, const Harm& harm)
@@ -253,9 +261,13 @@ private:
 
     /// The best example occurs with the sufficient faults, and not without them.
     void choose_example(const Outcome* calm) {
-        if (harm_.kind != Harm::Kind::check || !found_.tested) return;
+        if ((harm_.kind != Harm::Kind::check && !harm_.stall) || !found_.tested) return;
         const Faults faults = minus(found_.sufficient, repairs_);
         const Outcome* reduced = with_only(faults);
+        if (harm_.stall) {
+            found_.example_differs = reduced != nullptr && !has_stall(*reduced, *harm_.stall);
+            return;
+        }
         const auto is_harmed_anyway = [&](const CheckRow::Seen& seen) {
             return !faults.empty() && !seen.records.empty() && has_example(calm, seen);
         };
@@ -266,6 +278,7 @@ private:
             best = std::max(best, fit);
         }
         found_.example_needs_no_fault = found_.example && is_harmed_anyway(*found_.example);
+        found_.example_differs = reduced != nullptr && found_.example && best == 0;
     }
 
     Lab& lab_;

@@ -43,6 +43,8 @@ struct NeededFaults {
     /// A rerun had more harm of this name, for another reason or elsewhere, than its value says.
     bool counts_a_part = false;
     bool example_needs_no_fault = false;  ///< although most of the violations do
+    /// The sufficient faults alone do such harm, but were not seen to do it to the example.
+    bool example_differs = false;
 };
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm);

@@ -168,6 +168,12 @@ MESSAGE(summary_some_faults_and_facts,
 MESSAGE(summary_more_with_faults,
     "It also happens without faults, but more often with {faults}: {facts}",
     "没有故障时也会发生，但{faults}使它更多：{facts}")
+MESSAGE(summary_similar_with_faults,
+    "In this case, {facts}. For harm of this kind, {faults} would be enough",
+    "这一次，{facts}。只要有{faults}，就会出现这类问题")
+MESSAGE(why_similar_without,
+    "Harm of this kind also occurs without {faults}, but perhaps not this very case",
+    "没有{faults}也会出现这类问题，但未必是这一例")
 MESSAGE(summary_with_faults, "It occurs with {faults}", "它伴随{faults}出现")
 MESSAGE(summary_with_faults_and_facts, "It occurs with {faults}: {facts}",
     "它伴随{faults}出现：{facts}")

@@ -215,7 +215,8 @@ std::vector<Sentence> Experiments::fault_sentences() const {
     if (!needed_.alternative.empty())
         add(Message::why_alternative, {{"faults", fault_list(needed_.alternative)}});
     if (!irrelevant.empty() && !needs_no_fault())
-        add(Message::why_irrelevant, {{"faults", fault_list(irrelevant)}});
+        add(needed_.example_differs ? Message::why_similar_without : Message::why_irrelevant,
+            {{"faults", fault_list(irrelevant)}});
     if (!needed_.is_minimal && main == needed_.sufficient)
         add(Message::why_not_minimal, {});
     else if (!untested.empty() && !needs_no_fault())
