@@ -18,6 +18,8 @@ namespace brokerscope::sim::lesson {
 
 namespace {
 
+constexpr std::int64_t read_max = 40;  ///< polled records of a run that are worth listing
+
 /// What one consumer process has been given, and what its threads have taken.
 struct ConsumerWork {
     std::map<std::pair<trace::Partition, core::Offset>, RecordId> unprocessed;
@@ -92,6 +94,10 @@ public:
                 add({"ISR of {}:", "{} 的 ISR："}, where,
                     fmt::format("[{}]", fmt::join(one->isr.view(), ", ")));
             const ReplicaView* log = view_.log_of(one->partition);
+            if (log != nullptr && declared.size() <= 3)
+                if (const core::Offset lso = log->log.last_stable_offset(log->hw); lso < log->hw)
+                    add({"last stable offset of {}:", "{} 的 LSO："}, where,
+                        std::to_string(lso.value));
             if (declared.size() == 1 && log != nullptr && log->log.size() == 1 &&
                 log->log[0].count > 1 && speaks_of({"batch"}))
                 add({"{} stores", "{} 存储"}, name(log->node),
@@ -122,6 +128,27 @@ public:
             if (nodes.size() > 3 && nodes.size() <= 6 && speaks_of({"brokers", "leaders"}))
                 add({"leaders of {}:", "{} 的各 leader："}, topic,
                     fmt::format("{}", fmt::join(nodes | std::views::values, ", ")));
+    }
+
+    /// A consumer that only polls has no cards on the stage.
+    void add_readers() {
+        const Recording& run = cursor_.recording;
+        if (run.report().counts.polled > read_max) return;
+        std::map<trace::Name, std::vector<RecordId>> read;
+        TraceReader reader(run.store());
+        for (std::size_t place = 0;
+             place < reader.size() && reader.at(place).id <= view_.last_event(); ++place) {
+            const trace::Event& event = reader.at(place);
+            const auto* poll = std::get_if<trace::RecordPolled>(&event.payload);
+            for (std::int32_t i = 0; poll != nullptr && i < poll->count; ++i)
+                if (const auto id =
+                        run.index().record_at(identity_of(run.index(), event), poll->index + i))
+                    read[event.node].push_back(*id);
+        }
+        for (const auto& [node, records] : read)
+            if (const scenario::Client* client = run.scenario().client(name(node));
+                client != nullptr && client->consumer && !client->consumer->process.given)
+                add({"{} has read:", "{} 已读到："}, name(node), list(records));
     }
 
     void add_idle_members() {
@@ -198,6 +225,7 @@ void add_state(Tags& tags, const Cursor& cursor, std::string_view words,
     StateTagger tagger(tags, cursor, words, language);
     tagger.add_leaders();
     tagger.add_partitions();
+    tagger.add_readers();
     tagger.add_idle_members();
     tagger.add_work();
 }

@@ -6,6 +6,7 @@
 #include "sim/lesson/model/figure_value.h"
 #include "sim/scenario/check_table.h"
 #include "sim/scenario/differences.h"
+#include "sim/scenario/transactions.h"
 #include "sim/tell/report/figure_words.h"
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/recap.h"
@@ -79,6 +80,9 @@ void add_habits(Tags& tags, const scenario::Client& client, std::string_view lan
         if (const scenario::Send& send = client.producer->send.front();
             send.count >= 20 && send.every > core::Duration{})
             add({"{} sends every", "{} 发送间隔"}, time_words(send.every));
+    if (client.consumer && scenario::reads_committed(client) &&
+        std::ranges::count(tags, "isolation.level=", &NoteTag::name) == 0)
+        add({"{} uses", "{} 使用"}, "read_committed");
     if (!client.consumer || !client.consumer->process.given) return;
     const scenario::Process& process = client.consumer->process;
     if (process.sink && process.sink->inbox != scenario::Sink::Inbox::none)
@@ -296,6 +300,8 @@ void add_keys(Tags& tags, const scene::RecordKeys& keys, const Recording& run,
         for (const auto& [record, use] : keys.records)
             if (use.key == key && use.since <= event) records.push_back(record);
         if (records.empty()) continue;
+        std::ranges::stable_sort(records, {},
+                                 [&](RecordId one) { return keys.records.at(one).since; });
         const bool is_cut = records.size() > listed &&
                             scene::record_list(records, run.scenario(), run.names()).size() > 12;
         if (is_cut) records.resize(listed);

@@ -29,6 +29,7 @@ constexpr int evidence_weight = 135;
 constexpr int harm_weight = 95;
 constexpr int new_bonus = 35;
 constexpr int node_bonus = 8;
+constexpr int outdated_penalty = 12;
 constexpr int repeat_penalty = 12;  ///< for each heavier line of the same kind
 
 // clang-format off
@@ -47,7 +48,7 @@ constexpr std::pair<std::string_view, int> kind_weights[] = {
     {"offsets.expired", 84}, {"commit.rejected", 86}, {"record.recognised", 90},
     {"record.parked", 80}, {"row.written", 46}, {"row.undone", 80}, {"call.answered", 42},
     {"call.refused", 82}, {"service.effect", 48}, {"txn.ended", 62}, {"txn.failed", 78},
-    {"marker.rejected", 90},
+    {"marker.rejected", 90}, {"txn.changed", 84},
     {"txn.rejected", 80}, {"txn.skipped", 30}, {"marker.appended", 52},
     {"producer.identified", 62}, {"record.taken", 58},
     {"quorum.elected", 74}, {"vote.cast", 46}, {"voter.changed", 48}, {"reassignment.started", 78},
@@ -138,6 +139,11 @@ public:
             };
             if (group.events == 1 && std::ranges::any_of(singles_, is_same)) continue;
             if (group.last.id > span_.since) group.weight += new_bonus;
+            // "It has no leader" would contradict a picture in which it has one again.
+            if (const auto* elected = std::get_if<trace::LeaderElected>(&group.last.payload))
+                if (elected->leader == core::no_broker &&
+                    former_leaders_[elected->partition].second > group.last.id)
+                    group.weight -= outdated_penalty;
             if (std::ranges::find(span_.nodes, names_.text(group.last.node)) != span_.nodes.end())
                 group.weight += node_bonus;
             groups.push_back(&group);
@@ -415,6 +421,12 @@ private:
             const bool is_lower =
                 fact.offset < std::exchange(committed_[{fact.group, fact.partition}], fact.offset);
             return {true, fact.group.value * 2 + (is_lower ? 1 : 0), is_lower ? 70 : 0};
+        } else if constexpr (std::is_same_v<Fact, TxnChanged>) {
+            return {fact.cause == TxnCause::fenced || fact.cause == TxnCause::timeout ||
+                        fact.cause == TxnCause::expired,
+                    static_cast<std::int64_t>(fact.state)};
+        } else if constexpr (std::is_same_v<Fact, LogTruncated>) {
+            return {true, fact.from.value % 64 * 64 + fact.to.value % 64};
         } else if constexpr (std::is_same_v<Fact, RowWritten>) {
             return {true, fact.table.value};
         } else if constexpr (std::is_same_v<Fact, CallAnswered>) {

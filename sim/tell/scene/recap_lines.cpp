@@ -61,10 +61,17 @@ struct RecapSentences : SentenceWriter {
     std::string times() const { return line.events > 1 ? fmt::format(" (×{})", line.events) : ""; }
     std::string message(core::ApiKey api, trace::Kind kind, trace::Name from,
                         trace::Name to) const {
+        const bool is_metadata =
+            api == core::ApiKey::fetch &&
+            std::ranges::any_of(run.scenario.cluster.controllers, [&](const auto& one) {
+                return one.id == name(from) || one.id == name(to);
+            });
+        const std::string what = is_metadata ? say({"metadata Fetch", "元数据 Fetch"})
+                                             : std::string(core::to_string(api));
         return say(kind == trace::Kind::request
                        ? Bilingual{"the {} request from {} to {}", "{} 请求（{} → {}）"}
                        : Bilingual{"the {} response from {} to {}", "{} 响应（{} → {}）"},
-                   core::to_string(api), name(from), name(to));
+                   what, name(from), name(to));
     }
     std::string message(const trace::Message& fact) const {
         return message(fact.api, fact.kind, fact.from, fact.to);
@@ -137,6 +144,11 @@ struct RecapSentences : SentenceWriter {
     std::string operator()(const trace::NodeStarted& fact) const {
         return tell(fact.incarnation > 1 ? Bilingual{"{0} restarts", "{0} 重启"}
                                          : Bilingual{"{0} starts", "{0} 启动"}) +
+               times();
+    }
+    std::string operator()(const trace::TxnRejected& fact) const {
+        return say({"coordinator {} rejects {}: {}", "协调者 {} 拒绝 {}：{}"}, name(event.node),
+                   core::to_string(fact.api), core::to_string(fact.error)) +
                times();
     }
     std::string operator()(const trace::MessageSent& fact) const {

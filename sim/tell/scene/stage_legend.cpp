@@ -12,7 +12,7 @@ namespace brokerscope::sim::scene {
 
 namespace {
 
-enum class Sign : std::uint8_t { synced, disk, damaged, tombstone, deleted };
+enum class Sign : std::uint8_t { synced, disk, damaged, tombstone, deleted, open };
 
 struct LegendRow {
     Sign sign;
@@ -27,6 +27,7 @@ std::vector<LegendRow> rows_of(const StageParts& parts) {
          {DiskTrouble::full, DiskTrouble::hangs, DiskTrouble::failed, DiskTrouble::slow})
         if (parts.disks.has(trouble)) rows.push_back({Sign::disk, words_of(trouble), trouble});
     if (parts.has_damaged) rows.push_back({Sign::damaged, {"corrupted on disk", "磁盘上已损坏"}});
+    if (parts.has_open) rows.push_back({Sign::open, open_words});
     if (parts.has_tombstone) rows.push_back({Sign::tombstone, tombstone_words});
     if (parts.has_deleted) rows.push_back({Sign::deleted, deleted_words});
     if (parts.has_synced) rows.push_back({Sign::synced, {"synced to disk", "已刷盘：断电不丢"}});
@@ -54,6 +55,9 @@ void draw_sign(StageParts& parts, const LegendRow& row, Point c) {
             if (row.sign == Sign::tombstone) return draw_tombstone(parts.sketch, cell, theme, line);
             return draw_crack(parts.sketch, cell, theme, line);
         }
+        case Sign::open:
+            return parts.sketch.box({c.x - size * 1.2, c.y - size, size * 2.4, size * 2},
+                                    size * 0.4, {theme.panel}, {theme.ink, line * 1.4});
         case Sign::deleted:
             return draw_deleted(parts.sketch, {c.x - size * 2, c.y - size * 2, size * 4, size * 4},
                                 theme, line);

@@ -15,6 +15,8 @@
 
 namespace brokerscope::sim::scene {
 
+inline constexpr Bilingual open_words{"in an open transaction", "所在事务尚未结束"};
+
 struct StageParts {
     const Moment& moment;
     const Look& look;
@@ -27,6 +29,7 @@ struct StageParts {
     bool has_synced = false;     ///< a row has a line under what is on its disk
     bool has_damaged = false;    ///< a row has a record that its disk has damaged
     bool has_deleted = false;    ///< a row has the place of a record that is there no more
+    bool has_open = false;       ///< a row has a record of an open transaction
     bool has_tombstone = false;  ///< a row has a record without a value
 
     const Theme& theme() const { return look.theme; }

@@ -190,6 +190,12 @@ double cell_height(const StageParts& parts, const ReplicaRowPlan& row) {
     return std::min(std::max(row.track.height - small * 0.5, row.track.height * 0.75), small * 2.8);
 }
 
+bool is_in_open_transaction(const ReplicaView& replica, const LogCell& cell) {
+    const LogTransaction* own =
+        replica.log.transaction_of(replica.log[replica.log.lower_bound(cell.offset)]);
+    return own != nullptr && !own->marker && !cell.control;
+}
+
 std::string in_words(const StageParts& parts, const ReplicaView& replica, const ReplicaLook& look,
                      const LogCell& cell) {
     std::vector<std::string> facts;
@@ -200,6 +206,7 @@ std::string in_words(const StageParts& parts, const ReplicaView& replica, const 
     facts.emplace_back(cell.offset < replica.synced
                            ? parts.say({"synced to disk", "已刷盘"})
                            : parts.say({"in the page cache only", "仅在页缓存"}));
+    if (is_in_open_transaction(replica, cell)) facts.emplace_back(parts.say(open_words));
     if (cell.tombstone) facts.emplace_back(parts.say(tombstone_words));
     if (cell.again) facts.emplace_back(parts.say({"a duplicate", "重复的一份"}));
     if (cell.record && std::ranges::binary_search(look.late, *cell.record))
@@ -233,6 +240,11 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
     if (is_aborted) {
         fill.colour = theme.panel;
         pen.colour = theme.edge;
+    }
+    if (is_in_open_transaction(replica, cell)) {
+        parts.has_open = true;
+        fill.colour = theme.panel;
+        pen = {theme.ink, line * 1.4, pen.dash};
     }
     if (is_erased) {  // with the page cache
         fill.colour = theme.offline;

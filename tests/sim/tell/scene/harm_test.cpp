@@ -89,6 +89,13 @@ TEST(Harm, the_output_of_a_zombie_is_a_duplicate_from_its_commit_on) {
                   "marker.appended");
 }
 
+TEST(Harm, a_record_of_a_hanging_transaction_does_not_look_committed) {
+    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/transactions/txn-hanging.yaml");
+    const DrawList list = stage(film.at(film.end()), wide_look());
+    EXPECT_TRUE(list.find("record:ledger/0@broker-1#1")->description.contains("open transaction"));
+    EXPECT_FALSE(list.find("record:ledger/0@broker-1#2")->description.contains("open transaction"));
+}
+
 TEST(Harm, records_are_lost_when_a_reset_jumps_over_them) {
     Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/loss/loss-retention-overtakes.yaml");
     const Recording& run = film.recording();
