@@ -422,8 +422,8 @@ MESSAGE(wait_producer_id,
     "{whom} was unavailable for {length}, so {who} could not get the producer ID that idempotence "
     "needs{details}",
     "{whom} 有 {length} 不可用，所以 {who} 拿不到幂等所需的生产者 ID{details}")
-MESSAGE(wait_fencing, "The controller waited {length} before fencing {whom}{details}",
-    "控制器等了 {length} 才隔离 {whom}{details}")
+MESSAGE(wait_fencing, "The controller did not fence {whom} for {length}{details}",
+    "控制器在 {length} 内没有隔离 {whom}{details}")
 MESSAGE(wait_registration,
     "After its restart, {whom} waited {length} to be registered and unfenced{details}",
     "{whom} 重启后等了 {length} 才完成注册并解除隔离{details}")

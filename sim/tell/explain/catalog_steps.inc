@@ -128,7 +128,7 @@ MESSAGE(step_elected_unclean,
     "控制器通过非同步选举让 {broker} 成为 {partition} 的 Leader，因为{reason}")
 MESSAGE(step_isr_shrunk, "{broker} drops out of the ISR of {partition} (ISR: {isr})",
     "{broker} 被移出 {partition} 的 ISR（ISR：{isr}）")
-MESSAGE(step_isr_expanded, "{broker} rejoins the ISR of {partition} (ISR: {isr})",
+MESSAGE(step_isr_expanded, "{broker} joins the ISR of {partition} (ISR: {isr})",
     "{broker} 重新加入 {partition} 的 ISR（ISR：{isr}）")
 MESSAGE(step_fenced, "The controller fences {broker}", "控制器隔离（fence）{broker}")
 MESSAGE(step_unfenced, "The controller unfences {broker}", "控制器解除对 {broker} 的隔离")
