@@ -1,11 +1,13 @@
 #include "sim/session/run_harm.h"
 
 #include "sim/judge/view/record_ledger.h"
+#include "sim/scenario/transactions.h"
 
 #include <algorithm>
 #include <charconv>
 #include <set>
 #include <span>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -78,6 +80,22 @@ void date_by_commit(Harm& harm, std::span<const trace::Event> commits) {
     harm.since = std::min(harm.since, last.value_or(harm.since));
 }
 
+/// An aborted record is lost once its application is told that its transaction is committed.
+void date_by_outcome(Harm& harm, std::span<const trace::Event> sends_and_ends) {
+    bool is_open = false;
+    for (const trace::Event& event : sends_and_ends) {
+        if (event.node != harm.record.client) continue;
+        if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
+            is_open |= sent->record <= harm.record.number &&
+                       harm.record.number < sent->record + sent->count;
+        } else if (std::exchange(is_open, false) &&
+                   std::get<trace::TxnEnded>(event.payload).commit) {
+            harm.kind = Harm::Kind::lost;
+            harm.since = std::min(harm.since, event.id);
+        }
+    }
+}
+
 /// Adds the witnesses of a check that `harms` lacks. `last` is the cluster at the end of the run.
 void add_witnesses(const CheckRow& check, const RecordLedger& ledger, const ClusterView& last,
                    std::span<const Jump> jumps, std::vector<Harm>& harms) {
@@ -143,11 +161,15 @@ std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& rep
     RecordLedger ledger(scenario);
     ClusterView view(reader.names());
     std::vector<Jump> jumps;
-    std::vector<trace::Event> commits;
+    std::vector<trace::Event> commits, sends;
+    const bool has_transactions = scenario::has_transactions(scenario);
     for (std::size_t place = 0; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         ledger.apply(event, view);
         view.apply(event);
+        if (std::holds_alternative<trace::TxnEnded>(event.payload) ||
+            (has_transactions && std::holds_alternative<trace::RecordSent>(event.payload)))
+            sends.push_back(event);
         if (const auto* marker = std::get_if<trace::MarkerAppended>(&event.payload))
             if (marker->commit && marker->role == trace::Role::leader) commits.push_back(event);
         if (const auto* reset = std::get_if<trace::PositionReset>(&event.payload))
@@ -158,6 +180,9 @@ std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& rep
     }
     std::vector<Harm> harms(ledger.harms().begin(), ledger.harms().end());
     const std::size_t seen = harms.size();
+    const bool is_torn = std::ranges::any_of(report.checks, [](const CheckRow& check) {
+        return check.found > 0 && (check.name == "torn-txn" || check.name == "txn-lost");
+    });
     // Of two checks that find the same record, this one counts more of them.
     for (const bool first : {true, false})
         for (const CheckRow& check : report.checks)
@@ -165,6 +190,7 @@ std::vector<Harm> harms_of(const scenario::Scenario& scenario, const Report& rep
                 add_witnesses(check, ledger, view, jumps, harms);
     for (Harm& harm : std::span(harms).subspan(seen)) {
         if (harm.kind == Harm::Kind::written_twice) date_by_commit(harm, commits);
+        if (harm.is_loss() && harm.node == trace::Name{} && is_torn) date_by_outcome(harm, sends);
         harm.time = reader.at(std::min(reader.lower_bound(harm.since), reader.size() - 1)).time;
     }
     std::ranges::stable_sort(harms, {}, &Harm::since);

@@ -93,7 +93,7 @@ private:
         const Recording& one = *prepared_->runs[*first];
         const Recording& other = *prepared_->runs[*second];
         done.begin = beginning_of(one);
-        if (!step.until) {
+        if (!step.until || !step.until->event) {
             done.stop = end_of(one);
             done.stop_beside = end_of(other);
         } else if (const auto stop = find_stop(*step.until, other)) {

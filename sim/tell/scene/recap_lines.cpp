@@ -363,8 +363,8 @@ struct RecapSentences : SentenceWriter {
 Bilingual harm_line(Harm::Kind kind) {
     switch (kind) {
         case Harm::Kind::lost:
-            return {"acked, but not in the leader's log: {0}",
-                    "已确认，却不在 leader 的日志中：{0}"};
+            return {"acked, but cannot be read from the leader: {0}",
+                    "已确认，却无法从 leader 读到：{0}"};
         case Harm::Kind::skipped: return {"skipped, never processed: {0}", "被跳过，从未处理：{0}"};
         case Harm::Kind::written_twice: return {"in the log again: {0}", "再次写入日志：{0}"};
         case Harm::Kind::processed_twice: return {"processed again: {0}", "被再次处理：{0}"};

@@ -184,6 +184,16 @@ TEST(Opening, of_a_comparison_can_be_an_event_that_only_the_second_run_has) {
               "node.crashed");
 }
 
+TEST(Comparison, until_the_end_plays_each_run_to_its_own_end) {
+    Lesson lesson = from_library("durability/repl-unclean-election.yaml", "all-gone");
+    auto& compare = std::get<Compare>(lesson.steps[3].what);
+    std::swap(compare.first, compare.second);  // the longer run is now on the left
+    lesson.steps[3].until = StopAt{};
+    const auto prepared = prepare(lesson).value();
+    const PreparedStep& step = prepared->steps[3];
+    EXPECT_TRUE(step.stop == end_of(*prepared->runs[step.run]));
+}
+
 TEST(Opening, of_a_comparison_comes_after_what_both_runs_have_in_common) {
     const auto bitrot = prepare(from_library("disk/disk-bitrot.yaml", "one-bit")).value();
     EXPECT_GT(bitrot->steps[2].opening.time, core::Instant{} + core::seconds(1))

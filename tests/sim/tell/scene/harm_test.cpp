@@ -96,6 +96,14 @@ TEST(Harm, a_record_of_a_hanging_transaction_does_not_look_committed) {
     EXPECT_FALSE(list.find("record:ledger/0@broker-1#2")->description.contains("open transaction"));
 }
 
+TEST(Harm, aborted_records_are_lost_when_their_transaction_is_reported_as_committed) {
+    const Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/transactions/txn-epoch-bump-inside.yaml");
+    TraceReader reader(film.recording().store());
+    ASSERT_EQ(lasting(film.recording(), Harm::Kind::lost), 2);
+    for (const Harm& harm : film.recording().harms())
+        EXPECT_EQ(trace::kind_of(reader.at(reader.lower_bound(harm.since)).payload), "txn.ended");
+}
+
 TEST(Harm, records_are_lost_when_a_reset_jumps_over_them) {
     Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/loss/loss-retention-overtakes.yaml");
     const Recording& run = film.recording();
