@@ -151,6 +151,28 @@ public:
                 add({"{} has read:", "{} 已读到："}, name(node), list(records));
     }
 
+    /// The leader epoch of each record, for replicas of a short log that has more than one.
+    void add_epochs() {
+        const auto& topics = cursor_.recording.scenario().cluster.topics;
+        if (topics.size() != 1 || topics.front().partitions != 1 || !speaks_of({"epoch"})) return;
+        std::map<std::string_view, std::vector<std::int32_t>> epochs;
+        std::set<std::int32_t> all;
+        for (const ReplicaView& replica : view_.replicas()) {
+            if (name(replica.partition.topic) != topics.front().name) continue;
+            if (replica.log_end > core::Offset{8}) return;
+            for (std::size_t i = 0; i < replica.log.size(); ++i) {
+                std::vector<std::int32_t>& own = epochs[name(replica.node)];
+                own.insert(own.end(), static_cast<std::size_t>(replica.log[i].count),
+                           replica.log[i].epoch.value);
+                all.insert(replica.log[i].epoch.value);
+            }
+        }
+        for (const auto& [node, own] : epochs)
+            if (all.size() > 1)
+                add({"record epochs on {}:", "{} 上各消息的 epoch："}, node,
+                    fmt::format("{}", fmt::join(own, " ")));
+    }
+
     void add_idle_members() {
         for (const GroupView& group : view_.groups()) {
             const auto idle = std::ranges::count_if(group.members, [&](const MemberView& one) {
@@ -225,6 +247,7 @@ void add_state(Tags& tags, const Cursor& cursor, std::string_view words,
     StateTagger tagger(tags, cursor, words, language);
     tagger.add_leaders();
     tagger.add_partitions();
+    tagger.add_epochs();
     tagger.add_readers();
     tagger.add_idle_members();
     tagger.add_work();

@@ -242,7 +242,8 @@ void add_background(Tags& tags, const Lesson& lesson, const scenario::Scenario& 
     add_settings([&](const std::string& name) { return text.contains(name); });
     for (std::size_t i = 0; i < core::fix_count; ++i)
         if (const auto fix = static_cast<core::Fix>(i); run.cluster.fixes.is_taken_out(fix))
-            add_tag(tags, {.name = filled({"Kafka before", "Kafka 尚无"}, language),
+            add_tag(tags, {.kind = NoteTag::Kind::change,
+                           .name = filled({"without the fix", "尚无修复"}, language),
                            .value = std::string(core::to_string(fix))});
     // A default of another client library would look like a setting that the application made.
     for (const scenario::Client& client : run.clients)

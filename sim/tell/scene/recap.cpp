@@ -201,6 +201,8 @@ private:
         } else if (const auto* led = std::get_if<trace::LeaderStarted>(&payload)) {
             former_leaders_[led->partition] = {std::exchange(leaders_[led->partition], event.node),
                                                event.id};
+        } else if (std::holds_alternative<trace::TxnEnded>(payload)) {
+            ended_at_[event.node] = event.time;
         } else if (const auto* came = std::get_if<trace::MessageDelivered>(&payload)) {
             if (came->api == core::ApiKey::fetch) last_fetches_[{came->to, came->from}] = event.id;
         } else if (const auto* read = std::get_if<trace::ReadReplicaChanged>(&payload)) {
@@ -298,6 +300,7 @@ private:
                 group.last_span = records_in(event, fact);
                 if constexpr (requires { fact.error; })
                     group.is_repetitive = fact.error != core::ErrorCode::none;
+                if constexpr (requires { fact.duplicate; }) group.is_repetitive = true;
                 if constexpr (requires { fact.failed; }) group.is_repetitive = fact.failed;
                 if constexpr (requires { fact.fault; }) group.other = actions_[fact.fault];
                 if constexpr (std::is_same_v<Fact, trace::RecordPolled>)
@@ -358,9 +361,12 @@ private:
                     actions_[fact.fault].value};
         } else if constexpr (std::is_same_v<Fact, FaultTouched>) {
             const std::string_view action = action_of(fact.fault);
+            const Flight* flight = run_.flights.find(fact.message);
+            const std::int64_t link =
+                flight != nullptr ? flight->from.value * 4096L + flight->to.value : 0;
             return {fact.what == Touched::message && (action == "lose" || action == "hold" ||
                                                       action == "delay" || action == "answer"),
-                    fact.fault};
+                    link * 4096 + fact.fault};
         } else if constexpr (std::is_same_v<Fact, BatchSent>) {
             return {true, fact.to.value * 2 + (fact.attempt > 1 ? 1 : 0)};
         } else if constexpr (std::is_same_v<Fact, RecordPolled>) {
@@ -397,7 +403,9 @@ private:
             return {names_.text(fact.file).ends_with(".log"), fact.file.value};
         } else if constexpr (std::is_same_v<Fact, ProducerIdentified>) {
             const bool is_first = identified_.insert(event.node).second;
-            return {!is_first, static_cast<std::int64_t>(event.id.value)};
+            // Every transaction ends with a new epoch, which is no news.
+            const bool is_routine = ended_at_[event.node] == event.time;
+            return {!is_first && !is_routine, static_cast<std::int64_t>(event.id.value)};
         } else if constexpr (std::is_same_v<Fact, ProducersExpired> ||
                              std::is_same_v<Fact, LogStartAdvanced> ||
                              std::is_same_v<Fact, RecordsCompacted>) {
@@ -543,6 +551,7 @@ private:
     std::map<std::pair<trace::Name, trace::Name>, trace::EventId> last_fetches_;  ///< by to, from
     std::map<trace::Name, trace::Event> last_appends_;
     std::map<trace::EventId, std::string> torn_writes_;
+    std::map<trace::Name, core::Instant> ended_at_;  ///< the last transaction of each client
     std::set<trace::Name> identified_;
     bool is_settling_ = false;
 };

@@ -274,8 +274,8 @@ struct RecapSentences : SentenceWriter {
     std::string operator()(const trace::ProduceHandled& fact) const {
         if (!fact.duplicate) return sentence_of(event, teller);
         return tell(
-            {"{0} detects a duplicate by its sequence number, and acks {1} without appending",
-             "{0} 凭序号认出重复：确认 {1}，但不再写入"});
+            {"{0} detects a duplicate by its sequence number, and does not append {1} again",
+             "{0} 凭序号认出重复：不再写入 {1}"});
     }
     std::string operator()(const trace::ProduceAnswered& fact) const {
         if (fact.error == core::ErrorCode::none)
