@@ -196,7 +196,8 @@ void MainWindow::onLessonStep() {
             showForNow(sim::view_of(views));
         lesson_views_ = views;
         // How it is found would answer the question.
-        world_->findFocusOnDisk(player->phase() == sim::lesson::Phase::told);
+        world_->findFocusOnDisk(player->phase() == sim::lesson::Phase::told ||
+                                player->phase() == sim::lesson::Phase::finished);
         lesson_picture_ = picture;
     }
     const std::vector<std::string> answers =

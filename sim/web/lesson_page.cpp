@@ -234,7 +234,8 @@ private:
                              lesson::title_of_run(player_, false, language),
                              lesson::title_of_run(player_, true, language));
         viewer_.set_focus({screen.focus.begin(), screen.focus.end()},
-                          {screen.kept.begin(), screen.kept.end()}, screen.phase == Phase::told);
+                          {screen.kept.begin(), screen.kept.end()},
+                          screen.phase == Phase::told || screen.phase == Phase::finished);
         viewer_.set_notes(screen.notes_below, screen.notes_beside.value_or(scene::StopNotes{}));
         viewer_.set_future(player_.finished() ? Viewer::Future::shown
                            : screen.tries     ? Viewer::Future::faults

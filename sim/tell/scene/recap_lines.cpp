@@ -273,9 +273,8 @@ struct RecapSentences : SentenceWriter {
     }
     std::string operator()(const trace::ProduceHandled& fact) const {
         if (!fact.duplicate) return sentence_of(event, teller);
-        return tell(
-            {"{0} detects a duplicate by its sequence number, and does not append {1} again",
-             "{0} 凭序号认出重复：不再写入 {1}"});
+        return tell({"{0} detects a duplicate by its sequence number, and does not append {1}",
+                     "{0} 凭序号认出重复：不写入 {1}"});
     }
     std::string operator()(const trace::ProduceAnswered& fact) const {
         if (fact.error == core::ErrorCode::none)

@@ -66,7 +66,7 @@ TEST(Recap, shows_failures_that_leave_no_mark_on_the_stage) {
     };
     for (const Case& one : {
              Case{"groups/group-zombie-gc.yaml", "", "rejects an offset commit"},
-             Case{"duplicates/dup-lost-response.yaml", "idempotence", "does not append #3 again"},
+             Case{"duplicates/dup-lost-response.yaml", "idempotence", "does not append #3"},
              Case{"loss/loss-unhandled-failure.yaml", "alarmed", "raises an alarm"},
              Case{"loss/loss-unhandled-failure.yaml", "ignored", "gives up on"},
              Case{"durability/repl-unclean-election.yaml", "clean", "has no leader"},
