@@ -385,7 +385,9 @@ TEST_F(Explain, a_reason_that_is_over_or_came_too_late_is_not_given) {
 
 TEST_F(Explain, what_only_adds_cases_or_never_happened_is_not_the_cause) {
     expect_facts(sample("skipped-anyway.yaml"),
-                 {"also happens without faults, but more often with fault 0"});
+                 {"lost-delivery: shop/14 ", "The cause is fault 0"});
+    expect_facts(sample("redelivered-before-the-fault.yaml"),
+                 {"also happens without faults, but more often with fault 1"});
     expect_facts(sample("never-aborts.yaml"), {"read_uncommitted"},
                  {"does not rewind after an abort (explained"});
     expect_facts(sample("fewer-resends.yaml"), {"replication.factor=3"}, {"proves little"});

@@ -1,4 +1,3 @@
-# vacuous
 scenario: combined-server-on-both-sides
 title: A network partition has a combined server on both sides, and still ends when the run settles
 seed: 9468779

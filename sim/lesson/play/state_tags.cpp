@@ -1,6 +1,6 @@
 #include "sim/lesson/play/state_tags.h"
 
-#include "sim/judge/trace/batch_identity.h"
+#include "sim/judge/view/batch_records.h"
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/recap.h"
 #include "sim/tell/scene/record_label.h"

@@ -317,8 +317,8 @@ MESSAGE(fact_committed_unpolled,
     "(offset {at})",
     "组从未拉取 {record}（偏移量 {at}），{client} 却提交了偏移量 {offset}{how}")
 MESSAGE(fact_committed_unprocessed,
-    "{client} committed offset {offset}{how} before {record} (offset {at}) was processed",
-    "{record}（偏移量 {at}）还没有处理，{client} 就提交了偏移量 {offset}{how}")
+    "{client} committed offset {offset}{how} before {record} (offset {at}) was processed{mode}",
+    "{record}（偏移量 {at}）还没有处理，{client} 就提交了偏移量 {offset}{how}{mode}")
 MESSAGE(fact_commit_lower,
     "A commit by {client} moved the committed offset back from {before} to {offset}",
     "{client} 的一次提交使已提交的偏移量从 {before} 退回到 {offset}")

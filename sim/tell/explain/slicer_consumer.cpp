@@ -299,7 +299,8 @@ void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
         if (when == scenario::Commit::When::stored) how = "commit: stored";
     }
     const Arguments arguments{
-        {"how", words_.aside(auto_committing_.contains(fact.client) ? "enable.auto.commit" : how)}};
+        {"how", words_.aside(auto_committing_.contains(fact.client) ? "enable.auto.commit" : "")},
+        {"mode", words_.aside(how)}};
     if (read == progress().readings.end())
         note(aspect::skipped, members_.contains(fact.client) ? 1 : 3,
              Message::fact_committed_unpolled, arguments);

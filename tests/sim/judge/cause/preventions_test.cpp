@@ -279,6 +279,10 @@ expect: {}
     try_changes(moving);
     outcome.report.clients.push_back({.name = "shop", .stopped_by = "PRODUCER_FENCED"});
     try_changes(transactional);
+    scenario::Scenario forgetful = transactional;
+    forgetful.cluster.config["transactional.id.expiration.ms"] = "3000";
+    outcome.report.clients.back().stopped_by = "INVALID_PRODUCER_ID_MAPPING";
+    try_changes(forgetful);
     EXPECT_THAT(seen, testing::UnorderedElementsAreArray(change_ids()));
 }
 
