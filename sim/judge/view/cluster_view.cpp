@@ -559,8 +559,11 @@ const ReplicaView* ClusterView::log_of(trace::Partition partition) const {
     const ReplicaView* best = nullptr;
     for (const ReplicaView& replica : replicas_) {
         if (replica.partition != partition) continue;
-        if (best == nullptr || replica.role == ReplicaRole::leader ||
-            (best->role != ReplicaRole::leader && replica.log_end > best->log_end))
+        // A deposed leader may not know of its successor.
+        const bool leads = replica.role == ReplicaRole::leader;
+        if (best == nullptr ||
+            (best->role == ReplicaRole::leader ? leads && replica.epoch > best->epoch
+                                               : leads || replica.log_end > best->log_end))
             best = &replica;
     }
     return best;
