@@ -9,6 +9,7 @@ brokerscope_library(sim/tell/scene
             stage_column.cpp stage_effects.cpp stage_flights.cpp stage_layout.cpp stage_legend.cpp
             stage_links.cpp stage_replicas.cpp text_metrics.cpp theme.cpp timeline.cpp
             timeline_signs.cpp visible.cpp way.cpp icons.cpp recap.cpp recap_lines.cpp
-            record_keys.cpp stage_row_labels.cpp stop_notes.cpp durability.cpp
+            record_keys.cpp stage_row_labels.cpp stop_notes.cpp durability.cpp stage_marks.cpp
+            recap_weights.cpp
     DEPENDS sim/judge/view sim/scenario sim/judge/trace core/trace core/base
     LIBRARIES fmt::fmt)

@@ -4,13 +4,13 @@
 #include "sim/judge/trace/batch_identity.h"
 #include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/recap_lines.h"
+#include "sim/tell/scene/recap_weights.h"
 #include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/timeline.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <tuple>
@@ -23,54 +23,15 @@ namespace {
 constexpr std::size_t listed_max = 40;  ///< records of a line that are looked up
 constexpr std::size_t list_bytes = 40;  ///< a longer list becomes a count
 
-// What a line weighs, before the bonuses. Failures outweigh progress.
+// What a line weighs, before the bonuses.
 constexpr int stop_weight = 1000;
 constexpr int evidence_weight = 135;
 constexpr int harm_weight = 95;
 constexpr int new_bonus = 35;
+constexpr int named_bonus = 22;
 constexpr int node_bonus = 8;
 constexpr int outdated_penalty = 12;
 constexpr int repeat_penalty = 12;  ///< for each heavier line of the same kind
-
-// clang-format off
-constexpr std::pair<std::string_view, int> kind_weights[] = {
-    {"node.crashed", 80}, {"node.paused", 80}, {"node.stopped", 70}, {"application.stopped", 88},
-    {"node.started", 50}, {"node.resumed", 66}, {"fault.fired", 76}, {"fault.touched", 76},
-    {"fault.ended", 52}, {"disk.lost", 45}, {"disk.damaged", 80}, {"disk.failed", 80},
-    {"record.sent", 26}, {"batch.sent", 22}, {"batch.appended", 34}, {"batch.acknowledged", 40},
-    {"batch.retried", 68}, {"batch.failed", 84}, {"record.refused", 84}, {"alarm.raised", 86},
-    {"produce.handled", 90}, {"produce.answered", 78}, {"client.throttled", 84},
-    {"leader.elected", 72}, {"isr.shrunk", 56}, {"log.truncated", 74}, {"log.recovered", 78},
-    {"log.start.advanced", 64}, {"records.compacted", 64}, {"log.dir.failed", 78},
-    {"producers.expired", 70}, {"topic.deleted", 76}, {"tombstone.made", 66},
-    {"record.polled", 36}, {"record.processed", 44}, {"record.effect", 54}, {"position.reset", 56},
-    {"member.left", 64}, {"poll.overdue", 84}, {"group.rebalanced", 38}, {"offsets.committed", 50},
-    {"offsets.expired", 84}, {"commit.rejected", 86}, {"record.recognised", 90},
-    {"record.parked", 80}, {"row.written", 46}, {"row.undone", 80}, {"call.answered", 42},
-    {"call.refused", 82}, {"service.effect", 48}, {"txn.ended", 62}, {"txn.failed", 78},
-    {"marker.rejected", 90}, {"txn.changed", 84},
-    {"txn.rejected", 80}, {"txn.skipped", 30}, {"marker.appended", 52},
-    {"producer.identified", 62}, {"record.taken", 58},
-    {"quorum.elected", 74}, {"vote.cast", 46}, {"voter.changed", 48}, {"reassignment.started", 78},
-    {"reassignment.ended", 78}, {"read.replica.changed", 74}, {"topic.created", 74},
-};
-// clang-format on
-
-int weight_of_kind(std::size_t kind) {
-    static const auto weights = [] {
-        std::array<int, trace::kind_count> all{};
-        for (std::size_t i = 0; i < all.size(); ++i)
-            for (const auto& [name, weight] : kind_weights)
-                if (name == trace::kind_names[i]) all[i] = weight;
-        return all;
-    }();
-    return weights[kind];
-}
-
-bool checks_first(const scenario::Client& client) {
-    return client.consumer && client.consumer->process.sink &&
-           client.consumer->process.sink->inbox == scenario::Sink::Inbox::check_first;
-}
 
 /// Records that an event is about: by their batch's content, or numbered from `first`.
 struct RecordSpan {
@@ -139,13 +100,13 @@ public:
             };
             if (group.events == 1 && std::ranges::any_of(singles_, is_same)) continue;
             if (group.last.id > span_.since) group.weight += new_bonus;
-            // "It has no leader" would contradict a picture in which it has one again.
-            if (const auto* elected = std::get_if<trace::LeaderElected>(&group.last.payload))
-                if (elected->leader == core::no_broker &&
-                    former_leaders_[elected->partition].second > group.last.id)
-                    group.weight -= outdated_penalty;
+            if (is_outdated(group.last)) group.weight -= outdated_penalty;
             if (std::ranges::find(span_.nodes, names_.text(group.last.node)) != span_.nodes.end())
                 group.weight += node_bonus;
+            // It stays below harm, which is what such a text is about first.
+            if (!is_outdated(group.last) && is_kind_named(group.last.payload.index(), span_.words))
+                group.weight +=
+                    std::clamp(harm_weight + new_bonus - 1 - group.weight, 0, named_bonus);
             groups.push_back(&group);
         }
         std::ranges::sort(groups, std::greater{}, [](const EventGroup* group) {
@@ -154,6 +115,7 @@ public:
         std::map<std::size_t, int> heavier;
         for (EventGroup* group : groups)
             group->weight -= repeat_penalty * heavier[group->last.payload.index()]++;
+        prefer_news(groups);
         for (EventGroup& single : singles_) groups.push_back(&single);
         std::vector<std::pair<trace::EventId, Happening>> lines;
         for (const EventGroup* group : groups) {
@@ -174,6 +136,23 @@ public:
     }
 
 private:
+    /// "It has no leader" would contradict a picture in which it has one again.
+    bool is_outdated(const trace::Event& event) {
+        if (const auto* shrunk = std::get_if<trace::IsrShrunk>(&event.payload))
+            return last_isr_growth_[shrunk->partition] > event.id;
+        const auto* elected = std::get_if<trace::LeaderElected>(&event.payload);
+        return elected != nullptr && elected->leader == core::no_broker &&
+               former_leaders_[elected->partition].second > event.id;
+    }
+
+    /// An event that an earlier stop has shown is not the callout again.
+    void prefer_news(const std::vector<EventGroup*>& groups) const {
+        const auto news = std::ranges::find_if(
+            groups, [&](const EventGroup* one) { return one->last.id > span_.since; });
+        if (news != groups.end() && news != groups.begin())
+            (*news)->weight = groups.front()->weight + 1;
+    }
+
     /// What later events refer to only by a number.
     void remember(const trace::Event& event) {
         const trace::Payload& payload = event.payload;
@@ -188,6 +167,8 @@ private:
             const RecordSpan records{batch->count, identity_of(run_.index, event)};
             batches_[{event.node, batch->batch}] = records;
             requests_[{event.node, batch->partition, batch->correlation_id}] = records;
+            if (batch->base_sequence.value >= 0)
+                sequenced_[{batch->partition, batch->producer_id, batch->base_sequence}] = records;
         } else if (const auto* polled = std::get_if<trace::RecordPolled>(&payload)) {
             const auto from = polls_.lower_bound({event.node, polled->partition, polled->offset});
             polls_.erase(from, polls_.lower_bound({event.node, polled->partition,
@@ -201,6 +182,8 @@ private:
         } else if (const auto* led = std::get_if<trace::LeaderStarted>(&payload)) {
             former_leaders_[led->partition] = {std::exchange(leaders_[led->partition], event.node),
                                                event.id};
+        } else if (const auto* grown = std::get_if<trace::IsrExpanded>(&payload)) {
+            last_isr_growth_[grown->partition] = event.id;
         } else if (std::holds_alternative<trace::TxnEnded>(payload)) {
             ended_at_[event.node] = event.time;
         } else if (const auto* came = std::get_if<trace::MessageDelivered>(&payload)) {
@@ -261,6 +244,10 @@ private:
                     static_cast<std::int32_t>(fact.from - fact.batch_offset)};
         } else if constexpr (requires { fact.content, fact.count; }) {
             return {fact.count, run_.index.as_sent(identity_of(run_.index, event))};
+        } else if constexpr (requires { fact.base_sequence, fact.count; }) {
+            const auto sent =
+                sequenced_.find({fact.partition, fact.producer_id, fact.base_sequence});
+            return sent != sequenced_.end() ? sent->second : RecordSpan{fact.count};
         } else if constexpr (requires { fact.record, fact.count; }) {
             return {.count = fact.count, .first = RecordId{node, fact.record}};
         } else if constexpr (requires { fact.record, fact.client; }) {
@@ -461,6 +448,8 @@ private:
             count == 1 ? Bilingual{"{} record", "{} 条消息"} : Bilingual{"{} records", "{} 条消息"};
         std::string text = fmt::format(fmt::runtime(words.in(language_)), count);
         if (!extremes || extremes->first.client != extremes->second.client) return text;
+        if (extremes->first == extremes->second)
+            return fmt::format("{} (×{})", list({&extremes->first, 1}), count);
         return fmt::format("{} ({} … {})", text, list({&extremes->first, 1}),
                            list({&extremes->second, 1}));
     }
@@ -474,11 +463,13 @@ private:
     }
 
     /// Such a line tells only of its latest event, and has that event's time.
-    static bool tells_state(const EventGroup& group) {
+    bool tells_state(const EventGroup& group) const {
         const trace::Payload& last = group.last.payload;
         return std::holds_alternative<trace::OffsetsCommitted>(last) ||
                std::holds_alternative<trace::GroupRebalanced>(last) ||
-               std::holds_alternative<trace::LogStartAdvanced>(last);
+               std::holds_alternative<trace::LogStartAdvanced>(last) ||
+               std::holds_alternative<trace::TxnSkipped>(last) ||
+               tells_only_last({group.last, group.events, {}, {}, &group.first}, run_);
     }
 
     /// The picture shows a failure only while it lasts, so its line says when it ended.
@@ -513,7 +504,10 @@ private:
     void add_harms(std::vector<std::pair<trace::EventId, Happening>>& lines) const {
         std::map<Harm::Kind, std::vector<const Harm*>> by_kind;
         for (const Harm& harm : run_.harms)
-            if (harm.holds_at(span_.until)) by_kind[harm.kind].push_back(&harm);
+            if (harm.holds_at(span_.until) &&
+                (harm.kind != Harm::Kind::skipped ||
+                 !only_looks_up(run_.scenario.client(names_.text(harm.node)))))
+                by_kind[harm.kind].push_back(&harm);
         for (const auto& [kind, harms] : by_kind) {
             std::vector<RecordId> records;
             for (const Harm* harm : harms) records.push_back(harm->record);
@@ -541,7 +535,9 @@ private:
     std::map<std::pair<trace::Name, trace::BatchNumber>, RecordSpan> batches_;
     std::map<std::tuple<trace::Name, trace::Partition, std::int32_t>, RecordSpan> requests_;
     std::map<std::tuple<trace::Name, trace::Partition, core::Offset>, RecordSpan> polls_;
+    std::map<std::tuple<trace::Partition, core::ProducerId, core::Sequence>, RecordSpan> sequenced_;
     std::map<trace::Partition, trace::Name> leaders_;
+    std::map<trace::Partition, trace::EventId> last_isr_growth_;
     std::map<std::pair<trace::Name, trace::Partition>, core::BrokerId> read_replicas_;
     std::map<std::int32_t, trace::Name> actions_;
     std::set<std::pair<std::int32_t, core::Instant>> fault_ends_;
@@ -569,23 +565,6 @@ std::vector<Happening> recap(const RecapRun& run, const RecapSpan& span,
         fold.apply(event);
     }
     return std::move(fold).finish();
-}
-
-std::string record_list(std::span<const RecordId> records, const scenario::Scenario& scenario,
-                        const trace::NameTable& names) {
-    const RecordLabels labels(scenario);
-    std::string text;
-    for (std::size_t i = 0; i < records.size();) {
-        std::size_t end = i + 1;
-        while (end < records.size() && records[end].client == records[i].client &&
-               records[end].number.value == records[end - 1].number.value + 1)
-            ++end;
-        if (end - i == 2) --end;  // two records are no range
-        text += (text.empty() ? "" : ", ") + numbered(labels.of(records[i], names));
-        if (end - i > 1) text += fmt::format("–{}", records[end - 1].number.value);
-        i = end;
-    }
-    return text;
 }
 
 }  // namespace brokerscope::sim::scene

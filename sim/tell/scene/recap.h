@@ -31,6 +31,7 @@ struct RecapSpan {
     trace::EventId since{0};
     std::vector<trace::EventId> evidence{};  ///< events that get a line of their own
     std::vector<std::string> nodes{};        ///< whose events weigh more
+    std::string_view words{};  ///< English; the kinds of events that it names weigh more
 };
 
 std::vector<Happening> recap(const RecapRun& run, const RecapSpan& span, std::string_view language);

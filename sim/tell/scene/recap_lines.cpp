@@ -1,9 +1,12 @@
 #include "sim/tell/scene/recap_lines.h"
 
+#include "sim/scenario/transactions.h"
 #include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/sentence_writer.h"
 
 #include <algorithm>
+#include <map>
+#include <optional>
 #include <utility>
 #include <variant>
 
@@ -33,6 +36,20 @@ constexpr std::pair<std::string_view, Bilingual> fault_lines[] = {
     {"reassign", {"an operator reassigns a partition: {}", "运维人员迁移分区：{}"}},
 };
 
+/// By the start of the fault's action.
+constexpr std::pair<std::string_view, Bilingual> recovery_lines[] = {
+    {"answer", {"requests get normal responses again", "请求重新得到正常响应"}},
+    {"lose", {"the network stops losing messages", "网络不再丢失报文"}},
+    {"hold", {"the network releases the stuck messages", "滞留的报文继续传输"}},
+    {"delay", {"the network stops delaying messages", "网络不再延迟报文"}},
+    {"slow", {"the network is back to full speed", "网络恢复正常速度"}},
+    {"disk.full", {"the disk has free space again", "磁盘重新有了空间"}},
+    {"disk.", {"the disk works normally again", "磁盘恢复正常"}},
+    {"cpu.", {"the CPU is back to full speed", "CPU 恢复正常速度"}},
+    {"clock.skew", {"the clock is correct again", "时钟恢复正确"}},
+    {"pause", {"the pause ends", "暂停结束"}},
+};
+
 /// `{}` is the role's first argument.
 constexpr std::pair<std::string_view, Bilingual> role_words[] = {
     {"leader(", {"the leader of {}", "{} 的 leader"}},
@@ -46,6 +63,29 @@ const Bilingual* fault_line(std::string_view action) {
     for (const auto& [word, line] : fault_lines)
         if (word == action) return &line;
     return nullptr;
+}
+
+/// The last sequence number of a producer in the log of the event's node, before the event.
+std::optional<std::int64_t> last_sequence(const TraceStore& store, const trace::Event& event,
+                                          trace::Partition partition, core::ProducerId producer) {
+    std::map<core::Offset, std::int64_t> last;
+    TraceReader reader(store);
+    for (std::size_t place = 0, end = reader.lower_bound(event.id); place < end; ++place) {
+        const trace::Event& one = reader.at(place);
+        if (one.node != event.node) continue;
+        if (const auto* cut = std::get_if<trace::LogTruncated>(&one.payload);
+            cut != nullptr && cut->partition == partition)
+            last.erase(last.lower_bound(cut->to), last.end());
+        if (const auto* led = std::get_if<trace::LeaderStarted>(&one.payload);
+            led != nullptr && led->partition == partition)
+            last.erase(last.lower_bound(led->log_end_offset), last.end());
+        const auto* batch = std::get_if<trace::BatchAppended>(&one.payload);
+        if (batch == nullptr || batch->partition != partition) continue;
+        last.erase(last.lower_bound(batch->base_offset), last.end());
+        if (batch->producer_id == producer && !batch->control)
+            last[batch->base_offset] = std::int64_t{batch->base_sequence.value} + batch->count - 1;
+    }
+    return last.empty() ? std::nullopt : std::optional(last.rbegin()->second);
 }
 
 /// Events about records name them as their cards do. Any other event has its usual sentence.
@@ -122,10 +162,10 @@ struct RecapSentences : SentenceWriter {
 
     template <class Fact>
     std::string operator()(const Fact&) const {
-        const std::string text = sentence_of(event, teller);
+        std::string text = sentence_of(event, teller);
         if (line.events == 1 || line.first == nullptr || sentence_of(*line.first, teller) == text)
             return text + times();
-        return say({"{} (the last of {})", "{}（共 {} 次中的最后一次）"}, text, line.events);
+        return text;
     }
     /// Kafka counts the return of the last known leader as unclean, whatever the settings say.
     std::string operator()(const trace::LeaderElected& fact) const {
@@ -184,10 +224,13 @@ struct RecapSentences : SentenceWriter {
         return text;
     }
     std::string operator()(const trace::FaultEnded&) const {
+        for (const auto& [action, words] : recovery_lines)
+            if (line.other.starts_with(action)) return say(words);
         const bool of_network = line.other == "cut" || line.other == "partition" ||
                                 line.other == "isolate" || line.other == "one-way";
-        return of_network ? say({"the network recovers", "网络恢复"})
-                          : say({"the {} fault ends", "{} 故障结束"}, line.other);
+        return of_network
+                   ? say({"the network recovers", "网络恢复"})
+                   : say({"the injected fault ({}) is over", "注入的故障（{}）结束"}, line.other);
     }
     std::string operator()(const trace::RecordSent& fact) const {
         if (line.events > 1) return tell({"{0} calls send() for {1}", "{0} 对 {1} 调用 send()"});
@@ -198,8 +241,8 @@ struct RecapSentences : SentenceWriter {
     std::string operator()(const trace::RecordRefused& fact) const {
         // No request has timed out: this is the producer's own TimeoutException.
         if (fact.error == core::ErrorCode::request_timed_out)
-            return tell({"send() fails for {1}: no buffer space or metadata within max.block.ms",
-                         "{1} 的 send() 失败：max.block.ms 内没有等到缓冲区或元数据"});
+            return tell({"send() fails for {1}: no buffer space or metadata",
+                         "{1} 的 send() 失败：没有缓冲区空间或元数据"});
         return tell({"send() fails immediately for {1}: {2}", "{1} 的 send() 立即失败：{2}"},
                     core::to_string(fact.error));
     }
@@ -275,6 +318,30 @@ struct RecapSentences : SentenceWriter {
         if (!fact.duplicate) return sentence_of(event, teller);
         return tell({"{0} detects a duplicate by its sequence number, and does not append {1}",
                      "{0} 凭序号认出重复：不写入 {1}"});
+    }
+    std::string operator()(const trace::BatchDeduplicated& fact) const {
+        return tell({"{0} discards {1} as a duplicate: sequence {2} is already at offset {3}",
+                     "{0} 把 {1} 当作重复丢弃：序号 {2} 已在偏移量 {3}"},
+                    fact.base_sequence.value, fact.base_offset.value);
+    }
+    std::string operator()(const trace::BatchRejected& fact) const {
+        if (fact.error == core::ErrorCode::out_of_order_sequence_number)
+            if (const auto last = last_sequence(run.store, event, fact.partition, fact.producer_id))
+                return tell({"{0} rejects {1} (sequence {2} after {3}): {4}",
+                             "{0} 拒绝 {1}（序号 {2}，上一个是 {3}）：{4}"},
+                            fact.base_sequence.value, *last, core::to_string(fact.error));
+        if (fact.count == 0) return sentence_of(event, teller);
+        return tell({"{0} rejects {1} for {2}: {3}", "{0} 拒绝发往 {2} 的 {1}：{3}"},
+                    in(fact.partition), core::to_string(fact.error));
+    }
+    std::string operator()(const trace::TxnSkipped& fact) const {
+        const scenario::Client* client = run.scenario.client(node());
+        if (client == nullptr || scenario::reads_committed(*client))
+            return sentence_of(event, teller);
+        return say({"{0} skips the transaction marker{1} at offset{1} {2} of {3}",
+                    "{0} 跳过 {3} 中偏移量 {2} 的事务标记"},
+                   node(), plural(fact.to - fact.from), span(fact.from, fact.to - fact.from),
+                   in(fact.partition));
     }
     std::string operator()(const trace::ProduceAnswered& fact) const {
         if (fact.error == core::ErrorCode::none)
@@ -391,6 +458,28 @@ std::string target_in_words(std::string_view target, std::string_view language) 
                 fmt::format(fmt::runtime(words.in(language)), text.substr(from, first_end - from)));
         }
     return text;
+}
+
+std::string record_list(std::span<const RecordId> records, const scenario::Scenario& scenario,
+                        const trace::NameTable& names) {
+    const RecordLabels labels(scenario);
+    std::string text;
+    for (std::size_t i = 0; i < records.size();) {
+        std::size_t end = i + 1;
+        while (end < records.size() && records[end].client == records[i].client &&
+               records[end].number.value == records[end - 1].number.value + 1)
+            ++end;
+        if (end - i == 2) --end;  // two records are no range
+        text += (text.empty() ? "" : ", ") + numbered(labels.of(records[i], names));
+        if (end - i > 1) text += fmt::format("–{}", records[end - 1].number.value);
+        i = end;
+    }
+    return text;
+}
+
+bool tells_only_last(const RecapLine& line, const RecapRun& run) {
+    return line.events > 1 &&
+           line_of(line, run, "en") == sentence_of(line.last, {run.store.names(), run.index, "en"});
 }
 
 bool has_own_line(std::string_view action) { return fault_line(action) != nullptr; }

@@ -22,6 +22,9 @@ struct RecapLine {
 std::string line_of(const RecapLine& line, const RecapRun& run, std::string_view language);
 std::string line_of(Harm::Kind harm, const std::string& records, std::string_view language);
 
+/// Does the line leave out the earlier ones of its events, because they differ?
+bool tells_only_last(const RecapLine& line, const RecapRun& run);
+
 /// Is the firing of this action told by itself, and not by the events that it causes?
 bool has_own_line(std::string_view action);
 

@@ -5,6 +5,7 @@
 #include "sim/judge/trace/trace_index.h"
 #include "sim/scenario/scenario.h"
 #include "sim/tell/scene/sketch.h"
+#include "sim/tell/scene/stage_details.h"
 
 #include <cstddef>
 #include <map>
@@ -21,6 +22,7 @@ struct RecordKeys {
     };
     std::vector<std::string> names;  ///< in alphabetical order
     std::map<RecordId, Use> records;
+    StageDetails details{};  ///< the other marks that a lesson adds to the stage
     friend bool operator==(const RecordKeys&, const RecordKeys&) = default;
 };
 

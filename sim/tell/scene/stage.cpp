@@ -17,6 +17,11 @@ const NodeView* StageParts::node(std::string_view id) const {
     return name == nullptr ? nullptr : moment.view.node(*name);
 }
 
+const StageDetails& StageParts::details() const {
+    static const StageDetails none;
+    return look.keys != nullptr ? look.keys->details : none;
+}
+
 std::string StageParts::fill(Bilingual words, std::initializer_list<std::string> values) const {
     std::string_view pattern = say(words);
     std::string out;
@@ -151,6 +156,15 @@ bool is_main_replica(const StageParts& parts, const Entity& entity) {
     });
 }
 
+/// The items from `first` on are a record's ring. The signs of harm follow the cards of its row and
+/// belong to no entity; they have to stay on top.
+void move_below_signs(std::vector<Item>& items, std::size_t first) {
+    const auto ring = items.begin() + static_cast<std::ptrdiff_t>(first);
+    if (ring == items.end()) return;
+    const auto card = std::ranges::find(items.begin(), ring, ring->entity, &Item::entity);
+    std::ranges::rotate(std::ranges::find(card, ring, -1, &Item::entity), ring, items.end());
+}
+
 }  // namespace
 
 void draw_rings(StageParts& parts) {
@@ -162,7 +176,7 @@ void draw_rings(StageParts& parts) {
         // Above a replica's row stands its broker's name, and at its foot the offsets.
         if (entity.kind == EntityKind::replica) {
             rect.y = entity.bounds.y + pen.width / 2;
-            rect.height = entity.bounds.height;
+            rect.height = entity.bounds.height + 1;
             rect.x -= pen.width / 2;
             rect.width += pen.width;
         }
@@ -184,8 +198,11 @@ void draw_rings(StageParts& parts) {
         if (is_meant(look.lit, entity)) ring(entity, Emphasis::lit);
         // One ring is enough to point at a partition.
         if (look.focus.contains(entity.id) ||
-            (is_meant(look.focus, entity) && is_main_replica(parts, entity)))
+            (is_meant(look.focus, entity) && is_main_replica(parts, entity))) {
+            const std::size_t first = parts.list.items.size();
             ring(entity, Emphasis::focus);
+            if (entity.kind == EntityKind::record) move_below_signs(parts.list.items, first);
+        }
         if (is_meant(look.selected, entity)) ring(entity, Emphasis::selected);
     }
     parts.sketch.end();

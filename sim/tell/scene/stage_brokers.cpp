@@ -10,7 +10,6 @@
 #include <array>
 #include <cmath>
 #include <optional>
-#include <span>
 #include <tuple>
 
 namespace brokerscope::sim::scene {
@@ -286,6 +285,13 @@ DisksPlan draw_head(StageParts& parts, const StagePlace& place, const NodeView* 
     const DisksPlan disks =
         plan_disks(parts, place.node, {left, head.y, head.right() - left - others, head.height});
     if (disks.rect.width > 0) wanted = disks.rect.right() - head.x;
+    const double gap = parts.layout.small * 0.6;
+    const double free = head.width - wanted - gap;
+    const double most = std::max(free - others, std::min(free - (fine ? 0 : gap * 8), gap * 12));
+    if (const double role =
+            draw_coordinator(parts, node, {head.x + wanted + gap, head.y, most, head.height});
+        role > 0)
+        wanted += gap + role;
     if (fine) {
         const double behind = head.x + wanted + parts.layout.small;
         draw_waiting(parts, waiting_at(parts, place.node),
@@ -309,6 +315,45 @@ bool is_spoken_of(const StageParts& parts, trace::Partition partition) {
                                });
 }
 
+constexpr double row_least = 1.4;  ///< in small letters
+
+struct BrokerRows {
+    std::vector<std::pair<const ReplicaView*, double>> shown;  ///< with the height of its offsets
+    std::size_t hidden = 0;
+    double height = 0;  ///< of a row without its offsets
+};
+
+BrokerRows plan_rows(const StageParts& parts, const StagePlace& place) {
+    const double small = parts.layout.small;
+    double room = std::max(place.rect.height - small * 0.6 - parts.layout.text * 1.4, 0.0);
+    auto replicas = replicas_on(parts, place.node);
+    BrokerRows rows;
+    if (const auto fits = static_cast<std::size_t>(room / (small * row_least));
+        replicas.size() > fits) {
+        // What a lesson speaks of stays, then the leaders. A line says how many more there are.
+        std::ranges::stable_sort(replicas, std::greater{}, [&](const ReplicaView* replica) {
+            return std::pair(is_spoken_of(parts, replica->partition),
+                             replica->role == ReplicaRole::leader);
+        });
+        rows.hidden = replicas.size() - (fits > 0 ? fits - 1 : 0);
+        replicas.resize(replicas.size() - rows.hidden);
+        room -= small * row_least;
+    }
+    const auto count = static_cast<double>(std::max<std::size_t>(replicas.size(), 1));
+    for (const ReplicaView* replica : replicas) rows.shown.emplace_back(replica, 0);
+    // As many leaders get offsets as have room for them.
+    for (const bool is_meant : {true, false})
+        for (auto& [replica, foot] : rows.shown)
+            if (!parts.look.together && is_spoken_of(parts, replica->partition) == is_meant &&
+                (room - offsets_height(parts)) / count >= small * row_least &&
+                parts.moment.view.log_of(replica->partition) == replica) {
+                foot = offsets_height(parts);
+                room -= foot;
+            }
+    rows.height = room / count;
+    return rows;
+}
+
 void draw_broker(StageParts& parts, const StagePlace& place) {
     const Theme& theme = parts.theme();
     const double small = parts.layout.small;
@@ -330,7 +375,6 @@ void draw_broker(StageParts& parts, const StagePlace& place) {
                   {inner.x + small * 0.2, inner.y, inner.width - small * 0.4, head}, ground);
     parts.sketch.end();
     draw_disks(parts, place.node, disks, down, ground);
-    auto replicas = replicas_on(parts, place.node);
     const double room = inner.height - head;
     if (is_bypassed(parts.moment.scenario)) {
         const std::string_view words =
@@ -340,39 +384,19 @@ void draw_broker(StageParts& parts, const StagePlace& place) {
             parts.shrunk(words, parts.centred(parts.small(theme.quiet)), inner.width));
         return;
     }
-    if (replicas.empty()) return;
-    const double row_min = small * 1.4;
-    auto fits = static_cast<std::size_t>(std::max(0.0, std::floor(room / row_min)));
-    const bool all = replicas.size() <= fits;
-    if (!all && fits > 0) --fits;  // a line says how many more
-    const std::size_t shown = std::min(replicas.size(), fits);
-    // If not all have room, what a lesson speaks of stays.
-    if (!all)
-        std::ranges::stable_partition(replicas, [&](const ReplicaView* replica) {
-            return is_spoken_of(parts, replica->partition);
-        });
+    const BrokerRows rows = plan_rows(parts, place);
     double y = inner.y + head;
-    // Rows with offsets below their records are higher, so that all records are of one size.
-    const auto has_offsets = [&](const ReplicaView* replica) {
-        return !parts.look.together && parts.moment.view.log_of(replica->partition) == replica;
-    };
-    const double rows = room - (all ? 0 : row_min);
-    const auto count = static_cast<double>(std::max<std::size_t>(shown, 1));
-    const auto numbered =
-        static_cast<double>(std::ranges::count_if(std::span(replicas).first(shown), has_offsets));
-    double foot = offsets_height(parts);
-    if ((rows - foot * numbered) / count < small * 1.55) foot = 0;
-    for (std::size_t i = 0; i < shown; ++i) {
-        const double row = (rows - foot * numbered) / count + (has_offsets(replicas[i]) ? foot : 0);
-        draw_replica(parts, *replicas[i],
-                     {inner.x + small * 0.2, y, inner.width - small * 0.4, row});
-        y += row;
+    for (const auto& [replica, foot] : rows.shown) {
+        draw_replica(parts, *replica,
+                     {inner.x + small * 0.2, y, inner.width - small * 0.4, rows.height + foot},
+                     foot);
+        y += rows.height + foot;
     }
-    if (all || room < row_min) return;
-    parts.plate({inner.x + small * 0.2, y, inner.width, row_min},
-                parts.fill(shown > 0 ? Bilingual{"{} more partitions", "另有 {} 个分区"}
-                                     : Bilingual{"partitions: {}", "{} 个分区"},
-                           {fmt::format("{}", replicas.size() - shown)}),
+    if (rows.hidden == 0 || room < small * row_least) return;
+    parts.plate({inner.x + small * 0.2, y, inner.width, small * row_least},
+                parts.fill(rows.shown.empty() ? Bilingual{"partitions: {}", "{} 个分区"}
+                                              : Bilingual{"{} more partitions", "另有 {} 个分区"},
+                           {fmt::format("{}", rows.hidden)}),
                 parts.small(down ? ink_on(ground, theme) : theme.quiet), down, ground);
 }
 
@@ -437,6 +461,12 @@ void draw_tile(StageParts& parts, const StagePlace& place, const std::optional<T
 void draw_brokers(StageParts& parts) {
     std::optional<TextStyle> on_tiles;
     if (parts.layout.tiles) on_tiles = name_on_tiles(parts);
+    if (!parts.layout.tiles) measure_logs(parts);
+    parts.rows.height = parts.layout.size.height;
+    for (const StagePlace& place : parts.layout.places)
+        if (place.role == StageRole::broker && !parts.layout.tiles)
+            if (const BrokerRows rows = plan_rows(parts, place); !rows.shown.empty())
+                parts.rows.height = std::min(parts.rows.height, rows.height);
     for (const StagePlace& place : parts.layout.places) {
         if (place.role != StageRole::broker) continue;
         if (parts.layout.tiles)

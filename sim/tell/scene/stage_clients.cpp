@@ -107,7 +107,19 @@ void fill_producer(Column& column, const scenario::Client& client) {
     const auto& config = client.producer->config;
     const auto acks = config.find("acks");
     const auto calls = [](const scenario::Send& send) { return send.topic.empty(); };
-    if (client.producer->send.empty() || !std::ranges::all_of(client.producer->send, calls))
+    // Idempotence implies acks=all, so the ID can have that line.
+    if (parts.details().producer_ids && producer != nullptr &&
+        producer->producer_id != core::no_producer_id) {
+        const TextStyle style = parts.small(theme.ink);
+        const std::string id = parts.fill({"ID {}, epoch {}", "ID {}，epoch {}"},
+                                          {std::to_string(producer->producer_id.value),
+                                           std::to_string(producer->producer_epoch.value)});
+        column.text(
+            column.fitting(style, {parts.fill({"producer {}", "生产者 {}"}, {id}), id,
+                                   fmt::format("ID {}  epoch {}", producer->producer_id.value,
+                                               producer->producer_epoch.value)}),
+            style);
+    } else if (client.producer->send.empty() || !std::ranges::all_of(client.producer->send, calls))
         column.text(fmt::format("acks={}", acks == config.end() ? "all" : acks->second),
                     parts.small(theme.quiet));
     fill_tables(column, client);
@@ -115,6 +127,7 @@ void fill_producer(Column& column, const scenario::Client& client) {
     column.text(counts_of(parts, *producer), parts.small(theme.ink));
     const std::string second = second_counts_of(parts, *producer);
     if (!second.empty()) column.text(second, parts.bold(parts.small(theme.ink)));
+    fill_buffer(column, client, *producer);
     std::vector<Chip> held = held_chips(parts, *producer);
     std::int64_t waiting = 0;
     for (const Chip& chip : held) waiting += chip.records;

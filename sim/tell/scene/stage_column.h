@@ -59,6 +59,9 @@ Chip chip_of(const StageParts& parts, const ConsumedView& read, core::Offset off
 std::string label_of(const StageParts& parts, const std::optional<RecordId>& record,
                      core::Offset offset);
 
+/// How full the producer's buffer is, if the scenario limits it or a tenth of it is used.
+void fill_buffer(Column& column, const scenario::Client& client, const ProducerView& producer);
+
 /// What a consumer's work did outside the cluster. It stands at the bottom of the box, and other
 /// lines make room for it: `effects_height` says how much, of `room`.
 double effects_height(const StageParts& parts, const scenario::Client& client, const Rect& room);

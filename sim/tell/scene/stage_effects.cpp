@@ -63,6 +63,20 @@ struct Done {
     std::string_view topic;          ///< of the records
 };
 
+/// Records that the client processed once, before another member processed them again.
+std::set<RecordId> repeated_by_others(const StageParts& parts, const scenario::Client& client) {
+    std::set<RecordId> first, repeated;
+    for (const Harm& harm : parts.moment.harms) {
+        if (harm.kind != Harm::Kind::processed_twice ||
+            !harm.holds_at(parts.moment.view.last_event()))
+            continue;
+        if (parts.name(harm.other_node) == client.id) first.insert(harm.record);
+        if (parts.name(harm.node) == client.id) repeated.insert(harm.record);
+    }
+    std::erase_if(first, [&](RecordId record) { return repeated.contains(record); });
+    return first;
+}
+
 Done done_by(const StageParts& parts, const scenario::Client& client) {
     Done done;
     if (!client.consumer) return done;
@@ -70,6 +84,7 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
     if (effect == nullptr) return done;
     const Theme& theme = parts.theme();
     const std::map<RecordId, int> times = times_done(parts, client, *effect);
+    const std::set<RecordId> originals = repeated_by_others(parts, client);
     std::map<RecordId, std::string> again;
     for (const ConsumedView& read : parts.moment.view.consumed())
         if (parts.name(read.node) == client.id)
@@ -97,7 +112,7 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
         const bool is_again = found != times.end() && found->second > 1;
         Chip chip = chip_of(parts, read, at, record);
         done.topic = parts.name(read.partition.topic);
-        if (is_again) {
+        if (is_again && !originals.contains(*record)) {
             again.emplace(*record, chip.label);
             done.times = again.size() == 1 || done.times == found->second ? found->second : 0;
             chip.sign = HarmSign::duplicate;
@@ -106,7 +121,7 @@ Done done_by(const StageParts& parts, const scenario::Client& client) {
         }
         chip.fill = {chip.sign ? theme.harm_tint : own.fill};
         chip.pen = chip.sign ? Pen{theme.harm, parts.line()} : own.edge;
-        chip.is_kept = chip.sign.has_value();
+        chip.is_kept = is_again || chip.sign.has_value();
         done.chips.push_back(std::move(chip));
     });
     done.earlier = done.count - std::ssize(done.chips);

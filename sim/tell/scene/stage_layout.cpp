@@ -5,6 +5,7 @@
 // them in lanes at their left; clients reach them straight from both sides.
 
 #include "sim/tell/scene/stage.h"
+#include "sim/tell/scene/stage_parts.h"
 #include "sim/tell/scene/text_metrics.h"
 
 #include <algorithm>
@@ -27,6 +28,26 @@ struct Columns {
     Rect consumers;
 };
 
+/// With the partitions that the topic gets later: then they have a place, and nothing moves.
+std::int32_t partitions_in_the_end(const scenario::Scenario& scenario,
+                                   const scenario::Topic& topic) {
+    std::int32_t partitions = topic.partitions;
+    for (const scenario::Fault& fault : scenario.faults)
+        if (const auto* more = std::get_if<scenario::AddPartitions>(&fault.action.what);
+            more != nullptr && more->topic == topic.name)
+            partitions = std::max(partitions, more->to);
+    return partitions;
+}
+
+double rows_on_a_broker(const scenario::Scenario& scenario) {
+    double replicas = 0;
+    for (const scenario::Topic& topic : scenario.cluster.topics)
+        replicas += partitions_in_the_end(scenario, topic) * topic.replication_factor;
+    const auto brokers =
+        static_cast<double>(std::max<std::size_t>(scenario.cluster.brokers.size(), 1));
+    return std::clamp(std::ceil(replicas / brokers), 1.0, 4.0);
+}
+
 Columns columns_in(const scenario::Scenario& scenario, Size size, double small) {
     Columns columns;
     // In half a window the logs need every pixel, and producers have little to say.
@@ -36,7 +57,9 @@ Columns columns_in(const scenario::Scenario& scenario, Size size, double small) 
     const double consumer = narrow ? std::clamp(size.width * 0.235, small * 9, small * 14)
                                    : std::clamp(size.width * 0.19, small * 11, small * 19);
     const double producer = narrow ? small * 7.6 : std::min(consumer, small * 14);
-    const double apart = narrow ? small * 2.8 : size.width * 0.09;
+    // Several logs on a broker are low, so they get more of the width.
+    const bool is_dense = rows_on_a_broker(scenario) > 1;
+    const double apart = narrow ? small * 2.8 : size.width * (is_dense ? 0.06 : 0.09);
     const double left = margin + producer + apart;
     const std::size_t brokers = scenario.cluster.brokers.size();
     const bool has_readers =
@@ -65,26 +88,6 @@ Columns columns_in(const scenario::Scenario& scenario, Size size, double small) 
 
 StageRole role_of(const scenario::Client& client) {
     return client.producer ? StageRole::producer : StageRole::consumer;
-}
-
-/// With the partitions that the topic gets later: then they have a place, and nothing moves.
-std::int32_t partitions_in_the_end(const scenario::Scenario& scenario,
-                                   const scenario::Topic& topic) {
-    std::int32_t partitions = topic.partitions;
-    for (const scenario::Fault& fault : scenario.faults)
-        if (const auto* more = std::get_if<scenario::AddPartitions>(&fault.action.what);
-            more != nullptr && more->topic == topic.name)
-            partitions = std::max(partitions, more->to);
-    return partitions;
-}
-
-double rows_on_a_broker(const scenario::Scenario& scenario) {
-    double replicas = 0;
-    for (const scenario::Topic& topic : scenario.cluster.topics)
-        replicas += partitions_in_the_end(scenario, topic) * topic.replication_factor;
-    const auto brokers =
-        static_cast<double>(std::max<std::size_t>(scenario.cluster.brokers.size(), 1));
-    return std::clamp(std::ceil(replicas / brokers), 1.0, 4.0);
 }
 
 void place_controllers(StageLayout& layout, const scenario::Scenario& scenario,
@@ -164,11 +167,12 @@ struct Side {
 Side side_of(const scenario::Scenario& scenario, StageRole role) {
     Side side;
     std::size_t partitions = 1;
-    bool has_tables = false;
+    bool needs_more = false;
     for (const scenario::Client& client : scenario.clients) {
         if (role_of(client) != role) continue;
         side.names.push_back(client.id);
-        has_tables = has_tables || (client.producer && !client.producer->database.empty());
+        needs_more = needs_more || limits_buffer(client) ||
+                     (client.producer && !client.producer->database.empty());
         if (!client.consumer) continue;
         partitions = std::max(partitions, client.consumer->assign.size());
         // A member has two lines a partition, and one for its group.
@@ -179,7 +183,7 @@ Side side_of(const scenario::Scenario& scenario, StageRole role) {
         for (const scenario::Service& service : scenario.services) side.names.push_back(service.id);
     // A consumer says its position in each partition.
     side.lines = role == StageRole::producer
-                     ? (has_tables ? 11.3 : 8.3)
+                     ? (needs_more ? 11.3 : 8.3)
                      : 8.4 + 1.35 * static_cast<double>(std::min<std::size_t>(partitions, 6) - 1);
     return side;
 }

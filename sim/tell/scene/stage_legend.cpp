@@ -12,7 +12,16 @@ namespace brokerscope::sim::scene {
 
 namespace {
 
-enum class Sign : std::uint8_t { synced, disk, damaged, tombstone, deleted, open };
+enum class Sign : std::uint8_t {
+    synced,
+    disk,
+    damaged,
+    tombstone,
+    deleted,
+    open,
+    divergent,
+    stray
+};
 
 struct LegendRow {
     Sign sign;
@@ -26,6 +35,8 @@ std::vector<LegendRow> rows_of(const StageParts& parts) {
     for (const DiskTrouble trouble :
          {DiskTrouble::full, DiskTrouble::hangs, DiskTrouble::failed, DiskTrouble::slow})
         if (parts.disks.has(trouble)) rows.push_back({Sign::disk, words_of(trouble), trouble});
+    if (parts.has_divergent) rows.push_back({Sign::divergent, divergent_words});
+    if (parts.has_stray) rows.push_back({Sign::stray, stray_words});
     if (parts.has_damaged) rows.push_back({Sign::damaged, {"corrupted on disk", "磁盘上已损坏"}});
     if (parts.has_open) rows.push_back({Sign::open, open_words});
     if (parts.has_tombstone) rows.push_back({Sign::tombstone, tombstone_words});
@@ -56,8 +67,10 @@ void draw_sign(StageParts& parts, const LegendRow& row, Point c) {
             return draw_crack(parts.sketch, cell, theme, line);
         }
         case Sign::open:
-            return parts.sketch.box({c.x - size * 1.2, c.y - size, size * 2.4, size * 2},
-                                    size * 0.4, {theme.panel}, {theme.ink, line * 1.4});
+            return parts.cell({c.x - size * 1.7, c.y - size * 1.4, size * 3.4, size * 2.8}, "#",
+                              {theme.panel}, {theme.ink, line * 1.2});
+        case Sign::divergent: return draw_unequal(parts, c, theme.ink);
+        case Sign::stray: return draw_stray(parts, c);
         case Sign::deleted:
             return draw_deleted(parts.sketch, {c.x - size * 2, c.y - size * 2, size * 4, size * 4},
                                 theme, line);

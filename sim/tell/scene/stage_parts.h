@@ -7,6 +7,7 @@
 #include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/sketch.h"
 #include "sim/tell/scene/stage.h"
+#include "sim/tell/scene/stage_details.h"
 
 #include <initializer_list>
 #include <optional>
@@ -16,6 +17,8 @@
 namespace brokerscope::sim::scene {
 
 inline constexpr Bilingual open_words{"in an open transaction", "所在事务尚未结束"};
+inline constexpr Bilingual divergent_words{"differs from the leader", "与 leader 不一致"};
+inline constexpr Bilingual stray_words{"sent to another partition", "本是发往别的分区的"};
 
 struct StageParts {
     const Moment& moment;
@@ -31,7 +34,16 @@ struct StageParts {
     bool has_deleted = false;    ///< a row has the place of a record that is there no more
     bool has_open = false;       ///< a row has a record of an open transaction
     bool has_tombstone = false;  ///< a row has a record without a value
+    bool has_divergent = false;  ///< a row has another record than its leader at some offset
+    bool has_stray = false;      ///< a row has a record that was sent to another partition
+    /// What all rows are laid out for, so that their columns line up.
+    struct {
+        double height = 0;       ///< of the lowest row, without its offsets
+        double label = 0;        ///< the width of the widest record label
+        std::size_t places = 0;  ///< of the longest log
+    } rows{};
 
+    const StageDetails& details() const;
     const Theme& theme() const { return look.theme; }
     std::string_view say(Bilingual words) const { return words.in(look.language); }
     /// The words, each `{}` replaced by the next value.
@@ -76,6 +88,9 @@ std::string state_within(const StageParts& parts, const NodeView* node, const Te
 std::string isolation_in_words(const StageParts& parts, std::string_view node);
 void draw_isolation(StageParts& parts, const StagePlace& place);
 
+/// Is its producer's buffer.memory below Kafka's default?
+bool limits_buffer(const scenario::Client& client);
+
 /// Is there no process?
 bool is_down(const NodeView* node);
 
@@ -87,7 +102,16 @@ void draw_controllers(StageParts& parts);
 void draw_brokers(StageParts& parts);
 /// What the offsets below a log take of its row.
 double offsets_height(const StageParts& parts);
-void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect);
+/// Sets `parts.rows`, except for the height.
+void measure_logs(StageParts& parts);
+/// `foot`: how much of `rect` is for the offsets.
+void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect, double foot);
+/// Its roles as a coordinator, at the left of `room`. Returns the width that they take.
+double draw_coordinator(StageParts& parts, const NodeView* node, Rect room);
+/// A disc with ≠, for a record that differs from the leader's.
+void draw_unequal(StageParts& parts, Point centre, Colour colour);
+/// A disc with !, for a record in the wrong partition.
+void draw_stray(StageParts& parts, Point centre);
 void draw_clients(StageParts& parts);
 /// The role above each kind of client, and the frame around a consumer group.
 void draw_client_headings(StageParts& parts);

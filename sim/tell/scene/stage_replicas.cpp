@@ -1,5 +1,6 @@
 // A replica's row in its broker's box: what it is, its log, its high watermark, and who reads it.
 
+#include "sim/judge/view/divergence.h"
 #include "sim/tell/scene/ghost_words.h"
 #include "sim/tell/scene/stage_row.h"
 #include "sim/tell/scene/text_metrics.h"
@@ -112,10 +113,10 @@ struct Places {
 
 /// How many cells: wide ones as long as all records have room, then narrower ones, then hardly
 /// apart. It grows by steps, so that cells seldom change their width while the world plays.
-Places places_in(const StageParts& parts, const ReplicaRowPlan& row, const ReplicaView& replica) {
+Places places_in(const StageParts& parts, const ReplicaRowPlan& row, double label,
+                 std::size_t all) {
     const double small = parts.layout.small;
     const double gap = small * 0.3;
-    const double label = widest_label(parts, longest_of(parts, replica));
     // The same in rows of any height, so that equal offsets line up.
     const double wide =
         std::max(small * (row.track.width > small * 24 ? 2.7 : 2.1), label + small * 0.4);
@@ -125,8 +126,6 @@ Places places_in(const StageParts& parts, const ReplicaRowPlan& row, const Repli
         return static_cast<std::size_t>(
             std::max(1.0, std::floor(row.track.width / (width + apart))));
     };
-    const std::size_t all =
-        std::max(places_for_all(parts.moment, replica.partition), parts.look.places);
     if (all <= fit(wide, gap)) return {fit(wide, gap), gap};
     const std::size_t most = std::max(fit(wide, gap), fit(narrow, gap));
     for (const std::size_t step : {6UZ, 8UZ, 10UZ, 12UZ, 16UZ, 20UZ, 24UZ, 30UZ})
@@ -140,33 +139,47 @@ Places places_in(const StageParts& parts, const ReplicaRowPlan& row, const Repli
     return {std::clamp(closest, most, std::max(all, most)), close};
 }
 
+/// All partitions have the same columns, unless that would hide records of this one.
+Places places_in(const StageParts& parts, const ReplicaRowPlan& row, const ReplicaView& replica) {
+    const std::size_t all =
+        std::max(places_for_all(parts.moment, replica.partition), parts.look.places);
+    const double label = widest_label(parts, longest_of(parts, replica));
+    const Places shared =
+        places_in(parts, row, std::max(label, parts.rows.label), parts.rows.places);
+    if (shared.count >= places_for_all(parts.moment, replica.partition)) return shared;
+    const Places own = places_in(parts, row, label, all);
+    return own.count > shared.count ? own : shared;
+}
+
 /// Room for the longest partition's name and, in rows of one line, for the leader's word behind it:
 /// the same in all rows, so that their cells stand below each other.
 double label_width(const StageParts& parts, const Rect& row) {
     const double small = parts.layout.small;
     const double usual = std::clamp(row.width * 0.27, small * 5.6, small * 8.6);
     const TextStyle style = parts.bold(parts.small({}));
-    if (row.height >= 2 * line_height(style)) return usual;
+    if (parts.rows.height >= 2 * line_height(style)) return usual;
     double longest = 0;
     for (const scenario::Topic& topic : parts.moment.scenario.cluster.topics)
         longest = std::max(
             longest, text_width(fmt::format("{}/{}", topic.name, topic.partitions - 1), style));
     const double whole = longest + text_width(leader_word, style) + small * 2.1;
+    // In half a window, the crown alone marks the leader if its word would displace records.
+    const double records =
+        static_cast<double>(parts.rows.places) * (parts.rows.label + small * 0.6);
+    if (row.width <= small * 25 && whole + records > row.width)
+        return std::max(usual, std::min(longest + small * 2.1, row.width * 0.5));
     return whole <= row.width * 0.5 ? std::max(usual, whole) : usual;
 }
 
-ReplicaRowPlan plan_row(const StageParts& parts, Rect rect, const ReplicaView& replica) {
+ReplicaRowPlan plan_row(const StageParts& parts, Rect rect, double foot,
+                        const ReplicaView& replica) {
     const double small = parts.layout.small;
     ReplicaRowPlan row{.rect = rect};
     const bool is_wide = rect.width > small * 25;
     const double info = is_wide ? watermark_width(parts) + small * 0.4 : 0;
-    const bool is_first =
-        !parts.look.together && parts.moment.view.log_of(replica.partition) == &replica;
-    if (is_first && rect.height - offsets_height(parts) >= small * 1.54) {
-        row.foot = offsets_height(parts);
-        rect.height -= row.foot;
-    }
-    row.is_stacked = !is_wide && rect.height > small * 3.2;
+    row.foot = foot;
+    rect.height -= foot;
+    row.is_stacked = !is_wide && parts.rows.height > small * 3.2;
     if (row.is_stacked) {
         const double line = line_height(parts.small({}));
         row.label = {rect.x, rect.y, rect.width, line};
@@ -187,7 +200,7 @@ ReplicaRowPlan plan_row(const StageParts& parts, Rect rect, const ReplicaView& r
 
 double cell_height(const StageParts& parts, const ReplicaRowPlan& row) {
     const double small = parts.layout.small;
-    return std::min(std::max(row.track.height - small * 0.5, row.track.height * 0.75), small * 2.8);
+    return std::min(std::max(row.track.height - small * 0.5, row.track.height * 0.82), small * 2.8);
 }
 
 bool is_in_open_transaction(const ReplicaView& replica, const LogCell& cell) {
@@ -207,6 +220,8 @@ std::string in_words(const StageParts& parts, const ReplicaView& replica, const 
                            ? parts.say({"synced to disk", "已刷盘"})
                            : parts.say({"in the page cache only", "仅在页缓存"}));
     if (is_in_open_transaction(replica, cell)) facts.emplace_back(parts.say(open_words));
+    if (divergence_at(parts.moment.view, replica, cell.offset, parts.moment.index))
+        facts.emplace_back(parts.say(divergent_words));
     if (cell.tombstone) facts.emplace_back(parts.say(tombstone_words));
     if (cell.again) facts.emplace_back(parts.say({"a duplicate", "重复的一份"}));
     if (cell.record && std::ranges::binary_search(look.late, *cell.record))
@@ -259,7 +274,8 @@ void draw_cell(StageParts& parts, const ReplicaView& replica, const ReplicaLook&
             parts.sketch.text(rect, is_aborted ? "A" : "C",
                               parts.centred(parts.bold(parts.small(ink_on(fill.colour, theme)))));
     } else {
-        parts.cell(rect, label_of(parts, cell), fill, pen, look.widest);
+        if (!draw_sequenced(parts, replica, cell, rect, fill, pen))
+            parts.cell(rect, label_of(parts, cell), fill, pen, look.widest);
         parts.mark_key(rect, cell.record);
         if (is_aborted || is_erased)
             parts.sketch.line({rect.x, rect.y}, {rect.right(), rect.bottom()}, {theme.quiet, line});
@@ -389,6 +405,7 @@ void draw_cells(StageParts& parts, const ReplicaView& replica, const ReplicaLook
     }
     for (const auto& [cell, rect] : drawn) {
         if (!cell->record) continue;
+        mark_inconsistency(parts, replica, cell->offset, rect);
         if (std::ranges::binary_search(look.late, *cell->record))
             mark_card(parts.sketch, rect, HarmSign::out_of_order, parts.theme());
         // A record that is sent again after an abort is no duplicate.
@@ -451,7 +468,23 @@ void draw_ghosts(StageParts& parts, const ReplicaView& replica, const ReplicaLoo
 
 double offsets_height(const StageParts& parts) { return std::max(parts.layout.small * 0.95, 12.0); }
 
-void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
+void measure_logs(StageParts& parts) {
+    const ClusterView& view = parts.moment.view;
+    parts.rows.places = parts.look.places;
+    // With more partitions than this, most have no row.
+    std::size_t left = 12;
+    for (const PartitionView& one : view.partitions()) {
+        if (parts.moment.scenario.topic(parts.name(one.partition.topic)) == nullptr) continue;
+        const ReplicaView* log = view.log_of(one.partition);
+        if (log == nullptr) continue;
+        parts.rows.label = std::max(parts.rows.label, widest_label(parts, longest_of(parts, *log)));
+        parts.rows.places =
+            std::max(parts.rows.places, places_for_all(parts.moment, one.partition));
+        if (--left == 0) break;
+    }
+}
+
+void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect, double foot) {
     const Theme& theme = parts.theme();
     const double small = parts.layout.small;
     const NodeView* node = parts.node(parts.name(replica.node));
@@ -464,7 +497,7 @@ void draw_replica(StageParts& parts, const ReplicaView& replica, Rect rect) {
     const bool offline = look.hatch != Hatch::none;
     const double bands = room_for_readers(parts);
     const ReplicaRowPlan row =
-        plan_row(parts, {rect.x, rect.y, rect.width - bands, rect.height}, replica);
+        plan_row(parts, {rect.x, rect.y, rect.width - bands, rect.height}, foot, replica);
     const std::string partition =
         fmt::format("{}/{}", parts.name(replica.partition.topic), replica.partition.index);
     parts.sketch.begin(EntityKind::replica,

@@ -47,6 +47,13 @@ struct ReplicaRowPlan {
 /// The partition's name, the replica's role, its high watermark and its log end offset.
 void draw_row_label(StageParts& parts, const ReplicaView& replica, const ReplicaLook& look,
                     const ReplicaRowPlan& row, const std::string& partition);
+/// A record's card with its sequence number below its label. Returns false, and draws nothing, if
+/// the picture shows no sequence numbers or the card is too small.
+bool draw_sequenced(StageParts& parts, const ReplicaView& replica, const LogCell& cell, Rect rect,
+                    Brush fill, Pen pen);
+/// Marks a record that differs from the leader's, or that was sent to another partition.
+void mark_inconsistency(StageParts& parts, const ReplicaView& replica, core::Offset offset,
+                        Rect card);
 /// Each group that there may be has a place for a band at the right of a row.
 double room_for_readers(const StageParts& parts);
 /// Who of a group reads the partition: a band in that member's color, at the leader.

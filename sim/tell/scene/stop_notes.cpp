@@ -59,8 +59,11 @@ private:
     void paint_callout(const Happening& one, const DrawList* above) {
         const bool is_harm = one.kind == Happening::Kind::harm;
         const TextStyle time{.size = unit_, .colour = theme_.ink};
-        const double lead = text_width(one.when, time) + unit_ * 0.7;
         const double pad = unit_ * 0.8;
+        double lead = text_width(one.when, time) + unit_ * 0.7;
+        // The time gives way before the words are cut.
+        const double least = text_width(one.text, {.size = unit_ * 0.95, .bold = true});
+        if (one.when.empty() || lead + least + 2 * pad > room_.width) lead = 0;
         const TextStyle words = fitted(
             one.text,
             {.size = unit_ * 1.14, .bold = true, .colour = is_harm ? theme_.violation : theme_.ink},
@@ -81,7 +84,7 @@ private:
             sketch_.polygon({{tip - half, box.y + 1.5}, {tip, 1}, {tip + half, box.y + 1.5}}, fill);
             sketch_.polyline({{tip - half, box.y}, {tip, 1}, {tip + half, box.y}}, edge);
         }
-        sketch_.text({box.x + pad, box.y, lead, box.height}, one.when, time);
+        if (lead > 0) sketch_.text({box.x + pad, box.y, lead, box.height}, one.when, time);
         sketch_.text({box.x + pad + lead, box.y, width - lead - 2 * pad, box.height}, one.text,
                      words);
         sketch_.end();

@@ -48,6 +48,29 @@ TEST(Recap, the_event_of_the_stop_is_a_callout_below_its_node) {
     EXPECT_FALSE(draws(strip, "rejects")) << "that happens later";
 }
 
+TEST(Recap, a_long_callout_drops_its_time_and_keeps_its_words) {
+    const std::string text =
+        "send() fails for 3952 records (#1 … #5000): no buffer space or metadata in a long while";
+    const StopNotes notes{.happenings = {{.when = "1.000–5.999 s", .text = text, .weight = 1}}};
+    EXPECT_TRUE(draws(stop_notes(notes, strip_look(682)), text));
+}
+
+TEST(Recap, the_callout_is_news_and_follows_the_text) {
+    Film film(scenario_at("transactions/txn-coordinator-failover.yaml"));
+    const Recording& run = film.recording();
+    const auto callout = [&](const RecapSpan& span) {
+        const auto lines = recap(
+            {run.scenario(), run.store(), run.index(), run.flights(), run.harms()}, span, "en");
+        return std::ranges::max(lines, {}, &Happening::weight).text;
+    };
+    const trace::EventId poll = film.behind("record.polled").view.last_event();
+    EXPECT_TRUE(callout({.until = poll}).contains("committed"));
+    EXPECT_TRUE(callout({.until = poll, .words = "a marker"}).contains("marker"));
+    const trace::EventId late = film.behind("record.sent", 9).view.last_event();
+    EXPECT_TRUE(
+        callout({.until = late, .since = trace::EventId{late.value - 1}}).contains("send()"));
+}
+
 TEST(Recap, the_callout_does_not_point_through_another_node) {
     const StopNotes notes{.happenings = {{.text = "shop sends #1", .node = "shop", .weight = 1}}};
     DrawList above{.entities = {{.id = "node:shop", .bounds = {20, 20, 100, 80}}}};

@@ -69,6 +69,25 @@ TEST(Stage, a_repeated_charge_names_its_order_also_where_another_member_did_it) 
     EXPECT_TRUE(says("#3"));
 }
 
+TEST(ReplicaAxis, an_offset_has_one_column_in_all_rows) {
+    Film film(library_file("transactions/txn-coordinator-failover.yaml"));
+    for (const double width : {682, 1366}) {
+        const DrawList list =
+            stage(film.behind("node.crashed"), {.theme = light_theme(), .size = {width, 356}});
+        std::vector<double> edges;
+        for (const Entity& one : list.entities)
+            if (one.id.contains("@broker") && one.id.ends_with("#4")) edges.push_back(one.bounds.x);
+        ASSERT_EQ(edges.size(), 6U);
+        EXPECT_EQ(std::ranges::min(edges), std::ranges::max(edges));
+    }
+}
+
+TEST(ReplicaAxis, low_rows_keep_their_offsets) {
+    Film film(library_file("transactions/txn-coordinator-failover.yaml"));
+    const DrawList list = stage(film.at(film.end()), {.theme = light_theme(), .size = {1366, 290}});
+    EXPECT_NE(list.find("mark:offsets:ledger/0@broker-1"), nullptr);
+}
+
 /// A comparison has half a window, and its text says how many records there are.
 TEST(ReplicaAxis, ten_records_have_room_in_half_a_window) {
     Film film(std::string(BROKERSCOPE_SOURCE_DIR) +
