@@ -4,6 +4,7 @@
 #include "sim/lesson/model/challenge_words.h"
 #include "sim/lesson/model/figure_value.h"
 #include "sim/lesson/model/find_stop.h"
+#include "sim/lesson/play/details.h"
 #include "sim/lesson/play/mentions.h"
 #include "sim/lesson/play/state_tags.h"
 #include "sim/lesson/play/tags.h"
@@ -25,7 +26,8 @@ using scene::Happening;
 using scene::NoteTag;
 
 /// What both runs of a comparison have in common explains nothing about it.
-constexpr int shared_penalty = 30;
+constexpr int shared_penalty = 36;
+constexpr int shared_harm_penalty = 8;
 
 class NotesWriter {
 public:
@@ -49,16 +51,26 @@ public:
         const Stop& stop = second ? target.stop_beside : target.stop;
         scene::StopNotes notes;
         if (speaks_of_keys(lesson_)) notes.keys = scene::keys_of(run.scenario(), run.store());
+        // A question that does not move the run may ask for this very state.
+        const bool shows_state =
+            is_told_ || step_.until || !std::holds_alternative<Ask>(step_.what);
+        const bool asks_for_node = !shows_state && step_.question()->kind == QuestionKind::point;
+        notes.keys.details =
+            details_for(run, asks_for_node ? "" : earlier_words() + (shows_state ? words_ : ""));
         add_changes(notes.tags, run, second);
         if (is_at_rest()) {
             const StandingRun standing(run, stop.event);
             notes.happenings = happenings(run, stop, second, screen.focus);
+            if (!notes.happenings.empty())
+                add_inconsistencies(notes.happenings, standing.cursor, notes.keys.details,
+                                    language_);
             add_measurements(notes.tags, standing.cursor, stop, second);
             add_keys(notes.tags, notes.keys, run, stop.event);
             add_tables(notes.tags, run, stop.event, language_);
-            // A question that does not move the run may ask for this very state.
-            if (is_told_ || step_.until || !std::holds_alternative<Ask>(step_.what))
+            if (shows_state) {
                 add_state(notes.tags, standing.cursor, words_, language_);
+                add_producer_state(notes.tags, standing.cursor, words_, language_);
+            }
             std::vector<Thing> named = records_named(texts_, run.scenario());
             if (is_told_ && step_.until && step_.until->event && step_.until->event->record)
                 named.emplace_back(*step_.until->event->record);
@@ -86,6 +98,13 @@ public:
     }
 
 private:
+    std::string earlier_words() const {
+        std::string words;
+        for (std::size_t i = 0; i < place_.step; ++i)
+            words += english_of(texts_of(lesson_.steps[i], true));
+        return words;
+    }
+
     /// False while the run plays toward its stop.
     bool is_at_rest() const {
         if (place_.is_yours) return place_.judged != nullptr;
@@ -113,7 +132,7 @@ private:
         const Question* question = step_.question();
         if (place_.phase == Phase::asking && question->kind == QuestionKind::point && !step_.until)
             return {};
-        scene::RecapSpan span{.until = stop.event};
+        scene::RecapSpan span{.until = stop.event, .words = words_};
         for (const std::string& id : focus)
             if (id.starts_with("node:")) span.nodes.push_back(id.substr(5));
         if (const auto at = source(run, stop, second)) {
@@ -240,13 +259,11 @@ private:
     std::string words_;               ///< of those, in English
 };
 
-void stress_differences(std::vector<Happening>& one, std::vector<Happening>& other) {
-    for (Happening& line : one)
-        if (const auto same = std::ranges::find(other, line.text, &Happening::text);
-            same != other.end() && line.kind != Happening::Kind::harm) {
-            line.weight -= shared_penalty;
-            same->weight -= shared_penalty;
-        }
+void lighten_shared(std::vector<Happening>& own, const std::vector<Happening>& other) {
+    for (Happening& line : own)
+        if (std::ranges::count(other, line.text, &Happening::text) > 0)
+            line.weight -=
+                line.kind == Happening::Kind::harm ? shared_harm_penalty : shared_penalty;
 }
 
 /// The overview introduces one thing at a time, and some pictures tell their story themselves.
@@ -279,7 +296,8 @@ void fill_notes(Screen& screen, const NotesPlace& place, const Glossary& glossar
     screen.notes_below = writer.write(false, screen);
     if (place.target.beside != nullptr) {
         screen.notes_beside = writer.write(true, screen);
-        stress_differences(screen.notes_below.happenings, screen.notes_beside->happenings);
+        lighten_shared(screen.notes_below.happenings, screen.notes_beside->happenings);
+        lighten_shared(screen.notes_beside->happenings, screen.notes_below.happenings);
     }
     const Step& step = place.prepared.lesson.steps[place.step];
     const View view = view_of(place.prepared.lesson.views_at(place.step));

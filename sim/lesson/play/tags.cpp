@@ -9,11 +9,14 @@
 #include "sim/scenario/transactions.h"
 #include "sim/tell/report/figure_words.h"
 #include "sim/tell/scene/bilingual.h"
+#include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/recap.h"
+#include "sim/tell/scene/record_label.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <map>
 
 namespace brokerscope::sim::lesson {
@@ -112,7 +115,19 @@ void add_timestamps(Tags& tags, const scenario::Client& client, std::string_view
                         time_words(send.timestamp_shift))});
 }
 
-std::string name_of_value(const Value& value, std::string_view language) {
+/// As a whole word: "racks" does not name `acks`.
+bool names_setting(std::string_view text, std::string_view name) {
+    const auto is_letter = [&](std::size_t at) {
+        return at < text.size() && std::isalpha(static_cast<unsigned char>(text[at])) != 0;
+    };
+    for (std::size_t at = text.find(name); at != std::string_view::npos;
+         at = text.find(name, at + 1))
+        if ((at == 0 || !is_letter(at - 1)) && !is_letter(at + name.size())) return true;
+    return false;
+}
+
+std::string name_of_value(const Value& value, const scenario::Scenario& run,
+                          std::string_view language) {
     const std::string partition = core::to_string(value.partition);
     const std::string where = value.node.empty() ? partition : value.node;
     using enum Value::Kind;
@@ -128,7 +143,8 @@ std::string name_of_value(const Value& value, std::string_view language) {
         case lag: return filled({"lag of {}", "{} 的积压"}, language, value.group);
         case offset:
             return filled({"offset of {}", "{} 的偏移量"}, language,
-                          scenario::to_string(value.record));
+                          scene::numbered(scene::RecordLabels(run).of(value.record.client,
+                                                                      value.record.number)));
         case count:
         case figure: break;
     }
@@ -209,7 +225,7 @@ void add_differences(Tags& tags, const scenario::Scenario& run, const scenario::
     std::ranges::stable_partition(
         found, [](const NoteTag& tag) { return tag.name == "enable.idempotence="; });
     std::ranges::stable_partition(found, [&](const NoteTag& tag) {
-        return text.contains(std::string_view(tag.name).substr(0, tag.name.size() - 1));
+        return names_setting(text, std::string_view(tag.name).substr(0, tag.name.size() - 1));
     });
     found.resize(std::min(found.size(), settings_max));
     for (NoteTag& tag : found) add_tag(tags, std::move(tag));
@@ -239,7 +255,7 @@ void add_background(Tags& tags, const Lesson& lesson, const scenario::Scenario& 
             for (const auto& [name, value] : *settings)
                 if (is_wanted(name)) add(owner, name, value);
     };
-    add_settings([&](const std::string& name) { return text.contains(name); });
+    add_settings([&](const std::string& name) { return names_setting(text, name); });
     for (std::size_t i = 0; i < core::fix_count; ++i)
         if (const auto fix = static_cast<core::Fix>(i); run.cluster.fixes.is_taken_out(fix))
             add_tag(tags, {.kind = NoteTag::Kind::change,
@@ -273,9 +289,10 @@ void add_value(Tags& tags, Value value, const Cursor& cursor, std::string_view l
         return;
     }
     if (std::string text = text_at(value, cursor, language); text != "—")
-        add_tag(tags,
-                {NoteTag::Kind::figure,
-                 name_of_value(value, language) + filled({":", "："}, language), std::move(text)});
+        add_tag(tags, {NoteTag::Kind::figure,
+                       name_of_value(value, cursor.recording.scenario(), language) +
+                           filled({":", "："}, language),
+                       std::move(text)});
 }
 
 void add_tables(Tags& tags, const Recording& run, trace::EventId event, std::string_view language) {

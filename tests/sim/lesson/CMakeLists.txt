@@ -1,5 +1,5 @@
 brokerscope_test(sim/lesson
-    SOURCES caption_test.cpp challenge_test.cpp chart_test.cpp finder_test.cpp lesson_test.cpp notes_test.cpp own_lessons_test.cpp player_test.cpp practice_test.cpp progress_test.cpp search_test.cpp opening_test.cpp sight_test.cpp wording_test.cpp
+    SOURCES caption_test.cpp challenge_test.cpp chart_test.cpp details_test.cpp finder_test.cpp lesson_test.cpp notes_test.cpp own_lessons_test.cpp player_test.cpp practice_test.cpp progress_test.cpp search_test.cpp opening_test.cpp sight_test.cpp wording_test.cpp
     DEPENDS sim/lesson/model sim/lesson/challenge sim/lesson/play sim/lesson/publish sim/lesson/lint
             sim/tell/scene sim/session sim/judge/view sim/scenario)
 # Every lesson of the library, against every rule; with few runs for what is impossible. `ctest -L sweep`
