@@ -104,6 +104,8 @@ void fill_producer(Column& column, const scenario::Client& client) {
     StageParts& parts = column.parts;
     const Theme& theme = parts.theme();
     const ProducerView* producer = producer_of(parts, client.id);
+    if (!client.producer) return;
+    const auto& sends = client.producer->send;
     const auto& config = client.producer->config;
     const auto acks = config.find("acks");
     const auto calls = [](const scenario::Send& send) { return send.topic.empty(); };
@@ -119,7 +121,7 @@ void fill_producer(Column& column, const scenario::Client& client) {
                                    fmt::format("ID {}  epoch {}", producer->producer_id.value,
                                                producer->producer_epoch.value)}),
             style);
-    } else if (client.producer->send.empty() || !std::ranges::all_of(client.producer->send, calls))
+    } else if (sends.empty() || !std::ranges::all_of(sends, calls))
         column.text(fmt::format("acks={}", acks == config.end() ? "all" : acks->second),
                     parts.small(theme.quiet));
     fill_tables(column, client);

@@ -41,9 +41,9 @@ std::vector<std::string> coordinator_wordings(const StageParts& parts, core::Bro
             if (std::string id = scenario::transactional_id_of(client);
                 transaction_coordinator(view, id) == broker)
                 ids.insert(std::move(id));
-        if (parts.details().group_coordinators && client.consumer &&
-            group_coordinator(view, client.consumer->group()) == broker)
-            groups.insert(client.consumer->group());
+        if (parts.details().group_coordinators && client.consumer)
+            if (std::string id = client.consumer->group(); group_coordinator(view, id) == broker)
+                groups.insert(std::move(id));
     }
     if (ids.empty() && groups.empty()) return {};
     const std::string role(parts.say(
