@@ -396,7 +396,8 @@ TEST_F(Explain, what_only_adds_cases_or_never_happened_is_not_the_cause) {
 TEST_F(Explain, the_story_is_that_of_the_copy_that_was_harmed) {
     expect_facts(sample("truncated-first-copy.yaml"), {"billing-2 crashed"},
                  {"although it was already written"});
-    expect_facts(sample("never-ended.yaml"), {"is in an aborted transaction"},
+    expect_facts(sample("never-ended.yaml"),
+                 {"is in an aborted transaction", "had not asked to commit or abort"},
                  {"is in no log", "cannot be read"});
     expect_facts(sample("skipped-without-a-group.yaml"), {"went on (on.error: skip)"},
                  {"has no group (explained"});
@@ -404,7 +405,18 @@ TEST_F(Explain, the_story_is_that_of_the_copy_that_was_harmed) {
 
 TEST_F(Explain, a_fault_is_not_dismissed_because_another_record_is_lost_without_it) {
     expect_facts(sample("another-record-instead.yaml"),
-                 {"In this case,", "perhaps not this very case"}, {"Not needed"});
+                 {"This case needed fault 1", "and fault 5 (a leader election",
+                  "Other cases of this kind occur with only fault 1"},
+                 {"Not needed"});
+}
+
+TEST_F(Explain, a_stall_names_its_own_faults_although_fewer_cause_another_stall) {
+    expect_facts(sample("stall-of-three-crashes.yaml"), {"This case needed fault 0 (a crash"});
+}
+
+TEST_F(Explain, a_new_leader_that_once_had_the_record_is_told_with_how_it_lost_it) {
+    expect_facts(sample("wiped-last-leader.yaml"),
+                 {"broker-3 became the leader after a disk wipe had erased shop/2"});
 }
 
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {

@@ -251,6 +251,26 @@ std::int64_t measure(const Harm& harm, const Outcome& outcome) {
     return 0;
 }
 
+bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& outcome) {
+    const CheckRow* row = row_for(outcome.report, harm.name, harm.scope);
+    if (row == nullptr) return false;
+    const auto label_of = [](const CheckRow::Seen& seen) {
+        return seen.records.empty() ? std::string() : seen.records.back();
+    };
+    const std::string label = label_of(example);
+    const std::string sender = label.substr(0, label.rfind('/') + 1);
+    const std::int64_t number = sender.empty() ? 0 : number_in(label.substr(sender.size()));
+    return std::ranges::any_of(row->kinds, [&](const CheckRow::Kind& kind) {
+        if (kind.first.consumer != example.consumer ||
+            topic_of(kind.first.partition) != topic_of(example.partition) ||
+            (!harm.reason.empty() && kind.promise.because != harm.reason))
+            return false;
+        const std::string first = label_of(kind.first);
+        return first == label ||
+               (first.starts_with(sender) && std::ranges::count(kind.numbers, number) > 0);
+    });
+}
+
 std::int64_t value_of(const Harm& harm, const Outcome& outcome) {
     if (harm.kind == Harm::Kind::figure) return figure_in(harm, outcome.report);
     if (harm.kind == Harm::Kind::stall) return stall_in(harm, outcome);

@@ -1,5 +1,7 @@
 #include "sim/judge/cause/needed_faults.h"
 
+#include "sim/judge/cause/settings_in_force.h"
+
 #include <algorithm>
 
 namespace brokerscope::sim::cause {
@@ -12,7 +14,7 @@ using Role = FaultRole::Role;
 /// With more faults than this, they are dropped in groups first.
 constexpr std::size_t tested_singly_max = 8;
 /// So many reruns are saved for the search for preventions.
-constexpr std::size_t left_for_fixes = 1;
+constexpr std::size_t left_for_fixes = 1, left_after_example = 3;
 
 Faults minus(Faults all, const Faults& some) {
     std::erase_if(all, [&](std::int32_t fault) { return std::ranges::count(some, fault) > 0; });
@@ -100,7 +102,7 @@ public:
         found_.tested = calm != nullptr || has_role(Role::needed);
         if (!found_.tested) found_.sufficient.clear();
         if (found_.tested) mark_the_rest();
-        choose_example(calm);
+        follow_example();
         return std::move(found_);
     }
 
@@ -135,11 +137,11 @@ private:
         return without_faults(lab_.scenario(), faults);
     }
     /// Null if the rerun could not be made.
-    const Outcome* with_only(const Faults& kept) {
+    const Outcome* with_only(const Faults& kept, std::size_t spare = left_for_fixes) {
         if (kept == suspects_) return &lab_.original();
         const scenario::Scenario fewer = without(minus(suspects_, kept));
         return outcome_of(is_brief_ ? lab_.run_briefly(fewer)
-                                    : lab_.run(fewer, kept.empty() ? 0 : left_for_fixes));
+                                    : lab_.run(fewer, kept.empty() ? 0 : spare));
     }
     /// Half of the violations are still violations, but half of a stall may be an ordinary pause,
     /// such as a group's first rebalance.
@@ -238,47 +240,75 @@ private:
         }
     }
 
-    std::vector<CheckRow::Seen> examples_in(const Outcome& outcome) const {
+    /// The violations of the original run that its report describes in full.
+    std::vector<CheckRow::Seen> examples() const {
         std::vector<CheckRow::Seen> examples;
         const auto add = [&](const CheckRow::Seen& seen) {
-            if (seen.consumer == harm_.who && seen.partition.starts_with(harm_.topic + "/"))
+            if (seen.consumer == harm_.who && topic_of(seen.partition) == harm_.topic &&
+                has_case(harm_, seen, lab_.original()))
                 examples.push_back(seen);
         };
-        for (const CheckRow& row : outcome.report.checks) {
+        const auto is_ours = [&](const CheckRow::Kind& kind) {
+            return harm_.scope.empty() || kind.scope == harm_.scope;
+        };
+        for (const CheckRow& row : lab_.original().report.checks) {
             if (row.name != harm_.name) continue;
             for (const auto& kind : row.kinds)
-                if (kind.promise.because == harm_.reason) add(kind.first);
-            // Witnesses carry no reason, so they qualify only if there is no other.
-            if (has_one_reason_) std::ranges::for_each(row.witnesses, add);
+                if (kind.promise.because == harm_.reason && is_ours(kind)) add(kind.first);
+            // Witnesses carry neither reason nor scope, so they qualify only if there is no other.
+            if (has_one_reason_ && std::ranges::all_of(row.kinds, is_ours))
+                std::ranges::for_each(row.witnesses, add);
         }
         return examples;
     }
 
-    bool has_example(const Outcome* outcome, const CheckRow::Seen& seen) const {
-        return outcome != nullptr && std::ranges::count(examples_in(*outcome), seen.records,
-                                                        &CheckRow::Seen::records) > 0;
+    /// Whether the case that is told occurs with only these faults; nothing if that is unknown.
+    std::optional<bool> has_example(const Faults& kept) {
+        const Outcome* outcome = with_only(kept, left_after_example);
+        if (outcome == nullptr) return std::nullopt;
+        if (harm_.stall) return keeps_harm(outcome) && has_stall(*outcome, *harm_.stall);
+        return found_.example && has_case(harm_, *found_.example, *outcome);
     }
 
-    /// The best example occurs with the sufficient faults, and not without them.
-    void choose_example(const Outcome* calm) {
-        if ((harm_.kind != Harm::Kind::check && !harm_.stall) || !found_.tested) return;
-        const Faults faults = minus(found_.sufficient, repairs_);
+    /// The best example occurs with `faults`, and needs each of them.
+    void choose_example(const Faults& faults) {
         const Outcome* reduced = with_only(faults);
-        if (harm_.stall) {
-            found_.example_differs = reduced != nullptr && !has_stall(*reduced, *harm_.stall);
-            return;
+        if (reduced == nullptr) return;
+        std::vector<const Outcome*> smaller;
+        for (const std::int32_t fault : faults)
+            if (const Outcome* outcome = with_only(minus(faults, {fault}), left_after_example))
+                smaller.push_back(outcome);
+        std::ptrdiff_t best = -1;
+        for (const CheckRow::Seen& seen : examples()) {
+            const std::ptrdiff_t fit = std::ranges::count_if(
+                smaller, [&](const Outcome* outcome) { return !has_case(harm_, seen, *outcome); });
+            if (fit <= best || !has_case(harm_, seen, *reduced)) continue;
+            found_.example = seen;
+            best = fit;
         }
-        const auto is_harmed_anyway = [&](const CheckRow::Seen& seen) {
-            return !faults.empty() && !seen.records.empty() && has_example(calm, seen);
-        };
-        int best = 0;
-        for (const CheckRow::Seen& seen : examples_in(lab_.original())) {
-            const int fit = !has_example(reduced, seen) ? 0 : is_harmed_anyway(seen) ? 1 : 2;
-            if (fit > best) found_.example = seen;
-            best = std::max(best, fit);
+    }
+
+    /// The search so far has counted cases. The one that is told may need other faults.
+    void follow_example() {
+        if ((!found_.example && !harm_.stall) || !found_.tested) return;
+        const Faults faults = minus(found_.sufficient, repairs_);
+        if (!harm_.stall) choose_example(faults);
+        found_.example_differs = has_example(faults) == false;
+        found_.example_needs_no_fault = !faults.empty() && !harm_.stall && has_example({}) == true;
+        if (found_.example_needs_no_fault || !found_.is_minimal) return;
+        Faults own = found_.example_differs ? suspects_ : faults;
+        for (Faults before; before != own;) {
+            before = own;
+            std::ranges::stable_partition(
+                before, [&](std::int32_t fault) { return std::ranges::count(faults, fault) == 0; });
+            for (const std::int32_t fault : before) {
+                const std::optional<bool> occurs = has_example(minus(own, {fault}));
+                if (!occurs) return;
+                if (*occurs) std::erase(own, fault);
+            }
+            std::ranges::sort(before);
         }
-        found_.example_needs_no_fault = found_.example && is_harmed_anyway(*found_.example);
-        found_.example_differs = reduced != nullptr && found_.example && best == 0;
+        if (own != faults && !own.empty()) found_.example_faults = std::move(own);
     }
 
     Lab& lab_;

@@ -45,6 +45,9 @@ struct NeededFaults {
     bool example_needs_no_fault = false;  ///< although most of the violations do
     /// The sufficient faults alone do such harm, but were not seen to do it to the example.
     bool example_differs = false;
+    /// A smallest set of faults that harms the example's record, or causes this very stall. Only
+    /// given if it was found and is not `sufficient`.
+    std::optional<std::vector<std::int32_t>> example_faults = std::nullopt;
 };
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm);

@@ -21,6 +21,7 @@ void CheckResult::add(const std::string& scope, Witness witness, std::int64_t co
                           witness.producer, std::move(allowance)}];
     if (tally.count == 0) tally.first = witness;
     tally.count += count;
+    if (!witness.records.empty()) tally.numbers.push_back(witness.records.back().n);
     if (witnesses.size() < witnesses_max) witnesses.push_back(std::move(witness));
 }
 

@@ -64,6 +64,7 @@ struct CheckResult {
     struct Tally {
         std::int64_t count = 0;
         Witness first;
+        std::vector<std::int64_t> numbers = {};  ///< of the last record of each violation
     };
     /// Why part of the run could not be examined. `found` is then a lower bound.
     struct Gap {

@@ -106,7 +106,7 @@ private:
             if (!scope.selects(kind)) continue;
             row.found += tally.count;
             row.kinds.push_back({kind.scope, tally.count, promise_for(check, kind.allowance),
-                                 seen_as(tally.first)});
+                                 seen_as(tally.first), tally.numbers});
         }
         std::ranges::stable_sort(row.kinds, std::greater{}, &CheckRow::Kind::count);
         for (const Witness& witness : result.witnesses)

@@ -91,6 +91,8 @@ struct CheckRow {
         std::int64_t count = 0;
         Promise promise;
         Seen first;
+        /// The number of the last record of each violation. They all have the same sender.
+        std::vector<std::int64_t> numbers = {};
     };
     std::vector<Kind> kinds;  ///< all violations, the most common kind first
 };

@@ -171,6 +171,13 @@ MESSAGE(fact_last_replica_wiped,
     "{node} 的磁盘被清空，上面有 {record} 的最后一个副本")
 MESSAGE(fact_leader_lacks, "{node} became the leader without {record}",
     "{node} 在没有 {record} 的情况下成为了 Leader")
+MESSAGE(fact_wiped_leader, "{node} became the leader after a disk wipe had erased {record} there",
+    "{node} 的磁盘被清空，丢掉了 {record}，随后它成为了 Leader")
+MESSAGE(fact_unsynced_leader,
+    "{node} became the leader after it had lost {record}, which was not fsynced",
+    "{node} 丢掉了尚未 fsync 的 {record}，随后它成为了 Leader")
+MESSAGE(fact_never_commits, "{node} never commits offsets (commit: never)",
+    "{node} 从不提交偏移量（commit: never）")
 MESSAGE(fact_elected_unclean, "{broker} won an unclean election, because {reason}",
     "{broker} 通过非同步选举当选，因为{reason}")
 MESSAGE(fact_deleted_by_time, "Retention deleted {record} {age} after it was written ({setting})",

@@ -171,6 +171,16 @@ MESSAGE(summary_more_with_faults,
 MESSAGE(summary_similar_with_faults,
     "In this case, {facts}. For harm of this kind, {faults} would be enough",
     "这一次，{facts}。只要有{faults}，就会出现这类问题")
+MESSAGE(summary_own_faults, "This case needed {faults}: {facts}", "这一例需要{faults}：{facts}")
+MESSAGE(why_own_fault, "This case occurs with only {faults}, and not without faults",
+    "只要有{faults}，这一例就会发生；没有故障则不会")
+MESSAGE(why_own_faults, "This case occurs with only {faults}, and not if one of them is removed",
+    "只要有{faults}，这一例就会发生；去掉其中任何一个则不会")
+MESSAGE(why_others_with_faults, "Other cases of this kind occur with only {faults}",
+    "只要有{faults}，就会出现同类的其他问题")
+MESSAGE(why_others_without_faults,
+    "Other cases of this kind need no fault: in a rerun without any, {measure} is {after}",
+    "同类的其他问题不需要故障：在没有任何故障的重跑中，{measure} 为 {after}")
 MESSAGE(why_similar_without,
     "Harm of this kind also occurs without {faults}, but perhaps not this very case",
     "没有{faults}也会出现这类问题，但未必是这一例")

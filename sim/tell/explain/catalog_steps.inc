@@ -71,6 +71,9 @@ MESSAGE(step_service_effect, "{node} performs \"{effect}\" for {record}",
 // Logs and leaders.
 MESSAGE(step_written, "{node}, the leader of {partition}, writes {record} at offset {at}",
     "{partition} 的 Leader {node} 把 {record} 写到偏移量 {at}")
+MESSAGE(step_written_by_deposed,
+    "{node}, which still believes that it leads {partition}, writes {record} at offset {at}",
+    "{node} 仍以为自己是 {partition} 的 Leader，把 {record} 写到偏移量 {at}")
 MESSAGE(step_written_again,
     "{node}, the leader of {partition}, writes {record} again, at offset {at}",
     "{partition} 的 Leader {node} 再次写入 {record}，偏移量为 {at}")

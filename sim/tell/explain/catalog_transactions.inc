@@ -61,6 +61,8 @@ MESSAGE(fact_producer_fenced,
     "{owner} (epoch {own_epoch}) and aborted its transaction {number}",
     "{client} 上的新生产者初始化了 transactional.id {id}，从而隔离了 {owner} 上的生产者（epoch "
     "{own_epoch}）并中止了它的事务 {number}")
+MESSAGE(fact_not_ended, "{owner} had not asked to commit or abort transaction {number}",
+    "{owner} 一直没有请求提交或中止事务 {number}")
 MESSAGE(fact_transaction_timed_out,
     "Transaction {number} of {owner} outlasted transaction.timeout.ms, so coordinator {node} "
     "aborted it",

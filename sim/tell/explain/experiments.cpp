@@ -84,7 +84,10 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
                        cause::budget_after(what.report));
         needed_ = cause::find_needed_faults(lab, tested);
         // A rerun of a stored trace may number its events differently.
-        if (excerpt_ && reruns.needs_control) needed_.example = harm.example;
+        if (excerpt_ && reruns.needs_control) {
+            needed_.example = harm.example;
+            needed_.example_faults.reset();
+        }
         std::erase_if(needed_.faults,
                       [&](const cause::FaultRole& one) { return contains(setup, one.fault); });
         preventions_ = cause::find_preventions(lab, tested, needed_, what.variants);
@@ -134,6 +137,10 @@ std::string Experiments::main_faults() const { return described(blamed()); }
 
 std::string Experiments::other_faults() const { return described(needed_.alternative); }
 
+std::string Experiments::own_faults() const {
+    return needed_.example_faults ? described(*needed_.example_faults) : std::string();
+}
+
 std::string Experiments::extent() const {
     if (!excerpt_) return {};
     return words_.sentence(words_.say(
@@ -169,7 +176,24 @@ Arguments Experiments::measured(std::int64_t value) const {
             {"after", measure_text(harm_, value)}};
 }
 
+std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::int32_t>& own) const {
+    Sentence first{.text = words_.sentence(words_.say(
+                       own.size() == 1 ? Message::why_own_fault : Message::why_own_faults,
+                       {{"faults", described(own)}}))};
+    for (const auto& [fault, firings] : findings_.survey.firings)
+        if (contains(own, fault)) first.events.push_back(firings.first);
+    Arguments arguments = measured(needed_.without_any.value_or(0));
+    arguments.emplace_back("faults", main_faults());
+    const Message others =
+        needs_no_fault() ? Message::why_others_without_faults : Message::why_others_with_faults;
+    std::vector<Sentence> sentences{first,
+                                    {.text = words_.sentence(words_.say(others, arguments))}};
+    if (excerpt_) sentences.push_back({.text = extent()});
+    return sentences;
+}
+
 std::vector<Sentence> Experiments::fault_sentences() const {
+    if (needed_.example_faults) return own_fault_sentences(*needed_.example_faults);
     std::vector<Sentence> sentences;
     const auto add = [&](Message message, const Arguments& arguments) {
         sentences.push_back({.text = words_.sentence(words_.say(message, arguments))});

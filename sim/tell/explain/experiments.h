@@ -22,6 +22,8 @@ public:
     std::string main_faults() const;
     /// The same for another set of faults that is enough too; empty if none was found.
     std::string other_faults() const;
+    /// The same for the faults that the case being told needs, if they differ from the main ones.
+    std::string own_faults() const;
     /// The sentence that says how much of the run the reruns cover; empty if they cover all of it.
     std::string extent() const;
     /// What the reruns showed about the faults.
@@ -36,6 +38,7 @@ public:
     std::vector<ChangeTrial> change_trials() const;
 
 private:
+    std::vector<Sentence> own_fault_sentences(const std::vector<std::int32_t>& own) const;
     std::string describe(std::int32_t fault) const;
     std::string describe(const cause::Change& change) const;
     std::string settings_text(const cause::Change& change, bool as_they_were) const;

@@ -65,7 +65,6 @@ private:
     void tell_logs();
     bool tell_life(std::string_view label);
     void tell_vacuous();
-    bool precedes_faults(const cause::NeededFaults& needed) const;
     void tell_cause(const Experiments& experiments, const std::vector<Fact>& facts);
     void tell_harm(const cause::Harm& harm);
 
@@ -231,25 +230,18 @@ void Explainer::tell_vacuous() {
                                    {{"first", made_.summary}, {"second", made_.why.front().text}});
 }
 
-/// Was the example a duplicate before one of the sufficient faults fired?
-bool Explainer::precedes_faults(const cause::NeededFaults& needed) const {
-    if (!needed.example || !needed.example->event || !made_.check.starts_with("dup-")) return false;
-    const trace::EventId event{*needed.example->event};
-    return std::ranges::any_of(findings_.survey.firings, [&](const auto& fired) {
-        return contains(needed.sufficient, fired.first) && fired.second.first > event;
-    });
-}
-
 void Explainer::tell_cause(const Experiments& experiments, const std::vector<Fact>& facts) {
     const cause::NeededFaults& needed = experiments.needed();
     const std::string faults = experiments.main_faults();
     const std::string others = experiments.other_faults();
     const Arguments cause{
         {"faults", faults}, {"others", others}, {"facts", in_one_sentence(facts, true)}};
-    if (needed.example_needs_no_fault && !facts.empty())
+    if (needed.example_faults && !facts.empty())
+        add_to_summary(Message::summary_own_faults, {{"faults", experiments.own_faults()},
+                                                     {"facts", in_one_sentence(facts, true)}});
+    else if (needed.example_needs_no_fault && !facts.empty())
         add_to_summary(Message::summary_more_with_faults, cause);
-    else if (!facts.empty() && !faults.empty() &&
-             (needed.example_differs || precedes_faults(needed)))
+    else if (!facts.empty() && !faults.empty() && needed.example_differs)
         add_to_summary(Message::summary_similar_with_faults, cause);
     else if (experiments.blamed() != needed.sufficient)
         add_to_summary(
@@ -277,13 +269,13 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     const Experiments experiments(findings_, tested);
     const cause::NeededFaults& needed = experiments.needed();
     Subject subject = subject_of(findings_, harm, needed.example);
-    const std::vector<std::int32_t> blamed = experiments.blamed();
+    const std::vector<std::int32_t> blamed = needed.example_faults.value_or(experiments.blamed());
     subject.focus.needed_faults = {blamed.begin(), blamed.end()};
-    // Reruns count cases. A fault that their number does not need may still have caused this one.
+    // A fault that the number of cases does not need may still have caused this one.
+    const bool is_settled = needed.example_faults || !needed.example_differs;
     for (const cause::FaultRole& one : needed.faults)
-        if (experiments.needs_no_fault() ||
-            (one.role == cause::FaultRole::Role::irrelevant && !needed.example_differs &&
-             !contains(needed.sufficient, one.fault)))
+        if (is_settled && !contains(blamed, one.fault) && !contains(needed.sufficient, one.fault) &&
+            (experiments.needs_no_fault() || one.role == cause::FaultRole::Role::irrelevant))
             subject.focus.irrelevant_faults.insert(one.fault);
     std::vector<Fact> facts = tell_story(subject);
     if (const std::optional<Fact> warning = shared_client_id(subject)) facts = {*warning};

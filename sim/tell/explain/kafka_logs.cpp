@@ -208,6 +208,7 @@ private:
     std::set<std::pair<trace::Name, trace::Partition>> proposers_;  ///< of an ISR change
     std::map<std::pair<trace::Name, trace::Partition>, KnownLeader> leader_of_;
     std::set<trace::Name> stopped_;
+    std::map<trace::Name, core::Instant> offsets_fetched_;
     std::map<std::pair<trace::Name, trace::BatchNumber>, Attempt> attempts_;
     /// Failures that come again and again differ in numbers only: the line of the first.
     std::map<std::tuple<trace::Name, std::string_view, core::ErrorCode>, std::size_t> failures_;
@@ -320,7 +321,9 @@ void KafkaLog::on(const trace::BatchFailed& fact) {
 }
 
 void KafkaLog::on(const trace::MessageDelivered& fact) {
-    if (fact.api != core::ApiKey::produce || fact.kind != trace::Kind::response) return;
+    if (fact.kind != trace::Kind::response) return;
+    if (fact.api == core::ApiKey::offset_fetch) offsets_fetched_[fact.to] = event_->time;
+    if (fact.api != core::ApiKey::produce) return;
     for (auto& [batch, attempt] : attempts_)
         attempt.is_answered |= batch.first == fact.to && attempt.to == fact.from &&
                                attempt.correlation_id == fact.correlation_id;
@@ -362,10 +365,13 @@ void KafkaLog::on(const trace::PositionReset& fact) {
     const std::string partition = topic_partition(fact.partition);
     const std::string to = position(fact.to);
     if (policy == "earliest" || policy == "latest") {
-        if (fact.from.value < 0 && !words_.group_of(event_->node).empty())
+        const std::size_t before = lines_.size();
+        if (fact.from.value < 0 && offsets_fetched_.contains(event_->node))
             add("INFO", consumer_coordinator,
                 fmt::format("{}Found no committed offset for partition {}", client_prefix(),
                             partition));
+        // The reset follows only once the leader has responded to ListOffsets.
+        if (lines_.size() > before) lines_.back().time = offsets_fetched_[event_->node];
         if (fact.from.value >= 0)
             add("INFO", fetch_collector,
                 fmt::format(
@@ -564,6 +570,7 @@ std::vector<LogLine> KafkaLog::lines() {
         event_ = &event;
         std::visit([this](const auto& fact) { on(fact); }, event.payload);
     }
+    std::ranges::stable_sort(lines_, {}, &LogLine::time);
     // The lines closest to the harm matter most.
     if (std::ssize(lines_) > lines_max) lines_.erase(lines_.begin(), lines_.end() - lines_max);
     return std::move(lines_);

@@ -234,6 +234,9 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
         committed >= core::Offset{0} && (is_automatic || fact.to < committed))
         note(aspects, 3, Message::fact_commit_missing, {{"committed", committed}});
     const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
+    if (how == Message::moved_without_commit && was_polled && client != nullptr &&
+        client->consumer && client->consumer->process.commit.when == scenario::Commit::When::never)
+        note(aspects, Fact::weight_max, Message::fact_never_commits);
     if (how == Message::moved_out_of_range && fact.from == committed && client != nullptr &&
         client->profile == "sarama" && !words_.scenario.cluster.fixes.has(core::Fix::kip_207))
         note(aspects, 3, Message::fact_latest_behind, {{"committed", committed}});

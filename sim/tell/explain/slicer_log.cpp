@@ -40,7 +40,11 @@ void Slicer::note_rewrite(const trace::BatchAppended& fact) {
 void Slicer::about(const trace::BatchAppended& fact) {
     Progress& writing = progress();
     const bool has_it = contains(writing.replicas, event_->node, &Replica::node);
-    writing.replicas.push_back({event_->node, fact.partition, offset_});
+    const bool is_committed = fact.role == trace::Role::follower &&
+                              std::ranges::any_of(writing.replicas, [&](const Replica& other) {
+                                  return other.committed && other.offset == offset_;
+                              });
+    writing.replicas.push_back({event_->node, fact.partition, offset_, is_committed});
     if (fact.role == trace::Role::follower) {
         if (!tells_log_) return;
         Step next = step(Message::step_replicated);
@@ -56,10 +60,13 @@ void Slicer::about(const trace::BatchAppended& fact) {
         *last = std::move(next);
         return;
     }
-    tell(writing.first_write ? Message::step_written_again : Message::step_written);
     if (const core::BrokerId elected = leadership_[fact.partition].last_leader;
-        elected != core::no_broker && words_.broker(elected) != words_.name(event_->node))
+        elected != core::no_broker && words_.broker(elected) != words_.name(event_->node)) {
+        tell(Message::step_written_by_deposed);
         note(aspect::erased, 3, Message::fact_stale_leader, {{"broker", words_.broker(elected)}});
+    } else {
+        tell(writing.first_write ? Message::step_written_again : Message::step_written);
+    }
     if (has_it && latest_transaction() == nullptr) note_rewrite(fact);
     note_late_write();
     if (const auto& kept = fate().readable;
@@ -154,9 +161,16 @@ void Slicer::on(const trace::LeaderStarted& fact) {
         if (!writing.first_write || writing.first_write->partition != fact.partition ||
             writing.was_removed || contains(writing.replicas, event_->node, &Replica::node))
             return;
-        if (noted_.contains({Message::fact_leader_lacks, record_, trace::Name{}})) return;
+        if (!noted_.insert({Message::step_leader_lacks, record_, trace::Name{}}).second) return;
         tell(Message::step_leader_lacks);
-        note(aspect::erased | aspect::reordered, 3, Message::fact_leader_lacks);
+        const auto lost_by = [&](Message loss) {
+            return noted_.contains({loss, record_, event_->node});
+        };
+        Message why = Message::fact_leader_lacks;
+        if (lost_by(Message::fact_lost_unsynced)) why = Message::fact_unsynced_leader;
+        if (lost_by(Message::fact_wiped) || lost_by(Message::fact_lost_to_wipe))
+            why = Message::fact_wiped_leader;
+        note(aspect::erased | aspect::reordered, 3, why);
     });
 }
 

@@ -91,7 +91,9 @@ void Slicer::about(const trace::RecordRefused& fact) {
 void Slicer::note_unhandled() {
     const scenario::ProducerSpec* producer = producer_called(words_, event_->node);
     if (producer != nullptr && producer->on_failure == scenario::OnFailure::ignore)
-        note(unwritten | unpaired, 2, Message::fact_failure_ignored);
+        // For a loss that nobody noticed, this is half of the cause.
+        note(unwritten | unpaired, (focus_.aspects & erased) != 0 ? 3 : 2,
+             Message::fact_failure_ignored);
 }
 
 void Slicer::about(const trace::BatchSent& fact) {

@@ -180,6 +180,8 @@ void Slicer::on(const trace::TxnChanged& fact) {
             const Arguments arguments = arguments_of(own, words_);
             if (is_forced) {
                 tell(forced, arguments);
+                if (fact.cause == trace::TxnCause::timeout && !own.asked_commit)
+                    note(of_outcome | aspect::delayed, 3, Message::fact_not_ended, arguments);
                 return note(of_outcome | aspect::delayed, 3, forced, arguments);
             }
             tell(commits ? Message::step_decides_commit : Message::step_decides_abort, arguments);
