@@ -31,6 +31,8 @@ public:
     void pump() {
         if (pumping_) return;  // an outcome may come while we send
         pumping_ = true;
+        // The result that it waited for may complete a transaction, although more records are due.
+        if (spec_.wait && application_.outbox_.made(index_) > 0) end_transaction();
         pump_burst();
         pumping_ = false;
         end_transaction();
