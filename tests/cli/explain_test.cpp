@@ -110,7 +110,8 @@ TEST_F(Explain, an_ignored_failure_names_the_application) {
 TEST_F(Explain, an_unclean_election_has_its_reason) {
     expect_facts(why_of(explain("repl-unclean-election")), {"unclean.leader.election.enable=true"});
     const std::string text = sample("loss-excuses-itself.yaml");
-    expect_facts(why_of(text), {"last known leader", "only in the page cache of broker-1"});
+    expect_facts(why_of(text),
+                 {"last known leader", "broker-1 had shop/", "only in its page cache"});
     expect_facts(text, {"Tried on this very run: with flush.messages=1"});
 }
 
@@ -417,6 +418,43 @@ TEST_F(Explain, a_stall_names_its_own_faults_although_fewer_cause_another_stall)
 TEST_F(Explain, a_new_leader_that_once_had_the_record_is_told_with_how_it_lost_it) {
     expect_facts(sample("wiped-last-leader.yaml"),
                  {"broker-3 became the leader after a disk wipe had erased shop/2"});
+}
+
+TEST_F(Explain, a_stall_names_the_transaction_that_it_waited_for) {
+    expect_facts(sample("marker-for-paused-leader.yaml"),
+                 {"to write the markers and complete a transaction of shop"}, {"Metadata request"});
+    expect_facts(sample("isolated-transaction-coordinator.yaml"),
+                 {"billing could not read past an open transaction"}, {"its Fetch request"});
+}
+
+TEST_F(Explain, a_wait_is_for_the_node_that_was_in_the_way) {
+    expect_facts(sample("silent-old-leader.yaml"),
+                 {"to its Produce request (request.timeout.ms=30000)"});
+    expect_facts(sample("follower-with-stale-metadata.yaml"), {"had not learned that"});
+    expect_facts(sample("retention-during-commit.yaml"), {"to its OffsetCommit request"},
+                 {"from offset 12 to 49"});
+}
+
+TEST_F(Explain, a_failed_send_is_explained_even_if_a_later_one_succeeds) {
+    expect_facts(sample("resent-until-it-works.yaml"),
+                 {"364 failed sends", "could not get the producer ID"});
+}
+
+TEST_F(Explain, a_rejection_is_told_with_its_reason) {
+    expect_facts(sample("sequence-after-wipe.yaml"),
+                 {"had started without earlier batches of shop"});
+    expect_facts(sample("keyless-neighbor.yaml"), {"shared its batch with a record without a key"});
+}
+
+TEST_F(Explain, a_duplicate_is_told_with_what_came_before_it) {
+    expect_facts(sample("reset-before-processor.yaml"),
+                 {"moved the committed offset back from 21 to 0"}, {"as one step"});
+    expect_facts(sample("duplicate-before-main-fault.yaml"), {"In this case,"}, {"Not needed"});
+}
+
+TEST_F(Explain, a_write_cycle_shows_both_orders) {
+    expect_facts(sample("write-cycle.yaml"),
+                 {"not isolated from each other, and", "offsets 2 … 3 of orders/0"});
 }
 
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {

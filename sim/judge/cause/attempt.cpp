@@ -1,6 +1,7 @@
 #include "sim/judge/cause/attempt.h"
 
 #include "sim/judge/cause/draft.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
 
 #include <algorithm>
@@ -170,6 +171,12 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
             row->configured.given ? row->configured : promise_for(harm, changed, after);
         attempt.guaranteed = left == 0 && !is_blind && promise.given;
         attempt.reason = promise.because;
+        // No client setting keeps a record that retention deletes.
+        if (harm.reason == because::deleted_before_read && !attempt.change.variant &&
+            std::ranges::count(attempt.change.rows, "retention") == 0) {
+            attempt.guaranteed = false;
+            attempt.reason = harm.reason;
+        }
     }
     attempt.missed_faults = missed_faults(attempt.change, needed, before.report, after.report);
     attempt.costs = costs_of(harm, before.report, after.report);

@@ -41,11 +41,14 @@ void note_topic_changes(const scenario::Action& action, std::vector<scenario::To
     }
 }
 
-/// Does the run have this very stall: of the same partition, from about the same time?
+/// Does the run have this very stall: of the same partition, for most of the same time?
 bool has_stall(const Outcome& outcome, const Stall& stall) {
     return std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
-        return other.name == stall.name && other.partition == stall.partition &&
-               std::abs((other.from - stall.from).ns) <= stall.length().ns / 10;
+        // A run reports one stall per group, although all its partitions may stall together.
+        return other.name == stall.name &&
+               (other.partition == stall.partition || stall.subject == Stall::Subject::group) &&
+               std::min(other.to, stall.to) - std::max(other.from, stall.from) >=
+                   stall.length() / 2;
     });
 }
 
@@ -169,6 +172,13 @@ private:
                         : !differs(amount)      ? Role::irrelevant
                         : amount < harm_.amount ? Role::contributes
                                                 : Role::mitigates;
+            // A stall that outlasts a shorter run has not become shorter.
+            const auto is_endless = [&](const Stall& one) {
+                return one.name == harm_.who && !one.recovered;
+            };
+            if (harm_.stall && std::ranges::count(repairs_, faults[i]) > 0 &&
+                std::ranges::any_of(outcome->stalls, is_endless))
+                role.role = Role::irrelevant;
             if (!keeps_harm(outcome) && std::ranges::count(essential_, faults[i]) == 0)
                 essential_.push_back(faults[i]);
         }

@@ -62,14 +62,15 @@ bool Situation::on_event(const trace::Event& event) {
     roles_.on_event(event);
     const bool is_request = on_request_event(event);
     return on_network_event(event) || is_request || on_log_event(event) || on_client_event(event) ||
-           on_group_event(event) || on_node_event(event);
+           on_group_event(event) || on_transaction_event(event) || on_node_event(event);
 }
 
 std::optional<trace::Name> Situation::voter_missing_from_majority() {
     const std::vector<trace::Name>& voters = roles_.controllers();
     std::vector<trace::Name> missing;
     for (const trace::Name voter : voters)
-        if (!node(voter).runs || node(voter).paused) missing.push_back(voter);
+        if (!node(voter).runs || node(voter).paused || isolation(voter) != nullptr)
+            missing.push_back(voter);
     if (voters.size() < 2 || missing.size() * 2 < voters.size()) return std::nullopt;
     return missing.back();
 }
@@ -100,6 +101,20 @@ const Situation::Obstacle* Situation::between(trace::Name one, trace::Name other
             return false;
         return (has_node(obstacle.a, one) && has_node(obstacle.b, other)) ||
                (has_node(obstacle.a, other) && has_node(obstacle.b, one));
+    });
+    return found == obstacles_.end() ? nullptr : &*found;
+}
+
+trace::Partition Situation::state_partition(std::string_view id) {
+    const auto partitions = static_cast<std::int32_t>(
+        number_in(in_force(core::ConfigRole::broker, scenario_.cluster.config,
+                           "transaction.state.log.num.partitions")));
+    return {name("__transaction_state"), partition_for_id(id, std::max(partitions, 1))};
+}
+
+const Situation::Obstacle* Situation::isolation(trace::Name node) const {
+    const auto found = std::ranges::find_if(obstacles_, [&](const Obstacle& obstacle) {
+        return obstacle.kind == Obstacle::Kind::isolation && has_node(obstacle.a, node);
     });
     return found == obstacles_.end() ? nullptr : &*found;
 }
@@ -182,6 +197,10 @@ bool Situation::on_log_event(const trace::Event& event) {
         set_isr(event, elected->partition, elected->isr);
         logs_[elected->partition].leader = broker(elected->leader.value);
         logs_[elected->partition].elected = event.id;
+    } else if (const auto* leads = std::get_if<trace::LeaderStarted>(&event.payload)) {
+        nodes_[event.node].known_leaders[leads->partition] = event.node;
+    } else if (const auto* follows = std::get_if<trace::FollowerStarted>(&event.payload)) {
+        nodes_[event.node].known_leaders[follows->partition] = broker(follows->leader.value);
     } else if (const auto* shrunk = std::get_if<trace::IsrShrunk>(&event.payload)) {
         set_isr(event, shrunk->partition, shrunk->isr);
     } else if (const auto* expanded = std::get_if<trace::IsrExpanded>(&event.payload)) {
@@ -240,6 +259,24 @@ bool Situation::on_group_event(const trace::Event& event) {
     return true;
 }
 
+bool Situation::on_transaction_event(const trace::Event& event) {
+    using State = trace::TxnState;
+    if (const auto* changed = std::get_if<trace::TxnChanged>(&event.payload)) {
+        Transaction& transaction = transactions_[changed->transactional_id];
+        const bool is_decided =
+            changed->state == State::prepare_commit || changed->state == State::prepare_abort;
+        transaction.decided = is_decided ? event.id : trace::no_event;
+        if (!is_decided && changed->state != State::ongoing) transaction.partitions.clear();
+    } else if (const auto* added = std::get_if<trace::TxnPartitionAdded>(&event.payload)) {
+        transactions_[added->transactional_id].partitions.insert(added->partition);
+    } else if (const auto* stable = std::get_if<trace::LsoChanged>(&event.payload)) {
+        logs_[stable->partition].held_back = stable->lso < stable->hw ? event.id : trace::no_event;
+    } else {
+        return false;
+    }
+    return true;
+}
+
 bool Situation::on_client_event(const trace::Event& event) {
     if (const auto* taken = std::get_if<trace::RecordTaken>(&event.payload)) {
         nodes_[event.node].jobs[taken->worker] = {taken->partition, taken->offset.value, event.id};
@@ -262,7 +299,11 @@ bool Situation::on_client_event(const trace::Event& event) {
         // The first leader that a client learns of has no event.
         nodes_[event.node].known_leaders.try_emplace(sent->partition,
                                                      logs_[sent->partition].leader);
-    } else if (std::holds_alternative<trace::BatchSent>(event.payload)) {
+    } else if (const auto* reset = std::get_if<trace::PositionReset>(&event.payload)) {
+        nodes_[event.node].known_leaders.try_emplace(reset->partition,
+                                                     logs_[reset->partition].leader);
+    } else if (const auto* batch = std::get_if<trace::BatchSent>(&event.payload)) {
+        nodes_[event.node].known_leaders[batch->partition] = batch->to;
         nodes_[event.node].has_sent_batch = true;
     } else if (const auto* retried = std::get_if<trace::BatchRetried>(&event.payload)) {
         nodes_[event.node].retrying[retried->partition] = {retried->error, event.id};

@@ -55,6 +55,11 @@ public:
         std::vector<trace::Name> isr;
         std::set<trace::Name> replicas;
         trace::EventId elected = trace::no_event, isr_changed = trace::no_event;
+        trace::EventId held_back = trace::no_event;  ///< its last stable offset, by a transaction
+    };
+    struct Transaction {
+        trace::EventId decided = trace::no_event;
+        std::set<trace::Partition> partitions;
     };
     struct Member {
         trace::Name client;
@@ -89,6 +94,10 @@ public:
     const Node& node(trace::Name name) { return nodes_[name]; }
     const Log& log(trace::Partition partition) { return logs_[partition]; }
     const Group& group(trace::Name name) { return groups_[name]; }
+    /// The transaction of a transactional ID that is not complete yet.
+    const Transaction& transaction(std::string_view id) { return transactions_[name(id)]; }
+    /// The partition of __transaction_state that stores a transactional ID.
+    trace::Partition state_partition(std::string_view id);
     trace::Name controller() const { return roles_.active_controller(); }
     /// If there are several controllers and no majority is available: one of those that are not.
     std::optional<trace::Name> voter_missing_from_majority();
@@ -98,12 +107,14 @@ public:
     trace::Partition offsets_partition(std::string_view group);
     /// The fault that hinders requests between two nodes. `api`: none means any request.
     const Obstacle* between(trace::Name one, trace::Name other, core::ApiKey api) const;
+    const Obstacle* isolation(trace::Name node) const;
     const Obstacle* slowness(trace::Name node) const;
 
 private:
     bool on_node_event(const trace::Event& event);
     bool on_log_event(const trace::Event& event);
     bool on_group_event(const trace::Event& event);
+    bool on_transaction_event(const trace::Event& event);
     bool on_client_event(const trace::Event& event);
     bool on_network_event(const trace::Event& event);
     void on_fault(const trace::Event& event, const trace::FaultFired& fired);
@@ -121,6 +132,7 @@ private:
     std::map<trace::Name, Node> nodes_;
     std::map<trace::Partition, Log> logs_;
     std::map<trace::Name, Group> groups_;
+    std::map<trace::Name, Transaction> transactions_;
     std::vector<Obstacle> obstacles_;
     std::map<trace::EventId, std::int32_t> firings_;
     std::map<trace::MessageId, trace::Message> in_flight_;

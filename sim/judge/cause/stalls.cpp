@@ -72,6 +72,7 @@ private:
         core::Instant since;
         trace::EventId first = trace::no_event;
         Stall longest;
+        core::Instant dropped = core::Instant::never();  ///< when work last ended without progress
     };
     /// A group, or a consumer without one.
     struct Reader {
@@ -125,7 +126,12 @@ private:
                              .first = clock.first,
                              .last = event_,
                              .recovered = progress};
-        if (progress || !clock.has_work) {
+        if (progress)
+            clock.dropped = core::Instant::never();
+        else if (clock.has_work && !has_work)
+            clock.dropped = now_;
+        // A stall continues if a failed record is sent again immediately.
+        if (progress || (!clock.has_work && clock.dropped != now_)) {
             clock.since = now_;
             clock.first = event_;
         }
@@ -240,7 +246,8 @@ private:
         const bool progress = fact.hw.value > log->hw;
         log->epoch = fact.epoch;
         log->leader = node;
-        log->hw = fact.hw.value;
+        // A new leader's high watermark lags, but what was committed stays so if it has it.
+        log->hw = std::min(std::max(log->hw, fact.hw.value), fact.log_end_offset.value);
         log->end = fact.log_end_offset.value;
         log->start = std::min(log->start, log->end);
         for (auto& [producer, batches] : log->undecided)
@@ -268,7 +275,7 @@ private:
     }
     void on(trace::Name node, const trace::HwAdvanced& fact) {
         Log* log = log_of(fact.partition);
-        if (log == nullptr || log->leader != node) return;
+        if (log == nullptr || log->leader != node || fact.hw.value <= log->hw) return;
         log->hw = fact.hw.value;
         update(*log, true);
     }

@@ -77,8 +77,12 @@ struct Wait {
         throttled,         ///< this broker throttles `who` for exceeding a quota
         retries,           ///< `who` retries a batch for this partition; `value` is the error
         response,          ///< this broker has not responded to a `request` (request.timeout.ms)
-        fenced_rejoin,  ///< this member keeps rejoining, while its old membership has not expired
-        quorum,         ///< without this controller, no majority of the controllers is available
+        fenced_rejoin,   ///< this member keeps rejoining, while its old membership has not expired
+        quorum,          ///< without this controller, no majority of the controllers is available
+        stale_metadata,  ///< `who` still takes this broker for the leader of `partition`
+        markers,         ///< this producer's last transaction is decided, but not complete
+        transaction_coordinator,  ///< this producer's transaction coordinator cannot serve it
+        open_transaction,         ///< a transaction holds back this partition's last stable offset
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits

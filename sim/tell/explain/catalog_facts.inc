@@ -81,6 +81,18 @@ MESSAGE(fact_failed_and_skipped, "{node} failed to process {record} and went on 
 MESSAGE(fact_no_key,
     "{record} has no key, which the compacted topic {topic} requires, so its whole batch failed",
     "{record} 没有键，而启用日志压缩的主题 {topic} 要求有键，所以整个批次失败")
+MESSAGE(fact_no_key_in_batch,
+    "{record} shared its batch with a record without a key, which the compacted topic {topic} "
+    "rejects",
+    "{record} 所在的批次里有一条没有键的消息，而启用日志压缩的主题 {topic} 不接受这样的消息")
+MESSAGE(fact_sequence_lost,
+    "A leader of {partition} had started without earlier batches of {sender}, so {record} did not"
+    " have the sequence number that {node} expected",
+    "{partition} 的 Leader 上任时缺少 {sender} 之前的批次，所以 {record} 的序列号与 {node} 期望的不符")
+MESSAGE(fact_polled_after_handover,
+    "{node} polled {record} from its old position, although the group had assigned {partition} to"
+    " {owner}",
+    "消费者组已把 {partition} 分配给 {owner}，{node} 却仍从原来的位置拉取了 {record}")
 MESSAGE(fact_acked_single_replica,
     "{node} acknowledged {record} as the only replica of {partition}",
     "{node} 确认了 {record}，而它是 {partition} 唯一的副本")
@@ -160,8 +172,8 @@ MESSAGE(fact_truncated, "{node} truncated {record} to match the new leader",
 MESSAGE(fact_lost_in_recovery, "After its restart, {node} no longer had {record}",
     "{node} 重启后不再有 {record}")
 MESSAGE(fact_lost_unsynced,
-    "{record} was only in the page cache of {node}, and the power loss erased it",
-    "{record} 只在 {node} 的页缓存里，断电后丢失")
+    "{node} had {record} only in its page cache, and the power loss erased it",
+    "{node} 上的 {record} 只在页缓存里，断电后丢失")
 MESSAGE(fact_lost_to_wipe, "{node} lost {record} when its disk was wiped",
     "{node} 的磁盘被清空，{record} 随之丢失")
 MESSAGE(fact_wiped, "The disk of {node} was wiped, with {record} on it",
@@ -245,7 +257,7 @@ MESSAGE(fact_request_rejected, "{node} could not read a {api} request from {clie
 
 // Consumers and groups.
 MESSAGE(fact_interrupted_unprocessed,
-    "After {member} had polled {record} but before it had processed it, {event}",
+    "After {member} had polled {record} but before it had finished with it, {event}",
     "{member} 已拉取 {record}、还没有处理完时，{event}")
 MESSAGE(fact_interrupted_uncommitted,
     "After {member} had processed {record} (offset {at}), {event}, with the committed offset "
@@ -448,10 +460,13 @@ MESSAGE(wait_slow_node, "The disk or CPU of {whom} was slow or stalled for {leng
     "{whom} 的磁盘或 CPU 有 {length} 变慢或停滞{details}")
 MESSAGE(wait_throttled, "{whom} throttled {who} for {length}{details}",
     "{whom} 对 {who} 限流了 {length}{details}")
+MESSAGE(wait_stale_metadata,
+    "For {length}, {who} had not learned that {whom} no longer led {partition}{details}",
+    "{who} 有 {length} 不知道 {whom} 已不再是 {partition} 的 Leader{details}")
 MESSAGE(wait_retries, "{who} kept retrying a batch for {whom} for {length}{details}",
     "{who} 在 {length} 内不断重试发往 {whom} 的批次{details}")
 MESSAGE(wait_response,
-    "{who} waited {length} for {whom} to respond to its {request} request{details}",
+    "{who} waited {length} for the response of {whom} to its {request} request{details}",
     "{who} 等待 {whom} 的 {request} 响应，等了 {length}{details}")
 MESSAGE(wait_lost_request,
     "{whom} restarted, but {who} did not see its connection close and waited {length} for a "

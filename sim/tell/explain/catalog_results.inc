@@ -88,8 +88,9 @@ MESSAGE(head_plain, "{check} is violated in {partition} at offset {first}",
 MESSAGE(head_one_of, "1 of {count} such cases", "{count} 个同类情况之一")
 MESSAGE(head_failed_one, "{sender} failed to send {record}: {error}",
     "{sender} 发送 {record} 失败：{error}")
-MESSAGE(head_failed, "{sender} failed to send {count} records, such as {record}: {error}",
-    "{sender} 有 {count} 条消息发送失败，例如 {record}：{error}")
+MESSAGE(head_failed,
+    "{sender} had {count} failed sends, such as {record}: {error}",
+    "{sender} 有 {count} 次发送失败，例如 {record}：{error}")
 MESSAGE(head_unknown_one,
     "{sender} gave up on {record} with {error}, and cannot tell whether it was written",
     "{sender} 放弃了 {record}（{error}），无法确定是否已写入")
@@ -171,6 +172,9 @@ MESSAGE(summary_more_with_faults,
 MESSAGE(summary_similar_with_faults,
     "In this case, {facts}. For harm of this kind, {faults} would be enough",
     "这一次，{facts}。只要有{faults}，就会出现这类问题")
+MESSAGE(summary_similar_without_faults,
+    "In this case, {facts}. Other cases of this kind occur without any fault",
+    "这一次，{facts}。同类的其他问题不需要故障也会发生")
 MESSAGE(summary_own_faults, "This case needed {faults}: {facts}", "这一例需要{faults}：{facts}")
 MESSAGE(why_own_fault, "This case occurs with only {faults}, and not without faults",
     "只要有{faults}，这一例就会发生；没有故障则不会")
@@ -201,8 +205,8 @@ MESSAGE(summary_no_fix, "No change that was tried prevents it", "试过的改动
 MESSAGE(summary_no_proven_fix, "No rerun proves that one of the changes tried prevents it",
     "没有哪次重新运行能证明试过的改动可以避免它")
 MESSAGE(why_processed_later,
-    "{record} was processed after that commit, so it was at risk but not lost",
-    "{record} 在这次提交之后得到了处理，所以只是有风险，并没有丢失")
+    "{record} was processed after that commit, so it was not lost",
+    "{record} 在这次提交之后得到了处理，所以并没有丢失")
 MESSAGE(why_no_fault, "No fault was needed: the configuration alone does it",
     "不需要任何故障：仅凭配置就会如此")
 MESSAGE(why_no_fault_rerun,
@@ -243,6 +247,9 @@ MESSAGE(why_not_rerun,
     "not reproduce it",
     "没有测试各个故障：这次运行太大，无法快速重复，或者当前版本无法重现它")
 MESSAGE(why_settings, "The configuration that mattered: {settings}", "起作用的配置：{settings}")
+MESSAGE(why_some_settings,
+    "At least one of these settings mattered: {settings}",
+    "以下配置中至少有一项起了作用：{settings}")
 MESSAGE(why_guaranteed,
     "This configuration guarantees that {check} is 0 ({reason}), so the violation fails the run",
     "这个配置保证 {check} 为 0（{reason}），所以这次违例使运行不通过")
@@ -307,6 +314,9 @@ MESSAGE(measure_such_failures, "the number of sends of {client} that fail in thi
     "{client} 这样失败的发送数量")
 MESSAGE(measure_not_judged, "the number of checks not judged", "无法判定的检查数量")
 MESSAGE(group_violations, "{check}: {count}{where}; {reason}", "{check}：{count}{where}；{reason}")
+MESSAGE(group_not_guaranteed,
+    "no guarantee, because {reason}",
+    "没有保证，因为{reason}")
 MESSAGE(group_failed, "failed: {count} ({sender}); {error}", "failed：{count}（{sender}）；{error}")
 MESSAGE(group_other, "{check}: {text}", "{check}：{text}")
 MESSAGE(group_vacuous, "vacuous: A fault had no effect", "vacuous：有故障没有产生任何影响")
@@ -460,8 +470,9 @@ MESSAGE(logs_other_library,
     "The lines of {client} are shown as the Java client would log them; its own library uses "
     "other words",
     "{client} 的日志按 Java 客户端的写法显示；它自己的库措辞不同")
-MESSAGE(logs_nothing, "At the default log level, nothing is logged about this",
-    "在默认日志级别下，不会留下任何相关日志")
+MESSAGE(logs_nothing,
+    "None of the Kafka log lines that Brokerscope models is about this",
+    "Brokerscope 模拟的 Kafka 日志中，没有与此相关的行")
 
 // Headings.
 MESSAGE(title_story, "What happened", "发生了什么")
@@ -491,7 +502,9 @@ MESSAGE(word_offsets_of, "{offsets} of {partition}", " {partition} 的{offsets}"
 MESSAGE(word_group, "group {group}", "组 {group}")
 MESSAGE(word_topic, "topic {topic}", "主题 {topic}")
 MESSAGE(word_the_cluster, "the cluster", "集群")
-MESSAGE(word_in_total, "a total of {length}", "累计 {length}")
+MESSAGE(word_in_total,
+    "a total of at least {length}",
+    "累计至少 {length}")
 MESSAGE(word_at_least, "at least {length}", "至少 {length}")
 MESSAGE(word_on_partition, " on {partition}", "在 {partition} 上")
 MESSAGE(word_fault, "fault {number}", "故障 {number}")

@@ -49,6 +49,28 @@ MESSAGE(step_transaction_request_rejected,
 MESSAGE(step_lso_held,
     "An open transaction holds the last stable offset of {partition} at {lso}",
     "未结束的事务把 {partition} 的 LSO 停在 {lso}")
+MESSAGE(wait_markers,
+    "The coordinator took {length} to write the markers and complete a transaction of {whom}, "
+    "which cannot start another until then",
+    "协调者用了 {length} 才写完标记并完成 {whom} 的事务，在此之前它无法开始下一个事务")
+MESSAGE(wait_transaction_coordinator,
+    "For {length}, the transaction coordinator of {whom} was unreachable or could not store its "
+    "state",
+    "{whom} 的事务协调者有 {length} 无法访问或无法保存状态")
+MESSAGE(wait_open_transaction,
+    "For {length}, {who} could not read past an open transaction in {whom} "
+    "(isolation.level=read_committed)",
+    "{who} 有 {length} 读不过 {whom} 中未结束的事务（isolation.level=read_committed）")
+MESSAGE(fact_transaction_failed,
+    "Transaction {number} of {owner} failed with {meaning}",
+    "{owner} 的事务 {number} 因 {meaning} 而失败")
+MESSAGE(fact_not_isolated,
+    "Transactions are not isolated from each other, and the one with {early} wrote to {early_in},"
+    " while the one with {late} wrote to {late_in}",
+    "事务之间互不隔离：{early} 所在的事务写入了 {early_in}，{late} 所在的事务写入了 {late_in}")
+MESSAGE(word_offset_span,
+    "offsets {first} … {last} of {partition}",
+    "{partition} 的偏移量 {first} … {last}")
 MESSAGE(fact_lso_held,
     "A consumer with isolation.level=read_committed cannot read past an open transaction in "
     "{partition}",

@@ -61,6 +61,17 @@ cause::Reruns keeping(const cause::Reruns& reruns, const std::vector<std::int32_
     return kept;
 }
 
+/// A rerun can duplicate the same record later and for another reason. The duplicate that is told
+/// cannot be due to a fault that came after it.
+bool precedes_its_faults(const cause::NeededFaults& needed, const Survey& survey) {
+    if (!needed.example || !needed.example->event) return false;
+    const trace::EventId event{*needed.example->event};
+    const std::vector<std::int32_t> faults = needed.example_faults.value_or(needed.sufficient);
+    return std::ranges::any_of(survey.firings, [&](const auto& fired) {
+        return contains(faults, fired.first) && fired.second.first > event;
+    });
+}
+
 }  // namespace
 
 Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
@@ -86,6 +97,10 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
         // A rerun of a stored trace may number its events differently.
         if (excerpt_ && reruns.needs_control) {
             needed_.example = harm.example;
+            needed_.example_faults.reset();
+        }
+        if (harm.name.starts_with("dup-") && precedes_its_faults(needed_, findings.survey)) {
+            needed_.example_differs = true;
             needed_.example_faults.reset();
         }
         std::erase_if(needed_.faults,
@@ -199,7 +214,9 @@ std::vector<Sentence> Experiments::fault_sentences() const {
         sentences.push_back({.text = words_.sentence(words_.say(message, arguments))});
     };
     if (excerpt_) sentences.push_back({.text = extent()});
-    if (needs_no_fault())
+    if (needs_no_fault() && needed_.example_differs)
+        add(Message::why_others_without_faults, measured(needed_.without_any.value_or(0)));
+    else if (needs_no_fault())
         add(needed_.without_any && !findings_.survey.firings.empty() ? Message::why_no_fault_rerun
                                                                      : Message::why_no_fault,
             measured(needed_.without_any.value_or(0)));
@@ -223,7 +240,9 @@ std::vector<Sentence> Experiments::fault_sentences() const {
         Message message = Message::why_fault_suffices;
         if (one.role == FaultRole::needed) message = Message::why_fault_needed;
         if (one.role == FaultRole::contributes) message = Message::why_fault_contributes;
-        if (mitigates) message = Message::why_fault_mitigates;
+        if (mitigates ||
+            (one.role == FaultRole::contributes && (!is_main || needed_.example_differs)))
+            message = Message::why_fault_mitigates;
         if (one.role == FaultRole::untested || !one.without)
             message = needed_.sufficient.size() == 1 && needed_.is_minimal
                           ? Message::why_fault_alone
@@ -321,8 +340,10 @@ std::optional<Sentence> Experiments::settings_that_mattered() const {
                 return one.owner == cause::Setting::Owner::producer && one.target != sender->family;
             });
     }
-    return Sentence{.text = words_.sentence(words_.say(Message::why_settings,
-                                                       {{"settings", settings_text(own, true)}}))};
+    return Sentence{
+        .text = words_.sentence(
+            words_.say(own.settings.size() > 1 ? Message::why_some_settings : Message::why_settings,
+                       {{"settings", settings_text(own, true)}}))};
 }
 
 std::string Experiments::side_effects(const cause::Attempt& attempt) const {

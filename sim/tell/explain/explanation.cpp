@@ -95,8 +95,10 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     made_.story = slice_.steps;
     for (const Fate& fate : slice_.trail.fates) made_.records.push_back(fate.label);
     std::vector<Fact> facts = slice_.facts;
-    // A wait is the story of a stall, but only the background of a duplicate.
-    const bool is_background = (subject.focus.aspects & aspect::rewritten) != 0;
+    // A wait is the story of a stall, but only the background of a duplicate or a rejection.
+    const bool is_background =
+        (subject.focus.aspects & aspect::rewritten) != 0 ||
+        (subject.failure != nullptr && !core::is_retriable(subject.failure->error));
     for (Fact& wait : waits) wait.weight -= is_background ? 1 : 0;
     const Place start = waits.empty() ? 0 : waits.front().place;
     const auto before =
@@ -236,10 +238,13 @@ void Explainer::tell_cause(const Experiments& experiments, const std::vector<Fac
     const std::string others = experiments.other_faults();
     const Arguments cause{
         {"faults", faults}, {"others", others}, {"facts", in_one_sentence(facts, true)}};
+    const bool fails_anyway = made_.check == "failed" && !faults.empty() && needed.without_any > 0;
     if (needed.example_faults && !facts.empty())
         add_to_summary(Message::summary_own_faults, {{"faults", experiments.own_faults()},
                                                      {"facts", in_one_sentence(facts, true)}});
-    else if (needed.example_needs_no_fault && !facts.empty())
+    else if (experiments.needs_no_fault() && needed.example_differs && !facts.empty())
+        add_to_summary(Message::summary_similar_without_faults, cause);
+    else if ((needed.example_needs_no_fault || fails_anyway) && !facts.empty())
         add_to_summary(Message::summary_more_with_faults, cause);
     else if (!facts.empty() && !faults.empty() && needed.example_differs)
         add_to_summary(Message::summary_similar_with_faults, cause);

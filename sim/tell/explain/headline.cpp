@@ -147,7 +147,15 @@ bool is_same(const cause::Harm& a, const cause::Harm& b) {
            std::tie(b.kind, b.name, b.scope, b.who, b.topic, b.reason);
 }
 
-std::string violations_text(const cause::Harm& harm, const Words& words) {
+std::string violations_text(const cause::Harm& harm, const Findings& findings) {
+    const Words& words = findings.words;
+    // The first thing that rules out a guarantee need not be what caused the violation.
+    std::string reason = in_words({.because = harm.reason}, words.language);
+    if (const CheckRow* row = findings.row_of(harm);
+        row != nullptr && std::ranges::any_of(row->kinds, [&](const CheckRow::Kind& kind) {
+            return kind.promise.because == harm.reason && !kind.promise.given;
+        }))
+        reason = words.say(Message::group_not_guaranteed, {{"reason", reason}});
     std::vector<std::string> where;
     if (!harm.who.empty()) where.push_back(words.consumer(harm.who));
     if (!harm.topic.empty())
@@ -156,7 +164,7 @@ std::string violations_text(const cause::Harm& harm, const Words& words) {
                      {{"check", harm.name},
                       {"count", harm.amount},
                       {"where", words.aside(words.join(where, Message::word_comma))},
-                      {"reason", in_words({.because = harm.reason}, words.language)}});
+                      {"reason", reason}});
 }
 
 }  // namespace
@@ -223,7 +231,7 @@ std::vector<HarmGroup> groups_of(const Findings& findings, const cause::Harm* ex
             group.count = 1;
         const std::string text = harm_text(findings, harm);
         if (harm.kind == HarmKind::check)
-            group.text = violations_text(harm, words);
+            group.text = violations_text(harm, findings);
         else if (text.starts_with(group.check))
             group.text = text;
         else

@@ -161,6 +161,7 @@ void Gauges::count_replicas() {
         behind[known.id] = below[known.id] = 0;
     for (const auto& [partition, state] : partitions_) {
         if (state.leader == core::no_broker) ++offline;
+        if (state.in_sync == 0) continue;  // the same change takes its leader away
         if (state.in_sync < state.replicas && state.leader != core::no_broker)
             ++behind[broker(state.leader)];
         if (state.in_sync < state.min_isr && state.leader != core::no_broker)

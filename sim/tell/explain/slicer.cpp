@@ -43,6 +43,8 @@ Slicer::Slicer(TraceReader& reader, const Words& words, const Focus& focus)
     const std::vector<Fate>& fates = slice_.trail.fates;
     progress_.resize(fates.size());
     aspects_ = focus.aspects & possible_aspects(fates);
+    // A send has failed even if a later one of the same record succeeded.
+    if (focus.aspects == aspect::unwritten) aspects_ = focus.aspects;
     constexpr unsigned of_log =
         aspect::unwritten | aspect::erased | aspect::rewritten | aspect::delayed;
     const bool was_retried =
@@ -194,7 +196,10 @@ Slice Slicer::run() && {
 }
 
 void Slicer::finish() {
-    note_order();
+    if (aspects_ == (aspect::undecided | aspect::reordered))
+        note_interleaving();
+    else
+        note_order();
     // An early acknowledgment did not cause the loss of a record that was committed later.
     if (contains(steps_, Message::step_committed, &Step::message) ||
         contains(steps_, Message::step_below_watermark, &Step::message))

@@ -58,6 +58,8 @@ private:
     struct Leadership {
         core::BrokerId last_leader = core::no_broker;
         trace::BrokerList isr;
+        std::map<core::ProducerId, core::Offset> last_batches;
+        std::set<core::ProducerId> forgotten;  ///< a leader started without their last batch
     };
     /// One group's position in one partition.
     struct Cursor {
@@ -82,6 +84,8 @@ private:
         std::optional<bool> asked_commit = std::nullopt;
         bool has_ended = false;   ///< for its application
         bool is_decided = false;  ///< by its coordinator
+        /// Its first and last offset in each partition.
+        std::map<trace::Partition, std::pair<core::Offset, core::Offset>> spans = {};
     };
     struct Watched {
         trace::Message message;
@@ -141,6 +145,7 @@ private:
     // slicer_producer.cpp
     void interrupt_sends(const std::string& event, bool ends_process);
     void note_rejection(trace::Partition partition, core::ErrorCode error);
+    void note_missing_key(trace::Partition partition, core::ErrorCode error);
     void note_unhandled();
     void about(const trace::RecordMade&);
     void about(const trace::RecordSent&);
@@ -212,6 +217,7 @@ private:
     void note_commit(const trace::OffsetsCommitted& fact, bool& tells);
     void reject_commit(trace::Name client, trace::Partition partition, core::Offset offset,
                        core::ErrorCode error);
+    void note_input_commit(const trace::OffsetsCommitted& fact);
     void note_order();
     void about(const trace::RecordPolled&);
     void about(const trace::RecordTaken&);
@@ -247,6 +253,8 @@ private:
     Followed* latest_transaction();
     void note_late_write();
     void note_isolation();
+    void extend_transactions(const trace::BatchAppended& fact);
+    void note_interleaving();
     void about(const trace::MarkerAppended&);
     void on(const trace::TxnBegun&);
     void on(const trace::TxnOffsetSent&);
@@ -296,6 +304,8 @@ private:
     std::map<trace::MessageId, Watched> watched_;
     std::map<trace::Name, std::string> down_;                ///< with a clause that says how
     std::pair<trace::Partition, core::Offset> first_input_;  ///< of the first record, if emitted
+    core::Offset input_committed_{-1};
+    bool input_rewound_ = false;
     std::set<trace::Name> harmlessly_down_;  ///< by a fault that the harm does not need
     std::set<trace::Name> halting_, wiped_, lost_unsynced_, damaged_;
     std::set<trace::Name> deleted_topics_;

@@ -95,6 +95,10 @@ void Slicer::about(const trace::RecordPolled& fact) {
     else if (is_again && !state->holders.empty() && !state->holders.contains(event_->node))
         note(aspect::reread, 1, Message::fact_polled_by_two,
              {{"first", words_.name(state->holders.begin()->first)}});
+    if (const trace::Name owner = cursors_[{members_[event_->node], fact.partition}].owner;
+        owner != trace::Name{} && owner != event_->node)
+        note(aspect::reread, 3, Message::fact_polled_after_handover,
+             {{"owner", words_.name(owner)}});
     state->partition = fact.partition;
     state->offset = offset_;
     state->holders.try_emplace(event_->node, false);
@@ -177,7 +181,24 @@ void Slicer::about_output(const trace::RecordDerived& fact) {
     if (record_ == 0 || (aspects_ & aspect::reread) == 0) return;
     note(aspect::reread, 3,
          input == first_input_ ? Message::fact_emitted_again : Message::fact_emitted_for_duplicate);
-    note(aspect::reread, 3, Message::fact_output_not_atomic);
+    if (!input_rewound_ && input == first_input_)
+        note(aspect::reread, 3, Message::fact_output_not_atomic);
+}
+
+/// A processor emits a result again, even in transactions, if its group's offset goes back.
+void Slicer::note_input_commit(const trace::OffsetsCommitted& fact) {
+    const auto [partition, offset] = first_input_;
+    if (fact.partition != partition || progress_.size() < 2 || progress_[1].sends > 0 ||
+        words_.name(fact.group) != words_.group_of(slice_.trail.fates.front().id.client))
+        return;
+    const core::Offset before = std::exchange(input_committed_, fact.offset);
+    if ((before > offset) == (fact.offset > offset)) return;
+    const bool is_loaded = fact.client == trace::Name{};
+    tell(is_loaded ? Message::step_commit_loaded : Message::step_commit);
+    if (fact.offset > offset) return;
+    input_rewound_ = true;
+    note(aspect::reread, 3, is_loaded ? Message::fact_commit_reloaded : Message::fact_commit_lower,
+         {{"before", before}});
 }
 
 void Slicer::about(const trace::RecordDerived& fact) {
@@ -312,6 +333,7 @@ void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
 }
 
 void Slicer::on(const trace::OffsetsCommitted& fact) {
+    note_input_commit(fact);
     if (!concerns(fact.partition) || !is_our_group(fact.group)) return;
     brokers_.insert(event_->node);
     Cursor& cursor = cursors_[{words_.name(fact.group), fact.partition}];
@@ -391,6 +413,10 @@ void Slicer::on(const trace::MemberJoined& fact) {
 
 void Slicer::on(const trace::MemberLeft& fact) {
     if (!is_our_group(fact.group) || !follows(fact.client)) return;
+    // A coordinator that has been replaced may not know it, but removes nobody.
+    const std::vector<trace::Name> coordinator = roles_.resolve(
+        {{.kind = scenario::NodeRef::Kind::coordinator, .name = words_.name(fact.group)}}, nullptr);
+    if (!coordinator.empty() && !contains(coordinator, event_->node)) return;
     const std::string_view how = trace::name_of(fact.departure);
     tell(find_message("step_member", how).value_or(Message::step_member_left), {},
          words_.name(fact.client));
@@ -429,6 +455,12 @@ void Slicer::note_order() {
     const auto add = [&](Message message) {
         slice_.facts.push_back({place_, 3, words_.state(message, arguments), {}});
     };
+    // A send that was complete before the other one started cannot have been overtaken by it.
+    for (const Touch& touch : slice_.trail.touches)
+        if (touch.record == 1 && touch.place < early.first && late.sends == 1 &&
+            std::holds_alternative<trace::BatchAcknowledged>(reader_.at(touch.place).payload))
+            std::erase_if(slice_.facts,
+                          [&](const Fact& fact) { return fact.place <= touch.place; });
     if (first.partition != second.partition) return add(Message::order_partitions);
     if (first.offset < second.offset) {
         if (early.id.client != late.id.client) return add(Message::order_producers);

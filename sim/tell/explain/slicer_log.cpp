@@ -128,7 +128,8 @@ void Slicer::on(const trace::LogTruncated& fact) {
     if (!concerns(fact.partition)) return;
     damaged_.erase(event_->node);
     if (!drop_from(fact.partition, fact.to, Message::step_truncated_record,
-                   Message::fact_truncated))
+                   Message::fact_truncated) &&
+        fact.to < fact.from)
         tell(Message::step_truncated);
 }
 
@@ -152,6 +153,9 @@ void Slicer::on(const trace::FollowerStarted& fact) {
 void Slicer::on(const trace::LeaderStarted& fact) {
     if (!concerns(fact.partition)) return;
     on(trace::FollowerStarted{.partition = fact.partition, .log_end_offset = fact.log_end_offset});
+    Leadership& leadership = leadership_[fact.partition];
+    for (const auto& [producer, offset] : leadership.last_batches)
+        if (offset >= fact.log_end_offset) leadership.forgotten.insert(producer);
     if (damaged_.erase(event_->node) > 0) {
         tell(Message::step_damaged_leader);
         note(aspect::erased | aspect::skipped | aspect::delayed, 3, Message::fact_damaged_leader);
@@ -192,6 +196,9 @@ void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset 
         Arguments all = arguments;
         all.emplace_back("age", duration_text(age));
         tell(step, all);
+        if (writing.sends == 1 &&
+            noted_.contains({Message::fact_abort_marker, record_, trace::Name{}}))
+            return;
         note(aspect::erased | aspect::skipped | aspect::delayed, 3, fact, all);
         const auto limit = retention_of(words_, partition.topic, "retention.ms");
         if (fact == Message::fact_deleted_by_time && limit &&

@@ -31,7 +31,7 @@ void Slicer::interrupt_sends(const std::string& event, bool ends_process) {
                  {{"event", event}});
         if (fate().id.client != event_->node || !ends_process || place_ < fate().first) return;
         if (sending.pending)
-            note(unwritten | rewritten | reordered | unpaired, 3,
+            note(rewritten | reordered | (place_ < fate().last_send ? 0 : unwritten | unpaired), 3,
                  sending.attempts == 0 ? Message::fact_ended_in_buffer
                                        : Message::fact_ended_in_flight,
                  {{"event", event}});
@@ -122,11 +122,20 @@ void Slicer::about(const trace::ProduceHandled& fact) {
     tell(Message::step_rejected_silently);
     note(erased, 3, Message::fact_rejected,
          {{"meaning", words_.error(core::to_string(fact.error))}});
+    note_missing_key(fact.partition, fact.error);
+}
+
+void Slicer::note_missing_key(trace::Partition partition, ErrorCode error) {
+    const std::string topic = words_.name(partition.topic);
+    if (error == ErrorCode::invalid_record &&
+        topic_setting(words_.scenario, topic, "cleanup.policy", "delete").contains("compact"))
+        note(unwritten | erased, 3,
+             fate().has_key ? Message::fact_no_key_in_batch : Message::fact_no_key,
+             {{"topic", topic}});
 }
 
 void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     const Leadership& leadership = leadership_[partition];
-    const std::string topic = words_.name(partition.topic);
     const Arguments arguments{{"meaning", words_.error(core::to_string(error))},
                               {"isr", words_.brokers(leadership.isr)},
                               {"min", words_.min_isr(partition)}};
@@ -134,10 +143,15 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     constexpr unsigned aspects = unwritten | reordered | delayed | unpaired;
     if (error == ErrorCode::not_enough_replicas)
         return note(aspects, 3, Message::fact_isr_too_small, arguments);
-    if (error == ErrorCode::invalid_record && !fate().has_key &&
-        topic_setting(words_.scenario, topic, "cleanup.policy", "delete").contains("compact"))
-        note(unwritten, 3, Message::fact_no_key, {{"topic", topic}});
-    note(aspects | (is_written ? rewritten : 0), 3,
+    note_missing_key(partition, error);
+    if (const auto& request = progress().request;
+        error == ErrorCode::out_of_order_sequence_number && request &&
+        leadership.forgotten.contains(request->producer_id))
+        note(aspects, Fact::weight_max, Message::fact_sequence_lost);
+    // Finding the new leader is quick, so it rarely is what makes a send fail.
+    const bool is_detour =
+        error == ErrorCode::not_leader_or_follower && (aspects_ & unwritten) != 0;
+    note(aspects | (is_written ? rewritten : 0), is_detour ? 2 : 3,
          is_written ? Message::fact_error_after_write : Message::fact_rejected, arguments);
 }
 
@@ -152,6 +166,7 @@ void Slicer::about(const trace::ProduceAnswered& fact) {
         return;
     }
     if (tells_log_) tell(Message::step_response);
+    if (!fate().acknowledged) return;
     const Arguments arguments{{"holders", holders()},
                               {"acks", words_.setting_aside(fact.client, "acks", "all")},
                               {"isr", words_.brokers(leadership_[fact.partition].isr)},
@@ -228,6 +243,11 @@ void Slicer::about(const trace::AlarmRaised&) { tell(Message::step_alarm); }
 /// (ProducerAppendInfo.checkSequence).
 void Slicer::on(const trace::BatchAppended& fact) {
     if (fact.role != trace::Role::leader || fact.control || fact.producer_id.value < 0) return;
+    extend_transactions(fact);
+    if (concerns(fact.partition)) {
+        leadership_[fact.partition].last_batches[fact.producer_id] = fact.base_offset;
+        leadership_[fact.partition].forgotten.erase(fact.producer_id);
+    }
     for_each_record([&] {
         const std::optional<trace::BatchSent>& ours = progress().request;
         if (!ours || !progress().pending || progress().first_write ||

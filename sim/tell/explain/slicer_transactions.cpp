@@ -77,8 +77,36 @@ void Slicer::note_isolation() {
     const bool is_ever_uncommitted = std::ranges::any_of(transactions_, [&](const Followed& one) {
         return one.record == record_ && one.asked_commit != true;
     });
-    if (is_ever_uncommitted)
+    if (is_ever_uncommitted || fate().is_aborted)
         note(of_outcome | aspect::reordered, 3, Message::fact_read_uncommitted);
+}
+
+void Slicer::extend_transactions(const trace::BatchAppended& fact) {
+    for (Followed& one : transactions_)
+        if (!one.is_decided && one.as.producer_id == fact.producer_id &&
+            one.as.producer_epoch == fact.producer_epoch)
+            one.spans.try_emplace(fact.partition, fact.base_offset, fact.base_offset)
+                .first->second.second = fact.base_offset + (fact.count - 1);
+}
+
+void Slicer::note_interleaving() {
+    if (progress_.size() != 2) return;
+    Arguments arguments;
+    for_each_record([&] {
+        std::vector<std::string> places;
+        if (const Followed* own = latest_transaction())
+            for (const auto& [partition, span] : own->spans)
+                places.push_back(words_.say(span.first == span.second ? Message::word_offsets_of
+                                                                      : Message::word_offset_span,
+                                            {{"partition", words_.partition(partition)},
+                                             {"offsets", words_.offsets({span.first})},
+                                             {"first", span.first},
+                                             {"last", span.second}}));
+        arguments.emplace_back(record_ == 0 ? "early" : "late", fate().label);
+        arguments.emplace_back(record_ == 0 ? "early_in" : "late_in", words_.list(places));
+    });
+    slice_.facts.push_back(
+        {place_, Fact::weight_max, words_.state(Message::fact_not_isolated, arguments), {}});
 }
 
 void Slicer::about(const trace::MarkerAppended& fact) {
@@ -136,7 +164,13 @@ void Slicer::on(const trace::TxnFailed& fact) {
     const Message message =
         fact.fatal ? Message::step_producer_unusable : Message::step_transaction_failed;
     const std::size_t told = steps_.size();
-    for_own_transaction(fact.transaction, [&](const Followed&) { tell(message); });
+    for_own_transaction(fact.transaction, [&](const Followed& own) {
+        tell(message);
+        Arguments arguments = arguments_of(own, words_);
+        arguments.emplace_back("meaning", words_.error(core::to_string(fact.error)));
+        if ((aspects_ & aspect::unwritten) == 0)
+            note(of_outcome, 3, Message::fact_transaction_failed, arguments);
+    });
     if (steps_.size() == told && focus_.nodes.contains(event_->node)) tell(message);
     const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
     if (fact.error == core::ErrorCode::invalid_producer_id_mapping && client != nullptr &&
@@ -209,7 +243,7 @@ void Slicer::on(const trace::LsoChanged& fact) {
         fact.lso == fact.hw)
         return;
     tell(Message::step_lso_held);
-    note(aspect::delayed, 2, Message::fact_lso_held);
+    if (!progress_.empty()) note(aspect::delayed, 2, Message::fact_lso_held);
 }
 
 }  // namespace brokerscope::sim::narrative

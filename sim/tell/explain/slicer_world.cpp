@@ -151,7 +151,7 @@ void Slicer::tell_message(const Watched& watched, Message message, Message fact,
         note((progress().pending ? unwritten | rewritten | reordered | delayed : 0) |
                  (is_request ? erased : 0),
              fact == Message::fact_message_answered ? 3 : 2, fact, arguments);
-    else
+    else if (is_request)  // an offset commit takes effect without its response
         note(reread, 2, fact, arguments);
     record_ = no_record;
 }

@@ -6,6 +6,7 @@
 #include "sim/scenario/forms.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/tell/explain/contains.h"
+#include "sim/tell/explain/waits.h"
 
 #include <algorithm>
 #include <map>
@@ -313,6 +314,7 @@ core::Instant Locator::end_of_process(trace::Name node, Place place) {
 void Locator::find_wait() {
     const Focus& about = subject_.focus;
     using namespace aspect;
+    if (about.aspects == skipped) subject_.waiting = wait_until_deleted(reader_, about, words_);
     if (about.records.empty() || (about.aspects & (delayed | unwritten | rewritten)) == 0) return;
     const Trail trail = follow_records(reader_, {about.records.front()});
     const Fate& fate = trail.fates.front();
@@ -330,7 +332,9 @@ void Locator::find_wait() {
     std::optional<Place> pending;
     for (const Touch& touch : trail.touches) {
         const trace::Event& event = reader_.at(touch.place);
-        if (event.node != fate.id.client) continue;
+        if (event.node != fate.id.client ||
+            std::holds_alternative<trace::AlarmRaised>(event.payload))
+            continue;
         wait.to = event.time;
         // No event marks the start of a blocked send(), but it lasted max.block.ms.
         if (const auto* refused = std::get_if<trace::RecordRefused>(&event.payload);
@@ -348,7 +352,7 @@ void Locator::find_wait() {
             std::holds_alternative<trace::BatchFailed>(event.payload)) {
             pending.reset();
             // Only the first send can explain why there was a second one.
-            if (is_duplicate) break;
+            if (is_duplicate || about.aspects == unwritten) break;
         }
     }
     if (pending && !words_.is_real(fate.id.client))
@@ -359,7 +363,8 @@ void Locator::find_wait() {
         wait.name = about.consumer;
         wait.from = wait.to;
         wait.to = findings_.survey.end;
-    } else if (wait.length() < core::seconds(1) || (fate.acknowledged && fate.writes.size() < 2)) {
+    } else if (wait.length() < core::seconds(1) ||
+               (fate.acknowledged && fate.writes.size() < 2 && about.aspects != unwritten)) {
         return;
     }
     subject_.waiting = wait;

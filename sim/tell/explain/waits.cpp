@@ -37,8 +37,14 @@ Message message_for(const cause::Wait& wait) {
         case For::slow_node: return Message::wait_slow_node;
         case For::throttled: return Message::wait_throttled;
         case For::response:
-            return wait.is_lost ? Message::wait_lost_request : Message::wait_response;
+            return wait.is_lost && !contains(wait.because, For::network, &cause::Wait::reason)
+                       ? Message::wait_lost_request
+                       : Message::wait_response;
         case For::fenced_rejoin: return Message::wait_fenced_rejoin;
+        case For::stale_metadata: return Message::wait_stale_metadata;
+        case For::markers: return Message::wait_markers;
+        case For::transaction_coordinator: return Message::wait_transaction_coordinator;
+        case For::open_transaction: return Message::wait_open_transaction;
         case For::retries: return Message::wait_retries;
     }
     return Message::wait_down;
@@ -47,9 +53,22 @@ Message message_for(const cause::Wait& wait) {
 /// The state of a node or a link, which may outlast the time in which it is the reason to wait.
 bool is_condition(const cause::Wait& wait) {
     using For = cause::Wait::For;
-    constexpr For conditions[] = {For::down,      For::stopped,   For::paused,
-                                  For::network,   For::slow_node, For::controller,
-                                  For::no_leader, For::min_isr,   For::quorum};
+    constexpr For conditions[] = {For::down,
+                                  For::stopped,
+                                  For::paused,
+                                  For::network,
+                                  For::slow_node,
+                                  For::controller,
+                                  For::no_leader,
+                                  For::min_isr,
+                                  For::quorum,
+                                  For::response,
+                                  For::retries,
+                                  For::coordinator,
+                                  For::stale_metadata,
+                                  For::markers,
+                                  For::transaction_coordinator,
+                                  For::open_transaction};
     return contains(conditions, wait.reason);
 }
 
@@ -58,6 +77,7 @@ struct WaitTeller {
     const Words& words;
     const std::set<std::int32_t>& irrelevant_faults;
     std::vector<Fact> facts;
+    std::set<std::tuple<cause::Wait::For, std::string, trace::EventId>> conditions = {};
 
     bool is_irrelevant(const cause::Wait& wait) const {
         if (wait.fault) return irrelevant_faults.contains(*wait.fault);
@@ -93,6 +113,10 @@ struct WaitTeller {
     }
 
     void tell(const cause::Wait& wait, std::int32_t weight, bool is_cut) {
+        // One outage can be behind several waits.
+        if (is_condition(wait) && !wait.events.empty() &&
+            !conditions.emplace(wait.reason, wait.whom, wait.events.front()).second)
+            return;
         std::string length = duration_text(wait.length());
         const bool has_gaps = wait.gaps.ns * 20 > wait.length().ns ||
                               (wait.gaps.ns > 0 && wait.reason == cause::Wait::For::response);
@@ -128,6 +152,38 @@ std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, con
     WaitTeller teller{reader, words, irrelevant_faults, {}};
     teller.add(cause::find_waits(reader, words.scenario, stall), stall.from, stall.to, true, 0);
     return std::move(teller.facts);
+}
+
+std::optional<cause::Stall> wait_until_deleted(TraceReader& reader, const Focus& focus,
+                                               const Words& words) {
+    if (focus.records.empty() || focus.consumer.empty()) return std::nullopt;
+    const Trail trail = follow_records(reader, {focus.records.front()});
+    const Fate& fate = trail.fates.front();
+    const auto is_ours = [&](trace::Name node) {
+        return words.name(node) == focus.consumer || words.group_of(node) == focus.consumer;
+    };
+    if (!fate.readable.empty() || fate.writes.empty() ||
+        std::ranges::any_of(fate.polled_by, is_ours))
+        return std::nullopt;
+    using Of = cause::Stall::Subject;
+    const Placement& at = fate.writes.back();
+    cause::Stall wait{
+        .subject = words.consumer(focus.consumer) != focus.consumer ? Of::group : Of::consumer,
+        .name = focus.consumer,
+        .partition = words.partition(at.partition),
+        .from = reader.at(fate.first).time};
+    for (Place place = fate.first; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        wait.to = event.time;
+        const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
+        if (reset && reset->partition == at.partition && reset->to > at.offset &&
+            is_ours(event.node))
+            break;
+        const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);
+        if (start && start->partition == at.partition && start->log_start_offset > at.offset)
+            return wait.length() >= core::seconds(1) ? std::optional(wait) : std::nullopt;
+    }
+    return std::nullopt;
 }
 
 }  // namespace brokerscope::sim::narrative

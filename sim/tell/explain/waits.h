@@ -10,4 +10,9 @@ namespace brokerscope::sim::narrative {
 std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, const Words& words,
                              const std::set<std::int32_t>& irrelevant_faults);
 
+/// The time in which the consumer of `focus` could have read its record before retention deleted
+/// it. Nothing if that is not what happened.
+std::optional<cause::Stall> wait_until_deleted(TraceReader& reader, const Focus& focus,
+                                               const Words& words);
+
 }  // namespace brokerscope::sim::narrative

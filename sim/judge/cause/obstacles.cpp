@@ -1,0 +1,585 @@
+#include "sim/judge/cause/obstacles.h"
+
+#include "sim/judge/cause/settings_in_force.h"
+#include "sim/scenario/transactions.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim::cause {
+
+namespace {
+
+using For = Wait::For;
+using Waits = std::vector<Wait>;
+
+void append(Waits& to, Waits more) {
+    for (Wait& wait : more) to.push_back(std::move(wait));
+}
+
+/// Reads from a situation what the subject of a stall is waiting for.
+class Obstacles {
+public:
+    Obstacles(Situation& now, const scenario::Scenario& scenario, const Stall& stall)
+        : now_(now), scenario_(scenario), stall_(stall), subject_(now.name(stall.name)) {
+        const std::string_view topic = topic_of(stall.partition);
+        if (!topic.empty())
+            partition_ = {now.name(topic),
+                          static_cast<std::int32_t>(
+                              number_in(stall.partition.substr(stall.partition.rfind('/') + 1)))};
+    }
+
+    Waits at(core::Instant time) {
+        time_ = time;
+        Waits found = of_subject();
+        const bool is_group = stall_.subject == Stall::Subject::group;
+        const trace::Name holder = is_group ? holder_in(now_.group(subject_)) : subject_;
+        for (const scenario::Client& client : scenario_.clients) {
+            const bool is_member = holder == trace::Name{} && client.consumer &&
+                                   client.consumer->group() == stall_.name;
+            if (found.empty() && (is_member || now_.name(client.id) == holder))
+                found = of_any_link(now_.name(client.id));
+        }
+        return found;
+    }
+
+private:
+    Waits of_subject() {
+        switch (stall_.subject) {
+            case Stall::Subject::group: return of_group();
+            case Stall::Subject::consumer: return of_consumer(subject_);
+            case Stall::Subject::producer: return of_producer(subject_);
+            case Stall::Subject::partition: return of_writes();
+        }
+        return {};
+    }
+
+    std::string text(trace::Name name) const { return std::string(now_.names().text(name)); }
+    std::string text(trace::Partition partition) const {
+        return fmt::format("{}/{}", now_.names().text(partition.topic), partition.index);
+    }
+    Wait wait(For reason, trace::Name who, std::string whom, Situation::Mark mark = {}) const {
+        Wait made{.reason = reason, .who = text(who), .whom = std::move(whom), .fault = mark.fault};
+        if (mark.event != trace::no_event) made.events.push_back(mark.event);
+        return made;
+    }
+    void limit(Wait& wait, core::ConfigRole role, const scenario::Settings& settings,
+               std::string_view key) const {
+        wait.setting = key;
+        wait.value = in_force(role, settings, key);
+    }
+    void limit_by_brokers(Wait& wait, std::string_view key) const {
+        limit(wait, core::ConfigRole::broker, scenario_.cluster.config, key);
+    }
+    const scenario::Settings& consumer_settings(trace::Name node) const {
+        const scenario::Client* client = scenario_.client(now_.names().text(node));
+        return client != nullptr && client->consumer ? client->consumer->config : no_settings_;
+    }
+
+    /// Why a node does no work; at most one reason.
+    Waits of_process(trace::Name who, trace::Name whom) {
+        const Situation::Node& node = now_.node(whom);
+        if (node.stopped_by) {
+            Wait stopped = wait(For::stopped, who, text(whom), node.changed);
+            if (*node.stopped_by != core::ErrorCode::none)
+                stopped.value = core::to_string(*node.stopped_by);
+            return {stopped};
+        }
+        if (!node.runs) {
+            Wait down = wait(For::down, who, text(whom), node.changed);
+            if (node.disk_failure != trace::no_event) down.events.push_back(node.disk_failure);
+            return {down};
+        }
+        if (node.paused) return {wait(For::paused, who, text(whom), *node.paused)};
+        return {};
+    }
+    Waits of_link(trace::Name who, trace::Name whom, core::ApiKey api = core::ApiKey::none) {
+        const Situation::Obstacle* obstacle = now_.between(who, whom, api);
+        if (obstacle == nullptr) return {};
+        Wait network = wait(For::network, who, text(whom), obstacle->mark);
+        if (obstacle->message) network.request = core::to_string(obstacle->message->api);
+        return {network};
+    }
+    /// The last resort: a fault that hits any request of a client, such as Metadata or ListOffsets.
+    Waits of_any_link(trace::Name client) {
+        const trace::Name leader = now_.log(partition_).leader;
+        Waits found = leader == trace::Name{} ? Waits{} : of_link(client, leader);
+        for (const scenario::Broker& broker : scenario_.cluster.brokers)
+            if (found.empty()) found = of_link(client, now_.name(broker.id));
+        return found;
+    }
+    Waits of_slowness(trace::Name who, trace::Name whom) {
+        const Situation::Obstacle* obstacle = now_.slowness(whom);
+        if (obstacle == nullptr) return {};
+        return {wait(For::slow_node, who, text(whom), obstacle->mark)};
+    }
+    /// Why `who` gets no response from `whom`.
+    Waits of_peer(trace::Name who, trace::Name whom, core::ApiKey api = core::ApiKey::none) {
+        Waits found = of_process(who, whom);
+        if (found.empty()) found = of_link(who, whom, api);
+        if (found.empty()) found = of_slowness(who, whom);
+        return found;
+    }
+
+    Waits of_controller(trace::Name who) {
+        const std::optional<trace::Name> voter = now_.voter_missing_from_majority();
+        const trace::Name whom = voter.value_or(now_.controller());
+        Waits trouble = of_process(who, whom);
+        const Situation::Obstacle* cut = trouble.empty() ? now_.isolation(whom) : nullptr;
+        if (trouble.empty() && cut == nullptr) return {};
+        Wait controller = wait(voter ? For::quorum : For::controller, who, text(whom),
+                               cut != nullptr ? cut->mark : Situation::Mark{});
+        controller.because = std::move(trouble);
+        return {controller};
+    }
+    /// Why a broker cannot serve as a replica.
+    Waits of_broker(trace::Name who, trace::Name broker) {
+        Waits found = of_process(who, broker);
+        const Situation::Node& node = now_.node(broker);
+        if (!found.empty() || node.is_back) return found;
+        Wait registration = wait(For::registration, who, text(broker), node.changed);
+        registration.because = of_peer(broker, now_.controller());
+        // The controller rejects a new registration until the old session has expired.
+        if (!node.is_fenced) limit_by_brokers(registration, "broker.session.timeout.ms");
+        return {registration};
+    }
+    /// Why the controller has not replaced an unavailable broker.
+    Waits of_failover(trace::Name who, trace::Name broker) {
+        Waits found = of_controller(who);
+        const Situation::Node& node = now_.node(broker);
+        const bool is_silent =
+            !node.runs || node.paused || !of_link(broker, now_.controller()).empty();
+        if (!found.empty() || node.is_fenced || !is_silent) return found;
+        Wait fencing = wait(For::fencing, who, text(broker));
+        limit_by_brokers(fencing, "broker.session.timeout.ms");
+        return {fencing};
+    }
+
+    /// Empty unless a client or a replica has missed a leader change.
+    Waits of_metadata(trace::Name who, trace::Partition partition) {
+        const auto& leaders = now_.node(who).known_leaders;
+        const auto known = leaders.find(partition);
+        if (known == leaders.end() || known->second == trace::Name{} ||
+            known->second == now_.log(partition).leader)
+            return {};
+        Wait stale = wait(For::stale_metadata, who, text(known->second));
+        stale.partition = text(partition);
+        stale.because = of_link(who, now_.controller());
+        return {stale};
+    }
+    bool awaits(trace::Name client, trace::Name broker) {
+        const scenario::Client* spec = scenario_.client(now_.names().text(client));
+        const bool forgets =
+            spec != nullptr && spec->producer &&
+            in_force(core::ConfigRole::producer, spec->producer->config, "acks") == "0";
+        return std::ranges::any_of(now_.node(client).unanswered, [&](const auto& one) {
+            return one.message.to == broker &&
+
+                   (!forgets || one.message.api != core::ApiKey::produce);
+        });
+    }
+
+    /// What keeps the high watermark of a partition with a working leader from advancing.
+    Waits of_followers(trace::Partition partition) {
+        const Situation::Log& log = now_.log(partition);
+        const scenario::Topic* topic = scenario_.topic(now_.names().text(partition.topic));
+        const auto trouble_of = [&](trace::Name follower) {
+            Waits found = of_broker(log.leader, follower);
+            if (found.empty()) found = of_peer(log.leader, follower, core::ApiKey::fetch);
+            return found.empty() ? of_metadata(follower, partition) : found;
+        };
+        const std::string least = in_force(scenario_, topic == nullptr ? scenario::Topic{} : *topic,
+                                           "min.insync.replicas");
+        if (std::ssize(log.isr) <
+            std::min<std::int64_t>(number_in(least), std::ssize(log.replicas))) {
+            Wait few = wait(For::min_isr, log.leader, text(partition), {log.isr_changed, {}});
+            few.partition = text(partition);
+            few.setting = "min.insync.replicas";
+            few.value = least;
+            for (const trace::Name replica : log.replicas)
+                if (std::ranges::count(log.isr, replica) == 0)
+                    append(few.because, trouble_of(replica));
+            append(few.because, of_controller(log.leader));
+            return {few};
+        }
+        Waits found;
+        for (const trace::Name member : log.isr) {
+            if (member == log.leader) continue;
+            Wait follower = wait(For::follower, log.leader, text(member));
+            follower.because = trouble_of(member);
+            if (follower.because.empty()) continue;
+            follower.partition = text(partition);
+            Waits failover = of_failover(log.leader, member);
+            if (failover.empty()) limit_by_brokers(follower, "replica.lag.time.max.ms");
+            append(follower.because, std::move(failover));
+            found.push_back(std::move(follower));
+        }
+        return found;
+    }
+
+    Waits of_partition(trace::Name who, trace::Partition partition, bool needs_commit) {
+        const Situation::Log& log = now_.log(partition);
+        if (log.leader == trace::Name{}) {
+            Wait none = wait(For::no_leader, who, text(partition), {log.elected, {}});
+            none.partition = text(partition);
+            if (log.replicas.size() == 1) none.value = "replication.factor=1";
+            const trace::Name waiting = now_.name(none.partition);
+            for (const trace::Name replica : log.replicas) {
+                Waits trouble = of_broker(waiting, replica);
+                append(none.because,
+                       trouble.empty() ? of_link(now_.controller(), replica) : std::move(trouble));
+            }
+            append(none.because, of_controller(waiting));
+            return {none};
+        }
+        Wait leader = wait(For::leader, who, text(log.leader));
+        leader.because = of_broker(who, log.leader);
+        if (!leader.because.empty()) {
+            leader.partition = text(partition);
+            append(leader.because, of_failover(who, log.leader));
+            return {leader};
+        }
+        Waits found = of_slowness(who, log.leader);
+        append(found, of_metadata(log.leader, partition));
+        if (needs_commit) append(found, of_followers(partition));
+        return found;
+    }
+
+    /// What keeps a client's requests for the partition from succeeding.
+    Waits of_requests(trace::Name client, core::ApiKey api, bool needs_commit) {
+        const trace::Name leader = now_.log(partition_).leader;
+        const Situation::Node& node = now_.node(client);
+        Waits found, stale = of_metadata(client, partition_);
+        const bool is_starting = api == core::ApiKey::produce && !node.has_sent_batch &&
+                                 !node.unanswered.empty() && !awaits(client, leader);
+        if (leader != trace::Name{} && stale.empty() && !is_starting &&
+            of_process(client, leader).empty())
+            found = of_link(client, leader, api);
+        if (found.empty()) found = of_partition(client, partition_, needs_commit);
+        // An unanswered request to the previous leader says more, and `of_response` reports it.
+        if (found.empty() && !stale.empty() && !awaits(client, now_.name(stale.front().whom))) {
+            stale.front().because = of_peer(client, now_.name(stale.front().whom), api);
+            if (!stale.front().because.empty()) found = std::move(stale);
+        }
+        if (node.throttled_until > time_)
+            found.push_back(
+                wait(For::throttled, client, text(node.throttled_by), {node.throttled, {}}));
+        return found;
+    }
+
+    /// A coordinator responds to these requests once it has replicated what they changed.
+    Waits of_group_write(const trace::Message& request) {
+        constexpr core::ApiKey writes[] = {core::ApiKey::sync_group, core::ApiKey::offset_commit,
+                                           core::ApiKey::consumer_group_heartbeat};
+        const trace::Partition offsets = now_.offsets_partition(
+            in_force(core::ConfigRole::consumer, consumer_settings(request.from), "group.id"));
+        if (std::ranges::count(writes, request.api) == 0 || now_.log(offsets).leader != request.to)
+            return {};
+        return of_followers(offsets);
+    }
+    /// The client's oldest unanswered request, except those that a healthy broker also holds.
+    Waits of_response(trace::Name client, core::ConfigRole role,
+                      const scenario::Settings& settings) {
+        for (const Situation::Request& request : now_.node(client).unanswered) {
+            const trace::Message& message = request.message;
+            // Other brokers do not delay a consumer that is fetching from the leader.
+            if (const trace::Name leader = now_.log(partition_).leader;
+                message.api == core::ApiKey::fetch && message.to != leader &&
+                of_metadata(client, partition_).empty() && !settings.contains("client.rack"))
+                continue;
+            Wait response = wait(For::response, client, text(message.to), {request.event, {}});
+            response.because = of_peer(client, message.to, message.api);
+            if (response.because.empty()) response.because = of_link(message.to, now_.controller());
+            if (response.because.empty()) response.because = of_group_write(message);
+            const bool is_held =
+                (message.api == core::ApiKey::fetch || message.api == core::ApiKey::join_group) &&
+                request.incarnation == now_.node(message.to).incarnation;
+            if ((is_held && response.because.empty()) ||
+                (message.api == core::ApiKey::produce && in_force(role, settings, "acks") == "0"))
+                continue;
+            response.request = core::to_string(message.api);
+            response.is_lost = request.incarnation != now_.node(message.to).incarnation;
+            if (message.api == core::ApiKey::join_group)
+                limit(response, role, settings, "max.poll.interval.ms");
+            else
+                limit(response, role, settings, "request.timeout.ms");
+            return {response};
+        }
+        return {};
+    }
+    Waits of_consumer_response(trace::Name consumer) {
+        return of_response(consumer, core::ConfigRole::consumer, consumer_settings(consumer));
+    }
+
+    /// What keeps a producer's coordinator from completing its transaction, or from serving it.
+    Waits of_transaction(const scenario::Client& client) {
+        const std::string id(scenario::transactional_id_of(client));
+        if (id.empty()) return {};
+        const trace::Name producer = now_.name(client.id);
+        const trace::Partition state = now_.state_partition(id);
+        const trace::Name coordinator = now_.log(state).leader;
+        if (now_.log(state).replicas.empty()) return {};
+        const Situation::Transaction& open = now_.transaction(id);
+        const bool is_decided = open.decided != trace::no_event;
+        Wait made = wait(is_decided ? For::markers : For::transaction_coordinator, producer,
+                         client.id, {open.decided, {}});
+        Waits& why = made.because;
+        if (!is_decided) why = of_link(producer, coordinator, core::ApiKey::add_partitions_to_txn);
+        if (why.empty() || coordinator == trace::Name{}) why = of_partition(producer, state, true);
+        if (!is_decided) return why.empty() ? Waits{} : Waits{made};
+        for (const trace::Partition partition : open.partitions) {
+            if (why.empty()) why = of_partition(coordinator, partition, true);
+            if (why.empty())
+                why = of_link(coordinator, now_.log(partition).leader,
+                              core::ApiKey::write_txn_markers);
+        }
+        return {made};
+    }
+    /// Empty unless the consumer fetches, but gets nothing because of an open transaction.
+    Waits of_stable_offset(trace::Name consumer) {
+        const Situation::Log& log = now_.log(partition_);
+        const scenario::Client* reader = scenario_.client(text(consumer));
+        if (log.held_back == trace::no_event || reader == nullptr ||
+            !scenario::reads_committed(*reader) || !of_consumer_response(consumer).empty())
+            return {};
+        Wait held = wait(For::open_transaction, consumer, stall_.partition, {log.held_back, {}});
+        for (const scenario::Client& client : scenario_.clients) {
+            const auto& open = now_.transaction(scenario::transactional_id_of(client));
+            if (!open.partitions.contains(partition_)) continue;
+            append(held.because, of_process(consumer, now_.name(client.id)));
+            append(held.because, of_transaction(client));
+        }
+        return {held};
+    }
+
+    /// A partition without trouble of its own waits for its producers.
+    Waits of_writes() {
+        Waits found = of_partition(subject_, partition_, true);
+        for (const scenario::Client& client : scenario_.clients)
+            if (found.empty() && client.producer && now_.node(now_.name(client.id)).runs &&
+                std::ranges::count(client.producer->send, topic_of(stall_.partition),
+                                   &scenario::Send::topic) > 0)
+                found = of_producer(now_.name(client.id));
+        return found;
+    }
+
+    Waits of_producer(trace::Name producer) {
+        Waits found = of_process(producer, producer);
+        if (!found.empty()) return found;
+        const scenario::Client* client = scenario_.client(text(producer));
+        const scenario::Settings& settings =
+            client != nullptr && client->producer ? client->producer->config : no_settings_;
+        const auto setting = [&](std::string_view key) {
+            return in_force(core::ConfigRole::producer, settings, key);
+        };
+        if (stall_.partition.empty()) {
+            for (const scenario::Broker& broker : scenario_.cluster.brokers)
+                append(found, of_peer(producer, now_.name(broker.id)));
+            append(found, of_controller(producer));
+            return found;
+        }
+        const bool needs_all = setting("acks") == "all" || setting("acks") == "-1";
+        Waits transaction = client != nullptr ? of_transaction(*client) : Waits{};
+        if (!transaction.empty() && transaction.front().reason == For::markers) return transaction;
+        found = of_requests(producer, core::ApiKey::produce, needs_all);
+        if (found.empty()) found = std::move(transaction);
+        // An idempotent producer first needs a producer ID, which brokers get from the controller.
+        if (found.empty() && needs_all && setting("enable.idempotence") == "true" &&
+            !now_.node(producer).has_sent_batch) {
+            found = of_controller(producer);
+            if (!found.empty()) found.front().request = "InitProducerId";
+        }
+        if (found.empty()) found = of_response(producer, core::ConfigRole::producer, settings);
+        const auto& retrying = now_.node(producer).retrying;
+        if (const auto last = retrying.find(partition_); found.empty() && last != retrying.end()) {
+            found = {wait(For::retries, producer, stall_.partition, {last->second.second, {}})};
+            found.front().partition = stall_.partition;
+            found.front().value = core::to_string(last->second.first);
+        }
+        return found;
+    }
+
+    /// What a consumer is doing instead of polling.
+    Waits of_work(trace::Name who, trace::Name consumer) {
+        const Situation::Node& node = now_.node(consumer);
+        if (node.failing.empty() && node.jobs.empty()) return {};
+        const bool fails = !node.failing.empty();
+        const Situation::Job& job =
+            fails ? node.failing.begin()->second : node.jobs.begin()->second;
+        Wait work = wait(fails ? For::failing_record : For::processing, who, text(consumer),
+                         {job.event, {}});
+        work.partition = text(job.partition);
+        work.offset = job.offset;
+        return {work};
+    }
+    Waits of_consumer(trace::Name consumer) {
+        Waits found = of_process(subject_, consumer);
+        if (found.empty()) found = of_requests(consumer, core::ApiKey::fetch, false);
+        if (found.empty()) found = of_work(subject_, consumer);
+        if (found.empty()) found = of_stable_offset(consumer);
+        if (found.empty()) found = of_consumer_response(consumer);
+        return found;
+    }
+
+    /// Empty if the coordinator still hears from the member.
+    Waits of_session(const Situation::Member& member, trace::Name coordinator) {
+        const Situation::Node& node = now_.node(member.client);
+        Wait session = wait(For::session_timeout, subject_, text(member.client));
+        session.because = of_process(subject_, member.client);
+        if (session.because.empty()) session.because = of_link(coordinator, member.client);
+        if (session.because.empty() && node.incarnation == member.incarnation) return {};
+        if (session.because.empty()) session.events.push_back(node.changed.event);
+        const scenario::Settings& settings = consumer_settings(member.client);
+        if (in_force(core::ConfigRole::consumer, settings, "group.protocol") == "consumer")
+            limit_by_brokers(session, "group.consumer.session.timeout.ms");
+        else
+            limit(session, core::ConfigRole::consumer, settings, "session.timeout.ms");
+        return {session};
+    }
+    Waits of_rebalance(const Situation::Group& group, trace::Name coordinator) {
+        Waits found;
+        Wait rebalance = wait(For::rebalance, subject_, stall_.name, {group.rebalancing, {}});
+        for (const auto& [id, member] : group.members) {
+            const Situation::Node& node = now_.node(member.client);
+            const auto is_in = [&, joined = member.incarnation](core::ApiKey api) {
+                return node.incarnation == joined &&
+                       std::ranges::any_of(node.unanswered, [&](const auto& one) {
+                           return one.message.api == api && one.message.to == coordinator &&
+                                  one.incarnation == now_.node(coordinator).incarnation;
+                       });
+            };
+            if (is_in(core::ApiKey::sync_group)) {
+                if (rebalance.because.empty())
+                    rebalance.because = of_consumer_response(member.client);
+                continue;
+            }
+            if (is_in(core::ApiKey::join_group)) {
+                if (group.was_empty)
+                    limit_by_brokers(rebalance, "group.initial.rebalance.delay.ms");
+                continue;
+            }
+            if (Waits silent = of_session(member, coordinator); !silent.empty()) {
+                append(found, std::move(silent));
+                continue;
+            }
+            Wait late =
+                wait(For::member_to_rejoin, subject_, text(member.client), {group.rebalancing, {}});
+            limit(late, core::ConfigRole::consumer, consumer_settings(member.client),
+                  "max.poll.interval.ms");
+            late.because = of_work(subject_, member.client);
+            if (late.because.empty()) late.because = of_consumer_response(member.client);
+            found.push_back(std::move(late));
+        }
+        if (rebalance.value == "0") rebalance.setting = rebalance.value = "";
+        if (found.empty()) found.push_back(std::move(rebalance));
+        return found;
+    }
+    /// Empty if the group has a running member.
+    Waits of_members() {
+        Wait nobody = wait(For::no_member, subject_, stall_.name);
+        for (const scenario::Client& client : scenario_.clients) {
+            if (!client.consumer || client.consumer->group() != stall_.name) continue;
+            const trace::Name name = now_.name(client.id);
+            const Situation::Node& node = now_.node(name);
+            if (node.runs && !node.stopped_by) return {};
+            if (node.incarnation > 0) append(nobody.because, of_process(subject_, name));
+        }
+        return {nobody};
+    }
+    /// Without a coordinator, the offsets topic has no leader or too few brokers to be created.
+    Waits of_coordinator(trace::Name coordinator) {
+        Waits found;
+        if (coordinator != trace::Name{}) {
+            found = of_broker(subject_, coordinator);
+            if (!found.empty()) append(found, of_failover(subject_, coordinator));
+            return found;
+        }
+        for (const scenario::Broker& broker : scenario_.cluster.brokers)
+            append(found, of_broker(subject_, now_.name(broker.id)));
+        append(found, of_controller(subject_));
+        return found;
+    }
+    /// With no owner in sight, the members may be waiting for another broker.
+    Waits of_member_responses() {
+        for (const scenario::Client& client : scenario_.clients)
+            if (client.consumer && client.consumer->group() == stall_.name)
+                if (Waits found = of_consumer_response(now_.name(client.id)); !found.empty())
+                    return found;
+        return {};
+    }
+    /// A member that missed its new epoch is fenced, and rejoins without a backoff. The coordinator
+    /// fences it again each time, until its old session has expired.
+    Waits of_fenced_member(const Situation::Group& group) {
+        constexpr std::int32_t loop_min = 10;
+        const auto assigned = group.assigned.find(partition_);
+        const auto owner = assigned == group.assigned.end() ? group.members.end()
+                                                            : group.members.find(assigned->second);
+        for (const scenario::Client& client : scenario_.clients) {
+            if (!client.consumer || client.consumer->group() != stall_.name) continue;
+            const trace::Name name = now_.name(client.id);
+            const Situation::Node& node = now_.node(name);
+            if (node.rapid_heartbeats < loop_min ||
+                time_ - node.last_heartbeat > core::seconds(1) ||
+                (owner != group.members.end() && owner->second.client != name))
+                continue;
+            Wait rejoin = wait(For::fenced_rejoin, subject_, client.id);
+            rejoin.because = of_followers(now_.offsets_partition(stall_.name));
+            limit_by_brokers(rejoin, "group.consumer.session.timeout.ms");
+            return {rejoin};
+        }
+        return {};
+    }
+    Waits of_group() {
+        if (Waits nobody = of_members(); !nobody.empty()) return nobody;
+        const Situation::Group& group = now_.group(subject_);
+        const trace::Name coordinator = now_.coordinator(stall_.name);
+        Wait unavailable = wait(For::coordinator, subject_, text(coordinator));
+        unavailable.because = of_coordinator(coordinator);
+        const bool has_coordinator = coordinator != trace::Name{} && unavailable.because.empty();
+        Waits found;
+        if (const trace::Name holder = holder_in(group); holder != trace::Name{}) {
+            found = of_consumer(holder);
+            // A synchronous commit blocks the consumer until its coordinator responds.
+            if (found.empty() && has_coordinator) found = of_link(holder, coordinator);
+            if (!found.empty()) return found;
+        }
+        if (!has_coordinator) return {unavailable};
+        if (found = of_fenced_member(group); !found.empty()) return found;
+        if (group.rebalancing != trace::no_event) return of_rebalance(group, coordinator);
+        const auto assigned = group.assigned.find(partition_);
+        const auto owner = assigned == group.assigned.end() ? group.members.end()
+                                                            : group.members.find(assigned->second);
+        if (owner == group.members.end()) return of_member_responses();
+        found = of_session(owner->second, coordinator);
+        return found.empty() ? of_consumer(owner->second.client) : found;
+    }
+    /// The consumer that considers the partition its own; empty if there is none.
+    trace::Name holder_in(const Situation::Group& group) {
+        if (const auto held = group.holders.find(partition_); held != group.holders.end())
+            return held->second;
+        const core::TopicPartition wanted{text(partition_.topic), partition_.index};
+        for (const scenario::Client& client : scenario_.clients)
+            if (client.consumer && client.consumer->group() == stall_.name &&
+                std::ranges::count(client.consumer->assign, wanted) > 0)
+                return now_.name(client.id);
+        return {};
+    }
+
+    Situation& now_;
+    const scenario::Scenario& scenario_;
+    const Stall& stall_;
+    trace::Name subject_;
+    trace::Partition partition_;
+    core::Instant time_;
+    scenario::Settings no_settings_;
+};
+
+}  // namespace
+
+std::function<Waits(core::Instant)> obstacles_of(const Stall& stall, Situation& now,
+                                                 const scenario::Scenario& scenario) {
+    return std::bind_front(&Obstacles::at, Obstacles(now, scenario, stall));
+}
+
+}  // namespace brokerscope::sim::cause
