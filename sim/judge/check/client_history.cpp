@@ -43,7 +43,11 @@ void ClientHistory::on_event(const trace::Event& event) {
             if (!is_over_ || tells_of_logs<Fact>) on(event, fact);
         },
         event.payload);
-    transactions_.on_event(event);
+    // A delayed request may open a transaction during the audit, too late for it to time out.
+    const auto* changed = is_over_ ? std::get_if<trace::TxnChanged>(&event.payload) : nullptr;
+    if (changed == nullptr || changed->state != trace::TxnState::ongoing ||
+        changed->cause != trace::TxnCause::request)
+        transactions_.on_event(event);
 }
 
 const Counts& ClientHistory::counts_of(trace::Name node) const {
@@ -259,7 +263,8 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordSent& fact)
         {fact.record.value, fact.count, fact.index});
     for (RecordState& sent : records(sender, fact.record.value, fact.count)) {
         if (sent.sent == trace::no_event) sent.sent = event.id;
-        sent.partition = at;
+        // A loss is judged where the record was acknowledged, not where it is sent next.
+        if (sent.acked == trace::no_event) sent.partition = at;
         ++sent.sends;
     }
     if (ClientState& state = clients_[sender]; state.is_stopping)
@@ -326,6 +331,7 @@ void ClientHistory::end_batch(trace::Name node, trace::BatchNumber number, Batch
             if (outcome == BatchOutcome::acknowledged && state.acked == trace::no_event &&
                 ended->transaction == no_transaction)
                 state.acked = event;
+            if (outcome == BatchOutcome::acknowledged) state.partition = ended->partition;
             if (outcome == BatchOutcome::failed) state.failed = true;
             if (outcome == BatchOutcome::unknown) state.unknown = true;
         }
