@@ -194,7 +194,8 @@ TEST_F(Explain, two_members_that_each_read_a_record_are_told_apart) {
 TEST_F(Explain, an_invariant_names_its_faults) {
     expect_facts(sample("invariants-off-by-a-bit.yaml --check I-truehw"),
                  {"The invariant I-truehw was violated", "a disk wipe on broker-3",
-                  "broker-3 became the leader without shop/1", "The invariant is violated:"});
+                  "broker-3 became the leader after a disk wipe had erased shop/1",
+                  "The invariant is violated:"});
 }
 
 TEST_F(Explain, a_check_that_was_not_judged_says_why) {
@@ -455,6 +456,19 @@ TEST_F(Explain, a_duplicate_is_told_with_what_came_before_it) {
 TEST_F(Explain, a_write_cycle_shows_both_orders) {
     expect_facts(sample("write-cycle.yaml"),
                  {"not isolated from each other, and", "offsets 2 … 3 of orders/0"});
+}
+
+TEST_F(Explain, a_consumer_that_is_blocked_in_a_commit_is_told_so) {
+    expect_facts(sample("blocked-in-commit.yaml"), {"blocked in a synchronous offset commit"});
+}
+
+TEST_F(Explain, a_fault_that_only_changes_the_reason_for_a_violation_is_not_needed) {
+    expect_facts(sample("abort-before-a-fault.yaml"), {"No fault was needed"}, {"It needed"});
+}
+
+TEST_F(Explain, a_change_guarantees_nothing_while_inbox_entries_still_expire) {
+    expect_facts(sample("inbox-expires-anyway.yaml"),
+                 {"no guarantee for other runs: inbox entries"});
 }
 
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {

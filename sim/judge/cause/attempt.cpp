@@ -53,6 +53,16 @@ Promise promise_for(const Harm& harm, const scenario::Scenario& changed, const O
     return promises_of(narrow).at(harm.name);
 }
 
+/// Guarantees assume that records and inbox entries are kept long enough. If the harm shows that
+/// they are not, a change that leaves their expiry alone guarantees nothing.
+bool keeps_expiry(const Harm& harm, const Change& change) {
+    if (harm.reason != because::deleted_before_read && harm.reason != because::inbox_expires)
+        return false;
+    return std::ranges::none_of(change.settings, [](const Setting& one) {
+        return one.key.contains("retention") || one.key.contains("ttl");
+    });
+}
+
 bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& after) {
     // A record that the application sends or emits again counts as sent twice.
     const bool stops_resending =
@@ -171,9 +181,7 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
             row->configured.given ? row->configured : promise_for(harm, changed, after);
         attempt.guaranteed = left == 0 && !is_blind && promise.given;
         attempt.reason = promise.because;
-        // No client setting keeps a record that retention deletes.
-        if (harm.reason == because::deleted_before_read && !attempt.change.variant &&
-            std::ranges::count(attempt.change.rows, "retention") == 0) {
+        if (keeps_expiry(harm, attempt.change)) {
             attempt.guaranteed = false;
             attempt.reason = harm.reason;
         }

@@ -300,7 +300,8 @@ void static_membership(Draft& d) {
 }
 void cooperative(Draft& d) {
     for (const auto& consumer : d.consumers)
-        if (consumer.is_classic() && had_rebalances(d))
+        if (consumer.is_classic() && had_rebalances(d) &&
+            consumer.get("partition.assignment.strategy") != "cooperative-sticky")
             d.set(consumer, "partition.assignment.strategy",
                   "org.apache.kafka.clients.consumer.CooperativeStickyAssignor");
 }

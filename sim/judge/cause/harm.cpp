@@ -263,7 +263,8 @@ bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& ou
     return std::ranges::any_of(row->kinds, [&](const CheckRow::Kind& kind) {
         if (kind.first.consumer != example.consumer ||
             topic_of(kind.first.partition) != topic_of(example.partition) ||
-            (!harm.reason.empty() && kind.promise.because != harm.reason))
+            (!harm.reason.empty() && kind.promise.because != harm.reason &&
+             (!example.event || kind.first.event != example.event)))
             return false;
         const std::string first = label_of(kind.first);
         return first == label ||

@@ -112,7 +112,9 @@ public:
 private:
     /// While some of the harm keeps its reason, the rest has not gone by getting another one.
     const Harm& counted_in(const Outcome& outcome) const {
-        return harm_.kind == Harm::Kind::check && measure(harm_, outcome) > 0 ? similar_ : harm_;
+        const bool remains = measure(harm_, outcome) > 0 ||
+                             (harm_.example && has_case(harm_, *harm_.example, outcome));
+        return harm_.kind == Harm::Kind::check && remains ? similar_ : harm_;
     }
     std::int64_t amount_in(const Outcome& outcome) const {
         return measure(counted_in(outcome), outcome);
@@ -305,7 +307,8 @@ private:
         if (!harm_.stall) choose_example(faults);
         found_.example_differs = has_example(faults) == false;
         found_.example_needs_no_fault = !faults.empty() && !harm_.stall && has_example({}) == true;
-        if (found_.example_needs_no_fault || !found_.is_minimal) return;
+        // If the configuration alone does such harm, faults only decide which record it hits.
+        if (faults.empty() || found_.example_needs_no_fault || !found_.is_minimal) return;
         Faults own = found_.example_differs ? suspects_ : faults;
         for (Faults before; before != own;) {
             before = own;

@@ -1,9 +1,7 @@
 #include "sim/judge/cause/obstacles.h"
 
-#include "sim/judge/cause/settings_in_force.h"
+#include "sim/judge/cause/cluster_obstacles.h"
 #include "sim/scenario/transactions.h"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -11,18 +9,15 @@ namespace brokerscope::sim::cause {
 
 namespace {
 
-using For = Wait::For;
-using Waits = std::vector<Wait>;
-
-void append(Waits& to, Waits more) {
-    for (Wait& wait : more) to.push_back(std::move(wait));
-}
-
 /// Reads from a situation what the subject of a stall is waiting for.
-class Obstacles {
+class Obstacles : ClusterObstacles {
 public:
     Obstacles(Situation& now, const scenario::Scenario& scenario, const Stall& stall)
-        : now_(now), scenario_(scenario), stall_(stall), subject_(now.name(stall.name)) {
+        : ClusterObstacles(now, scenario),
+          now_(now),
+          scenario_(scenario),
+          stall_(stall),
+          subject_(now.name(stall.name)) {
         const std::string_view topic = topic_of(stall.partition);
         if (!topic.empty())
             partition_ = {now.name(topic),
@@ -55,51 +50,9 @@ private:
         return {};
     }
 
-    std::string text(trace::Name name) const { return std::string(now_.names().text(name)); }
-    std::string text(trace::Partition partition) const {
-        return fmt::format("{}/{}", now_.names().text(partition.topic), partition.index);
-    }
-    Wait wait(For reason, trace::Name who, std::string whom, Situation::Mark mark = {}) const {
-        Wait made{.reason = reason, .who = text(who), .whom = std::move(whom), .fault = mark.fault};
-        if (mark.event != trace::no_event) made.events.push_back(mark.event);
-        return made;
-    }
-    void limit(Wait& wait, core::ConfigRole role, const scenario::Settings& settings,
-               std::string_view key) const {
-        wait.setting = key;
-        wait.value = in_force(role, settings, key);
-    }
-    void limit_by_brokers(Wait& wait, std::string_view key) const {
-        limit(wait, core::ConfigRole::broker, scenario_.cluster.config, key);
-    }
     const scenario::Settings& consumer_settings(trace::Name node) const {
         const scenario::Client* client = scenario_.client(now_.names().text(node));
         return client != nullptr && client->consumer ? client->consumer->config : no_settings_;
-    }
-
-    /// Why a node does no work; at most one reason.
-    Waits of_process(trace::Name who, trace::Name whom) {
-        const Situation::Node& node = now_.node(whom);
-        if (node.stopped_by) {
-            Wait stopped = wait(For::stopped, who, text(whom), node.changed);
-            if (*node.stopped_by != core::ErrorCode::none)
-                stopped.value = core::to_string(*node.stopped_by);
-            return {stopped};
-        }
-        if (!node.runs) {
-            Wait down = wait(For::down, who, text(whom), node.changed);
-            if (node.disk_failure != trace::no_event) down.events.push_back(node.disk_failure);
-            return {down};
-        }
-        if (node.paused) return {wait(For::paused, who, text(whom), *node.paused)};
-        return {};
-    }
-    Waits of_link(trace::Name who, trace::Name whom, core::ApiKey api = core::ApiKey::none) {
-        const Situation::Obstacle* obstacle = now_.between(who, whom, api);
-        if (obstacle == nullptr) return {};
-        Wait network = wait(For::network, who, text(whom), obstacle->mark);
-        if (obstacle->message) network.request = core::to_string(obstacle->message->api);
-        return {network};
     }
     /// The last resort: a fault that hits any request of a client, such as Metadata or ListOffsets.
     Waits of_any_link(trace::Name client) {
@@ -108,65 +61,6 @@ private:
         for (const scenario::Broker& broker : scenario_.cluster.brokers)
             if (found.empty()) found = of_link(client, now_.name(broker.id));
         return found;
-    }
-    Waits of_slowness(trace::Name who, trace::Name whom) {
-        const Situation::Obstacle* obstacle = now_.slowness(whom);
-        if (obstacle == nullptr) return {};
-        return {wait(For::slow_node, who, text(whom), obstacle->mark)};
-    }
-    /// Why `who` gets no response from `whom`.
-    Waits of_peer(trace::Name who, trace::Name whom, core::ApiKey api = core::ApiKey::none) {
-        Waits found = of_process(who, whom);
-        if (found.empty()) found = of_link(who, whom, api);
-        if (found.empty()) found = of_slowness(who, whom);
-        return found;
-    }
-
-    Waits of_controller(trace::Name who) {
-        const std::optional<trace::Name> voter = now_.voter_missing_from_majority();
-        const trace::Name whom = voter.value_or(now_.controller());
-        Waits trouble = of_process(who, whom);
-        const Situation::Obstacle* cut = trouble.empty() ? now_.isolation(whom) : nullptr;
-        if (trouble.empty() && cut == nullptr) return {};
-        Wait controller = wait(voter ? For::quorum : For::controller, who, text(whom),
-                               cut != nullptr ? cut->mark : Situation::Mark{});
-        controller.because = std::move(trouble);
-        return {controller};
-    }
-    /// Why a broker cannot serve as a replica.
-    Waits of_broker(trace::Name who, trace::Name broker) {
-        Waits found = of_process(who, broker);
-        const Situation::Node& node = now_.node(broker);
-        if (!found.empty() || node.is_back) return found;
-        Wait registration = wait(For::registration, who, text(broker), node.changed);
-        registration.because = of_peer(broker, now_.controller());
-        // The controller rejects a new registration until the old session has expired.
-        if (!node.is_fenced) limit_by_brokers(registration, "broker.session.timeout.ms");
-        return {registration};
-    }
-    /// Why the controller has not replaced an unavailable broker.
-    Waits of_failover(trace::Name who, trace::Name broker) {
-        Waits found = of_controller(who);
-        const Situation::Node& node = now_.node(broker);
-        const bool is_silent =
-            !node.runs || node.paused || !of_link(broker, now_.controller()).empty();
-        if (!found.empty() || node.is_fenced || !is_silent) return found;
-        Wait fencing = wait(For::fencing, who, text(broker));
-        limit_by_brokers(fencing, "broker.session.timeout.ms");
-        return {fencing};
-    }
-
-    /// Empty unless a client or a replica has missed a leader change.
-    Waits of_metadata(trace::Name who, trace::Partition partition) {
-        const auto& leaders = now_.node(who).known_leaders;
-        const auto known = leaders.find(partition);
-        if (known == leaders.end() || known->second == trace::Name{} ||
-            known->second == now_.log(partition).leader)
-            return {};
-        Wait stale = wait(For::stale_metadata, who, text(known->second));
-        stale.partition = text(partition);
-        stale.because = of_link(who, now_.controller());
-        return {stale};
     }
     bool awaits(trace::Name client, trace::Name broker) {
         const scenario::Client* spec = scenario_.client(now_.names().text(client));
@@ -178,72 +72,6 @@ private:
 
                    (!forgets || one.message.api != core::ApiKey::produce);
         });
-    }
-
-    /// What keeps the high watermark of a partition with a working leader from advancing.
-    Waits of_followers(trace::Partition partition) {
-        const Situation::Log& log = now_.log(partition);
-        const scenario::Topic* topic = scenario_.topic(now_.names().text(partition.topic));
-        const auto trouble_of = [&](trace::Name follower) {
-            Waits found = of_broker(log.leader, follower);
-            if (found.empty()) found = of_peer(log.leader, follower, core::ApiKey::fetch);
-            return found.empty() ? of_metadata(follower, partition) : found;
-        };
-        const std::string least = in_force(scenario_, topic == nullptr ? scenario::Topic{} : *topic,
-                                           "min.insync.replicas");
-        if (std::ssize(log.isr) <
-            std::min<std::int64_t>(number_in(least), std::ssize(log.replicas))) {
-            Wait few = wait(For::min_isr, log.leader, text(partition), {log.isr_changed, {}});
-            few.partition = text(partition);
-            few.setting = "min.insync.replicas";
-            few.value = least;
-            for (const trace::Name replica : log.replicas)
-                if (std::ranges::count(log.isr, replica) == 0)
-                    append(few.because, trouble_of(replica));
-            append(few.because, of_controller(log.leader));
-            return {few};
-        }
-        Waits found;
-        for (const trace::Name member : log.isr) {
-            if (member == log.leader) continue;
-            Wait follower = wait(For::follower, log.leader, text(member));
-            follower.because = trouble_of(member);
-            if (follower.because.empty()) continue;
-            follower.partition = text(partition);
-            Waits failover = of_failover(log.leader, member);
-            if (failover.empty()) limit_by_brokers(follower, "replica.lag.time.max.ms");
-            append(follower.because, std::move(failover));
-            found.push_back(std::move(follower));
-        }
-        return found;
-    }
-
-    Waits of_partition(trace::Name who, trace::Partition partition, bool needs_commit) {
-        const Situation::Log& log = now_.log(partition);
-        if (log.leader == trace::Name{}) {
-            Wait none = wait(For::no_leader, who, text(partition), {log.elected, {}});
-            none.partition = text(partition);
-            if (log.replicas.size() == 1) none.value = "replication.factor=1";
-            const trace::Name waiting = now_.name(none.partition);
-            for (const trace::Name replica : log.replicas) {
-                Waits trouble = of_broker(waiting, replica);
-                append(none.because,
-                       trouble.empty() ? of_link(now_.controller(), replica) : std::move(trouble));
-            }
-            append(none.because, of_controller(waiting));
-            return {none};
-        }
-        Wait leader = wait(For::leader, who, text(log.leader));
-        leader.because = of_broker(who, log.leader);
-        if (!leader.because.empty()) {
-            leader.partition = text(partition);
-            append(leader.because, of_failover(who, log.leader));
-            return {leader};
-        }
-        Waits found = of_slowness(who, log.leader);
-        append(found, of_metadata(log.leader, partition));
-        if (needs_commit) append(found, of_followers(partition));
-        return found;
     }
 
     /// What keeps a client's requests for the partition from succeeding.
@@ -383,7 +211,9 @@ private:
         Waits transaction = client != nullptr ? of_transaction(*client) : Waits{};
         if (!transaction.empty() && transaction.front().reason == For::markers) return transaction;
         found = of_requests(producer, core::ApiKey::produce, needs_all);
-        if (found.empty()) found = std::move(transaction);
+        const bool is_unwritten = !found.empty() && found.front().reason == For::follower &&
+                                  !awaits(producer, now_.log(partition_).leader);
+        if (found.empty() || (is_unwritten && !transaction.empty())) found = std::move(transaction);
         // An idempotent producer first needs a producer ID, which brokers get from the controller.
         if (found.empty() && needs_all && setting("enable.idempotence") == "true" &&
             !now_.node(producer).has_sent_batch) {
@@ -413,10 +243,21 @@ private:
         work.offset = job.offset;
         return {work};
     }
+    Waits of_commit(trace::Name consumer) {
+        const trace::EventId start = now_.node(consumer).committing;
+        if (start == trace::no_event) return {};
+        Wait commit = wait(For::commit, consumer, text(consumer), {start, {}});
+        limit(commit, core::ConfigRole::consumer, consumer_settings(consumer),
+              "default.api.timeout.ms");
+        commit.because = of_coordinator(now_.coordinator(stall_.name));
+        if (commit.because.empty()) commit.because = of_consumer_response(consumer);
+        return commit.because.empty() ? Waits{} : Waits{commit};
+    }
     Waits of_consumer(trace::Name consumer) {
         Waits found = of_process(subject_, consumer);
         if (found.empty()) found = of_requests(consumer, core::ApiKey::fetch, false);
         if (found.empty()) found = of_work(subject_, consumer);
+        if (found.empty()) found = of_commit(consumer);
         if (found.empty()) found = of_stable_offset(consumer);
         if (found.empty()) found = of_consumer_response(consumer);
         return found;

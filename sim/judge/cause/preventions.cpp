@@ -247,6 +247,7 @@ private:
             effect.who = effect.example->consumer;
             effect.topic = topic_of(effect.example->partition);
         }
+        if (effect.who != harm_.who) return;  // another application's problem
         const std::vector<Change> cures = changes_for(lab_.scenario(), lab_.original(), effect);
         if (cures.empty() || best.change.variant || contains_all(best.change, cures.front()))
             return;

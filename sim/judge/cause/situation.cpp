@@ -293,6 +293,15 @@ bool Situation::on_client_event(const trace::Event& event) {
                                      event.id);
         else if (failing != node.failing.end() && failing->second.offset == done->offset.value)
             node.failing.erase(failing);
+    } else if (const auto* commit = std::get_if<trace::CommitSent>(&event.payload)) {
+        const scenario::Client* client = scenario_.client(names_.text(event.node));
+        if (!commit->automatic && client != nullptr && !client->is_real() && client->consumer &&
+            !client->consumer->process.commit.async)
+            nodes_[event.node].committing = event.id;
+    } else if (const auto* result = std::get_if<trace::CommitAnswered>(&event.payload)) {
+        if (!core::is_retriable(result->error)) nodes_[event.node].committing = trace::no_event;
+    } else if (std::holds_alternative<trace::RecordPolled>(event.payload)) {
+        nodes_[event.node].committing = trace::no_event;
     } else if (const auto* learned = std::get_if<trace::LeaderLearned>(&event.payload)) {
         nodes_[event.node].known_leaders[learned->partition] = broker(learned->leader.value);
     } else if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
@@ -306,7 +315,8 @@ bool Situation::on_client_event(const trace::Event& event) {
         nodes_[event.node].known_leaders[batch->partition] = batch->to;
         nodes_[event.node].has_sent_batch = true;
     } else if (const auto* retried = std::get_if<trace::BatchRetried>(&event.payload)) {
-        nodes_[event.node].retrying[retried->partition] = {retried->error, event.id};
+        if (retried->attempt > 1)
+            nodes_[event.node].retrying[retried->partition] = {retried->error, event.id};
     } else if (const auto* acked = std::get_if<trace::BatchAcknowledged>(&event.payload)) {
         nodes_[event.node].retrying.erase(acked->partition);
     } else if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload)) {
@@ -376,6 +386,7 @@ bool Situation::on_request_event(const trace::Event& event) {
         if (sent->kind != trace::Kind::request || !has_node(roles_.clients(), sent->from))
             return false;
         Node& client = nodes_[sent->from];
+        if (sent->api == core::ApiKey::join_group) client.committing = trace::no_event;
         if (sent->api == core::ApiKey::consumer_group_heartbeat) {
             const bool is_rapid = event.time - client.last_heartbeat < core::milliseconds(200);
             client.rapid_heartbeats = is_rapid ? client.rapid_heartbeats + 1 : 0;

@@ -39,8 +39,9 @@ public:
         bool is_fenced = true;  ///< a broker, in the controller's view
         bool is_back = false;   ///< a broker, unfenced since it last started
         bool has_sent_batch = false;
-        std::vector<Request> unanswered;   ///< of a client, oldest first
-        std::map<std::int32_t, Job> jobs;  ///< by worker
+        trace::EventId committing = trace::no_event;  ///< a commit that blocks the consumer
+        std::vector<Request> unanswered;              ///< of a client, oldest first
+        std::map<std::int32_t, Job> jobs;             ///< by worker
         std::map<trace::Partition, Job> failing;
         std::map<trace::Partition, trace::Name> known_leaders;
         std::map<trace::Partition, std::pair<core::ErrorCode, trace::EventId>> retrying;

@@ -351,8 +351,7 @@ private:
     }
     void on(trace::Name node, const trace::PositionReset& fact) {
         read(node, fact.partition, [&](Reading& reading) {
-            reading.next = fact.to.value;
-            return true;
+            return std::exchange(reading.next, fact.to.value) != fact.to.value;
         });
     }
     void on(trace::Name node, const trace::PartitionRevoked& fact) {

@@ -83,6 +83,7 @@ struct Wait {
         markers,         ///< this producer's last transaction is decided, but not complete
         transaction_coordinator,  ///< this producer's transaction coordinator cannot serve it
         open_transaction,         ///< a transaction holds back this partition's last stable offset
+        commit,                   ///< this consumer is in a synchronous offset commit
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits

@@ -1,5 +1,6 @@
 // Who waited for whom: the obstacles at each moment of a stall, joined into intervals.
 
+#include "sim/judge/cause/cluster_obstacles.h"
 #include "sim/judge/cause/obstacles.h"
 
 #include <algorithm>
@@ -9,7 +10,6 @@ namespace brokerscope::sim::cause {
 namespace {
 
 using For = Wait::For;
-using Waits = std::vector<Wait>;
 
 /// A busy consumer also polls and commits between records, which is no gap in its work.
 bool is_unbroken(const Wait& wait, core::Instant time) {

@@ -463,6 +463,9 @@ MESSAGE(wait_throttled, "{whom} throttled {who} for {length}{details}",
 MESSAGE(wait_stale_metadata,
     "For {length}, {who} had not learned that {whom} no longer led {partition}{details}",
     "{who} 有 {length} 不知道 {whom} 已不再是 {partition} 的 Leader{details}")
+MESSAGE(wait_commit,
+    "{whom} was blocked in a synchronous offset commit for {length}{details}",
+    "{whom} 阻塞在同步提交偏移量上，持续了 {length}{details}")
 MESSAGE(wait_retries, "{who} kept retrying a batch for {whom} for {length}{details}",
     "{who} 在 {length} 内不断重试发往 {whom} 的批次{details}")
 MESSAGE(wait_response,

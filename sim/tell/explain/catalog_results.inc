@@ -197,6 +197,12 @@ MESSAGE(summary_no_fault, "No fault was needed: {facts}", "不需要任何故障
 MESSAGE(summary_fix, "A rerun with {change} prevents it", "改用 {change} 重新运行，问题不再出现")
 MESSAGE(summary_fix_but, "A rerun with {change} prevents it, but {effects}",
     "改用 {change} 重新运行，问题不再出现，但 {effects}")
+MESSAGE(summary_shortened,
+    "A rerun with {change} shortens it to {after}",
+    "改用 {change} 重新运行，停顿缩短到 {after}")
+MESSAGE(summary_shortened_but,
+    "A rerun with {change} shortens it to {after}, but {effects}",
+    "改用 {change} 重新运行，停顿缩短到 {after}，但 {effects}")
 MESSAGE(summary_reduced,
     "No change that was tried prevents it, but with {change}, {measure} is {after} instead of "
     "{before}",
@@ -281,8 +287,9 @@ MESSAGE(tried_guaranteed, "That configuration guarantees it", "这个配置能�
 MESSAGE(tried_not_guaranteed, "That is no guarantee for other runs: {reason}",
     "但对其他运行没有保证：{reason}")
 MESSAGE(tried_cost, "Cost: {costs}", "代价：{costs}")
-MESSAGE(tried_no_cost, "Latency and availability were not noticeably worse",
-    "延迟和可用性没有明显变差")
+MESSAGE(tried_no_cost,
+    "The comparison of latency percentiles and availability found no cost",
+    "比较延迟的分位数和可用性，没有发现代价")
 MESSAGE(tried_side_effects, "Side effect: {effects}", "附带影响：{effects}")
 MESSAGE(tried_rises, "{name} rises from {before} to {after}", "{name} 从 {before} 升到 {after}")
 MESSAGE(tried_avoids_fault,
@@ -510,6 +517,9 @@ MESSAGE(word_on_partition, " on {partition}", "在 {partition} 上")
 MESSAGE(word_fault, "fault {number}", "故障 {number}")
 MESSAGE(word_named_fault, "fault {number} \"{id}\"", "故障 {number}“{id}”")
 MESSAGE(word_fired_once, "{what} at {time}", "{time} 时{what}")
+MESSAGE(word_armed,
+    "{what}, armed at {time}",
+    "{what}，自 {time} 起待触发")
 MESSAGE(word_fired_often, "{what}, triggered {count} times from {time}", "{what}，从 {time} 起共 {count} 次")
 MESSAGE(word_messages, "messages", "报文")
 MESSAGE(word_requests, "requests", "请求")

@@ -125,7 +125,12 @@ std::string Experiments::describe(std::int32_t fault) const {
         firings.actions.begin(),
         firings.actions.begin() + std::min(std::ssize(firings.actions), actions_max));
     if (actions.size() < firings.actions.size()) actions.push_back(words_.say(Message::word_more));
-    return words_.say(firings.count == 1 ? Message::word_fired_once : Message::word_fired_often,
+    // These wait for a disk operation.
+    const scenario::Fault* spec = words_.scenario.fault(fault);
+    const bool is_armed = spec != nullptr && (scenario::name_of(spec->action) == "crash-at" ||
+                                              scenario::name_of(spec->action) == "disk.error");
+    const Message once = is_armed ? Message::word_armed : Message::word_fired_once;
+    return words_.say(firings.count == 1 ? once : Message::word_fired_often,
                       {{"what", words_.list(actions)},
                        {"count", firings.count},
                        {"time", duration_text(firings.time - core::Instant{})}});
@@ -197,12 +202,9 @@ std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::in
                        {{"faults", described(own)}}))};
     for (const auto& [fault, firings] : findings_.survey.firings)
         if (contains(own, fault)) first.events.push_back(firings.first);
-    Arguments arguments = measured(needed_.without_any.value_or(0));
-    arguments.emplace_back("faults", main_faults());
-    const Message others =
-        needs_no_fault() ? Message::why_others_without_faults : Message::why_others_with_faults;
-    std::vector<Sentence> sentences{first,
-                                    {.text = words_.sentence(words_.say(others, arguments))}};
+    const std::string others =
+        words_.say(Message::why_others_with_faults, {{"faults", main_faults()}});
+    std::vector<Sentence> sentences{first, {.text = words_.sentence(others)}};
     if (excerpt_) sentences.push_back({.text = extent()});
     return sentences;
 }
@@ -366,9 +368,15 @@ std::string Experiments::fix() const {
             *std::ranges::min_element(preventions_.fixes, {}, [](const cause::Attempt& one) {
                 return std::pair(!one.side_effects.empty(), one.change.variant.has_value());
             });
-        words_.append(text,
-                      best.side_effects.empty() ? Message::summary_fix : Message::summary_fix_but,
-                      {{"change", describe(best.change)}, {"effects", side_effects(best)}});
+        Message message =
+            best.side_effects.empty() ? Message::summary_fix : Message::summary_fix_but;
+        if (harm_.stall && best.value >= core::seconds(1).ns)
+            message = best.side_effects.empty() ? Message::summary_shortened
+                                                : Message::summary_shortened_but;
+        words_.append(text, message,
+                      {{"change", describe(best.change)},
+                       {"effects", side_effects(best)},
+                       {"after", measure_text(harm_, best.value)}});
     } else if (const auto safe = std::ranges::find_if(
                    others,
                    [](const cause::Attempt& one) {

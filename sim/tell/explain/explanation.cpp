@@ -86,6 +86,8 @@ std::string Explainer::in_one_sentence(const std::vector<Fact>& facts, bool as_c
 /// Fills in "What happened", and returns the facts for "Why".
 std::vector<Fact> Explainer::tell_story(Subject& subject) {
     if (!subject.has_story) return {};
+    if (subject.focus.aspects == aspect::skipped)
+        subject.waiting = wait_until_skipped(what_.reader, subject.focus, words_);
     std::vector<Fact> waits;
     if (subject.waiting)
         waits = wait_facts(what_.reader, *subject.waiting, words_, subject.focus.irrelevant_faults);

@@ -128,6 +128,8 @@ void Slicer::tell(Message message, const Arguments& arguments, std::string varie
 void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
                   const Arguments& arguments) {
     if ((aspects & aspects_) == 0) return;
+    // An aborted record is still in the log, whatever has happened to some of its replicas.
+    if (aspects == aspect::erased && record_ != no_record && fate().is_aborted) return;
     const Firing* firing = firing_behind();
     if (firing != nullptr && focus_.irrelevant_faults.contains(firing->fact.fault)) return;
     // The loss of a replica is worth noting for each broker.
@@ -205,8 +207,9 @@ void Slicer::finish() {
         contains(steps_, Message::step_below_watermark, &Step::message))
         std::erase_if(slice_.facts, [&](const Fact& fact) {
             if (fact.place >= reader_.size()) return false;
-            const auto* response =
-                std::get_if<trace::ProduceAnswered>(&reader_.at(fact.place).payload);
+            const trace::Payload& payload = reader_.at(fact.place).payload;
+            if (std::holds_alternative<trace::BatchAcknowledged>(payload)) return true;
+            const auto* response = std::get_if<trace::ProduceAnswered>(&payload);
             return fact.weight == 3 && response != nullptr &&
                    response->error == core::ErrorCode::none;
         });

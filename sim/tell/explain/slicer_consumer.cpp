@@ -181,7 +181,7 @@ void Slicer::about_output(const trace::RecordDerived& fact) {
     if (record_ == 0 || (aspects_ & aspect::reread) == 0) return;
     note(aspect::reread, 3,
          input == first_input_ ? Message::fact_emitted_again : Message::fact_emitted_for_duplicate);
-    if (!input_rewound_ && input == first_input_)
+    if (!input_rewound_ && input == first_input_ && !slice_.trail.fates.front().is_aborted)
         note(aspect::reread, 3, Message::fact_output_not_atomic);
 }
 

@@ -77,7 +77,7 @@ void Slicer::note_isolation() {
     const bool is_ever_uncommitted = std::ranges::any_of(transactions_, [&](const Followed& one) {
         return one.record == record_ && one.asked_commit != true;
     });
-    if (is_ever_uncommitted || fate().is_aborted)
+    if (is_ever_uncommitted || fate().is_aborted || aspects_ == aspect::undecided)
         note(of_outcome | aspect::reordered, 3, Message::fact_read_uncommitted);
 }
 

@@ -236,6 +236,11 @@ void Slicer::on(const trace::ConnectionClosed& fact) {
         interrupt_reading(fact.from, words_.state(Message::past_disconnected, {}, event_).clause);
     }
     if (fact.reason == trace::CloseCause::orderly || !tells_log_) return;
+    if (progress_.empty() && fact.reason == trace::CloseCause::timed_out &&
+        focus_.nodes.contains(fact.from) && place_ >= focus_.from) {
+        tell(Message::step_connection_timed_out, {}, words_.name(fact.to));
+        note(aspect::delayed, 2, Message::fact_connection_timed_out);
+    }
     for_each_record([&] {
         const Progress& sending = progress();
         if (fate().id.client != fact.from) return;

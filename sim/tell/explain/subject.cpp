@@ -6,7 +6,6 @@
 #include "sim/scenario/forms.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/tell/explain/contains.h"
-#include "sim/tell/explain/waits.h"
 
 #include <algorithm>
 #include <map>
@@ -314,7 +313,6 @@ core::Instant Locator::end_of_process(trace::Name node, Place place) {
 void Locator::find_wait() {
     const Focus& about = subject_.focus;
     using namespace aspect;
-    if (about.aspects == skipped) subject_.waiting = wait_until_deleted(reader_, about, words_);
     if (about.records.empty() || (about.aspects & (delayed | unwritten | rewritten)) == 0) return;
     const Trail trail = follow_records(reader_, {about.records.front()});
     const Fate& fate = trail.fates.front();

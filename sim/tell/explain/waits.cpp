@@ -45,6 +45,7 @@ Message message_for(const cause::Wait& wait) {
         case For::markers: return Message::wait_markers;
         case For::transaction_coordinator: return Message::wait_transaction_coordinator;
         case For::open_transaction: return Message::wait_open_transaction;
+        case For::commit: return Message::wait_commit;
         case For::retries: return Message::wait_retries;
     }
     return Message::wait_down;
@@ -68,7 +69,9 @@ bool is_condition(const cause::Wait& wait) {
                                   For::stale_metadata,
                                   For::markers,
                                   For::transaction_coordinator,
-                                  For::open_transaction};
+                                  For::open_transaction,
+                                  For::commit,
+                                  For::session_timeout};
     return contains(conditions, wait.reason);
 }
 
@@ -81,8 +84,11 @@ struct WaitTeller {
 
     bool is_irrelevant(const cause::Wait& wait) const {
         if (wait.fault) return irrelevant_faults.contains(*wait.fault);
-        return !wait.because.empty() && wait.because.front().fault &&
-               is_irrelevant(wait.because.front());
+        // A partition has no leader only if all of its eligible replicas are gone.
+        if (wait.reason == cause::Wait::For::no_leader)
+            return std::ranges::any_of(wait.because,
+                                       [&](const auto& one) { return is_irrelevant(one); });
+        return !wait.because.empty() && is_irrelevant(wait.because.front());
     }
 
     /// `waits` explain the time from `from` to `to`. `is_main`: that is the stall, its longest
@@ -154,7 +160,7 @@ std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, con
     return std::move(teller.facts);
 }
 
-std::optional<cause::Stall> wait_until_deleted(TraceReader& reader, const Focus& focus,
+std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus& focus,
                                                const Words& words) {
     if (focus.records.empty() || focus.consumer.empty()) return std::nullopt;
     const Trail trail = follow_records(reader, {focus.records.front()});
@@ -162,7 +168,7 @@ std::optional<cause::Stall> wait_until_deleted(TraceReader& reader, const Focus&
     const auto is_ours = [&](trace::Name node) {
         return words.name(node) == focus.consumer || words.group_of(node) == focus.consumer;
     };
-    if (!fate.readable.empty() || fate.writes.empty() ||
+    if ((!fate.readable.empty() && focus.needed_faults.empty()) || fate.writes.empty() ||
         std::ranges::any_of(fate.polled_by, is_ours))
         return std::nullopt;
     using Of = cause::Stall::Subject;
@@ -175,13 +181,14 @@ std::optional<cause::Stall> wait_until_deleted(TraceReader& reader, const Focus&
     for (Place place = fate.first; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         wait.to = event.time;
+        const bool is_long = wait.length() >= core::seconds(1);
         const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
         if (reset && reset->partition == at.partition && reset->to > at.offset &&
             is_ours(event.node))
-            break;
+            return is_long && !focus.needed_faults.empty() ? std::optional(wait) : std::nullopt;
         const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);
         if (start && start->partition == at.partition && start->log_start_offset > at.offset)
-            return wait.length() >= core::seconds(1) ? std::optional(wait) : std::nullopt;
+            return is_long ? std::optional(wait) : std::nullopt;
     }
     return std::nullopt;
 }

@@ -11,8 +11,8 @@ std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, con
                              const std::set<std::int32_t>& irrelevant_faults);
 
 /// The time in which the consumer of `focus` could have read its record before retention deleted
-/// it. Nothing if that is not what happened.
-std::optional<cause::Stall> wait_until_deleted(TraceReader& reader, const Focus& focus,
+/// it, or before a start that faults had delayed. Nothing if that is not what happened.
+std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus& focus,
                                                const Words& words);
 
 }  // namespace brokerscope::sim::narrative
