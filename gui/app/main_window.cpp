@@ -124,6 +124,7 @@ MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
 MainWindow::~MainWindow() {
     qApp->removeEventFilter(this);
     qApp->disconnect(this);
+    pages_->disconnect(toast_);
 }
 
 QTabWidget* MainWindow::tabs(const QString& name) {
@@ -202,7 +203,12 @@ void MainWindow::layOut() {
     rows->addWidget(serve_);
     rows->addWidget(pages_, 1);
     setCentralWidget(whole);
-    toast_ = new Toast(*world_);
+    toast_ = new Toast(*whole);
+    toast_->keepClear(world_);
+    connect(pages_, &QStackedWidget::currentChanged, toast_, [this] {
+        const QWidget* page = pages_->currentWidget();
+        toast_->keepClear(page == down_ ? world_ : page);
+    });
     setMinimumSize(80 * grid, 50 * grid);
 }
 

@@ -19,11 +19,8 @@ void MainWindow::makeSandbox() {
     pages_->addWidget(sandbox_);
     auto* navigation = new Navigation(workspace_, top_);
     top_->setNavigation(navigation);
-    connect(pages_, &QStackedWidget::currentChanged, this, [this] {
-        top_->showNavigation(sandbox() != nullptr);
-        QWidget* over = sandbox() != nullptr ? static_cast<QWidget*>(sandbox_) : world_;
-        if (toast_->parentWidget() != over) toast_->setParent(over);
-    });
+    connect(pages_, &QStackedWidget::currentChanged, this,
+            [this] { top_->showNavigation(sandbox() != nullptr); });
 
     connect(sandbox_, &SandboxPage::told, this, [this](const QString& what) { say(what); });
     connect(sandbox_, &SandboxPage::searchWanted, navigation, &Navigation::focusSearch);

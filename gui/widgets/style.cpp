@@ -133,8 +133,8 @@ QProgressBar { background: {hover}; border: 0; border-radius: 2px; max-height: 4
 QProgressBar::chunk { background: {accent}; border-radius: 2px; }
 QFrame#toast { background: {ink}; border-radius: 8px; }
 QFrame#toast QLabel { color: {ground}; }
-QFrame#toast QLabel#toastText { font-size: {title}px; font-weight: bold; }
-QFrame#toast QLabel#toastUndo { font-size: {text}px; }
+QFrame#toast QLabel#toastText { font-size: {text}px; font-weight: bold; }
+QFrame#toast QLabel#toastUndo { font-size: {small}px; }
 QFrame#card { background: {panel}; border: 1px solid {line}; border-radius: 8px; }
 QFrame#card:hover { border-color: {accent}; }
 QFrame#banner { background: {panel}; border: 0; border-bottom: 1px solid {line}; }

@@ -27,12 +27,17 @@ Toast::Toast(QWidget& over) : QFrame(&over), what_(plainLabel(this)), undo_(plai
         label->setWordWrap(true);
     }
     auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(4 * grid, grid / 2, 4 * grid, grid / 2);
+    rows->setContentsMargins(2 * grid, 0, 2 * grid, 0);
     rows->setSpacing(0);
     rows->addWidget(what_);
     rows->addWidget(undo_);
     over.installEventFilter(this);
     hide();
+}
+
+void Toast::keepClear(const QWidget* stage) {
+    stage_ = stage;
+    if (saying()) place();
 }
 
 void Toast::say(const QString& what, const QString& undo) {
@@ -51,7 +56,9 @@ void Toast::say(const QString& what, const QString& undo) {
 void Toast::advance(double seconds) {
     if (left_ <= 0) return;
     left_ -= seconds;
-    if (left_ <= 0) hide();
+    if (saying()) return place();  // the stage may have moved
+    hide();
+    reserve(0);
 }
 
 bool Toast::eventFilter(QObject* watched, QEvent* event) {
@@ -59,20 +66,40 @@ bool Toast::eventFilter(QObject* watched, QEvent* event) {
     return QFrame::eventFilter(watched, event);
 }
 
-void Toast::place() {
+void Toast::fitText() {
     const QWidget* over = parentWidget();
     const int room = std::max(160, over->width() - 8 * grid);
     ensurePolished();
     for (QLabel* label : {what_, undo_}) label->setMinimumWidth(0);
     const int wanted = std::max(what_->fontMetrics().horizontalAdvance(what_->text()),
                                 undo_->fontMetrics().horizontalAdvance(undo_->text())) +
-                       9 * grid;
+                       5 * grid;
     setFixedWidth(std::min(room, wanted));
     const int high =
         layout()->hasHeightForWidth() ? layout()->heightForWidth(width()) : sizeHint().height();
-    resize(width(), high);
-    // At the top, where it covers no broker.
-    move((over->width() - width()) / 2, grid / 2);
+    resize(width(), std::min(high, over->height() / 2));
+}
+
+void Toast::reserve(int height) {
+    QLayout* rows = parentWidget()->layout();
+    if (rows == nullptr || height == reserved_) return;
+    rows->setContentsMargins(rows->contentsMargins() + QMargins(0, 0, 0, height - reserved_));
+    reserved_ = height;
+    rows->activate();
+}
+
+void Toast::place() {
+    fitText();
+    const QWidget* over = parentWidget();
+    const int left = (over->width() - width()) / 2;
+    const int above = stage_ ? stage_->mapTo(over, QPoint()).y() : over->height();
+    if (height() <= above) {
+        reserve(0);
+        return move(left, std::min(grid / 2, (above - height()) / 2));
+    }
+    const int below = over->height() - reserved_ - above - stage_->height();
+    reserve(std::max(0, height() - below));
+    move(left, over->height() - height());
 }
 
 }  // namespace brokerscope::gui

@@ -1,7 +1,8 @@
 #pragma once
-// Three seconds of large words over the picture: what just happened, and how it is undone.
+// A message for three seconds, outside the stage: what just happened, and how it is undone.
 
 #include <QFrame>
+#include <QPointer>
 
 class QLabel;
 
@@ -10,9 +11,12 @@ namespace brokerscope::gui {
 class Toast : public QFrame {
     Q_OBJECT
 public:
-    /// It stands at the lower middle of `over`, and takes no clicks and no focus.
+    /// It appears at the top or the bottom of `over`, and takes no clicks and no focus.
     explicit Toast(QWidget& over);
 
+    /// It never covers `stage`, a descendant of `over`. If it fits neither above nor below, the
+    /// layout of `over` makes space for it.
+    void keepClear(const QWidget* stage);
     void say(const QString& what, const QString& undo = {});
     /// `seconds` of the screen have passed.
     void advance(double seconds);
@@ -23,7 +27,11 @@ protected:
 
 private:
     void place();
+    void fitText();
+    void reserve(int height);
 
+    QPointer<const QWidget> stage_;
+    int reserved_ = 0;  ///< at the bottom of the parent
     QLabel* what_;
     QLabel* undo_;
     double left_ = 0;
