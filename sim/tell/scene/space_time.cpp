@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <limits>
 #include <map>
 
 namespace brokerscope::sim::scene {
@@ -40,6 +41,43 @@ struct Mark {
     Point dot;
     Rect words;
 };
+
+/// A message, as far as it has come.
+struct Arrow {
+    const trace::MessageSent* sent = nullptr;
+    Point from;
+    Point to;
+    double goal = 0;  ///< the x of the receiver
+    bool is_over = false;
+    bool is_lost = false;
+    std::string text;
+    Rect words;
+
+    double y_at(double x) const {
+        if (to.x == from.x) return from.y;
+        return std::lerp(from.y, to.y, std::clamp((x - from.x) / (to.x - from.x), 0.0, 1.0));
+    }
+    bool crosses(const Rect& rect) const {
+        if (rect.right() < std::min(from.x, to.x) || rect.x > std::max(from.x, to.x)) return false;
+        const auto [top, bottom] = std::minmax({y_at(rect.x), y_at(rect.right())});
+        return top < rect.bottom() && bottom > rect.y;
+    }
+};
+
+/// `shop/7–10, till/2`.
+std::string ranges_text(std::vector<RecordId> records, const trace::NameTable& names) {
+    std::ranges::sort(records);
+    std::vector<std::string> ranges;
+    for (std::size_t first = 0, last = 0; first < records.size(); first = ++last) {
+        while (last + 1 < records.size() && records[last + 1].client == records[last].client &&
+               records[last + 1].number.value <= records[last].number.value + 1)
+            ++last;
+        ranges.push_back(sim::to_string(records[first], names));
+        if (records[last] != records[first])
+            ranges.back() += fmt::format("–{}", records[last].number.value);
+    }
+    return fmt::format("{}", fmt::join(ranges, ", "));
+}
 
 double overlap(const Rect& a, const Rect& b) {
     const double width = std::min(a.right(), b.right()) - std::max(a.x, b.x);
@@ -73,8 +111,10 @@ public:
     DrawList paint() {
         for (const Lifeline& column : columns_) paint_life(column);
         for (const Row& row : rows_) paint_clock(row);
-        for (const Row& row : rows_)
-            for (const trace::Event* event : row.events) paint_message(*event);
+        // The ground of a label hides lifelines, and never an arrow.
+        for (const Rect& words : labels_placed_)
+            easel_.box(words, 3, {.colour = faded(theme_.ground, 0.88)}, {});
+        for (const Arrow& arrow : arrows_) paint_arrow(arrow);
         for (const Mark& mark : marks_) paint_mark(mark);
         for (const Lifeline& column : columns_) paint_head(column);
         if (rows_.empty())
@@ -108,6 +148,7 @@ private:
     void lay_out(std::span<const trace::Event> story) {
         for (const trace::Event& event : story) {
             if (as<trace::BatchSent>(event) != nullptr) batches_.push_back(&event);
+            if (as<trace::BatchAppended>(event) != nullptr) appends_.push_back(&event);
             if (!is_in_space_time(event) || as<trace::BatchSent>(event) != nullptr) continue;
             if (is_metadata_fetch(event)) continue;
             if (rows_.empty() || rows_.back().time != event.time)
@@ -127,7 +168,10 @@ private:
         }
         now_ = std::min(y, bottom_);
         place_columns();
+        for (const Row& row : rows_)
+            for (const trace::Event* event : row.events) add_arrow(*event);
         for (const Row& one : rows_) place_marks(one);
+        for (Arrow& arrow : arrows_) place_label(arrow);
     }
 
     void place_columns() {
@@ -272,29 +316,53 @@ private:
         return text;
     }
 
-    /// Along the way from `a` to `b`, as near to the share `wanted` as other words allow.
-    Rect free_place(Point a, Point b, Size size, double up, double wanted) const {
-        Rect best;
-        double least = 0;
-        for (int i = 0; i <= 40; ++i) {
-            // 0, +1, -1, +2, -2 … steps from what is wanted.
-            const double share = wanted + 0.02 * (i % 2 == 1 ? (i + 1) / 2 : -i / 2);
-            const Point at{a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share};
-            const Rect plate{at.x - size.width / 2, at.y - up, size.width, size.height};
-            if (i > 0 && (plate.x < std::min(a.x, b.x) || plate.right() > std::max(a.x, b.x)))
-                continue;
+    /// Takes the first of `places` that is clear of arrows and other labels, or else the clearest.
+    Rect take_place(const std::vector<Rect>& places) {
+        Rect best = places.front();
+        double least = std::numeric_limits<double>::max();
+        for (const Rect& place : places) {
+            const Rect letters = place.inset(small_ * 0.2);
             double covered = 0;
-            for (const Mark& mark : marks_) covered += overlap(plate, mark.words);
-            for (const Rect& other : labels_placed_) covered += overlap(plate, other);
-            if (i > 0 && covered >= least) continue;
-            best = plate;
+            for (const Rect& other : labels_placed_)
+                covered += overlap(letters, other.inset(small_ * 0.2));
+            for (const Arrow& arrow : arrows_)
+                if (arrow.crosses(letters)) covered += small_ * small_ * 0.3;
+            if (covered >= least) continue;
+            best = place;
             least = covered;
             if (covered == 0) break;
         }
+        labels_placed_.push_back(best);
         return best;
     }
 
-    void paint_message(const trace::Event& event) {
+    /// Above or below its arrow, preferably in the last gap between columns: arrows that leave
+    /// together for several nodes are apart only there.
+    void place_label(Arrow& arrow) {
+        const double way = arrow.goal - arrow.from.x;
+        const bool request = arrow.sent->kind == trace::Kind::request;
+        const double width = std::min(text_width(arrow.text, small({}, Align::centre, request)) + 6,
+                                      std::abs(way) * 0.92);
+        const double height = small_ * 1.3;
+        const double wanted = arrow.is_over && !arrow.is_lost
+                                  ? arrow.goal - std::copysign(step_ / 2, way)
+                                  : (arrow.from.x + arrow.to.x) / 2;
+        const double gap = arrow.is_lost ? small_ * 0.4 : 0;  // for the cross
+        const double left = std::min(arrow.from.x, arrow.goal) + std::abs(way) * 0.03;
+        const double right = left + std::abs(way) * 0.94 - width;
+        std::vector<Rect> places;
+        for (int i = 0; i <= 24; ++i) {
+            const int steps = i % 2 == 1 ? (i + 1) / 2 : -i / 2;  // 0, +1, -1, +2, -2 …
+            const double x = std::clamp(
+                wanted + (arrow.to.x - arrow.from.x) * 0.05 * steps - width / 2, left, right);
+            const auto [top, bottom] = std::minmax({arrow.y_at(x), arrow.y_at(x + width)});
+            places.push_back({x, top - gap - height * 0.9, width, height});
+            places.push_back({x, bottom + gap - height * 0.1, width, height});
+        }
+        arrow.words = take_place(places);
+    }
+
+    void add_arrow(const trace::Event& event) {
         const auto* sent = as<trace::MessageSent>(event);
         if (sent == nullptr) return;
         const Lifeline* from = column_of(sent->from);
@@ -311,25 +379,17 @@ private:
         const Point a{from->x, begin};
         const Point b{from->x + (to->x - from->x) * part, lost || over ? end : (begin + end) / 2};
         const bool request = sent->kind == trace::Kind::request;
-        Colour colour = request ? theme_.request : theme_.good;
-        if (lost) colour = theme_.ink;
         std::string what(core::to_string(sent->api));
         what += request ? load_of(*sent) : std::string(easel_.say({" response", " 响应"}));
         if (!request && over) what += fetched(*sent, flight->ended);
-        const TextStyle style = small(colour, Align::centre, request);
-        const double width = std::min(text_width(what, style) + 6, std::abs(to->x - from->x) * 0.8);
-        // In the last gap on its way: arrows of one instant to several nodes part only there.
-        const double last_gap =
-            std::max(0.5, 1 - step_ * 0.5 / std::max(std::abs(to->x - from->x), 1.0));
-        // What is lost goes half a way: its words stand above, so that they do not hide the cross.
-        // So do words that would cover most of their arrow.
-        const bool covers = width > std::abs(b.x - a.x) * 0.45;
-        const double up = small_ * (lost || covers ? 2 : 0.75);
-        Rect plate = free_place(a, b, {width, small_ * 1.5}, up, over && !lost ? last_gap : 0.5);
-        // Beside the columns' own lines and words.
-        plate.x = std::max(std::min(from->x, to->x) + 2,
-                           std::min(plate.x, std::max(from->x, to->x) - 2 - width));
-        labels_placed_.push_back(plate);
+        arrows_.push_back({sent, a, b, to->x, over, lost, std::move(what), {}});
+    }
+
+    void paint_arrow(const Arrow& arrow) {
+        const auto& [sent, a, b, goal, over, lost, what, plate] = arrow;
+        const bool request = sent->kind == trace::Kind::request;
+        Colour colour = request ? theme_.request : theme_.good;
+        if (lost) colour = theme_.ink;
         const EntityIndex entity =
             easel_.entity(EntityKind::message, fmt::format("message:{}", sent->message.value),
                           plate, fmt::format("{}: {} → {}", what, name(sent->from), name(sent->to)),
@@ -342,9 +402,7 @@ private:
             cross(b, colour, entity);
         else if (over)
             tip(a, b, colour, entity);
-        if (!lost && !covers)
-            easel_.box(plate, 3, {.colour = faded(theme_.ground, 0.88)}, {}, entity);
-        easel_.text(plate, what, style, entity);
+        easel_.text(plate, what, small(colour, Align::centre, request), entity);
     }
 
     trace::EventId last_event() const { return moment_.view.last_event(); }
@@ -367,7 +425,35 @@ private:
 
     // What happens in nodes
 
-    std::string truncated(const trace::LogTruncated& cut) const {
+    /// Empty unless the story still has the appends of all of them.
+    std::vector<RecordId> records_cut(const trace::Event& event,
+                                      const trace::LogTruncated& cut) const {
+        constexpr std::int64_t named_max = 1000;
+        std::vector<RecordId> records;
+        if (cut.from - cut.to > named_max) return records;
+        core::Offset end = cut.from;
+        for (auto it = appends_.rbegin(); it != appends_.rend() && end > cut.to; ++it) {
+            const trace::Event& append = **it;
+            const auto& batch = std::get<trace::BatchAppended>(append.payload);
+            if (append.id > event.id || append.node != event.node ||
+                batch.partition != cut.partition || end - batch.base_offset != batch.count)
+                continue;
+            end = batch.base_offset;
+            for (std::int32_t i = 0; i < batch.count && !batch.control; ++i) {
+                const auto record = moment_.index.record_at(identity_of(moment_.index, append), i);
+                if (!record) return {};
+                records.push_back(*record);
+            }
+        }
+        if (end != cut.to) records.clear();
+        return records;
+    }
+
+    /// Names the records if they are known, and else the offsets.
+    std::string truncated(const trace::Event& event, const trace::LogTruncated& cut) const {
+        if (auto records = records_cut(event, cut); !records.empty())
+            return fmt::format(fmt::runtime(easel_.say({"truncates {}", "截掉 {}"})),
+                               ranges_text(std::move(records), moment_.view.names()));
         if (cut.from - cut.to == 1)
             return fmt::format(fmt::runtime(easel_.say({"truncates offset {}", "截掉偏移量 {}"})),
                                cut.to.value);
@@ -395,7 +481,7 @@ private:
                 std::string word(word_of(*event).in(easel_.look().language));
                 if (const auto* cut = as<trace::LogTruncated>(*event);
                     cut != nullptr && cut->to < cut->from)
-                    word = truncated(*cut);
+                    word = truncated(*event, *cut);
                 if (std::ranges::find(words, word) != words.end()) continue;
                 const bool grave = is_notable(*event);
                 words.insert(
@@ -410,24 +496,33 @@ private:
                 mark.text = fmt::format("{}", fmt::join(words, between));
                 words.pop_back();
             } while (!words.empty() && text_width(mark.text, style) + 4 > room);
-            // A little lower than its dot: arrows come from above.
-            mark.words = {column->x + r + 4, row.y - small_ * 0.4,
-                          std::min(text_width(mark.text, style) + 4, room), small_ * 1.5};
+            mark.words = place_beside(mark.dot, std::min(text_width(mark.text, style) + 4, room));
             marks_.push_back(std::move(mark));
         }
+    }
+
+    /// To the right of a dot, unless arrows arrive or leave there.
+    Rect place_beside(Point dot, double width) {
+        const double gap = small_ * 0.32 + 4;
+        std::vector<Rect> places;
+        for (const double x : {dot.x + gap, dot.x - gap - width})
+            for (const double up : {0.65, 0.05, 1.25})
+                if (x > dot.x || x > head_.x + small_)
+                    places.push_back({x, dot.y - small_ * up, width, small_ * 1.3});
+        return take_place(places);
     }
 
     void paint_mark(const Mark& mark) {
         const double r = small_ * 0.32;
         const Colour colour = mark.grave ? theme_.violation : theme_.ink;
-        const Rect bounds{mark.dot.x - r, mark.words.y, mark.words.right() - mark.dot.x + r,
+        const double left = std::min(mark.dot.x - r, mark.words.x);
+        const Rect bounds{left, mark.words.y, std::max(mark.dot.x + r, mark.words.right()) - left,
                           mark.words.height};
         const EntityIndex entity = easel_.entity(
             EntityKind::event, fmt::format("event:{}", mark.event->id.value), bounds,
             fmt::format("{}: {}", mark.node, mark.text), clock_text(mark.event->time));
         easel_.ellipse({mark.dot.x - r, mark.dot.y - r, 2 * r, 2 * r}, {.colour = colour}, {},
                        entity);
-        easel_.box(mark.words, 3, {.colour = faded(theme_.ground, 0.88)}, {}, entity);
         easel_.text(mark.words, mark.text, small(colour, Align::left, mark.grave), entity);
     }
 
@@ -446,7 +541,9 @@ private:
     std::vector<Lifeline> columns_;
     std::vector<Row> rows_;
     std::vector<Mark> marks_;
-    std::vector<Rect> labels_placed_;           ///< of messages
+    std::vector<Arrow> arrows_;
+    std::vector<Rect> labels_placed_;
+    std::vector<const trace::Event*> appends_;
     std::vector<const trace::Event*> batches_;  // as sent: what Produce requests carry
     std::size_t left_out_ = 0;
 };

@@ -5,6 +5,7 @@
 #include "tests/sim/tell/scene/film.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace brokerscope::sim::scene {
 namespace {
@@ -60,15 +61,43 @@ TEST_F(SpaceTimeTest, what_is_on_its_way_does_not_tell_whether_it_arrives) {
         }
 }
 
-TEST_F(SpaceTimeTest, a_truncation_names_its_offsets_and_metadata_fetches_are_left_out) {
+TEST_F(SpaceTimeTest, a_truncation_names_its_records_and_metadata_fetches_are_left_out) {
     Film unclean(BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml");
     const Moment moment = unclean.behind("log.truncated");
     const DrawList list = space_time(moment, look, story_up_to(unclean, moment));
-    EXPECT_TRUE(std::ranges::any_of(list.items, [](const Item& item) {
-        return item.text.starts_with("truncates offsets 6–9");
-    }));
+    EXPECT_TRUE(std::ranges::any_of(
+        list.items, [](const Item& item) { return item.text.starts_with("truncates shop/7–10"); }));
     for (const Entity& entity : list.entities)
         EXPECT_FALSE(entity.name.starts_with("Fetch response: controller")) << entity.name;
+}
+
+TEST_F(SpaceTimeTest, a_truncation_of_records_from_before_the_story_names_their_offsets) {
+    Film unclean(BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml");
+    const Moment moment = unclean.behind("log.truncated");
+    const std::vector<trace::Event> story = story_up_to(unclean, moment);
+    EXPECT_TRUE(to_text(space_time(moment, look, std::span(story).last(20)))
+                    .contains("truncates offsets 6–9"));
+}
+
+TEST_F(SpaceTimeTest, no_label_is_on_an_arrow) {
+    Film unclean(BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml");
+    look.size = {1045, 654};  // in a window of 1366x768
+    const Moment moment = unclean.behind("log.truncated");
+    const DrawList list = space_time(moment, look, story_up_to(unclean, moment));
+    std::vector<Point> on_arrows;
+    for (const Item& line : list.items) {
+        if (line.kind != Item::Kind::polyline || line.entity < 0) continue;
+        for (int i = 0; i <= 100; ++i)
+            on_arrows.push_back({std::lerp(line.points[0].x, line.points[1].x, i / 100.0),
+                                 std::lerp(line.points[0].y, line.points[1].y, i / 100.0)});
+    }
+    ASSERT_FALSE(on_arrows.empty());
+    for (const Item& label : list.items) {
+        if (label.kind != Item::Kind::text) continue;
+        EXPECT_FALSE(std::ranges::any_of(on_arrows, [&](Point at) {
+            return label.rect.inset(3).contains(at);
+        })) << label.text;
+    }
 }
 
 }  // namespace
