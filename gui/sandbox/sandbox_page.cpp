@@ -119,6 +119,7 @@ void SandboxPage::press(std::string_view entity, double across) {
     switch (screen_.press(entity, across)) {
         case sandbox::Request::save: askWhereToSave(); break;
         case sandbox::Request::ask_for_key: askForKey(); break;
+        case sandbox::Request::ask_for_value: askForValue(); break;
         case sandbox::Request::search: search(); break;
         case sandbox::Request::stop_search:
             workspace_.engine().cancel(std::exchange(search_, 0));
@@ -172,16 +173,30 @@ void SandboxPage::askWhereToSave() {
 }
 
 void SandboxPage::askForKey() {
+    askForText(workspace_.say({"Record key", "消息的键"}),
+               workspace_.say({"Key of the records that you send (empty for none):",
+                               "你发送的消息的键（留空表示没有键）："}),
+               screen_.state().key, &sandbox::Screen::set_key);
+}
+
+void SandboxPage::askForValue() {
+    askForText(workspace_.say({"Record value", "消息的值"}),
+               workspace_.say({"Value of the records that you send (empty for a number):",
+                               "你发送的消息的值（留空则使用数字）："}),
+               screen_.state().value, &sandbox::Screen::set_value);
+}
+
+void SandboxPage::askForText(const QString& title, const QString& label, const std::string& text,
+                             void (sandbox::Screen::*set)(std::string)) {
     auto* dialog = new QInputDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(workspace_.say({"Record key", "消息的键"}));
-    dialog->setLabelText(workspace_.say({"Key of the records that you send (empty for none):",
-                                         "你发送的消息的键（留空表示没有键）："}));
+    dialog->setWindowTitle(title);
+    dialog->setLabelText(label);
     dialog->setOkButtonText(workspace_.say({"OK", "确定"}));
     dialog->setCancelButtonText(workspace_.say({"Cancel", "取消"}));
-    dialog->setTextValue(toQt(screen_.state().key));
-    connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString& key) {
-        screen_.set_key(fromQt(key));
+    dialog->setTextValue(toQt(text));
+    connect(dialog, &QInputDialog::textValueSelected, this, [this, set](const QString& entered) {
+        (screen_.*set)(fromQt(entered));
         refresh();
     });
     dialog->open();

@@ -42,6 +42,9 @@ private:
     void pressAt(const QString& entity, QPointF place);
     void askWhereToSave();
     void askForKey();
+    void askForValue();
+    void askForText(const QString& title, const QString& label, const std::string& text,
+                    void (sim::sandbox::Screen::*set)(std::string));
     void search();
     void explain();
 

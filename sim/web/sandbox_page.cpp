@@ -28,7 +28,9 @@ public:
 
     Reply command(std::string_view name, const Json& request) override {
         if (name == "press") return press(request.at("entity"), request.value("across", 0.5));
-        if (name == "enter")
+        if (name == "enter" && asks_for_value_)
+            screen_.set_value(request.at("text"));
+        else if (name == "enter")
             screen_.set_key(request.at("text"));
         else if (name != "look")
             return unknown_command(name);
@@ -44,7 +46,9 @@ public:
 
 private:
     Json press(const std::string& entity, double across) {
-        switch (screen_.press(entity, across)) {
+        const sandbox::Request request = screen_.press(entity, across);
+        asks_for_value_ = request == sandbox::Request::ask_for_value;
+        switch (request) {
             case sandbox::Request::save:
                 return {{"download",
                          {{"name", "sandbox.yaml"}, {"text", screen_.sandbox().scenario_text()}}}};
@@ -54,6 +58,12 @@ private:
                      {{"label", context_.say({"Key of the records that you send (empty for none):",
                                               "你发送的消息的键（留空表示没有键）："})},
                       {"text", screen_.state().key}}}};
+            case sandbox::Request::ask_for_value:
+                return {{"ask",
+                         {{"label",
+                           context_.say({"Value of the records that you send (empty for a number):",
+                                         "你发送的消息的值（留空则使用数字）："})},
+                          {"text", screen_.state().value}}}};
             case sandbox::Request::explain: return explanation();
             case sandbox::Request::search: search(); break;
             case sandbox::Request::stop_search:
@@ -83,6 +93,7 @@ private:
 
     const Context& context_;
     sandbox::Screen screen_;
+    bool asks_for_value_ = false;  ///< else the text that is entered is the key
 };
 
 }  // namespace

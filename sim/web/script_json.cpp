@@ -39,8 +39,11 @@ Json json_of(const Step& step) {
                 json_of(one->settings)};
     if (const auto* one = std::get_if<Configure>(&step.command))
         return {at, "set", one->topic, json_of(one->settings)};
-    if (const auto* one = std::get_if<Send>(&step.command))
-        return {at, "send", one->producer, one->key};
+    if (const auto* one = std::get_if<Send>(&step.command)) {
+        Json entry{at, "send", one->producer, one->key};
+        if (!one->value.empty()) entry.push_back(one->value);
+        return entry;
+    }
     if (const auto* one = std::get_if<Strike>(&step.command))
         return {at, fault_words[std::to_underlying(one->fault)], one->node};
     return {at, "restart", std::get<Restart>(step.command).node};
@@ -119,7 +122,8 @@ private:
             return Resize{word<Resize::Of>(entry.at(2), thing_words), verb == "add",
                           index(entry.at(3)), index(entry.at(4)), settings(entry.at(5))};
         if (verb == "set") return Configure{index(entry.at(2)), settings(entry.at(3))};
-        if (verb == "send") return Send{entry.at(2), entry.at(3)};
+        if (verb == "send")
+            return Send{entry.at(2), entry.at(3), entry.size() > 4 ? entry.at(4) : Json("")};
         if (verb == "restart") return Restart{entry.at(2)};
         return Strike{word<Fault>(entry.at(1), fault_words), entry.at(2)};
     }

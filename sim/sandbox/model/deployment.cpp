@@ -191,6 +191,7 @@ bool Deployment::is_node(std::string_view node) const {
 std::optional<Refusal> Deployment::refuse(const Send& send) const {
     if (topic_of_producer(send.producer) == nullptr) return Refusal::not_a_target;
     if (send.key.size() > key_bytes_max) return Refusal::key_too_long;
+    if (send.value.size() > value_bytes_max) return Refusal::value_too_long;
     return std::nullopt;
 }
 
@@ -360,11 +361,14 @@ void Deployment::carry_out(const Configure& change) {
 }
 
 void Deployment::carry_out(const Send& send) {
-    std::string key;
-    for (const char sign : send.key) key.append(sign == '{' || sign == '}' ? 2 : 1, sign);
-    add_fault(fmt::format("send: {{client: {}, topic: {}{}}}", send.producer,
-                          topic_of_producer(send.producer)->name,
-                          key.empty() ? "" : ", key: " + scenario::yaml_scalar(key)));
+    const auto field = [](std::string_view name, std::string_view text) {
+        std::string literal;  // a single brace would start an expression
+        for (const char sign : text) literal.append(sign == '{' || sign == '}' ? 2 : 1, sign);
+        return text.empty() ? "" : fmt::format(", {}: {}", name, scenario::yaml_scalar(literal));
+    };
+    add_fault(fmt::format("send: {{client: {}, topic: {}{}{}}}", send.producer,
+                          topic_of_producer(send.producer)->name, field("key", send.key),
+                          field("value", send.value)));
 }
 
 void Deployment::carry_out(const Strike& strike) {

@@ -30,6 +30,7 @@ enum class Refusal : std::uint8_t {
     key_too_long,
     script_is_full,
     catching_up,
+    value_too_long,
 };
 
 struct Client {

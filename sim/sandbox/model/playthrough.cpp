@@ -77,6 +77,17 @@ void Playthrough::on_event(const trace::Event& event) {
     view_.apply(event);
     if (target_ - event.time < traffic_horizon) traffic_.apply(event, view_, ledger_);
     note_fault(event);
+    note_send(event);
+}
+
+void Playthrough::note_send(const trace::Event& event) {
+    if (firings_.empty()) return;
+    Firing& last = firings_.back();
+    if (last.time != event.time || last.action != "send" || last.record) return;
+    if (const auto* made = std::get_if<trace::RecordMade>(&event.payload))
+        last.record = RecordId{event.node, made->record};
+    if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload))
+        last.record = RecordId{event.node, sent->record};
 }
 
 void Playthrough::note_fault(const trace::Event& event) {

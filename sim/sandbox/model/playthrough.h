@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -29,6 +30,7 @@ struct Firing {
     trace::Kind kind = trace::Kind::request;
     std::int32_t number = 0;
     bool has_ended = false;
+    std::optional<RecordId> record = std::nullopt;  ///< of a `send`, if it was sent immediately
 };
 
 class Playthrough final : private trace::EventSink {
@@ -60,6 +62,7 @@ public:
 
 private:
     void on_event(const trace::Event& event) override;
+    void note_send(const trace::Event& event);
     void note_fault(const trace::Event& event);
 
     std::unique_ptr<Run> run_;

@@ -20,6 +20,7 @@ inline constexpr int producers_max = 4;   ///< of a topic
 inline constexpr int groups_max = 3;      ///< of a topic
 inline constexpr int consumers_max = 30;  ///< of a group
 inline constexpr std::size_t key_bytes_max = 64;
+inline constexpr std::size_t value_bytes_max = 256;
 inline constexpr core::Instant time_max{core::seconds(std::int64_t{7} * 24 * 3600).ns};
 
 /// The network is slow on purpose, so that a message can be watched and a node hit in time.
@@ -75,7 +76,8 @@ struct Configure {
 };
 struct Send {
     std::string producer;
-    std::string key;  ///< empty: none
+    std::string key;         ///< empty: none
+    std::string value = {};  ///< empty: a number
 };
 
 enum class Fault : std::uint8_t { crash, power_loss, isolate, pause, drop_request, drop_response };

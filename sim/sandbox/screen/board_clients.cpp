@@ -221,10 +221,22 @@ private:
     std::vector<const Client*> idle_;
 };
 
-void draw_producer_controls(Pad& pad, Point at, double width) {
-    pad.button({at.x, at.y, width, 32},
-               {"key", pad.state.key.empty() ? pad.say("No key…", "没有键…")
-                                             : pad.say("Key: {}…", "键：{}…", pad.state.key)});
+/// `is_compact`: the key and the value share a row, and their buttons do not show them.
+void draw_producer_controls(Pad& pad, Point at, double width, bool is_compact) {
+    const ViewState& state = pad.state;
+    const std::string key = state.key.empty() ? pad.say("No key…", "没有键…")
+                                              : pad.say("Key: {}…", "键：{}…", state.key);
+    const std::string value = state.value.empty() ? pad.say("Value…", "值…")
+                                                  : pad.say("Value: {}…", "值：{}…", state.value);
+    if (is_compact) {
+        pad.button_row({at.x, at.y, width, 32},
+                       {{.id = "key", .text = pad.say("Key…", "键…"), .name = key},
+                        {.id = "value", .text = pad.say("Value…", "值…"), .name = value}});
+    } else {
+        pad.button({at.x, at.y, width, 32}, {"key", key});
+        at.y += 38;
+        pad.button({at.x, at.y, width, 32}, {"value", value});
+    }
     const std::string name = pad.say("Producers", "生产者");
     pad.stepper({at.x, at.y + 38, width, 30}, "producers", name, name);
 }
@@ -239,7 +251,7 @@ void draw_producers_in_a_row(Pad& pad, Board& board) {
         board.ports[producer.node] = {x + (pitch - 6) / 2, area.bottom()};
         x += pitch;
     }
-    draw_producer_controls(pad, {area.right() - controls, area.y}, controls);
+    draw_producer_controls(pad, {area.right() - controls, area.y}, controls, true);
 }
 
 }  // namespace
@@ -248,7 +260,8 @@ void draw_producers(Pad& pad, Board& board) {
     if (board.is_upright) return draw_producers_in_a_row(pad, board);
     const Rect& area = board.producers;
     const auto count = static_cast<double>(pad.topic.producers.size());
-    constexpr double controls = 76;
+    const bool is_compact = area.height < 114 + count * 70;
+    const double controls = is_compact ? 76 : 114;
     const double height = std::floor(std::min(128.0, (area.height - controls) / count - 6));
     const double all = count * (height + 6);
     double y = std::round(std::clamp(board.groups.centre().y + Board::header / 2 - all / 2, area.y,
@@ -258,7 +271,7 @@ void draw_producers(Pad& pad, Board& board) {
         board.ports[producer.node] = {area.right(), y + height / 2};
         y += height + 6;
     }
-    draw_producer_controls(pad, {area.x, y}, area.width);
+    draw_producer_controls(pad, {area.x, y}, area.width, is_compact);
 }
 
 void draw_groups(Pad& pad, Board& board) {

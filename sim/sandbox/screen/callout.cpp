@@ -93,10 +93,26 @@ Callout about_harm(const Pad& pad, const Harm& harm) {
     return callout;
 }
 
+/// The value that the user chose for a record; empty: none. Sends fire in the script's order.
+std::string_view value_of(const Pad& pad, RecordId record) {
+    const auto firings = pad.run.firings();
+    const auto own = std::ranges::find(firings, std::optional(record), &Firing::record);
+    if (own == firings.end()) return {};
+    auto earlier = std::ranges::count(firings.begin(), own, "send", &Firing::action);
+    for (const Step& step : pad.sandbox.script().steps) {
+        const auto* send = std::get_if<Send>(&step.command);
+        if (send == nullptr) continue;
+        if (earlier-- == 0) return send->value;
+    }
+    return {};
+}
+
 Callout about_record(const Pad& pad, const RecordLedger::Record& record) {
-    const std::string headline =
+    std::string headline =
         pad.say("Record {} is number {} of {}.", "{0} 是{2} 的第 {1} 条消息。",
                 pad.label(record.id), record.id.number.value, pad.node(record.id.client));
+    if (const std::string_view value = value_of(pad, record.id); !value.empty())
+        headline += pad.say(" Its value is “{}”.", "它的值是“{}”。", value);
     const std::string place =
         record.copies > 0
             ? pad.say("It is at offset {} of partition {}.", "它在分区 {1} 的偏移量 {0}。",

@@ -51,7 +51,7 @@ std::optional<Command> command_of(std::string_view control, const Deployment& de
     const std::string_view value = control.substr(colon + 1);
     const std::size_t place = shown_topic(deployment, state);
     const Topic& topic = deployment.topics()[place];
-    if (name == "send") return Send{std::string(value), state.key};
+    if (name == "send") return Send{std::string(value), state.key, state.value};
     if (Settings settings = topic.settings; change(settings, name, value))
         return Configure{place, settings};
     constexpr std::array<std::string_view, 6> things{"brokers", "topics",    "producers",

@@ -251,6 +251,7 @@ void Screen::move_in_time(std::string_view id) {
 Request Screen::press_button(std::string_view id) {
     if (id == "save") return Request::save;
     if (id == "key") return Request::ask_for_key;
+    if (id == "value") return Request::ask_for_value;
     if (id == "explain") return focus() ? Request::explain : Request::none;
     const bool is_searching = std::holds_alternative<Searching>(state_.subject);
     if (id == "break") {

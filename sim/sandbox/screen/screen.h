@@ -22,7 +22,8 @@ enum class Request : std::uint8_t {
     ask_for_key,  ///< then `set_key`
     search,       ///< `break_it`, with `show_search` and `end_search`
     stop_search,
-    explain,  ///< open the scenario at `focus()`
+    explain,        ///< open the scenario at `focus()`
+    ask_for_value,  ///< then `set_value`
 };
 
 /// The record that the callout is about.
@@ -54,6 +55,7 @@ public:
     /// Shows another script at `now`, with the clock stopped.
     void open(Script script, core::Instant now, core::Instant live);
     void set_key(std::string key) { state_.key = std::move(key); }
+    void set_value(std::string value) { state_.value = std::move(value); }
     void show_search(std::uint64_t done);
     void end_search(BreakResult result);
     std::optional<Focus> focus() const;

@@ -55,6 +55,7 @@ struct ViewState {
     bool is_playing = true;
     std::size_t speed = 2;  ///< a place in `speeds`
     std::string key = "alice";
+    std::string value;
     Subject subject;
     /// The latest press, for the line below the tools: why it was refused, or what it does.
     std::variant<std::monostate, Refusal, Command> notice;

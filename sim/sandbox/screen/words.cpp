@@ -118,6 +118,8 @@ std::string Words::refusal(Refusal refusal) const {
                        "请点击 Broker、生产者或消费者。");
         case Refusal::key_too_long:
             return say("A key can have at most {} bytes.", "键最多 {} 字节。", key_bytes_max);
+        case Refusal::value_too_long:
+            return say("A value can have at most {} bytes.", "值最多 {} 字节。", value_bytes_max);
         case Refusal::script_is_full:
             return say("This run has reached its limit. Save it, then reset the sandbox.",
                        "这次运行已到上限。请保存后重置沙盒。");

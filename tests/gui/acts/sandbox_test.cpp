@@ -58,5 +58,11 @@ TEST_F(SandboxWindow, what_the_search_finds_leads_to_its_explanation) {
     EXPECT_GT(model().run().harm().lost, 0) << "the sandbox is as it was left";
 }
 
+TEST_F(SandboxWindow, a_typed_value_is_sent) {
+    lines({"click button:value", "type paid", "key Return", "click button:send:producer-1",
+           "wait 1s"});
+    EXPECT_TRUE(model().scenario_text().contains("key: alice, value: paid"));
+}
+
 }  // namespace
 }  // namespace brokerscope::tests

@@ -159,6 +159,26 @@ TEST_F(SandboxTest, records_with_one_key_go_to_one_partition_whatever_the_key_co
     EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
 }
 
+TEST_F(SandboxTest, a_record_shows_its_chosen_value_and_equal_values_are_no_duplicates) {
+    for (const std::string value : {"paid", "{n}: \"x\", #", "客户", "null"}) {
+        screen.set_value(value);
+        const std::size_t place = run().ledger().records().size();
+        screen.press("button:send:producer-1");
+        screen.press("button:send:producer-1");
+        wait(3);
+        screen.press("record:" + std::to_string(place + 1) + "@log");
+        EXPECT_THAT(texts(), HasSubstr("Its value is “" + value + "”"));
+        screen.press("record:" + std::to_string(place + 2) + "@log");
+        EXPECT_THAT(texts(), Not(HasSubstr("Its value")));
+        screen.set_key("");
+    }
+    EXPECT_FALSE(run().harm().any());
+    EXPECT_EQ(saved_report().verdict, sim::RunVerdict::as_expected);
+    screen.set_value(std::string(257, 'x'));
+    screen.press("button:send:producer-1");
+    EXPECT_THAT(texts(), HasSubstr("A value can have at most 256 bytes"));
+}
+
 TEST_F(SandboxTest, another_replication_factor_reassigns_the_partitions_with_their_records) {
     screen.press("button:replicas:+");
     EXPECT_THAT(texts(), HasSubstr("needs its own running broker"));

@@ -47,6 +47,18 @@ TEST_F(WebEngine, a_sandbox_link_restores_every_kind_of_command) {
     EXPECT_EQ(call("press", {{"entity", "button:save"}}), saved);
 }
 
+TEST_F(WebEngine, a_sandbox_link_keeps_the_key_and_the_value_of_a_record) {
+    open({{"sandbox", ""}});
+    press("button:value");
+    call("enter", {{"text", "paid"}});
+    press("button:key");
+    call("enter", {{"text", "bob"}});
+    press("button:send:producer-1");
+    open(call("place"));
+    EXPECT_THAT(call("press", {{"entity", "button:save"}}).dump(),
+                HasSubstr("key: bob, value: paid"));
+}
+
 TEST_F(WebEngine, a_sandbox_link_beyond_the_limits_is_rejected_and_the_page_stays) {
     const Json place = open({{"sandbox", ""}});
     for (const char* change :
