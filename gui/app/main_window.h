@@ -70,7 +70,7 @@ public:
     Toast& toast() { return *toast_; }
     LessonPanel& lesson() { return *lesson_; }
     Acting& acting() { return *acting_; }
-    /// Bilingual over the picture for three seconds.
+    /// Shows a message for three seconds, outside the stage.
     void say(const QString& what, const QString& undo = {});
 
     enum class Side : std::uint8_t { inspector, follow };
@@ -118,6 +118,7 @@ private:
     void addLessonCommands();
     void connectActing();
     void connectComparison();
+    void fitDifferences();
     /// What the open run can be compared with, to choose from; or the comparison ends.
     void compare();
     void connectLesson();
@@ -190,6 +191,7 @@ private:
     QSplitter* across_ = nullptr;
     QSplitter* down_ = nullptr;
     Toast* toast_ = nullptr;
+    bool fits_differences_ = false;  ///< in a comparison, until the user drags the divider
     ServeBar* serve_ = nullptr;
     QTimer pulse_;
     bool manual_ = false;

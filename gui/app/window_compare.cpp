@@ -10,6 +10,7 @@
 
 #include <QMenu>
 #include <QSplitter>
+#include <QTabBar>
 #include <QTabWidget>
 
 namespace brokerscope::gui {
@@ -42,17 +43,38 @@ void MainWindow::connectComparison() {
         if (starts) bottom_->addTab(differences_, workspace_.say({"Differences", "差异"}));
         if (!comparing && bottom_->count() > bottom_always) {
             bottom_->removeTab(bottom_always);
+            fits_differences_ = false;
+            bottom_->setMinimumHeight(0);
             bottom_->hide();
         }
         side_->setVisible(!comparing && !workspace_.presenter());
         if (starts) {
+            fits_differences_ = true;
             showBottom(Bottom::differences);
-            // Two stages need the height more than the table does.
-            constexpr int table = 26 * grid;
-            down_->setSizes({down_->height() - table, table});
         }
         commands_.refresh();
     });
+    connect(differences_, &DifferencesPanel::refreshed, this, &MainWindow::fitDifferences);
+    connect(bottom_, &QTabWidget::currentChanged, this, &MainWindow::fitDifferences);
+    connect(&workspace_, &Workspace::playingChanged, this, &MainWindow::fitDifferences);
+    connect(down_, &QSplitter::splitterMoved, this, [this] { fits_differences_ = false; });
+}
+
+/// Two stages need the height more than the table does.
+void MainWindow::fitDifferences() {
+    if (!fits_differences_ || !open()) return;
+    constexpr int other_tabs = 26 * grid;
+    const int tabs = bottom_->tabBar()->sizeHint().height();
+    const bool is_table = bottom_->currentWidget() == differences_;
+    const int wanted = is_table ? tabs + differences_->neededHeight() : other_tabs;
+    // Rows come and go as a run plays. Neither the stages nor a button under the pointer should
+    // bounce with them.
+    const bool is_fitted = bottom_->minimumHeight() > 0;
+    if (is_fitted && wanted <= bottom_->height() &&
+        (workspace_.playback()->playing() || timeline_->underMouse()))
+        return;
+    bottom_->setMinimumHeight(is_table ? tabs : 0);  // 0: what the tallest tab needs
+    down_->setSizes({down_->height() - down_->handleWidth() - wanted, wanted});
 }
 
 void MainWindow::compare() {

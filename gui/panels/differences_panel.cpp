@@ -6,10 +6,13 @@
 #include "gui/widgets/tables.h"
 
 #include <QHBoxLayout>
+#include <QHeaderView>
 #include <QLabel>
+#include <QScrollBar>
 #include <QTableWidget>
 #include <QToolButton>
-#include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace brokerscope::gui {
 
@@ -19,22 +22,23 @@ DifferencesPanel::DifferencesPanel(Workspace& workspace, Comparison& comparison,
     : QWidget(parent),
       workspace_(workspace),
       comparison_(comparison),
+      head_(new QHBoxLayout),
       sentence_(new QLabel(this)),
       first_(new QToolButton(this)),
       table_(new QTableWidget(0, 3, this)) {
     sentence_->setObjectName(u"title"_s);
     first_->setObjectName(u"link"_s);
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(2 * grid, grid, 2 * grid, grid);
-    head->addWidget(sentence_);
-    head->addSpacing(2 * grid);
-    head->addWidget(first_);
-    head->addStretch(1);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(0);
-    rows->addLayout(head);
-    rows->addWidget(table_, 1);
+    head_->setContentsMargins(2 * grid, grid / 2, 2 * grid, grid / 2);
+    head_->setSpacing(grid / 2);
+    head_->addWidget(sentence_);
+    head_->addWidget(first_);
+    head_->addStretch(1);
+    auto* columns = new QHBoxLayout(this);
+    columns->setContentsMargins(0, 0, 0, 0);
+    columns->setSpacing(0);
+    columns->addLayout(head_);
+    columns->addWidget(table_, 1);
+    table_->setMinimumHeight(1);
     prepareTable(*table_, u"differences"_s);
     connect(table_, &QTableWidget::cellClicked, this,
             [this](int row, int) { workspace_.follow(fromQt(table_->item(row, 0)->text())); });
@@ -81,6 +85,19 @@ void DifferencesPanel::refresh() {
     const QString wide = workspace_.say(
         {"2 times in the log, charge ×2, refund ×2", "日志中 2 份，charge ×2，refund ×2"});
     fitTable(*table_, {u"billing/1000"_s, wide});
+    table_->setVisible(!rows.empty());
+    head_->setDirection(rows.empty() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    Q_EMIT refreshed();
+}
+
+int DifferencesPanel::neededHeight() const {
+    constexpr int rows_max = 4;
+    const int head = head_->sizeHint().height();
+    if (table_->rowCount() == 0) return head;
+    const QScrollBar* bar = table_->horizontalScrollBar();
+    const int frame = table_->horizontalHeader()->sizeHint().height() + grid / 2 +
+                      (bar->isVisible() ? bar->height() : 0);
+    return std::max(head, frame + std::min(table_->rowCount(), rows_max) * table_->rowHeight(0));
 }
 
 QString DifferencesPanel::textOf(const sim::Fate& fate) const {

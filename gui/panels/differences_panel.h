@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QLabel;
 class QTableWidget;
 class QToolButton;
@@ -17,6 +18,12 @@ class DifferencesPanel : public QWidget {
 public:
     DifferencesPanel(Workspace& workspace, Comparison& comparison, QWidget* parent = nullptr);
 
+    /// The height that shows its rows, or the first few of many.
+    int neededHeight() const;
+
+Q_SIGNALS:
+    void refreshed();
+
 protected:
     /// What is not in sight is not kept up to date.
     void showEvent(QShowEvent* event) override;
@@ -27,6 +34,7 @@ private:
 
     Workspace& workspace_;
     Comparison& comparison_;
+    QBoxLayout* head_;
     QLabel* sentence_;
     QToolButton* first_;
     QTableWidget* table_;
