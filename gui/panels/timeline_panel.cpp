@@ -1,6 +1,7 @@
 #include "gui/panels/timeline_panel.h"
 
 #include "gui/canvas/painter.h"
+#include "gui/engine/literal_text.h"
 #include "gui/engine/text.h"
 #include "gui/engine/truncated.h"
 #include "gui/panels/commands.h"
@@ -11,8 +12,10 @@
 #include "sim/tell/scene/event_sentence.h"
 #include "sim/tell/scene/visible.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QMenu>
 #include <QToolButton>
 
 #include <algorithm>
@@ -38,7 +41,8 @@ const std::vector<Face>& faces() {
     return all;
 }
 
-constexpr int branches_in_sight = 4;
+/// In a low window, the stage needs the height.
+int branchRowsMax(const QWidget& window) { return window.height() < 900 ? 2 : 4; }
 
 }  // namespace
 
@@ -47,11 +51,16 @@ TimelinePanel::TimelinePanel(Workspace& workspace, Commands& commands, QWidget* 
       workspace_(workspace),
       commands_(commands),
       canvas_(new Canvas(u"timeline"_s)),
-      rate_(new QLabel(this)) {
+      rate_(new QLabel(this)),
+      branches_(new QToolButton(this)) {
     setObjectName(u"transport"_s);
     setAttribute(Qt::WA_StyledBackground);
     rate_->setObjectName(u"rate"_s);
     rate_->setAlignment(Qt::AlignCenter);
+    branches_->setObjectName(u"branches"_s);
+    branches_->setFocusPolicy(Qt::StrongFocus);
+    connect(branches_, &QToolButton::clicked, this, &TimelinePanel::listBranches);
+    window()->installEventFilter(this);
 
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(grid, grid / 2, grid, grid / 2);
@@ -61,6 +70,7 @@ TimelinePanel::TimelinePanel(Workspace& workspace, Commands& commands, QWidget* 
         row->addWidget(button(face.command));
     }
     row->addSpacing(grid);
+    row->addWidget(branches_);
     row->addWidget(canvas_, 1);
     row->addSpacing(grid);
     row->addWidget(button(u"slower"_s));
@@ -122,6 +132,7 @@ QToolButton* TimelinePanel::button(const QString& command) {
 void TimelinePanel::retranslate() {
     seen_.clear();  // marks have words
     planned_run_.reset();
+    branches_->setText(workspace_.say({"Branches…", "分支…"}));
     showTime();
     showPace();
 }
@@ -153,15 +164,34 @@ void TimelinePanel::setActing(bool acting) {
 
 void TimelinePanel::fitHeight() {
     const auto& theme = workspace_.theme();
-    const int rows =
-        acting_ ? 1
-                : std::clamp(static_cast<int>(workspace_.branches().size()), 1, branches_in_sight);
+    const auto count = static_cast<int>(workspace_.branches().size());
+    const int rows = acting_ ? 1 : std::clamp(count, 1, branchRowsMax(*window()));
+    branches_->setVisible(!acting_ && count > rows);
     // The line of the clock, a line a branch, the labels of time.
     const double row = std::max(theme.small * 1.5, 20.0);
     const double one = theme.small * 4.6;
     const double several = theme.text * 1.5 + theme.small * 1.5 + rows * row + grid;
     canvas_->setFixedHeight(static_cast<int>(rows == 1 ? one : std::max(one, several)));
     canvas_->refresh();
+}
+
+bool TimelinePanel::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize) fitHeight();
+    return QWidget::eventFilter(watched, event);
+}
+
+void TimelinePanel::listBranches() {
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (int index = 0; const Branch& branch : workspace_.branches()) {
+        QAction* action = menu->addAction(literalMenuText(toQt(branch.name)));
+        action->setObjectName(u"branch:%1"_s.arg(index));
+        action->setCheckable(true);
+        action->setChecked(index == workspace_.currentBranch());
+        connect(action, &QAction::triggered, this, [this, index] { workspace_.goToBranch(index); });
+        ++index;
+    }
+    menu->popup(branches_->mapToGlobal(QPoint(0, -menu->sizeHint().height())));
 }
 
 void TimelinePanel::showTime() {
@@ -287,6 +317,14 @@ void TimelinePanel::addFaultsToCome(sim::scene::TimelineState& state) {
             state.marks.push_back(mark);
 }
 
+void TimelinePanel::zoomToActivity(sim::scene::TimelineState& state) {
+    if (zoomed_run_ != workspace_.sharedRecording()) {
+        zoomed_run_ = workspace_.sharedRecording();
+        active_until_ = sim::end_of_activity(*zoomed_run_);
+    }
+    if (active_until_ && state.cursor <= *active_until_) state.horizon = *active_until_;
+}
+
 sim::scene::TimelineState TimelinePanel::state() {
     sim::scene::TimelineState state;
     if (!workspace_.isOpen()) return state;
@@ -323,6 +361,7 @@ sim::scene::TimelineState TimelinePanel::state() {
                                seen_[i].violations->end());
     }
     if (acting_ && playback.recording().edits().empty()) addFaultsToCome(state);
+    if (acting_) zoomToActivity(state);
     if (branches.size() == 1) state.branches.clear();
     return state;
 }

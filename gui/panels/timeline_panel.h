@@ -25,9 +25,12 @@ public:
 
     Canvas& canvas() { return *canvas_; }
 
-    /// While a person is to act: the whole run is there to be gone to, and only the present branch
-    /// is shown, so that what stands above does not move when another one comes.
+    /// While a person is to act: the future can be clicked, an idle end of the run is omitted until
+    /// the cursor is there, and only the current branch is shown, so that the stage keeps its size.
     void setActing(bool acting);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     QToolButton* button(const QString& command);
@@ -36,6 +39,8 @@ private:
     void showTime();
     void showPace();
     void fitHeight();
+    void listBranches();
+    void zoomToActivity(sim::scene::TimelineState& state);
     void press(const QString& entity, QPointF place);
     void scrub(QPointF place);
     void collectMarks();
@@ -57,11 +62,14 @@ private:
     Commands& commands_;
     Canvas* canvas_;
     QLabel* rate_;
+    QToolButton* branches_;  ///< shown if some branches have no row
     std::vector<QToolButton*> buttons_;
     std::vector<Seen> seen_;  // by branch
     bool acting_ = false;
     RecordingPtr planned_run_;  // of `planned_`
     std::vector<sim::scene::TimelineMark> planned_;
+    RecordingPtr zoomed_run_;  // of `active_until_`
+    std::optional<core::Instant> active_until_;
 };
 
 }  // namespace brokerscope::gui

@@ -25,4 +25,24 @@ std::optional<scene::TimelineMark> timeline_mark(const trace::Event& event,
     return mark;
 }
 
+std::optional<core::Instant> end_of_activity(const Recording& recording) {
+    TraceReader reader(recording.store());
+    core::Instant last{0};
+    core::Instant end{0};
+    for (std::size_t place = reader.lower_bound(last); place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        const auto* entered = std::get_if<trace::RunPhase>(&event.payload);
+        if (entered != nullptr && entered->phase >= trace::Phase::audit) break;
+        end = event.time;
+        // Followers learn the last high watermark only when an idle fetch times out.
+        const bool is_routine = entered != nullptr ||
+                                std::holds_alternative<trace::MessageSent>(event.payload) ||
+                                std::holds_alternative<trace::MessageDelivered>(event.payload) ||
+                                std::holds_alternative<trace::HwAdvanced>(event.payload);
+        if (!is_routine && scene::is_visible(event)) last = event.time;
+    }
+    if (last.ns == 0 || last.ns > end.ns / 2) return std::nullopt;
+    return core::Instant{last.ns + last.ns / 10};
+}
+
 }  // namespace brokerscope::sim

@@ -212,6 +212,7 @@ Frame Viewer::frame(scene::Size size, scene::Size timeline) {
 scene::TimelineState Viewer::timeline_state() {
     if (!marks_) {
         marks_.emplace();
+        active_until_ = end_of_activity(*recording());
         TraceReader& reader = reel_->reader();
         for (std::size_t place = reel_->first_place(); place < reader.size(); ++place)
             if (auto mark = timeline_mark(reader.at(place), *recording(), context_.language))
@@ -225,6 +226,8 @@ scene::TimelineState Viewer::timeline_state() {
     if (future_ == Future::shown) state.horizon = recording()->end();
     if (future_ == Future::faults)
         state.horizon = std::max(state.horizon, lesson::end_of(*recording()).time);
+    if (future_ == Future::faults && active_until_ && state.cursor <= *active_until_)
+        state.horizon = *active_until_;
     const trace::EventId seen = reel_->position().event;
     for (const scene::TimelineMark& mark : *marks_)
         if (future_ == Future::shown || mark.time < reel_->furthest() ||

@@ -108,6 +108,7 @@ private:
     std::string disk_node_;
     std::optional<Sought> sought_;
     std::optional<std::vector<scene::TimelineMark>> marks_;
+    std::optional<core::Instant> active_until_;  ///< set with `marks_`
 };
 
 }  // namespace brokerscope::sim::web
