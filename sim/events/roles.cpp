@@ -204,7 +204,11 @@ bool Roles::names_node(const scenario::NodeRefs& refs, trace::Name node) const {
 bool Roles::names_broker(const scenario::NodeRefs& refs, std::int64_t id) const {
     if (id < 0 || id > INT32_MAX) return false;
     const trace::Name broker = broker_named(static_cast<std::int32_t>(id));
-    return broker != trace::Name{} && names_node(refs, broker);
+    if (broker != trace::Name{}) return names_node(refs, broker);
+    // The events of the quorum have the node IDs of controllers.
+    return std::ranges::any_of(scenario_.cluster.controllers, [&](const scenario::Controller& one) {
+        return one.node_id.value == id && names_node(refs, names_.intern(one.id));
+    });
 }
 
 }  // namespace brokerscope::sim

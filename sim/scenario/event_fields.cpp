@@ -36,7 +36,9 @@ constexpr std::size_t enumerators<trace::Outcome> = 2;
 template <>
 constexpr std::size_t enumerators<trace::Departure> = 4;
 template <>
-constexpr std::size_t enumerators<trace::Rebalance> = 4;
+constexpr std::size_t enumerators<trace::Rebalance> = 5;
+template <>
+constexpr std::size_t enumerators<trace::VoterState> = 6;
 template <>
 constexpr std::size_t enumerators<trace::TxnState> = 7;
 template <>

@@ -15,9 +15,19 @@ namespace {
 
 ShapedValue nodes_view(const Node& node) { return {&node, nodes_shape, node.place}; }
 
+bool is_controller(const NodeRef& ref) {
+    using Kind = NodeRef::Kind;
+    return ref.kind == Kind::controller || ref.kind == Kind::controllers ||
+           ref.kind == Kind::standby ||
+           ((ref.kind == Kind::id || ref.kind == Kind::any) && ref.name.starts_with("controller"));
+}
+
 class ConditionReader {
 public:
-    explicit ConditionReader(const DeclaredNames& names) : names_(names) {}
+    ConditionReader(const DeclaredNames& names, const EventKind& kind)
+        : names_(names),
+          is_of_quorum_(kind.name == core::trace::VoterChanged::kind_name ||
+                        kind.name == core::trace::VoteCast::kind_name) {}
 
     /// The value that a field of this type must have; nothing if it is malformed.
     std::optional<FieldCondition::Value> value(const EventField& field, const Node& node) {
@@ -58,11 +68,13 @@ private:
     std::optional<FieldCondition::Value> broker(const Node& node) {
         if (node.scalar == "none") return std::int64_t{core::no_broker.value};
         NodeRefs brokers = read_nodes(nodes_view(node), names_);
-        for (const NodeRef& ref : brokers) names_.check_broker(ref, node.place);
+        for (const NodeRef& ref : brokers)
+            if (!is_of_quorum_ || !is_controller(ref)) names_.check_broker(ref, node.place);
         return brokers;
     }
 
     const DeclaredNames& names_;
+    bool is_of_quorum_;  ///< the node IDs in the event are those of controllers
 };
 
 }  // namespace
@@ -90,7 +102,11 @@ std::vector<FieldCondition> read_conditions(const ShapedValue& view, const Event
         if (field == nullptr || std::ranges::find(beside, entry.key) != beside.end()) continue;
         if (kind.name.starts_with("message.") && entry.key == "topic")
             names.check_topic(entry.value.scalar, entry.value.place);
-        if (auto value = ConditionReader(names).value(*field, entry.value))
+        if (kind.name == core::trace::VoterChanged::kind_name && entry.key == "state" &&
+            entry.value.scalar == "leader")
+            names.reject(entry.value.place,
+                         "a new leader has no voter.changed: use quorum.elected");
+        if (auto value = ConditionReader(names, kind).value(*field, entry.value))
             conditions.push_back({field->index, std::string(field->name), std::move(*value)});
     }
     std::ranges::sort(conditions, {}, &FieldCondition::field);
