@@ -99,6 +99,8 @@ private:
         } else if (const auto stop = find_stop(*step.until, other)) {
             done.stop_beside = stop;
             done.stop = at_time(stop->time + head_start(one, other, stop->time), one);
+            const auto own = find_stop(*step.until, one);
+            if (own && follows_closely(*own, *done.stop, compare)) done.stop = own;
         }
         if (compare.question) {
             const core::Instant end = done.stop_beside.value_or(Stop{}).time;
@@ -200,6 +202,17 @@ private:
         const auto second = find_event(sent, 1, other);
         if (!first || !second || first->time <= stop || second->time > stop) return {};
         return first->time - second->time;
+    }
+
+    /// Would the first run miss its own `until` event only by chance? A longer delay is a result of
+    /// the comparison, and so is a short one if it compares latencies.
+    static bool follows_closely(const Stop& own, const Stop& stop, const Compare& compare) {
+        if (own.event <= stop.event) return false;
+        const core::Duration delay = own.time - stop.time;
+        if (delay < core::milliseconds(1)) return true;
+        return delay <= core::milliseconds(200) && delay.ns <= stop.time.ns / 10 &&
+               std::ranges::none_of(
+                   compare.look, [](const std::string& name) { return name.contains("latency"); });
     }
 
     static Stop at_time(core::Instant time, const Recording& recording) {

@@ -3,6 +3,7 @@
 #include "sim/lesson/model/load.h"
 #include "sim/lesson/play/player.h"
 #include "sim/lesson/play/solution.h"
+#include "sim/scenario/load.h"
 #include "sim/session/library.h"
 
 #include <gmock/gmock.h>
@@ -62,6 +63,41 @@ TEST(Solution, refutes_a_claim_that_a_search_could_not) {
     const std::size_t step = solvable_step(prepared->lesson);
     EXPECT_EQ(run_solution(*prepared, step).done.size(), 3U);
     EXPECT_EQ(run_solution(*prepared, step - 1).counterexample, nullptr);  // really impossible
+}
+
+TEST(Stop, can_name_the_state_of_a_voter_and_its_leader) {
+    const auto run = library_lesson("electing-a-controller")->runs[0];
+    const auto load = [&](const std::string& event) {
+        return scenario::load_fault("{when: {" + event + "}, do: {crash: broker-2}}",
+                                    run->scenario());
+    };
+    const auto occurs = [&](const std::string& event) {
+        const StopAt stop{.event = std::get<scenario::OnEvent>(load(event).value().trigger).event};
+        return find_stop(stop, *run).has_value();
+    };
+    EXPECT_TRUE(occurs("voter.changed: {state: candidate, leader: none}"));
+    EXPECT_FALSE(occurs("voter.changed: {state: follower, leader: none}"));
+    EXPECT_TRUE(occurs("voter.changed: {state: follower, leader: 'controller()'}"));
+    EXPECT_FALSE(
+        occurs("voter.changed: {state: follower, node: controller-2, leader: controller-2}"));
+    EXPECT_TRUE(occurs("vote.cast: {candidate: [controller-1, controller-2, controller-3]}"));
+    EXPECT_FALSE(load("voter.changed: {state: leader}"));
+    EXPECT_FALSE(load("voter.changed: {leader: shop}"));
+    EXPECT_FALSE(load("leader.elected: {leader: controller-1}"));
+}
+
+TEST(Stop, of_a_comparison_includes_the_event_in_both_runs_unless_its_delay_is_the_point) {
+    const auto first_run_has_it = [](std::string_view id, std::size_t index) {
+        const auto prepared = library_lesson(id);
+        const PreparedStep& step = prepared->steps[index];
+        const auto own =
+            find_stop(prepared->lesson.steps[index].until.value(), *prepared->runs[step.run]);
+        return own.value().event <= step.stop.value().event;
+    };
+    EXPECT_TRUE(first_run_has_it("when-is-it-safe", 7));
+    EXPECT_TRUE(first_run_has_it("moving-a-partition", 4));
+    EXPECT_FALSE(first_run_has_it("life-of-a-record", 8)) << "acks=1 responds earlier";
+    EXPECT_FALSE(first_run_has_it("the-poison", 5)) << "the first run is blocked for seconds";
 }
 
 }  // namespace
