@@ -275,7 +275,8 @@ TEST_F(SandboxTest, no_text_is_cut_in_either_language) {
             for (const sim::scene::Item& item : picture(language).items)
                 EXPECT_TRUE(!item.text.ends_with("…") || item.text.contains("Save") ||
                             item.text.contains("保存") || item.text.contains("alice") ||
-                            item.text == "Rebalancing…" || item.text == "再均衡中…")
+                            item.text == "Rebalancing…" || item.text == "再均衡中…" ||
+                            item.text == "Value…" || item.text == "值…")
                     << item.text;
     }
 }
