@@ -355,9 +355,11 @@ TEST(Story, the_presenters_caption_is_at_least_32_pixels_high) {
 TEST(Story, two_runs_side_by_side_on_one_clock) {
     ScriptedWindow it;
     it.lines({"open dup-lost-response", "wait idle", "click button:compare",
-              "choose variant:idempotence", "wait idle", "seek 15ms", "refuse shop/3", "key End",
-              "expect 2 times in the log, charge ×2", "expect once in the log, charge ×1",
-              "key Escape", "refuse 2 times in the log"});
+              "choose variant:idempotence", "wait idle", "seek 15ms"});
+    const auto* table = it.window.findChild<QTableWidget*>(QStringLiteral("differences"));
+    EXPECT_TRUE(table->findItems(QStringLiteral("shop/3"), Qt::MatchExactly).isEmpty());
+    it.lines({"key End", "expect 2 times in the log, charge ×2",
+              "expect once in the log, charge ×1", "key Escape", "refuse 2 times in the log"});
 }
 
 TEST(Story, the_palette_runs_what_is_typed) {
