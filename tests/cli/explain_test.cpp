@@ -464,6 +464,12 @@ TEST_F(Explain, a_consumer_that_is_blocked_in_a_commit_is_told_so) {
 
 TEST_F(Explain, a_fault_that_only_changes_the_reason_for_a_violation_is_not_needed) {
     expect_facts(sample("abort-before-a-fault.yaml"), {"No fault was needed"}, {"It needed"});
+    expect_facts(sample("reason-hidden-by-lost-message.yaml"), {"No fault was needed"});
+}
+
+TEST_F(Explain, sending_is_told_apart_from_arriving) {
+    expect_facts(sample("slow-early-commit.yaml"), {"sent its commit of offset 9"});
+    expect_facts(sample("request-never-left.yaml"), {"had left the process"}, {"was acknowledged"});
 }
 
 TEST_F(Explain, a_change_guarantees_nothing_while_inbox_entries_still_expire) {

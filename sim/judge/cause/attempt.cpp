@@ -63,6 +63,15 @@ bool keeps_expiry(const Harm& harm, const Change& change) {
     });
 }
 
+/// The records wait just as long, only somewhere else.
+bool moves_stall(const Harm& harm, const Outcome& before, const Outcome& after) {
+    return harm.stall && std::ranges::any_of(after.stalls, [&](const Stall& stall) {
+               return stall.partition == harm.stall->partition &&
+                      stall.length().ns * 2 > harm.amount &&
+                      value_of(harm_of(stall), before) * 2 < stall.length().ns;
+           });
+}
+
 bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& after) {
     // A record that the application sends or emits again counts as sent twice.
     const bool stops_resending =
@@ -166,7 +175,7 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
         const std::int64_t saved = after.report.counts.acked - before.report.counts.acked;
         attempt.value = left = std::max(left, harm.amount - std::max<std::int64_t>(saved, 0));
     }
-    if (left * 2 > harm.amount) return attempt;
+    if (left * 2 > harm.amount || moves_stall(harm, before, after)) return attempt;
     const auto row = std::ranges::find(after.report.checks, harm.name, &CheckRow::name);
     const bool has_row = harm.kind == Harm::Kind::check && row != after.report.checks.end();
     // No violations in a log that can no longer be read prove nothing.

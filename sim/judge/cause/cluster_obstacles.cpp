@@ -142,7 +142,7 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
     }
     Waits found;
     for (const trace::Name member : log.isr) {
-        if (member == log.leader) continue;
+        if (member == log.leader || log.end <= log.hw) continue;
         Wait follower = wait(For::follower, log.leader, text(member));
         follower.because = trouble_of(member);
         if (follower.because.empty()) continue;

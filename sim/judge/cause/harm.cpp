@@ -1,6 +1,7 @@
 #include "sim/judge/cause/harm.h"
 
 #include "sim/judge/cause/settings_in_force.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/scenario/check_table.h"
 #include "sim/scenario/metric_names.h"
 
@@ -251,6 +252,10 @@ std::int64_t measure(const Harm& harm, const Outcome& outcome) {
     return 0;
 }
 
+bool has_specific_reason(const Harm& harm) {
+    return !harm.reason.empty() && harm.reason != because::old_transactions;
+}
+
 bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& outcome) {
     const CheckRow* row = row_for(outcome.report, harm.name, harm.scope);
     if (row == nullptr) return false;
@@ -263,7 +268,7 @@ bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& ou
     return std::ranges::any_of(row->kinds, [&](const CheckRow::Kind& kind) {
         if (kind.first.consumer != example.consumer ||
             topic_of(kind.first.partition) != topic_of(example.partition) ||
-            (!harm.reason.empty() && kind.promise.because != harm.reason &&
+            (has_specific_reason(harm) && kind.promise.because != harm.reason &&
              (!example.event || kind.first.event != example.event)))
             return false;
         const std::string first = label_of(kind.first);

@@ -70,6 +70,8 @@ Harm harm_of(const Stall& stall);
 std::int64_t measure(const Harm& harm, const Outcome& outcome);
 /// The same as a user reads it: a figure's own value, a stall's length, otherwise `measure`.
 std::int64_t value_of(const Harm& harm, const Outcome& outcome);
+/// False if the reason covers every violation after any lost message, and so hides the real one.
+bool has_specific_reason(const Harm& harm);
 /// Whether a run does `harm`, a violation of a check, to the record that `example` is about.
 bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& outcome);
 

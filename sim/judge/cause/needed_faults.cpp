@@ -112,7 +112,7 @@ public:
 private:
     /// While some of the harm keeps its reason, the rest has not gone by getting another one.
     const Harm& counted_in(const Outcome& outcome) const {
-        const bool remains = measure(harm_, outcome) > 0 ||
+        const bool remains = !has_specific_reason(harm_) || measure(harm_, outcome) > 0 ||
                              (harm_.example && has_case(harm_, *harm_.example, outcome));
         return harm_.kind == Harm::Kind::check && remains ? similar_ : harm_;
     }

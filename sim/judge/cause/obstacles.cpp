@@ -211,9 +211,7 @@ private:
         Waits transaction = client != nullptr ? of_transaction(*client) : Waits{};
         if (!transaction.empty() && transaction.front().reason == For::markers) return transaction;
         found = of_requests(producer, core::ApiKey::produce, needs_all);
-        const bool is_unwritten = !found.empty() && found.front().reason == For::follower &&
-                                  !awaits(producer, now_.log(partition_).leader);
-        if (found.empty() || (is_unwritten && !transaction.empty())) found = std::move(transaction);
+        if (found.empty()) found = std::move(transaction);
         // An idempotent producer first needs a producer ID, which brokers get from the controller.
         if (found.empty() && needs_all && setting("enable.idempotence") == "true" &&
             !now_.node(producer).has_sent_batch) {
@@ -253,11 +251,27 @@ private:
         if (commit.because.empty()) commit.because = of_consumer_response(consumer);
         return commit.because.empty() ? Waits{} : Waits{commit};
     }
+    /// A processor does not poll until its transaction has ended.
+    Waits of_output(trace::Name consumer) {
+        const Situation::Node& node = now_.node(consumer);
+        const scenario::Client* client = scenario_.client(text(consumer));
+        if (node.written.empty() || client == nullptr ||
+            scenario::transactional_id_of(*client).empty())
+            return {};
+        Wait commit = wait(For::commit, consumer, client->id, {node.ending, {}});
+        commit.request = "EndTxn";
+        commit.because = of_transaction(*client);
+        for (const trace::Partition output : node.written)
+            if (commit.because.empty()) commit.because = of_partition(consumer, output, true);
+        if (commit.because.empty()) commit.because = of_consumer_response(consumer);
+        return node.ending == trace::no_event || commit.because.empty() ? Waits{} : Waits{commit};
+    }
     Waits of_consumer(trace::Name consumer) {
         Waits found = of_process(subject_, consumer);
+        if (found.empty()) found = of_commit(consumer);
+        if (found.empty()) found = of_output(consumer);
         if (found.empty()) found = of_requests(consumer, core::ApiKey::fetch, false);
         if (found.empty()) found = of_work(subject_, consumer);
-        if (found.empty()) found = of_commit(consumer);
         if (found.empty()) found = of_stable_offset(consumer);
         if (found.empty()) found = of_consumer_response(consumer);
         return found;

@@ -199,6 +199,13 @@ bool Situation::on_log_event(const trace::Event& event) {
         logs_[elected->partition].elected = event.id;
     } else if (const auto* leads = std::get_if<trace::LeaderStarted>(&event.payload)) {
         nodes_[event.node].known_leaders[leads->partition] = event.node;
+        logs_[leads->partition].end = leads->log_end_offset;
+        logs_[leads->partition].hw = leads->hw;
+    } else if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload)) {
+        if (Log& log = logs_[batch->partition]; log.leader == event.node)
+            log.end = batch->base_offset + batch->count;
+    } else if (const auto* commit = std::get_if<trace::HwAdvanced>(&event.payload)) {
+        if (Log& log = logs_[commit->partition]; log.leader == event.node) log.hw = commit->hw;
     } else if (const auto* follows = std::get_if<trace::FollowerStarted>(&event.payload)) {
         nodes_[event.node].known_leaders[follows->partition] = broker(follows->leader.value);
     } else if (const auto* shrunk = std::get_if<trace::IsrShrunk>(&event.payload)) {
@@ -267,6 +274,11 @@ bool Situation::on_transaction_event(const trace::Event& event) {
             changed->state == State::prepare_commit || changed->state == State::prepare_abort;
         transaction.decided = is_decided ? event.id : trace::no_event;
         if (!is_decided && changed->state != State::ongoing) transaction.partitions.clear();
+    } else if (std::holds_alternative<trace::TxnEnding>(event.payload)) {
+        nodes_[event.node].ending = event.id;
+    } else if (std::holds_alternative<trace::TxnEnded>(event.payload)) {
+        nodes_[event.node].ending = trace::no_event;
+        nodes_[event.node].written.clear();
     } else if (const auto* added = std::get_if<trace::TxnPartitionAdded>(&event.payload)) {
         transactions_[added->transactional_id].partitions.insert(added->partition);
     } else if (const auto* stable = std::get_if<trace::LsoChanged>(&event.payload)) {
@@ -305,6 +317,7 @@ bool Situation::on_client_event(const trace::Event& event) {
     } else if (const auto* learned = std::get_if<trace::LeaderLearned>(&event.payload)) {
         nodes_[event.node].known_leaders[learned->partition] = broker(learned->leader.value);
     } else if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
+        nodes_[event.node].written.insert(sent->partition);
         // The first leader that a client learns of has no event.
         nodes_[event.node].known_leaders.try_emplace(sent->partition,
                                                      logs_[sent->partition].leader);

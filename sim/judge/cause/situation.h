@@ -40,6 +40,8 @@ public:
         bool is_back = false;   ///< a broker, unfenced since it last started
         bool has_sent_batch = false;
         trace::EventId committing = trace::no_event;  ///< a commit that blocks the consumer
+        trace::EventId ending = trace::no_event;      ///< its transaction
+        std::set<trace::Partition> written;           ///< in that transaction
         std::vector<Request> unanswered;              ///< of a client, oldest first
         std::map<std::int32_t, Job> jobs;             ///< by worker
         std::map<trace::Partition, Job> failing;
@@ -57,6 +59,7 @@ public:
         std::set<trace::Name> replicas;
         trace::EventId elected = trace::no_event, isr_changed = trace::no_event;
         trace::EventId held_back = trace::no_event;  ///< its last stable offset, by a transaction
+        core::Offset end, hw;                        ///< of its leader
     };
     struct Transaction {
         trace::EventId decided = trace::no_event;

@@ -93,6 +93,16 @@ MESSAGE(fact_polled_after_handover,
     "{node} polled {record} from its old position, although the group had assigned {partition} to"
     " {owner}",
     "消费者组已把 {partition} 分配给 {owner}，{node} 却仍从原来的位置拉取了 {record}")
+MESSAGE(fact_never_left,
+    "Before the request with {record} had left the process, {event}",
+    "带有 {record} 的请求还没有离开进程，{event}")
+MESSAGE(fact_aged_in_producer,
+    "Retention goes by a record's timestamp, and {record} had waited {length} in its producer "
+    "before it was written",
+    "保留策略依据消息的时间戳，而 {record} 写入之前已在生产者中等了 {length}")
+MESSAGE(fact_commit_sent_early,
+    "{node} sent its commit of offset {offset}{how} before it had processed {record}",
+    "{node} 还没有处理 {record}，就发出了对偏移量 {offset} 的提交{how}")
 MESSAGE(fact_acked_single_replica,
     "{node} acknowledged {record} as the only replica of {partition}",
     "{node} 确认了 {record}，而它是 {partition} 唯一的副本")

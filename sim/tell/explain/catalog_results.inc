@@ -5,6 +5,9 @@
 // violation without a record.
 MESSAGE(head_lost_acked, "{record} was acknowledged to {sender}, but is not in {partition}",
     "{sender} 收到了 {record} 的确认，但它不在 {partition} 中")
+MESSAGE(head_lost_unconfirmed,
+    "{sender} counted {record} as sent (acks=0), but it is not in {partition}",
+    "{sender} 认为 {record} 已发送（acks=0），但它不在 {partition} 中")
 MESSAGE(head_lost_delivery,
     "{record} was written to {partition} at offset {first}, but {who} skipped it without polling "
     "it",
@@ -156,6 +159,9 @@ MESSAGE(life_unsent, "{record} never reached a producer's buffer",
 MESSAGE(summary_facts, "{facts}", "{facts}")
 MESSAGE(summary_faults, "The cause is {faults}", "原因是{faults}")
 MESSAGE(summary_faults_and_facts, "The cause is {faults}: {facts}", "原因是{faults}：{facts}")
+MESSAGE(summary_mainly,
+    "The main cause is {faults}: {facts}",
+    "主要原因是{faults}：{facts}")
 MESSAGE(summary_either, "Such cases are caused by {faults}, and independently by {others}",
     "原因是{faults}；{others}也能单独造成它")
 MESSAGE(summary_either_and_facts,
@@ -211,8 +217,8 @@ MESSAGE(summary_no_fix, "No change that was tried prevents it", "试过的改动
 MESSAGE(summary_no_proven_fix, "No rerun proves that one of the changes tried prevents it",
     "没有哪次重新运行能证明试过的改动可以避免它")
 MESSAGE(why_processed_later,
-    "{record} was processed after that commit, so it was not lost",
-    "{record} 在这次提交之后得到了处理，所以并没有丢失")
+    "{record} was processed in the end, so it was not lost",
+    "{record} 最终得到了处理，所以并没有丢失")
 MESSAGE(why_no_fault, "No fault was needed: the configuration alone does it",
     "不需要任何故障：仅凭配置就会如此")
 MESSAGE(why_no_fault_rerun,

@@ -71,6 +71,9 @@ MESSAGE(fact_not_isolated,
 MESSAGE(word_offset_span,
     "offsets {first} … {last} of {partition}",
     "{partition} 的偏移量 {first} … {last}")
+MESSAGE(wait_transaction_end,
+    "{whom} did not poll while it waited {length} to end a transaction",
+    "{whom} 等待事务结束用了 {length}，其间没有拉取消息")
 MESSAGE(fact_lso_held,
     "A consumer with isolation.level=read_committed cannot read past an open transaction in "
     "{partition}",
@@ -153,6 +156,9 @@ MESSAGE(head_hung_txn,
 MESSAGE(head_eos_loop,
     "{who} did not write exactly one committed result for {record}",
     "{who} 没有为 {record} 恰好写出一条已提交的结果")
+MESSAGE(head_result_for_aborted,
+    "{who} committed a result for {record}, which is in an aborted transaction",
+    "{record} 所在的事务已中止，{who} 却为它提交了结果")
 MESSAGE(head_write_cycle,
     "The transactions with {record} and {other} both committed, but their records interleave "
     "(G0)",

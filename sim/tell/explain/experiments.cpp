@@ -299,7 +299,9 @@ std::string Experiments::settings_text(const cause::Change& change, bool as_they
             owner = words_.say(Message::word_topic, {{"topic", setting.target}});
         if (owner.empty()) owner = words_.say(Message::word_the_cluster);
         if (owners.empty() || owners.back().first != owner) owners.push_back({owner, {}});
-        owners.back().second.push_back(setting_text(setting, as_they_were));
+        if (std::string text = setting_text(setting, as_they_were);
+            !contains(owners.back().second, text))
+            owners.back().second.push_back(std::move(text));
     }
     std::vector<std::string> parts;
     parts.reserve(owners.size());

@@ -261,6 +261,9 @@ void Explainer::tell_cause(const Experiments& experiments, const std::vector<Fac
     else if (!others.empty())
         add_to_summary(facts.empty() ? Message::summary_either : Message::summary_either_and_facts,
                        cause);
+    else if (!faults.empty() && !facts.empty() && contains(check_names, made_.check) &&
+             needed.without_any > 0)
+        add_to_summary(Message::summary_mainly, cause);
     else if (!faults.empty())
         add_to_summary(facts.empty() ? Message::summary_faults : Message::summary_faults_and_facts,
                        cause);

@@ -38,7 +38,11 @@ Message violation_message(const cause::Harm& harm, const Subject& subject, const
     if (fate->is_aborted && fate->readable.empty() && !words.is_real(fate->id.client)) {
         if (harm.name == Check::ghost_effect) return Message::head_row_aborted;
         if (harm.name == Check::lost_unheard) return Message::head_aborted_unheard;
+        if (harm.name == Check::eos_loop) return Message::head_result_for_aborted;
     }
+    if (harm.name == Check::lost_acked &&
+        words.setting(words.name(fate->id.client), "acks", "") == "0")
+        return Message::head_lost_unconfirmed;
     if (harm.name == Check::ghost_effect && fate->readable.empty()) return Message::head_row_alone;
     if (harm.name == Check::lost_unheard && words.is_real(fate->id.client))
         return Message::head_lost_unheard_real;

@@ -35,12 +35,15 @@ private:
         std::optional<Step> finished;
         std::int32_t worker = 0;
         core::Instant taken;
+        std::optional<Fact> early_commit;  ///< that was sent before it was finished
+        std::optional<Step> early_step;
     };
     struct Progress {
         std::int32_t sends = 0, attempts = 0;
         bool pending = false;      ///< the producer has no final result yet
         bool restarted = false;    ///< the producer's process ended after the last send
         bool send_failed = false;  ///< send() itself failed
+        bool has_left = false;     ///< a request with it has reached the network
         bool has_row = false;      ///< in the producer's database
         bool was_removed = false;  ///< by retention, compaction or a deletion
         core::Instant sent, written;

@@ -304,6 +304,22 @@ void Slicer::on(const trace::CommitSent& fact) {
         auto_committing_.insert(event_->node);
     else
         auto_committing_.erase(event_->node);
+    const std::string* group = aspects_ == aspect::skipped ? group_of(event_->node) : nullptr;
+    if (group == nullptr) return;
+    for_each_record([&] {
+        const auto read = progress().readings.find(*group);
+        if (read == progress().readings.end()) return;
+        Reading& state = read->second;
+        if (state.finished || state.partition != fact.partition || state.offset >= fact.offset)
+            return;
+        const Arguments how{{"how", words_.aside(fact.automatic ? "enable.auto.commit" : "")}};
+        state.early_step = step(Message::fact_commit_sent_early, how);
+        state.early_commit = {
+            place_,
+            3,
+            words_.state(Message::fact_commit_sent_early, with_record(how), event_),
+            {event_->id}};
+    });
 }
 
 void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
@@ -330,6 +346,11 @@ void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
              Message::fact_committed_unpolled, arguments);
     else if (!read->second.finished && processes(fact.client))
         note(aspect::skipped, 3, Message::fact_committed_unprocessed, arguments);
+    else if (const Reading& state = read->second;
+             state.finished && state.early_commit && state.early_step) {
+        slice_.facts.push_back(*state.early_commit);
+        steps_.push_back(*state.early_step);
+    }
 }
 
 void Slicer::on(const trace::OffsetsCommitted& fact) {

@@ -204,7 +204,9 @@ void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset 
         if (fact == Message::fact_deleted_by_time && limit &&
             age.ns / 1'000'000 < scenario::parse_integer(*limit).value_or(0))
             note(aspect::erased | aspect::skipped | aspect::delayed, 3,
-                 Message::fact_retention_uses_timestamps);
+                 writing.written - writing.sent > age ? Message::fact_aged_in_producer
+                                                      : Message::fact_retention_uses_timestamps,
+                 {{"length", duration_text(writing.written - writing.sent)}});
     });
 }
 

@@ -30,7 +30,10 @@ void Slicer::interrupt_sends(const std::string& event, bool ends_process) {
             note(unwritten | rewritten | reordered, 2, Message::fact_broker_interrupted,
                  {{"event", event}});
         if (fate().id.client != event_->node || !ends_process || place_ < fate().first) return;
-        if (sending.pending)
+        if (sending.attempts > 0 && !sending.has_left && fate().writes.empty() &&
+            !words_.is_real(event_->node))
+            note(unwritten | erased | unpaired, 3, Message::fact_never_left, {{"event", event}});
+        else if (sending.pending)
             note(rewritten | reordered | (place_ < fate().last_send ? 0 : unwritten | unpaired), 3,
                  sending.attempts == 0 ? Message::fact_ended_in_buffer
                                        : Message::fact_ended_in_flight,
@@ -112,7 +115,10 @@ void Slicer::about(const trace::BatchSplit&) {
     note(unwritten | reordered, 2, Message::fact_split);
 }
 
-void Slicer::about(const trace::MessageSent& fact) { watched_[fact.message] = {fact, record_}; }
+void Slicer::about(const trace::MessageSent& fact) {
+    watched_[fact.message] = {fact, record_};
+    progress().has_left = true;
+}
 
 void Slicer::about(const trace::ProduceHandled& fact) {
     if (fact.duplicate) tell(Message::step_deduplicated);
@@ -148,9 +154,10 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
         error == ErrorCode::out_of_order_sequence_number && request &&
         leadership.forgotten.contains(request->producer_id))
         note(aspects, Fact::weight_max, Message::fact_sequence_lost);
-    // Finding the new leader is quick, so it rarely is what makes a send fail.
-    const bool is_detour =
-        error == ErrorCode::not_leader_or_follower && (aspects_ & unwritten) != 0;
+    // These errors pass quickly, so they rarely are what makes a send fail.
+    const bool is_detour = (error == ErrorCode::not_leader_or_follower ||
+                            error == ErrorCode::concurrent_transactions) &&
+                           (aspects_ & unwritten) != 0;
     note(aspects | (is_written ? rewritten : 0), is_detour ? 2 : 3,
          is_written ? Message::fact_error_after_write : Message::fact_rejected, arguments);
 }

@@ -143,7 +143,7 @@ void Slicer::on(const trace::TxnEnding& fact) {
         const scenario::Client* client = words_.scenario.client(words_.names.text(own.client));
         const bool goes_on = own.is_output && client != nullptr && client->consumer &&
                              !client->consumer->process.rewinds;
-        note(of_outcome, goes_on ? 3 : 2,
+        note(of_outcome, goes_on ? Fact::weight_max : 2,
              goes_on ? Message::fact_aborts_without_rewind : Message::fact_aborts,
              arguments_of(own, words_));
     });
@@ -168,7 +168,7 @@ void Slicer::on(const trace::TxnFailed& fact) {
         tell(message);
         Arguments arguments = arguments_of(own, words_);
         arguments.emplace_back("meaning", words_.error(core::to_string(fact.error)));
-        if ((aspects_ & aspect::unwritten) == 0)
+        if ((aspects_ & aspect::unwritten) == 0 && !own.is_decided)
             note(of_outcome, 3, Message::fact_transaction_failed, arguments);
     });
     if (steps_.size() == told && focus_.nodes.contains(event_->node)) tell(message);

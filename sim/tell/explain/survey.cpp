@@ -154,6 +154,13 @@ private:
             polled.emplace_back(fact.offset, fact.offset);
         polled.back().second = fact.offset + fact.count;
     }
+    /// No consumer has to poll a marker or an aborted record.
+    void on(const trace::MarkerAppended& fact) {
+        const bool aborts = !fact.commit && fact.first_offset >= core::Offset{0};
+        if (fact.role == trace::Role::leader)
+            polled_[fact.partition].emplace_back(aborts ? fact.first_offset : fact.offset,
+                                                 fact.offset + 1);
+    }
     void on(const trace::LogStartAdvanced& fact) {
         core::Offset& start = starts_[fact.partition];
         start = std::max(start, fact.log_start_offset);

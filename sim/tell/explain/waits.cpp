@@ -45,7 +45,8 @@ Message message_for(const cause::Wait& wait) {
         case For::markers: return Message::wait_markers;
         case For::transaction_coordinator: return Message::wait_transaction_coordinator;
         case For::open_transaction: return Message::wait_open_transaction;
-        case For::commit: return Message::wait_commit;
+        case For::commit:
+            return wait.request.empty() ? Message::wait_commit : Message::wait_transaction_end;
         case For::retries: return Message::wait_retries;
     }
     return Message::wait_down;
@@ -182,6 +183,11 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
         const trace::Event& event = reader.at(place);
         wait.to = event.time;
         const bool is_long = wait.length() >= core::seconds(1);
+        // A consumer is not late for a record that is not in the log yet.
+        if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload);
+            batch && batch->role == trace::Role::leader && batch->partition == at.partition &&
+            batch->base_offset <= at.offset)
+            wait.from = event.time;
         const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
         if (reset && reset->partition == at.partition && reset->to > at.offset &&
             is_ours(event.node))

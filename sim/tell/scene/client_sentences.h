@@ -17,7 +17,7 @@ struct ClientSentences : SentenceWriter {
                    node(), own(fact.record, fact.count), in(fact.partition), fact.batch.value);
     }
     std::string operator()(const trace::RecordRefused& fact) const {
-        return say({"send() fails immediately for {}: {}", "{} 的 send() 立即失败：{}"},
+        return say({"send() fails for {}: {}", "{} 的 send() 失败：{}"},
                    own(fact.record, fact.count), core::to_string(fact.error));
     }
     std::string operator()(const trace::BatchSent& fact) const {

@@ -243,7 +243,7 @@ struct RecapSentences : SentenceWriter {
         if (fact.error == core::ErrorCode::request_timed_out)
             return tell({"send() fails for {1}: no buffer space or metadata",
                          "{1} 的 send() 失败：没有缓冲区空间或元数据"});
-        return tell({"send() fails immediately for {1}: {2}", "{1} 的 send() 立即失败：{2}"},
+        return tell({"send() fails for {1}: {2}", "{1} 的 send() 失败：{2}"},
                     core::to_string(fact.error));
     }
     std::string operator()(const trace::BatchSent& fact) const {
