@@ -329,7 +329,8 @@ expect: {}
 
 TEST_F(Explain, a_restarted_producer_does_not_send_the_request_of_its_previous_process) {
     expect_facts(sample("crash-before-request-leaves.yaml"),
-                 {"Before shop/3 was acknowledged, shop crashed"}, {"writes shop/3", "ompaction"});
+                 {"Before the request with shop/3 had left the process, shop crashed"},
+                 {"writes shop/3", "ompaction"});
 }
 
 TEST_F(Explain, the_summary_names_a_batch_that_overtook_the_first_one) {
@@ -387,7 +388,7 @@ TEST_F(Explain, a_reason_that_is_over_or_came_too_late_is_not_given) {
 
 TEST_F(Explain, what_only_adds_cases_or_never_happened_is_not_the_cause) {
     expect_facts(sample("skipped-anyway.yaml"),
-                 {"lost-delivery: shop/14 ", "The cause is fault 0"});
+                 {"lost-delivery: shop/14 ", "The main cause is fault 0"});
     expect_facts(sample("redelivered-before-the-fault.yaml"),
                  {"also happens without faults, but more often with fault 1"});
     expect_facts(sample("never-aborts.yaml"), {"read_uncommitted"},

@@ -108,7 +108,10 @@ TEST(NeededFaults, DoesNotMistakeViolationsWithAnotherReasonForTheSameHarm) {
     run.reruns.run = [&](const scenario::Scenario&, std::uint64_t) {
         Rerun relabeled{.outcome = run.outcome};
         for (CheckRow& row : relabeled.outcome.report.checks)
-            for (CheckRow::Kind& kind : row.kinds) kind.promise.because = "another reason";
+            for (CheckRow::Kind& kind : row.kinds) {
+                kind.promise.because = "another reason";
+                kind.first.event = kind.first.event.value_or(0) + 1;
+            }
         return relabeled;
     };
     EXPECT_THAT(run.needed("dup-log").sufficient, ElementsAre(0));

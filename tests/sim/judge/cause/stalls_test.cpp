@@ -191,8 +191,8 @@ faults: [{at: 1s, do: {power-loss: broker-2}, for: 60s}]
 expect: {}
 )",
                  "shop");
-    EXPECT_EQ(shop.chain({For::down}).whom, "broker-2");
-    EXPECT_GT(shop.chain({For::down}).length(), core::seconds(5));
+    EXPECT_EQ(shop.chain({For::stale_metadata, For::down}).whom, "broker-2");
+    EXPECT_GT(shop.chain({For::stale_metadata, For::down}).length(), core::seconds(5));
 }
 
 TEST(Stalls, IdleTimeIsNoStall) {
