@@ -344,8 +344,7 @@ private:
             const bool is_setup = action == "reset-offsets" ? polls_.empty() : batches_.empty();
             return {has_own_line(action), fact.fault, is_setup ? -55 : 0};
         } else if constexpr (std::is_same_v<Fact, FaultEnded>) {
-            return {has_own_line(action_of(fact.fault)) && !is_settling_,
-                    actions_[fact.fault].value};
+            return {has_own_line(action_of(fact.fault)) && !is_settling_, fact.fault};
         } else if constexpr (std::is_same_v<Fact, FaultTouched>) {
             const std::string_view action = action_of(fact.fault);
             const Flight* flight = run_.flights.find(fact.message);

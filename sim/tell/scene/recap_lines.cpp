@@ -223,7 +223,11 @@ struct RecapSentences : SentenceWriter {
             if (text.ends_with(colon)) text.erase(text.size() - colon.size());
         return text;
     }
-    std::string operator()(const trace::FaultEnded&) const {
+    std::string operator()(const trace::FaultEnded& fact) const {
+        if (const std::string link = target_of({.fault = fact.fault});
+            line.other == "cut" && !link.empty())
+            return say({"the cut ends: {}", "网络恢复：{}"},
+                       target_in_words(link, teller.language));
         for (const auto& [action, words] : recovery_lines)
             if (line.other.starts_with(action)) return say(words);
         const bool of_network = line.other == "cut" || line.other == "partition" ||

@@ -221,6 +221,7 @@ DrawList stage(const Moment& moment, const Look& look) {
     draw_controllers(parts);
     draw_brokers(parts);
     draw_clients(parts);
+    draw_calls(parts);
     draw_score(parts);
     draw_legend(parts);
     draw_flights(parts);

@@ -425,9 +425,11 @@ void draw_service(StageParts& parts, const StagePlace& place, const scenario::Se
     ServiceView counts;
     for (const ServiceView& one : parts.moment.view.services())
         if (parts.name(one.node) == service.id) counts = one;
+    // Open calls include those in flight and those that are being rejected.
     const std::string waiting =
         parts.fill({"waiting {} of {}", "等待 {}，上限 {}"},
-                   {fmt::format("{}", counts.open), fmt::format("{}", service.queue)});
+                   {fmt::format("{}", std::min<std::int64_t>(counts.open, service.queue)),
+                    fmt::format("{}", service.queue)});
     const std::string refused =
         parts.fill({"rejected {}", "拒绝 {}"}, {fmt::format("{}", counts.refused)});
     parts.sketch.begin(EntityKind::node, fmt::format("node:{}", place.node), place.rect, place.node,

@@ -166,4 +166,18 @@ void draw_links(StageParts& parts) {
     }
 }
 
+void draw_calls(StageParts& parts) {
+    const scenario::Scenario& scenario = parts.moment.scenario;
+    if (scenario.services.empty()) return;
+    for (const auto& [pair, link] : links_of(parts)) {
+        const bool is_call =
+            scenario.service(pair.first) != nullptr || scenario.service(pair.second) != nullptr;
+        if (!is_call || !link.busy || link.there != Barrier::none || link.back != Barrier::none)
+            continue;
+        if (const std::vector<Point> way = parts.layout.way(pair.first, pair.second);
+            way.size() > 1)
+            parts.sketch.polyline(way, {parts.theme().in_sync, parts.line() * 1.5});
+    }
+}
+
 }  // namespace brokerscope::sim::scene

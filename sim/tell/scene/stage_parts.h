@@ -98,6 +98,8 @@ bool is_down(const NodeView* node);
 bool is_routine(core::ApiKey api);
 
 void draw_links(StageParts& parts);
+/// A direct call passes over the brokers. Behind them it would seem to go through them.
+void draw_calls(StageParts& parts);
 void draw_controllers(StageParts& parts);
 void draw_brokers(StageParts& parts);
 /// What the offsets below a log take of its row.

@@ -48,6 +48,18 @@ TEST(Recap, the_event_of_the_stop_is_a_callout_below_its_node) {
     EXPECT_FALSE(draws(strip, "rejects")) << "that happens later";
 }
 
+TEST(Recap, the_end_of_a_cut_names_its_link) {
+    Film film(scenario_at("durability/repl-kip320-consumer-skips.yaml"));
+    const StopNotes notes = notes_at(film, film.behind("fault.ended"), true);
+    EXPECT_TRUE(draws(stop_notes(notes, strip_look(1366)), "the cut ends: broker-1"));
+}
+
+TEST(Stage, a_rejected_call_does_not_wait_in_the_queue) {
+    Film film(scenario_at("patterns/flow-peak-shaving.yaml"));
+    EXPECT_TRUE(draws(stage(film.behind("call.refused"), {light_theme(), "en", {1366, 356}}),
+                      "waiting 100 of 100"));
+}
+
 TEST(Recap, a_long_callout_drops_its_time_and_keeps_its_words) {
     const std::string text =
         "send() fails for 3952 records (#1 … #5000): no buffer space or metadata in a long while";
