@@ -473,6 +473,16 @@ TEST_F(Explain, sending_is_told_apart_from_arriving) {
     expect_facts(sample("request-never-left.yaml"), {"had left the process"}, {"was acknowledged"});
 }
 
+TEST_F(Explain, a_broker_that_is_down_reports_no_metrics) {
+    expect_facts(sample("no-metrics-while-down.yaml"), {"What its metrics would show"},
+                 {"broker-1 UnderReplicatedPartitions"});
+}
+
+TEST_F(Explain, the_isolation_level_is_not_blamed_for_a_committed_record) {
+    expect_facts(sample("committed-input-read-twice.yaml"), {"dup-effect"},
+                 {"whether or not its transaction"});
+}
+
 TEST_F(Explain, a_change_guarantees_nothing_while_inbox_entries_still_expire) {
     expect_facts(sample("inbox-expires-anyway.yaml"),
                  {"no guarantee for other runs: inbox entries"});

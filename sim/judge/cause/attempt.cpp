@@ -199,9 +199,10 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
     attempt.costs = costs_of(harm, before.report, after.report);
     attempt.side_effects = side_effects_of(harm, before, after);
     // Reading fewer records is the very purpose of read_committed.
-    const bool skips_aborted =
-        (harm.name == Check::aborted_read || harm.name == Check::dirty_read) &&
-        attempt.change.rows.size() == 1 && attempt.change.rows.front() == "read-committed";
+    const bool skips_aborted = (harm.name == Check::aborted_read ||
+                                harm.name == Check::dirty_read || harm.name == Check::eos_loop) &&
+                               attempt.change.rows.size() == 1 &&
+                               attempt.change.rows.front() == "read-committed";
     if (is_blind ||
         (!skips_aborted && avoids_work(attempt, before.report.counts, after.report.counts)))
         attempt.result = left == 0 ? Attempt::Result::avoids_work : Attempt::Result::does_not_help;

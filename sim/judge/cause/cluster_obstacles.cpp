@@ -92,7 +92,8 @@ Waits ClusterObstacles::of_broker(trace::Name who, trace::Name broker) {
     Wait registration = wait(For::registration, who, text(broker), node.changed);
     registration.because = of_peer(broker, now_.controller());
     // The controller rejects a new registration until the old session has expired.
-    if (!node.is_fenced) limit_by_brokers(registration, "broker.session.timeout.ms");
+    if (!node.is_fenced && registration.because.empty())
+        limit_by_brokers(registration, "broker.session.timeout.ms");
     return {registration};
 }
 

@@ -302,6 +302,10 @@ private:
 
     /// The search so far has counted cases. The one that is told may need other faults.
     void follow_example() {
+        // Failed sends are only counted: the one that is told may be among those that remain.
+        if (harm_.kind == Harm::Kind::failed_sends)
+            for (const std::int32_t fault : found_.sufficient)
+                found_.example_differs |= role_of(fault).role == Role::contributes;
         if ((!found_.example && !harm_.stall) || !found_.tested) return;
         const Faults faults = minus(found_.sufficient, repairs_);
         if (!harm_.stall) choose_example(faults);

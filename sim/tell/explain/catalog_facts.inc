@@ -471,8 +471,8 @@ MESSAGE(wait_slow_node, "The disk or CPU of {whom} was slow or stalled for {leng
 MESSAGE(wait_throttled, "{whom} throttled {who} for {length}{details}",
     "{whom} 对 {who} 限流了 {length}{details}")
 MESSAGE(wait_stale_metadata,
-    "For {length}, {who} had not learned that {whom} no longer led {partition}{details}",
-    "{who} 有 {length} 不知道 {whom} 已不再是 {partition} 的 Leader{details}")
+    "For {length}, {who} had not learned that {partition} had a new leader{details}",
+    "{who} 有 {length} 不知道 {partition} 换了 Leader{details}")
 MESSAGE(wait_commit,
     "{whom} was blocked in a synchronous offset commit for {length}{details}",
     "{whom} 阻塞在同步提交偏移量上，持续了 {length}{details}")

@@ -59,6 +59,8 @@ private:
                 std::string_view name) {
         PartitionState& state = partitions_[partition];
         state.in_sync = isr.count;
+        // The same change takes the leadership away.
+        if (std::ranges::count(isr.view(), state.leader.value) == 0) return;
         if (!state.was_moved) state.replicas = std::max<std::int32_t>(state.replicas, isr.count);
         // A leader counts the changes that it asked for, not those after a broker is fenced.
         const bool was_proposed =
@@ -102,9 +104,22 @@ private:
     void on(const trace::PartitionRevoked& fact) {
         if (positions_.erase({event_->node, fact.partition}) > 0) note_lag(event_->node);
     }
-    void on(const trace::NodeCrashed&) { forget_positions(); }
-    void on(const trace::NodeStopped&) { forget_positions(); }
-    void forget_positions() {
+    void on(const trace::NodeCrashed&) { end_process(); }
+    void on(const trace::NodeStopped&) { end_process(); }
+    void on(const trace::NodePaused&) { silent_.insert(here()); }
+    void on(const trace::NodeResumed&) { report_again(); }
+    void on(const trace::LeaderStarted&) { report_again(); }
+    void report_again() {
+        if (silent_.erase(here()) > 0) count_replicas();
+    }
+    /// A consumer moves past a marker without polling it.
+    void on(const trace::MarkerAppended& fact) {
+        const bool aborts = !fact.commit && fact.first_offset >= core::Offset{0};
+        skips_[{fact.partition, fact.offset}] = fact.offset + 1;
+        if (aborts) skips_[{fact.partition, fact.first_offset}] = fact.offset + 1;
+    }
+    void end_process() {
+        silent_.insert(here());
         if (std::erase_if(positions_,
                           [&](const auto& one) { return one.first.first == event_->node; }) > 0)
             note_lag(event_->node);
@@ -137,6 +152,8 @@ private:
     std::map<std::pair<trace::Name, trace::BatchNumber>, std::int32_t> counts_;
     std::map<std::pair<trace::Name, trace::Partition>, core::Offset> positions_;
     std::map<trace::Partition, core::Offset> ends_;
+    std::map<std::pair<trace::Partition, core::Offset>, core::Offset> skips_;
+    std::set<std::string> silent_;  ///< nodes that are down or paused
     std::map<std::pair<std::string, std::string>, std::size_t> places_;
     std::vector<MetricMove> gauges_;
 };
@@ -161,7 +178,7 @@ void Gauges::count_replicas() {
         behind[known.id] = below[known.id] = 0;
     for (const auto& [partition, state] : partitions_) {
         if (state.leader == core::no_broker) ++offline;
-        if (state.in_sync == 0) continue;  // the same change takes its leader away
+        if (silent_.contains(broker(state.leader))) continue;
         if (state.in_sync < state.replicas && state.leader != core::no_broker)
             ++behind[broker(state.leader)];
         if (state.in_sync < state.min_isr && state.leader != core::no_broker)
@@ -179,8 +196,11 @@ void Gauges::note_lag(trace::Name reader) {
     const std::string client(names_.text(reader));
     std::int64_t lag = 0;
     for (auto at = positions_.lower_bound({reader, {}});
-         at != positions_.end() && at->first.first == reader; ++at)
+         at != positions_.end() && at->first.first == reader; ++at) {
+        while (skips_.contains({at->first.second, at->second}))
+            at->second = skips_[{at->first.second, at->second}];
         lag = std::max<std::int64_t>(lag, ends_[at->first.second] - at->second);
+    }
     set(client, "records-lag-max",
         fmt::format("kafka.consumer:type=consumer-fetch-manager-metrics,client-id={}", client),
         lag);

@@ -393,6 +393,10 @@ void Slicer::reject_commit(trace::Name client, trace::Partition partition, core:
         const std::optional<core::Offset> at = offset_in(partition, *group);
         if (!at || offset <= *at || cursors_[{*group, partition}].committed > *at) return;
         matters = true;
+        // An error that ends the retries says more than the one that started them.
+        if (!core::is_retriable(error) &&
+            noted_.insert({Message::step_commit_failed, record_, trace::Name{}}).second)
+            noted_.erase({Message::fact_commit_failed, record_, trace::Name{}});
         note(aspect::reread, 3, Message::fact_commit_failed, arguments);
     });
     if (matters) tell(Message::step_commit_failed, arguments, std::string(core::to_string(error)));
@@ -442,6 +446,9 @@ void Slicer::on(const trace::MemberLeft& fact) {
     tell(find_message("step_member", how).value_or(Message::step_member_left), {},
          words_.name(fact.client));
     const Message past = find_message("past_member", how).value_or(Message::past_member_left);
+    if (past == Message::past_member_left &&
+        contains(steps_, Message::step_poll_overdue, &Step::message))
+        return;
     interrupt_reading(fact.client, words_.state(past, {}, event_).clause);
 }
 

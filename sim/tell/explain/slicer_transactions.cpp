@@ -74,10 +74,8 @@ void Slicer::note_isolation() {
     if (own == nullptr || words_.setting(words_.name(event_->node), "isolation.level",
                                          "read_uncommitted") != "read_uncommitted")
         return;
-    const bool is_ever_uncommitted = std::ranges::any_of(transactions_, [&](const Followed& one) {
-        return one.record == record_ && one.asked_commit != true;
-    });
-    if (is_ever_uncommitted || fate().is_aborted || aspects_ == aspect::undecided)
+    // If its only transaction commits, a read_committed consumer gets the record too.
+    if (fate().readable.empty() || fate().is_aborted || aspects_ == aspect::undecided)
         note(of_outcome | aspect::reordered, 3, Message::fact_read_uncommitted);
 }
 
