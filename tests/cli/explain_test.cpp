@@ -456,7 +456,7 @@ TEST_F(Explain, a_duplicate_is_told_with_what_came_before_it) {
 
 TEST_F(Explain, a_write_cycle_shows_both_orders) {
     expect_facts(sample("write-cycle.yaml"),
-                 {"not isolated from each other, and", "offsets 2 … 3 of orders/0"});
+                 {"not isolated from each other, and", "orders/0 (first at offset 2, last at 3)"});
 }
 
 TEST_F(Explain, a_consumer_that_is_blocked_in_a_commit_is_told_so) {
@@ -481,6 +481,13 @@ TEST_F(Explain, a_broker_that_is_down_reports_no_metrics) {
 TEST_F(Explain, the_isolation_level_is_not_blamed_for_a_committed_record) {
     expect_facts(sample("committed-input-read-twice.yaml"), {"dup-effect"},
                  {"whether or not its transaction"});
+}
+
+TEST_F(Explain, what_left_no_record_behind_causes_no_stall_or_duplicate) {
+    expect_facts(sample("aborted-input-is-not-waiting.yaml"), {"asks to abort"},
+                 {"Group pipeline made no progress"});
+    expect_facts(part(sample("intercepted-then-duplicated.yaml"), "dup-log", "What happened"),
+                 {"although it was already written"});
 }
 
 TEST_F(Explain, a_change_guarantees_nothing_while_inbox_entries_still_expire) {

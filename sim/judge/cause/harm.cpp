@@ -272,7 +272,7 @@ bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& ou
              (!example.event || kind.first.event != example.event)))
             return false;
         const std::string first = label_of(kind.first);
-        return first == label ||
+        return first == label || std::ranges::is_permutation(kind.first.records, example.records) ||
                (first.starts_with(sender) && std::ranges::count(kind.numbers, number) > 0);
     });
 }

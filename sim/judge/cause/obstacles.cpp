@@ -85,6 +85,13 @@ private:
             of_process(client, leader).empty())
             found = of_link(client, leader, api);
         if (found.empty()) found = of_partition(client, partition_, needs_commit);
+        // A leader that does not know of its successor keeps serving its old log.
+        if (api == core::ApiKey::fetch && !stale.empty()) {
+            const trace::Name former = now_.name(stale.front().whom);
+            stale.front().because = of_metadata(former, partition_);
+            if (!stale.front().because.empty() && of_peer(client, former, api).empty())
+                return stale;
+        }
         // An unanswered request to the previous leader says more, and `of_response` reports it.
         if (found.empty() && !stale.empty() && !awaits(client, now_.name(stale.front().whom))) {
             stale.front().because = of_peer(client, now_.name(stale.front().whom), api);
@@ -118,7 +125,8 @@ private:
                 continue;
             Wait response = wait(For::response, client, text(message.to), {request.event, {}});
             response.because = of_peer(client, message.to, message.api);
-            if (response.because.empty()) response.because = of_link(message.to, now_.controller());
+            if (response.because.empty() && message.api != core::ApiKey::fetch)
+                response.because = of_link(message.to, now_.controller());
             if (response.because.empty()) response.because = of_group_write(message);
             const bool is_held =
                 (message.api == core::ApiKey::fetch || message.api == core::ApiKey::join_group) &&

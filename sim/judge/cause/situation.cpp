@@ -297,9 +297,11 @@ bool Situation::on_client_event(const trace::Event& event) {
         node.jobs.erase(done->worker);
         const auto failing = node.failing.find(done->partition);
         const scenario::Client* client = scenario_.client(names_.text(event.node));
-        const bool retries = client != nullptr && client->consumer &&
-                             (client->consumer->process.on_error == scenario::OnError::retry ||
-                              client->consumer->process.on_error == scenario::OnError::park_key);
+        const bool retries =
+            client != nullptr && client->consumer &&
+            (!client->consumer->process.fails.empty() || client->consumer->process.emit.empty()) &&
+            (client->consumer->process.on_error == scenario::OnError::retry ||
+             client->consumer->process.on_error == scenario::OnError::park_key);
         if (done->failed && retries)
             node.failing.try_emplace(done->partition, done->partition, done->offset.value,
                                      event.id);

@@ -338,7 +338,9 @@ private:
     }
     void on(trace::Name node, const trace::RecordProcessed& fact) {
         const scenario::Process* process = node_of(node).process;
+        // An aborted transaction also counts as a failure of its input, but is not retried as one.
         const bool retries = fact.failed && process != nullptr &&
+                             (!process->fails.empty() || process->emit.empty()) &&
                              (process->on_error == scenario::OnError::retry ||
                               process->on_error == scenario::OnError::park_key);
         read(node, fact.partition, [&](Reading& reading) {

@@ -69,8 +69,8 @@ MESSAGE(fact_not_isolated,
     " while the one with {late} wrote to {late_in}",
     "事务之间互不隔离：{early} 所在的事务写入了 {early_in}，{late} 所在的事务写入了 {late_in}")
 MESSAGE(word_offset_span,
-    "offsets {first} … {last} of {partition}",
-    "{partition} 的偏移量 {first} … {last}")
+    "{partition} (first at offset {first}, last at {last})",
+    "{partition}（最早在偏移量 {first}，最晚在 {last}）")
 MESSAGE(wait_transaction_end,
     "{whom} did not poll while it waited {length} to end a transaction",
     "{whom} 等待事务结束用了 {length}，其间没有拉取消息")

@@ -149,9 +149,13 @@ void Slicer::about(const trace::RecordProcessed& fact) {
     Reading* state = reading();
     if (state == nullptr) return;
     if (fact.failed) {
+        const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
+        // The abort of its output has been told.
+        if (client != nullptr && client->consumer && client->consumer->process.fails.empty() &&
+            !client->consumer->process.emit.empty())
+            return;
         tell(Message::step_processing_failed);
         // An application that skips the record is done with it, whatever interrupts it later.
-        const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
         if (client != nullptr && client->consumer &&
             client->consumer->process.on_error == scenario::OnError::skip) {
             state->holders.erase(event_->node);

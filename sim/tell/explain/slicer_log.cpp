@@ -196,6 +196,9 @@ void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset 
         Arguments all = arguments;
         all.emplace_back("age", duration_text(age));
         tell(step, all);
+        if (aspects_ == aspect::skipped &&
+            noted_.contains({Message::fact_moved_past, record_, trace::Name{}}))
+            return;
         if (writing.sends == 1 &&
             noted_.contains({Message::fact_abort_marker, record_, trace::Name{}}))
             return;

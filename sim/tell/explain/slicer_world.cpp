@@ -146,9 +146,11 @@ void Slicer::tell_message(const Watched& watched, Message message, Message fact,
                                        {"to", words_.name(sent.to)}}));
     tell(message, arguments, std::string(trace::name_of(sent.kind)));
     using namespace aspect;
+    // A request that is intercepted writes nothing.
+    const unsigned repeats = is_request && fact == Message::fact_message_answered ? 0 : rewritten;
     // Once a send has its result, the producer ignores what becomes of its earlier attempts.
     if (watched.record)
-        note((progress().pending ? unwritten | rewritten | reordered | delayed : 0) |
+        note((progress().pending ? unwritten | repeats | reordered | delayed : 0) |
                  (is_request ? erased : 0),
              fact == Message::fact_message_answered ? 3 : 2, fact, arguments);
     else if (is_request)  // an offset commit takes effect without its response
