@@ -424,16 +424,17 @@ TEST_F(Explain, a_new_leader_that_once_had_the_record_is_told_with_how_it_lost_i
 
 TEST_F(Explain, a_stall_names_the_transaction_that_it_waited_for) {
     expect_facts(sample("marker-for-paused-leader.yaml"),
-                 {"to write the markers and complete a transaction of shop"}, {"Metadata request"});
+                 {"to write the markers and complete a transaction of shop"},
+                 {"Metadata responses"});
     expect_facts(sample("isolated-transaction-coordinator.yaml"),
-                 {"billing could not read past an open transaction"}, {"its Fetch request"});
+                 {"billing could not read past an open transaction"}, {"for Fetch responses"});
 }
 
 TEST_F(Explain, a_wait_is_for_the_node_that_was_in_the_way) {
     expect_facts(sample("silent-old-leader.yaml"),
-                 {"to its Produce request (request.timeout.ms=30000)"});
+                 {"for Produce responses from broker-2 for at least T (request.timeout.ms=30000)"});
     expect_facts(sample("follower-with-stale-metadata.yaml"), {"had not learned that"});
-    expect_facts(sample("retention-during-commit.yaml"), {"to its OffsetCommit request"},
+    expect_facts(sample("retention-during-commit.yaml"), {"for OffsetCommit responses"},
                  {"from offset 12 to 49"});
 }
 
@@ -488,6 +489,16 @@ TEST_F(Explain, what_left_no_record_behind_causes_no_stall_or_duplicate) {
                  {"Group pipeline made no progress"});
     expect_facts(part(sample("intercepted-then-duplicated.yaml"), "dup-log", "What happened"),
                  {"although it was already written"});
+}
+
+TEST_F(Explain, an_action_that_changes_nothing_or_only_undoes_another_is_not_needed) {
+    for (const char* file : {"reset-to-the-same-offset.yaml", "start-undoes-a-fault.yaml"})
+        expect_facts(sample(file), {"It needed fault"}, {"It needed fault 1"});
+}
+
+TEST_F(Explain, a_second_start_at_the_latest_offset_is_told_by_the_missing_commit) {
+    expect_facts(sample("first-commit-lost.yaml"), {"but no offset was stored"},
+                 {"stayed in the group"});
 }
 
 TEST_F(Explain, a_change_guarantees_nothing_while_inbox_entries_still_expire) {

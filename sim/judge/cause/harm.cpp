@@ -253,7 +253,9 @@ std::int64_t measure(const Harm& harm, const Outcome& outcome) {
 }
 
 bool has_specific_reason(const Harm& harm) {
-    return !harm.reason.empty() && harm.reason != because::old_transactions;
+    return !harm.reason.empty() && harm.reason != because::old_transactions &&
+           harm.reason != because::offsets_reset_forward &&
+           harm.reason != because::offsets_reset_back;
 }
 
 bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& outcome) {

@@ -233,8 +233,16 @@ private:
     void add_repairs() {
         if (lab_.is_half_spent() || repairs_.size() > tested_singly_max) return;
         test_singly(repairs_);
-        for (const std::int32_t fault : repairs_)
-            if (role_of(fault).role == Role::needed) found_.sufficient.push_back(fault);
+        for (const std::int32_t fault : repairs_) {
+            if (role_of(fault).role != Role::needed) continue;
+            // It may only undo a fault that is not needed either.
+            Faults dropped = minus(suspects_, found_.sufficient);
+            dropped.push_back(fault);
+            if (keeps_harm(outcome_of(lab_.run(without(dropped), left_for_fixes))))
+                role_of(fault).role = Role::irrelevant;
+            else
+                found_.sufficient.push_back(fault);
+        }
         std::ranges::sort(found_.sufficient);
     }
 

@@ -82,7 +82,7 @@ private:
         const bool is_starting = api == core::ApiKey::produce && !node.has_sent_batch &&
                                  !node.unanswered.empty() && !awaits(client, leader);
         if (leader != trace::Name{} && stale.empty() && !is_starting &&
-            of_process(client, leader).empty())
+            of_broker(client, leader).empty())
             found = of_link(client, leader, api);
         if (found.empty()) found = of_partition(client, partition_, needs_commit);
         // A leader that does not know of its successor keeps serving its old log.

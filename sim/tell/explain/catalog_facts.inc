@@ -103,6 +103,14 @@ MESSAGE(fact_aged_in_producer,
 MESSAGE(fact_commit_sent_early,
     "{node} sent its commit of offset {offset}{how} before it had processed {record}",
     "{node} 还没有处理 {record}，就发出了对偏移量 {offset} 的提交{how}")
+MESSAGE(fact_position_forgotten,
+    "The group had been at offset {before} of {partition}, but no offset was stored before the "
+    "partition was assigned again",
+    "消费者组原本读到了 {partition} 的偏移量 {before}，但分区重新分配之前没有保存任何偏移量")
+MESSAGE(fact_inbox_checked_first,
+    "The deduplication table did not have {record} when {node} checked it before processing "
+    "(inbox: check-first)",
+    "{node} 在处理前查询去重表时，表里没有 {record}（inbox: check-first）")
 MESSAGE(fact_acked_single_replica,
     "{node} acknowledged {record} as the only replica of {partition}",
     "{node} 确认了 {record}，而它是 {partition} 唯一的副本")
@@ -479,7 +487,7 @@ MESSAGE(wait_commit,
 MESSAGE(wait_retries, "{who} kept retrying a batch for {whom} for {length}{details}",
     "{who} 在 {length} 内不断重试发往 {whom} 的批次{details}")
 MESSAGE(wait_response,
-    "{who} waited {length} for the response of {whom} to its {request} request{details}",
+    "{who} was waiting for {request} responses from {whom} for {length}{details}",
     "{who} 等待 {whom} 的 {request} 响应，等了 {length}{details}")
 MESSAGE(wait_lost_request,
     "{whom} restarted, but {who} did not see its connection close and waited {length} for a "

@@ -227,7 +227,9 @@ std::int32_t KafkaLog::id_of(trace::Name node) const {
 std::string KafkaLog::client_prefix() const {
     const std::string name = words_.name(event_->node);
     const scenario::Client* client = words_.scenario.client(name);
-    const bool produces = client != nullptr && client->producer.has_value();
+    const bool produces = (client != nullptr && client->producer.has_value()) ||
+                          std::holds_alternative<trace::BatchRetried>(event_->payload) ||
+                          std::holds_alternative<trace::BatchFailed>(event_->payload);
     if (produces) return fmt::format("[Producer clientId={}] ", name);
     const std::string group = words_.group_of(event_->node);
     std::string instance = words_.setting(words_.name(event_->node), "group.instance.id", "");

@@ -142,6 +142,11 @@ void Slicer::about(const trace::RecordEffect& fact) {
     Reading* state = reading();
     if (state == nullptr) return;
     tell(state->effects++ > 0 ? Message::step_effect_again : Message::step_effect);
+    if (const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
+        state->effects > 1 && client != nullptr && client->consumer)
+        if (const auto& sink = client->consumer->process.sink;
+            sink && sink->inbox == scenario::Sink::Inbox::check_first)
+            note(aspect::reread | aspect::rewritten, 3, Message::fact_inbox_checked_first);
     finish_reading(*state, fact.worker);
 }
 
@@ -259,8 +264,13 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
         committed >= core::Offset{0} && (is_automatic || fact.to < committed))
         note(aspects, 3, Message::fact_commit_missing, {{"committed", committed}});
     const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
-    if (how == Message::moved_without_commit && was_polled && client != nullptr &&
-        client->consumer && client->consumer->process.commit.when == scenario::Commit::When::never)
+    const core::Offset before = cursors_[{group, fact.partition}].position;
+    const bool forgets = how == Message::moved_without_commit && before >= core::Offset{0} &&
+                         committed < core::Offset{0};
+    if (forgets && goes_past)
+        note(aspects, 3, Message::fact_position_forgotten, {{"before", before}});
+    if (forgets && client != nullptr && client->consumer &&
+        client->consumer->process.commit.when == scenario::Commit::When::never)
         note(aspects, Fact::weight_max, Message::fact_never_commits);
     if (how == Message::moved_out_of_range && fact.from == committed && client != nullptr &&
         client->profile == "sarama" && !words_.scenario.cluster.fixes.has(core::Fix::kip_207))
@@ -275,9 +285,9 @@ void Slicer::on(const trace::PositionReset& fact) {
     if (group == nullptr) return;
     readers_.insert(event_->node);
     Cursor& cursor = cursors_[{*group, fact.partition}];
-    cursor.position = fact.to;
     const std::size_t facts = slice_.facts.size();
     for_each_record([&] { note_reset(fact, *group); });
+    cursor.position = fact.to;
     if (slice_.facts.size() > facts) tell_commit(cursor);
     const std::string policy = words_.name(fact.policy);
     Message message = Message::step_position_set;

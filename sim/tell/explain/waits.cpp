@@ -179,7 +179,10 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
         .name = focus.consumer,
         .partition = words.partition(at.partition),
         .from = reader.at(fate.first).time};
-    for (Place place = fate.first; place < reader.size(); ++place) {
+    // A consumer that starts again without a committed offset skips records however soon it is
+    // back.
+    bool is_late_start = !focus.needed_faults.empty();
+    for (Place place = 0; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         wait.to = event.time;
         const bool is_long = wait.length() >= core::seconds(1);
@@ -189,9 +192,11 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
             batch->base_offset <= at.offset)
             wait.from = event.time;
         const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
-        if (reset && reset->partition == at.partition && reset->to > at.offset &&
-            is_ours(event.node))
-            return is_long && !focus.needed_faults.empty() ? std::optional(wait) : std::nullopt;
+        if (reset && reset->partition == at.partition && is_ours(event.node)) {
+            if (reset->to > at.offset)
+                return is_long && is_late_start ? std::optional(wait) : std::nullopt;
+            is_late_start = false;
+        }
         const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);
         if (start && start->partition == at.partition && start->log_start_offset > at.offset)
             return is_long ? std::optional(wait) : std::nullopt;
