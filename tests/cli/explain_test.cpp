@@ -501,6 +501,12 @@ TEST_F(Explain, a_second_start_at_the_latest_offset_is_told_by_the_missing_commi
                  {"stayed in the group"});
 }
 
+TEST_F(Explain, a_node_logs_and_measures_only_what_it_knows) {
+    expect_facts(sample("isolated-leader-shrinks-its-isr.yaml"), {"Shrinking ISR from 3,4,5 to 3"});
+    expect_facts(sample("offline-partitions.yaml"), {"OfflinePartitionsCount"},
+                 {"broker-1 OfflinePartitionsCount"});
+}
+
 TEST_F(Explain, a_change_guarantees_nothing_while_inbox_entries_still_expire) {
     expect_facts(sample("inbox-expires-anyway.yaml"),
                  {"no guarantee for other runs: inbox entries"});

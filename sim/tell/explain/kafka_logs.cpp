@@ -207,6 +207,7 @@ private:
     std::map<trace::Partition, PartitionState> states_;
     std::set<std::pair<trace::Name, trace::Partition>> proposers_;  ///< of an ISR change
     std::map<std::pair<trace::Name, trace::Partition>, KnownLeader> leader_of_;
+    std::map<std::pair<trace::Name, trace::Partition>, trace::BrokerList> own_isr_;
     std::set<trace::Name> stopped_;
     std::map<trace::Name, core::Instant> offsets_fetched_;
     std::map<std::pair<trace::Name, trace::BatchNumber>, Attempt> attempts_;
@@ -496,7 +497,7 @@ void KafkaLog::on(const trace::BrokerFenced& fact) {
 
 void KafkaLog::on(const trace::IsrProposed& fact) {
     if (!concerns(fact.partition)) return;
-    const trace::BrokerList& was = states_[fact.partition].isr;
+    const trace::BrokerList& was = own_isr_[{event_->node, fact.partition}];
     const std::string prefix = fmt::format("[Partition {} broker={}] ",
                                            topic_partition(fact.partition), id_of(event_->node));
     proposers_.emplace(event_->node, fact.partition);
@@ -514,6 +515,7 @@ void KafkaLog::on(const trace::IsrProposed& fact) {
 
 /// Partition.handleAlterPartitionUpdate logs only the changes that the leader asked for.
 void KafkaLog::on(const trace::IsrAdopted& fact) {
+    own_isr_[{event_->node, fact.partition}] = fact.isr;
     if (proposers_.erase({event_->node, fact.partition}) == 0) return;
     add("INFO", partition_log,
         fmt::format("[Partition {} broker={}] ISR updated to {} {} and version updated to {}",
@@ -522,6 +524,7 @@ void KafkaLog::on(const trace::IsrAdopted& fact) {
 }
 
 void KafkaLog::on(const trace::LeaderStarted& fact) {
+    own_isr_[{event_->node, fact.partition}] = fact.isr;
     const std::string previous =
         previous_leader(fact.partition, {core::BrokerId{id_of(event_->node)}, fact.epoch});
     if (!concerns(fact.partition)) return;

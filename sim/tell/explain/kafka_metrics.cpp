@@ -45,6 +45,7 @@ private:
 
     void on(const trace::LeaderElected& fact) {
         PartitionState& state = partitions_[fact.partition];
+        controller_ = here();
         state.leader = fact.leader;
         state.proposed.reset();
         state.in_sync = fact.isr.count;
@@ -153,6 +154,7 @@ private:
     std::map<std::pair<trace::Name, trace::Partition>, core::Offset> positions_;
     std::map<trace::Partition, core::Offset> ends_;
     std::map<std::pair<trace::Partition, core::Offset>, core::Offset> skips_;
+    std::string controller_;        ///< that held the last election
     std::set<std::string> silent_;  ///< nodes that are down or paused
     std::map<std::pair<std::string, std::string>, std::size_t> places_;
     std::vector<MetricMove> gauges_;
@@ -188,7 +190,7 @@ void Gauges::count_replicas() {
         set(leader, "UnderReplicatedPartitions", std::string(replica_manager), count);
     for (const auto& [leader, count] : below)
         set(leader, "UnderMinIsrPartitionCount", std::string(replica_manager), count);
-    set(here(), "OfflinePartitionsCount", "kafka.controller:type=KafkaController", offline);
+    set(controller_, "OfflinePartitionsCount", "kafka.controller:type=KafkaController", offline);
 }
 
 /// The largest lag among the partitions that the consumer still reads.

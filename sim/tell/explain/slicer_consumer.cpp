@@ -267,7 +267,7 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
     const core::Offset before = cursors_[{group, fact.partition}].position;
     const bool forgets = how == Message::moved_without_commit && before >= core::Offset{0} &&
                          committed < core::Offset{0};
-    if (forgets && goes_past)
+    if (forgets && goes_past && before <= offset_)
         note(aspects, 3, Message::fact_position_forgotten, {{"before", before}});
     if (forgets && client != nullptr && client->consumer &&
         client->consumer->process.commit.when == scenario::Commit::When::never)

@@ -72,7 +72,8 @@ bool is_condition(const cause::Wait& wait) {
                                   For::transaction_coordinator,
                                   For::open_transaction,
                                   For::commit,
-                                  For::session_timeout};
+                                  For::session_timeout,
+                                  For::failing_record};
     return contains(conditions, wait.reason);
 }
 
