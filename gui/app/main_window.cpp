@@ -69,6 +69,18 @@ QFrame* hairline(QWidget* parent) {
     return line;
 }
 
+/// A toast that stays off the current page or, on `run_page`, off its `stage`.
+Toast* makeToast(QWidget& parent, const QStackedWidget* pages, const QWidget* run_page,
+                 const QWidget* stage) {
+    auto* toast = new Toast(parent);
+    toast->keepClear(stage);
+    QObject::connect(pages, &QStackedWidget::currentChanged, toast, [=] {
+        const QWidget* page = pages->currentWidget();
+        toast->keepClear(page == run_page ? stage : page);
+    });
+    return toast;
+}
+
 }  // namespace
 
 MainWindow::MainWindow(Workspace& workspace, QWidget* parent)
@@ -203,12 +215,7 @@ void MainWindow::layOut() {
     rows->addWidget(serve_);
     rows->addWidget(pages_, 1);
     setCentralWidget(whole);
-    toast_ = new Toast(*whole);
-    toast_->keepClear(world_);
-    connect(pages_, &QStackedWidget::currentChanged, toast_, [this] {
-        const QWidget* page = pages_->currentWidget();
-        toast_->keepClear(page == down_ ? world_ : page);
-    });
+    toast_ = makeToast(*whole, pages_, down_, world_);
     setMinimumSize(80 * grid, 50 * grid);
 }
 
