@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -33,18 +34,40 @@ public:
         } else if (std::holds_alternative<trace::RowWritten>(event.payload) ||
                    std::holds_alternative<trace::DiskSynced>(event.payload)) {
             nanoseconds_ += per_durable_write;
-        } else if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload)) {
-            failures[{event.node, failed->error}] += failed->count;
-        } else if (const auto* refused = std::get_if<trace::RecordRefused>(&event.payload)) {
-            failures[{event.node, refused->error}] += refused->count;
+        } else {
+            follow_sends(event);
         }
     }
     std::uint64_t work() const { return static_cast<std::uint64_t>(nanoseconds_ / 1000); }
 
     cause::StallFinder stalls;
-    std::map<std::pair<trace::Name, core::ErrorCode>, std::int64_t> failures;
+    std::map<std::pair<trace::Name, core::ErrorCode>, std::vector<std::int64_t>> failures;
 
 private:
+    void follow_sends(const trace::Event& event) {
+        const auto add = [](std::vector<std::int64_t>& numbers, const auto& records) {
+            for (std::int64_t i = 0; i < records.count; ++i)
+                numbers.push_back(records.record.value + i);
+        };
+        if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
+            std::vector<std::int64_t>& batch = batches_[{event.node, sent->batch}];
+            if (sent->index == 0) batch.clear();
+            add(batch, *sent);
+        } else if (const auto* split = std::get_if<trace::BatchSplit>(&event.payload)) {
+            const auto part = batches_[{event.node, split->batch}] |
+                              std::views::drop(split->index) | std::views::take(split->count);
+            batches_[{event.node, split->into}] = std::vector(part.begin(), part.end());
+        } else if (const auto* acked = std::get_if<trace::BatchAcknowledged>(&event.payload)) {
+            batches_.erase({event.node, acked->batch});
+        } else if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload)) {
+            std::ranges::copy(batches_[{event.node, failed->batch}],
+                              std::back_inserter(failures[{event.node, failed->error}]));
+        } else if (const auto* refused = std::get_if<trace::RecordRefused>(&event.payload)) {
+            add(failures[{event.node, refused->error}], *refused);
+        }
+    }
+
+    std::map<std::pair<trace::Name, trace::BatchNumber>, std::vector<std::int64_t>> batches_;
     // Fitted to the CPU time of random scenarios. `per_run` includes preparing the scenario.
     static constexpr std::int64_t per_run = 3'000'000, per_event = 2000, per_byte = 3,
                                   per_fetched_partition = 180, per_replica_start = 30'000,
@@ -76,9 +99,12 @@ cause::Rerun rerun(scenario::Scenario scenario, std::uint64_t work_max, core::In
     if (!run.boot_error().empty()) return {.end = End::no_boot, .work = listener.work()};
     cause::Rerun made{.outcome = {run.report(), listener.stalls.stalls()}, .work = listener.work()};
     made.outcome.report.events = run.events();
-    for (const auto& [key, count] : listener.failures)
-        made.outcome.failures[{std::string(run.world().names().text(key.first)),
-                               std::string(core::to_string(key.second))}] = count;
+    for (auto& [key, records] : listener.failures) {
+        const std::pair names(std::string(run.world().names().text(key.first)),
+                              std::string(core::to_string(key.second)));
+        made.outcome.failures[names] = std::ssize(records);
+        made.outcome.failed_records[names] = std::move(records);
+    }
     return made;
 }
 

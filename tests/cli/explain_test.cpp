@@ -1,6 +1,6 @@
 // What `explain` says: one explanation in full, and the key facts of many others.
 
-#include "tests/support/shell.h"
+#include "tests/cli/explain_fixture.h"
 
 #include <gmock/gmock.h>
 
@@ -12,53 +12,6 @@
 
 namespace brokerscope::test {
 namespace {
-
-using testing::HasSubstr;
-using testing::Not;
-
-/// The text on one line, without event numbers and times, which a change elsewhere may move.
-std::string words_of(const std::string& text) {
-    static const std::regex ids(R"( ?\[#[#\d\s]*\])"), times(R"(\d+\.\d+ [um]?s\b)"),
-        stamps(R"(:\d\d,\d{3}\])"), waits(R"(\d+ ?ms)"), gaps(R"(\s+)");
-    std::string words = std::regex_replace(text, gaps, " ");
-    words = std::regex_replace(words, ids, "");
-    words = std::regex_replace(words, times, "T");
-    words = std::regex_replace(words, stamps, "]");
-    return std::regex_replace(words, waits, "T");
-}
-
-/// From one heading to the next.
-std::string part(const std::string& text, const std::string& from, const std::string& to) {
-    const std::size_t start = text.find(from);
-    return start == std::string::npos ? "" : text.substr(start, text.find(to, start) - start);
-}
-std::string story_of(const std::string& text) { return part(text, " What happened ", " Why "); }
-std::string why_of(const std::string& text) { return part(text, " Why ", " What would have "); }
-
-void expect_facts(const std::string& text, std::initializer_list<const char*> facts,
-                  std::initializer_list<const char*> absent = {}) {
-    for (const char* fact : facts) EXPECT_THAT(text, HasSubstr(fact));
-    for (const char* fact : absent) EXPECT_THAT(text, Not(HasSubstr(fact)));
-}
-
-class Explain : public ::testing::Test {
-protected:
-    std::string explain(const std::string& arguments) {
-        const Output output = run_brokerscope("explain " + arguments, folder_.path());
-        EXPECT_EQ(output.exit, 0) << output.text;
-        EXPECT_FALSE(std::regex_search(output.text, std::regex(R"(\{[a-z_]+\})"))) << output.text;
-        return words_of(output.text);
-    }
-    std::string sample(const std::string& arguments) {
-        return explain(BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/explain/" + arguments);
-    }
-    std::string written(const std::string& body, const std::string& options = "") {
-        std::ofstream(folder_.path() + "/case.yaml")
-            << "scenario: case\ntitle: Case\nexpect: {}" << body;
-        return explain("case.yaml " + options);
-    }
-    TemporaryFolder folder_;
-};
 
 TEST_F(Explain, a_lost_response_in_full) {
     const std::string text =
@@ -252,7 +205,7 @@ faults:
   - {at: 2500ms, do: {power-loss: broker-1}, for: 1s}
 )",
                                      "--check stall");
-    expect_facts(text, {"broker-1 restarted, but shop did not see its connection close",
+    expect_facts(text, {"shop did not see its connection close when broker-1 went down",
                         "attempt 1 failed with REQUEST_TIMED_OUT", "receives an acknowledgment"});
 }
 
@@ -348,7 +301,7 @@ TEST_F(Explain, metrics_forget_a_revoked_partition_and_a_removed_replica) {
     const auto ends_above_zero = [&](const char* file, const std::string& metric) {
         return std::regex_search(sample(file), std::regex(metric + R"( \d+ → \d+ → [1-9])"));
     };
-    EXPECT_FALSE(ends_above_zero("revoked-partition.yaml", "billing-1 records-lag-max"));
+    EXPECT_FALSE(ends_above_zero("revoked-partition.yaml", "billing-1 records-lag"));
     EXPECT_FALSE(ends_above_zero("moved-partition.yaml", "UnderReplicatedPartitions"));
 }
 
@@ -388,9 +341,9 @@ TEST_F(Explain, a_reason_that_is_over_or_came_too_late_is_not_given) {
 
 TEST_F(Explain, what_only_adds_cases_or_never_happened_is_not_the_cause) {
     expect_facts(sample("skipped-anyway.yaml"),
-                 {"lost-delivery: shop/14 ", "The main cause is fault 0"});
-    expect_facts(sample("redelivered-before-the-fault.yaml"),
-                 {"also happens without faults, but more often with fault 1"});
+                 {"lost-delivery: shop/14 ", "partly due to fault 0"}, {"The cause is"});
+    expect_facts(sample("redelivered-before-the-fault.yaml"), {"dup-delivery: shop/27 ", "fault 1"},
+                 {"The cause is"});
     expect_facts(sample("never-aborts.yaml"), {"read_uncommitted"},
                  {"does not rewind after an abort (explained"});
     expect_facts(sample("fewer-resends.yaml"), {"replication.factor=3"}, {"proves little"});
@@ -408,13 +361,13 @@ TEST_F(Explain, the_story_is_that_of_the_copy_that_was_harmed) {
 
 TEST_F(Explain, a_fault_is_not_dismissed_because_another_record_is_lost_without_it) {
     expect_facts(sample("another-record-instead.yaml"),
-                 {"This case needed fault 1", "and fault 5 (a leader election",
-                  "Other cases of this kind occur with only fault 1"},
+                 {"This case comes from fault 1", "and fault 5 (a leader election",
+                  "For harm of this kind, fault 1"},
                  {"Not needed"});
 }
 
 TEST_F(Explain, a_stall_names_its_own_faults_although_fewer_cause_another_stall) {
-    expect_facts(sample("stall-of-three-crashes.yaml"), {"This case needed fault 0 (a crash"});
+    expect_facts(sample("stall-of-three-crashes.yaml"), {"This case comes from fault 0 (a crash"});
 }
 
 TEST_F(Explain, a_new_leader_that_once_had_the_record_is_told_with_how_it_lost_it) {

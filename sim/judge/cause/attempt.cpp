@@ -5,6 +5,7 @@
 #include "sim/judge/guarantee/promises.h"
 
 #include <algorithm>
+#include "sim/scenario/transactions.h"
 
 namespace brokerscope::sim::cause {
 
@@ -72,7 +73,32 @@ bool moves_stall(const Harm& harm, const Outcome& before, const Outcome& after) 
            });
 }
 
-bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& after) {
+/// Such an application calls send() more often the more goes wrong.
+bool resends(const scenario::Client& client) {
+    if (!client.producer) return client.consumer && !client.consumer->process.emit.empty();
+    return client.producer->on_failure == scenario::OnFailure::resend ||
+           std::ranges::count(client.producer->database, scenario::DatabaseSpec::Write::outbox,
+                              &scenario::DatabaseSpec::write) > 0;
+}
+
+/// Sends that no longer fail have to succeed. They may only be waiting when the rerun ends.
+bool postpones_failures(const Harm& harm, std::int64_t left, const scenario::Scenario& changed,
+                        const Report& before, const Report& after) {
+    const auto was = std::ranges::find(before.clients, harm.who, &ClientRow::name);
+    const auto is = std::ranges::find(after.clients, harm.who, &ClientRow::name);
+    const scenario::Client* client = changed.client(harm.who);
+    if (harm.kind != Harm::Kind::failed_sends || was == before.clients.end() ||
+        is == after.clients.end() || client == nullptr)
+        return false;
+    const std::int64_t saved = is->counts.acked - was->counts.acked;
+    if (resends(*client) || !scenario::transactional_id_of(*client).empty())
+        return saved <= 0 &&
+               is->counts.sent > is->counts.acked + is->counts.failed + is->counts.unknown;
+    return saved * 2 < harm.amount - left;
+}
+
+bool avoids_work(const Attempt& attempt, const scenario::Scenario& changed, const Counts& before,
+                 const Counts& after) {
     // A record that the application sends or emits again counts as sent twice.
     const bool stops_resending =
         std::ranges::any_of(attempt.change.settings, [](const Setting& one) {
@@ -82,7 +108,11 @@ bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& aft
     const bool has_fewer_failures = after.acked >= before.acked &&
                                     after.failed + after.unknown < before.failed + before.unknown &&
                                     after.acked == after.sent;
-    if (!stops_resending && !has_fewer_failures && after.sent * 10 < before.sent * 9) return true;
+    const bool may_resend_less =
+        std::ranges::any_of(changed.clients, resends) && after.acked * 4 >= before.acked * 3;
+    if (!stops_resending && !has_fewer_failures && !may_resend_less &&
+        after.sent * 10 < before.sent * 9)
+        return true;
     // Rejecting every write is a way to keep a guarantee, and it is reported as a cost.
     return !attempt.guaranteed &&
            ((before.acked > 0 && after.acked == 0) || (before.polled > 0 && after.polled == 0));
@@ -99,12 +129,13 @@ std::vector<Cost> costs_of(const Harm& harm, const Report& before, const Report&
     };
     const auto add_latency = [&](Cost::Kind kind, const std::string& metric) {
         if (!add_time(kind, metric + ".p50", core::microseconds(500)))
-            add_time(kind, metric + ".p99", core::milliseconds(100));
+            add_time(kind, metric + ".p99", core::milliseconds(10));
     };
     add_latency(Cost::Kind::ack_latency, "produce.latency");
-    // Records that a consumer used to skip arrive late, which is no cost of the change.
-    if (after.counts.polled <= before.counts.polled + before.counts.polled / 10)
-        add_latency(Cost::Kind::end_to_end_latency, "consume.latency");
+    add_latency(Cost::Kind::end_to_end_latency, "consume.latency");
+    if (!costs.empty() && costs.back().kind == Cost::Kind::end_to_end_latency)
+        costs.back().has_more_records =
+            after.counts.polled > before.counts.polled + before.counts.polled / 10;
     const std::int64_t failed_before = before.counts.failed + before.counts.unknown;
     const std::int64_t failed_after = after.counts.failed + after.counts.unknown;
     if (harm.kind != Harm::Kind::failed_sends && failed_after > failed_before + failed_before / 10)
@@ -120,6 +151,10 @@ std::vector<Cost> costs_of(const Harm& harm, const Report& before, const Report&
     const auto [is, metric] = most_unavailable(after);
     if (is - was >= std::max(was / 5, core::milliseconds(100).ns))
         costs.push_back({Cost::Kind::unavailability, metric, was, is});
+    // A send() that blocks, and a consumer that gets nothing, appear in no latency.
+    if (costs.empty() && after.virtual_time_ns > before.virtual_time_ns * 2 + core::seconds(60).ns)
+        costs.push_back(
+            {Cost::Kind::run_time, "duration", before.virtual_time_ns, after.virtual_time_ns});
     return costs;
 }
 
@@ -168,13 +203,9 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
         left = std::max(left, std::min(measure(skipped, after) - harm.others, harm.amount));
         attempt.value = left;
     }
-    // In an excerpt of a run, a send that has no result yet may still fail.
+
     const bool is_excerpt = before.report.verdict == RunVerdict::incomplete &&
                             after.report.verdict == RunVerdict::incomplete;
-    if (is_excerpt && harm.kind == Harm::Kind::failed_sends) {
-        const std::int64_t saved = after.report.counts.acked - before.report.counts.acked;
-        attempt.value = left = std::max(left, harm.amount - std::max<std::int64_t>(saved, 0));
-    }
     if (left * 2 > harm.amount || moves_stall(harm, before, after)) return attempt;
     const auto row = std::ranges::find(after.report.checks, harm.name, &CheckRow::name);
     const bool has_row = harm.kind == Harm::Kind::check && row != after.report.checks.end();
@@ -203,8 +234,15 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
                                 harm.name == Check::dirty_read || harm.name == Check::eos_loop) &&
                                attempt.change.rows.size() == 1 &&
                                attempt.change.rows.front() == "read-committed";
-    if (is_blind ||
-        (!skips_aborted && avoids_work(attempt, before.report.counts, after.report.counts)))
+    const bool stops_consumer =
+        after.report.counts.polled * 2 < before.report.counts.polled &&
+        std::ranges::any_of(attempt.side_effects, [](const SideEffect& one) {
+            return one.harm.kind == Harm::Kind::stopped;
+        });
+    if (is_blind || stops_consumer ||
+        postpones_failures(harm, left, changed, before.report, after.report) ||
+        (!skips_aborted &&
+         avoids_work(attempt, changed, before.report.counts, after.report.counts)))
         attempt.result = left == 0 ? Attempt::Result::avoids_work : Attempt::Result::does_not_help;
     else if (left > 0)
         attempt.result = Attempt::Result::reduces;

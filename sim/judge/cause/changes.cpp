@@ -120,7 +120,10 @@ std::vector<Change> changes_for(const scenario::Scenario& scenario, const Outcom
     const auto add = [&](std::span<const std::string_view> ids, const Relevance& cures) {
         int score = 0;
         for (const Symptom symptom : symptoms) score = std::max(score, cures.*symptom);
-        if (score == 0) return;
+        // A send that is repeated has still failed.
+        if (score == 0 ||
+            (harm.kind == Harm::Kind::failed_sends && ids.front() == "resend-failures"))
+            return;
         Change change = write_rows(empty, ids);
         // A combination with one effective row is that row.
         if (change.rows.size() >= std::min<std::size_t>(ids.size(), 2))

@@ -1,4 +1,4 @@
-// The rows of the table of changes that are about controllers and the placement of replicas.
+// The rows of the table of changes that are about controllers, placement and connections.
 
 #include "sim/judge/cause/change_table.h"
 
@@ -40,7 +40,43 @@ void read_from_leader(Draft& d) {
         if (!consumer.get("client.rack").empty()) d.set(consumer, "client.rack", "null");
 }
 
+void any_partition(Draft& d) {
+    for (const auto& producer : d.producers)
+        for (std::size_t i = 0; i < producer.spec->send.size(); ++i)
+            if (const std::optional<std::int32_t>& partition = producer.spec->send[i].partition;
+                partition && (producer.spec->send[i].key || d.had({"delete-topic"})))
+                d.set_key(Owner::application, producer.client->family,
+                          fmt::format("{}send.{}.", client_path(*producer.client), i), "partition",
+                          "null", std::to_string(*partition));
+}
+
+/// Also covers the internal topics of the coordinators.
+void flush_all(Draft& d) {
+    if (d.had({"power-loss"})) d.set_brokers("log.flush.interval.messages", "1");
+}
+
+/// A deleted topic that a client asks for is created again, with the brokers' defaults.
+void topic_defaults(Draft& d) {
+    if (!d.had({"delete-topic"})) return;
+    for (const scenario::Topic* topic : d.topics) {
+        d.set_brokers("num.partitions", std::to_string(topic->partitions));
+        d.set_brokers("default.replication.factor", std::to_string(topic->replication_factor));
+    }
+}
+
+void connect_timeout(Draft& d) {
+    if (!d.had({"cut", "one-way", "partition", "isolate", "power-loss"})) return;
+    for (const auto& producer : d.producers)
+        d.lower(producer, "socket.connection.setup.timeout.ms", 1000);
+    for (const auto& consumer : d.consumers)
+        d.lower(consumer, "socket.connection.setup.timeout.ms", 1000);
+}
+
 constexpr ChangeRow placement_rows[] = {
+    {"topic-defaults", topic_defaults, {.loss = 8, .failure = 8}},
+    {"any-partition", any_partition, {.key_order = 9, .failure = 4}},
+    {"connect-timeout", connect_timeout, {.failure = 3, .slow_write = 4, .slow_read = 4}},
+    {"flush-all", flush_all, {.redelivery = 3, .atomicity = 7}},
     {"three-controllers", three_controllers, {.failure = 9, .slow_write = 9, .slow_read = 7}},
     {"throttle", throttle, {.failure = 7, .slow_write = 9, .slow_read = 7}},
     {"read-from-leader", read_from_leader, {.slow_read = 9}},

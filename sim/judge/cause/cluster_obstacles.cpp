@@ -57,6 +57,7 @@ Waits ClusterObstacles::of_link(trace::Name who, trace::Name whom, core::ApiKey 
     if (obstacle == nullptr) return {};
     Wait network = wait(For::network, who, text(whom), obstacle->mark);
     if (obstacle->message) network.request = core::to_string(obstacle->message->api);
+    network.is_lost = obstacle->is_single;
     return {network};
 }
 
@@ -123,24 +124,28 @@ Waits ClusterObstacles::of_metadata(trace::Name who, trace::Partition partition)
 
 Waits ClusterObstacles::of_followers(trace::Partition partition) {
     const Situation::Log& log = now_.log(partition);
-    const scenario::Topic* topic = scenario_.topic(now_.names().text(partition.topic));
+
     const auto trouble_of = [&](trace::Name follower) {
         Waits found = of_broker(log.leader, follower);
         if (found.empty()) found = of_peer(log.leader, follower, core::ApiKey::fetch);
         return found.empty() ? of_metadata(follower, partition) : found;
     };
-    const std::string least =
-        in_force(scenario_, topic == nullptr ? scenario::Topic{} : *topic, "min.insync.replicas");
+    const auto [key, least] = min_isr_setting(scenario_, now_.names().text(partition.topic));
     if (std::ssize(log.isr) < std::min<std::int64_t>(number_in(least), std::ssize(log.replicas))) {
         Wait few = wait(For::min_isr, log.leader, text(partition), {log.isr_changed, {}});
         few.partition = text(partition);
-        few.setting = "min.insync.replicas";
+        few.setting = key;
         few.value = least;
         for (const trace::Name replica : log.replicas)
             if (std::ranges::count(log.isr, replica) == 0) append(few.because, trouble_of(replica));
         append(few.because, of_controller(log.leader));
         return {few};
     }
+    const auto limit_of = [&](std::string_view name) {
+        return number_in(in_force(core::ConfigRole::broker, scenario_.cluster.config, name));
+    };
+    const bool lags_out_first =
+        limit_of("replica.lag.time.max.ms") < limit_of("broker.session.timeout.ms");
     Waits found;
     for (const trace::Name member : log.isr) {
         if (member == log.leader || log.end <= log.hw) continue;
@@ -149,7 +154,8 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
         if (follower.because.empty()) continue;
         follower.partition = text(partition);
         Waits failover = of_failover(log.leader, member);
-        if (failover.empty()) limit_by_brokers(follower, "replica.lag.time.max.ms");
+        if (failover.empty() || lags_out_first)
+            limit_by_brokers(follower, "replica.lag.time.max.ms");
         append(follower.because, std::move(failover));
         found.push_back(std::move(follower));
     }
@@ -159,6 +165,14 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
 Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition,
                                      bool needs_commit) {
     const Situation::Log& log = now_.log(partition);
+    // Fencing the only replica changes nothing for those who wait.
+    if (log.replicas.size() == 1) {
+        Wait only = wait(For::leader, who, text(*log.replicas.begin()));
+        only.because = of_broker(who, *log.replicas.begin());
+        only.partition = text(partition);
+        only.value = "replication.factor=1";
+        if (!only.because.empty()) return {only};
+    }
     if (log.leader == trace::Name{}) {
         Wait none = wait(For::no_leader, who, text(partition), {log.elected, {}});
         none.partition = text(partition);
@@ -176,10 +190,8 @@ Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition
     leader.because = of_broker(who, log.leader);
     if (!leader.because.empty()) {
         leader.partition = text(partition);
-        if (log.replicas.size() == 1)
-            leader.value = "replication.factor=1";
-        else
-            append(leader.because, of_failover(who, log.leader));
+
+        append(leader.because, of_failover(who, log.leader));
         return {leader};
     }
     Waits found = of_slowness(who, log.leader);

@@ -37,7 +37,15 @@ bool is_named(const Harm& harm, const scenario::Client& client) {
 }
 
 Topics topics_concerned(const scenario::Scenario& scenario, const Harm& harm) {
-    if (!harm.topic.empty()) return {harm.topic};
+    if (!harm.topic.empty()) {
+        // A processor passes on the duplicates and the order of its input.
+        Topics upstream{harm.topic};
+        for (const scenario::Client& client : scenario.clients)
+            if (client.consumer && client.consumer->process.emit == harm.topic &&
+                (harm.name.starts_with("dup-") || harm.name == Check::order_key))
+                upstream.merge(topics_read(client));
+        return upstream;
+    }
     if (harm.stall && !harm.stall->partition.empty())
         return {std::string(topic_of(harm.stall->partition))};
     Topics topics;

@@ -254,19 +254,25 @@ std::int64_t measure(const Harm& harm, const Outcome& outcome) {
 
 bool has_specific_reason(const Harm& harm) {
     return !harm.reason.empty() && harm.reason != because::old_transactions &&
-           harm.reason != because::offsets_reset_forward &&
+           harm.reason != because::topic_deleted && harm.reason != because::offsets_reset_forward &&
            harm.reason != because::offsets_reset_back;
 }
 
 bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& outcome) {
-    const CheckRow* row = row_for(outcome.report, harm.name, harm.scope);
-    if (row == nullptr) return false;
     const auto label_of = [](const CheckRow::Seen& seen) {
         return seen.records.empty() ? std::string() : seen.records.back();
     };
     const std::string label = label_of(example);
     const std::string sender = label.substr(0, label.rfind('/') + 1);
     const std::int64_t number = sender.empty() ? 0 : number_in(label.substr(sender.size()));
+    if (harm.kind == Harm::Kind::failed_sends)
+        return std::ranges::any_of(outcome.failed_records, [&](const auto& failed) {
+            const auto& [client, error] = failed.first;
+            return client == harm.who && (harm.reason.empty() || error == harm.reason) &&
+                   std::ranges::count(failed.second, number) > 0;
+        });
+    const CheckRow* row = row_for(outcome.report, harm.name, harm.scope);
+    if (row == nullptr) return false;
     return std::ranges::any_of(row->kinds, [&](const CheckRow::Kind& kind) {
         if (kind.first.consumer != example.consumer ||
             topic_of(kind.first.partition) != topic_of(example.partition) ||

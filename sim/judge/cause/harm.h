@@ -18,6 +18,8 @@ struct Outcome {
     std::vector<Stall> stalls;
     /// Failed sends by client and error name. Only reruns need to have them.
     std::map<std::pair<std::string, std::string>, std::int64_t> failures = {};
+    /// The numbers of their records.
+    std::map<std::pair<std::string, std::string>, std::vector<std::int64_t>> failed_records = {};
 };
 
 struct Harm {
@@ -53,8 +55,8 @@ struct Harm {
     std::int64_t others = 0;
     bool fails_run = false;                        ///< the verdict does not accept it
     std::optional<scenario::Comparison> expected;  ///< figure
-    std::optional<CheckRow::Seen> example;         ///< check: its first violation
-    std::optional<Stall> stall;                    ///< stall
+    std::optional<CheckRow::Seen> example;  ///< check: its first violation; failed_sends: one
+    std::optional<Stall> stall;             ///< stall
 };
 
 /// Every harm of a run. Those that fail the run come first; then losses, duplicates, reordering,
@@ -72,7 +74,7 @@ std::int64_t measure(const Harm& harm, const Outcome& outcome);
 std::int64_t value_of(const Harm& harm, const Outcome& outcome);
 /// False if the reason covers every violation after any lost message, and so hides the real one.
 bool has_specific_reason(const Harm& harm);
-/// Whether a run does `harm`, a violation of a check, to the record that `example` is about.
+/// Whether a run does `harm`, a violation or a failed send, to the record of `example`.
 bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& outcome);
 
 }  // namespace brokerscope::sim::cause

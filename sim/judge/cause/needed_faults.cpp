@@ -3,6 +3,7 @@
 #include "sim/judge/cause/settings_in_force.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope::sim::cause {
 
@@ -26,6 +27,13 @@ bool is_repair_or_setup(const scenario::Action& action) {
     return std::holds_alternative<scenario::Start>(action.what) ||
            std::holds_alternative<scenario::Heal>(action.what) ||
            std::holds_alternative<scenario::CreateTopic>(action.what);
+}
+
+/// Such a fault has changed nothing unless it hit a message.
+bool acts_on_traffic(std::string_view action) {
+    constexpr std::string_view words[] = {scenario::Lose::word, scenario::Delay::word,
+                                          scenario::Hold::word, scenario::Answer::word};
+    return std::ranges::count(words, action) > 0;
 }
 
 /// Notes in the topics what `action` may do to them.
@@ -52,6 +60,12 @@ bool has_stall(const Outcome& outcome, const Stall& stall) {
     });
 }
 
+/// Half of the violations are still violations, but half of a stall may be an ordinary pause, such
+/// as a group's first rebalance.
+std::int64_t enough_of(const Harm& harm) {
+    return std::max<std::int64_t>(harm.amount - harm.amount / (harm.stall ? 5 : 2), 1);
+}
+
 class FaultSearch {
 public:
     FaultSearch(Lab& lab, const Harm& harm)
@@ -64,7 +78,8 @@ public:
         const std::vector<FaultRow>& rows = lab.original().report.faults;
         for (std::size_t i = 0; i < lab.scenario().faults.size(); ++i) {
             const auto fault = static_cast<std::int32_t>(i);
-            const bool fired = i < rows.size() && rows[i].fired > 0;
+            const bool fired = i < rows.size() && rows[i].fired > 0 &&
+                               (!rows[i].vacuous() || !acts_on_traffic(rows[i].action));
             found_.faults.push_back({.fault = fault, .role = fired ? Role::untested : Role::idle});
             if (!fired)
                 idle_.push_back(fault);
@@ -148,15 +163,14 @@ private:
         return outcome_of(is_brief_ ? lab_.run_briefly(fewer)
                                     : lab_.run(fewer, kept.empty() ? 0 : spare));
     }
-    /// Half of the violations are still violations, but half of a stall may be an ordinary pause,
-    /// such as a group's first rebalance.
     bool keeps_harm(const Outcome* outcome) const {
-        const std::int64_t least = harm_.amount - harm_.amount / (harm_.stall ? 5 : 2);
-        return outcome != nullptr && amount_in(*outcome) >= std::max<std::int64_t>(least, 1);
+        return outcome != nullptr && amount_in(*outcome) >= enough_of(harm_);
     }
+
     /// Removing any fault shifts the timing a little, so small differences mean nothing.
     bool differs(std::int64_t amount) const {
-        return std::abs(amount - harm_.amount) > harm_.amount / 10;
+        return std::abs(amount - harm_.amount) >
+               std::max<std::int64_t>(harm_.amount / 10, harm_.amount > 3 ? 1 : 0);
     }
 
     void test_singly(const Faults& faults) {
@@ -278,6 +292,9 @@ private:
             // Witnesses carry neither reason nor scope, so they qualify only if there is no other.
             if (has_one_reason_ && std::ranges::all_of(row.kinds, is_ours))
                 std::ranges::for_each(row.witnesses, add);
+            for (const auto& kind : row.kinds)
+                if (kind.promise.because == harm_.reason && is_ours(kind))
+                    std::ranges::for_each(kind.samples, add);
         }
         return examples;
     }
@@ -310,23 +327,34 @@ private:
 
     /// The search so far has counted cases. The one that is told may need other faults.
     void follow_example() {
-        // Failed sends are only counted: the one that is told may be among those that remain.
-        if (harm_.kind == Harm::Kind::failed_sends)
+        // The send that is told may have failed after the end of an excerpt.
+        if (harm_.kind == Harm::Kind::failed_sends && has_example(suspects_) == false) {
             for (const std::int32_t fault : found_.sufficient)
                 found_.example_differs |= role_of(fault).role == Role::contributes;
+            return;
+        }
         if ((!found_.example && !harm_.stall) || !found_.tested) return;
         const Faults faults = minus(found_.sufficient, repairs_);
-        if (!harm_.stall) choose_example(faults);
+        if (harm_.kind == Harm::Kind::check) choose_example(faults);
         found_.example_differs = has_example(faults) == false;
         found_.example_needs_no_fault = !faults.empty() && !harm_.stall && has_example({}) == true;
+        for (const std::int32_t fault : suspects_)
+            role_of(fault).spares_example =
+                role_of(fault).without && has_example(minus(suspects_, {fault})) == false;
         // If the configuration alone does such harm, faults only decide which record it hits.
         if (faults.empty() || found_.example_needs_no_fault || !found_.is_minimal) return;
-        Faults own = found_.example_differs ? suspects_ : faults;
+        Faults own = faults;
+        if (found_.example_differs) {
+            for (const std::int32_t fault : suspects_)
+                if (role_of(fault).spares_example) found_.example_needs.push_back(fault);
+            own = has_example(found_.example_needs) == true ? found_.example_needs : suspects_;
+        }
         for (Faults before; before != own;) {
             before = own;
             std::ranges::stable_partition(
                 before, [&](std::int32_t fault) { return std::ranges::count(faults, fault) == 0; });
             for (const std::int32_t fault : before) {
+                if (role_of(fault).role == Role::needed) continue;
                 const std::optional<bool> occurs = has_example(minus(own, {fault}));
                 if (!occurs) return;
                 if (*occurs) std::erase(own, fault);
@@ -352,6 +380,39 @@ private:
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm) {
     return FaultSearch(lab, harm).search();
+}
+
+Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::int32_t> blamed,
+                                  const std::vector<std::int32_t>& involved) {
+    const scenario::Scenario& original = lab.scenario();
+    Faults suspects;
+    for (std::size_t i = 0; i < original.faults.size(); ++i)
+        if (!is_repair_or_setup(original.faults[i].action))
+            suspects.push_back(static_cast<std::int32_t>(i));
+    blamed = minus(blamed, minus(blamed, suspects));
+    const Faults doubtful = minus(blamed, involved);
+    Incidental found;
+    if (doubtful.empty() || doubtful == blamed) return found;
+    Harm same = harm;
+    same.others = INT64_MAX;
+    const auto try_without = [&](const Faults& faults, std::uint64_t seed) {
+        scenario::Scenario fewer = without_faults(original, minus(suspects, minus(blamed, faults)));
+        fewer.seed = seed;
+        const Rerun* rerun = lab.run(fewer);
+        if (rerun == nullptr || rerun->end != Rerun::End::finished ||
+            measure(same, rerun->outcome) < enough_of(harm))
+            return;
+        found = {faults, seed};
+    };
+    try_without(doubtful, original.seed);
+    constexpr std::uint64_t other_seeds = 3;
+    for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)
+        for (const std::int32_t fault : minus(doubtful, found.faults) | std::views::reverse) {
+            Faults more = found.faults;
+            more.insert(std::ranges::lower_bound(more, fault), fault);
+            try_without(more, original.seed + seed);
+        }
+    return found;
 }
 
 scenario::Scenario without_faults(scenario::Scenario scenario,

@@ -17,12 +17,13 @@ struct FaultRole {
         redundant,    ///< it causes the harm, but without it other faults do too
         mitigates,    ///< without it the harm is larger
         irrelevant,   ///< the harm occurs without it
-        idle,         ///< it never fired
+        idle,         ///< it never fired, or hit no message
         untested,     ///< the budget ran out, or the rerun did not finish
     };
     std::int32_t fault = 0;  ///< as in `FaultRow` and in events
     Role role = Role::untested;
     std::optional<std::int64_t> without;  ///< `value_of` the harm in the rerun without this fault
+    bool spares_example = false;          ///< in that rerun, the case that is told does not occur
 };
 
 struct NeededFaults {
@@ -48,9 +49,21 @@ struct NeededFaults {
     /// A smallest set of faults that harms the example's record, or causes this very stall. Only
     /// given if it was found and is not `sufficient`.
     std::optional<std::vector<std::int32_t>> example_faults = std::nullopt;
+    /// If the example differs: the faults whose removal from the run spares its record.
+    std::vector<std::int32_t> example_needs = {};
 };
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm);
+
+/// Faults that may only have shifted the timing or a random choice.
+struct Incidental {
+    std::vector<std::int32_t> faults;
+    std::uint64_t seed = 0;  ///< with which the harm occurs without them
+};
+
+/// Tests those of the `blamed` faults that the trace does not show to be `involved` in the harm.
+Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::int32_t> blamed,
+                                  const std::vector<std::int32_t>& involved);
 
 /// `scenario` with these faults disabled in place, so the others keep their numbers, their names
 /// and their random draws.

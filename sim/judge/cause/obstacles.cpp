@@ -33,8 +33,9 @@ public:
         for (const scenario::Client& client : scenario_.clients) {
             const bool is_member = holder == trace::Name{} && client.consumer &&
                                    client.consumer->group() == stall_.name;
-            if (found.empty() && (is_member || now_.name(client.id) == holder))
-                found = of_any_link(now_.name(client.id));
+            if (!is_member && now_.name(client.id) != holder) continue;
+            if (found.empty()) found = of_connection(now_.name(client.id));
+            if (found.empty()) found = of_any_link(now_.name(client.id));
         }
         return found;
     }
@@ -54,6 +55,18 @@ private:
         const scenario::Client* client = scenario_.client(now_.names().text(node));
         return client != nullptr && client->consumer ? client->consumer->config : no_settings_;
     }
+    Waits of_connection(trace::Name client) {
+        const auto& attempts = now_.failed_attempts[client];
+        const auto next = std::ranges::upper_bound(attempts, time_, {}, &Situation::Connecting::to);
+        if (next == attempts.end() || next->from > time_ || !now_.node(client).runs ||
+            awaits(client, next->broker))
+            return {};
+        Wait connection = wait(For::connection, client, text(next->broker), {next->event, {}});
+        connection.setting = "socket.connection.setup.timeout.ms";
+        connection.because = of_peer(client, next->broker);
+        return {connection};
+    }
+
     /// The last resort: a fault that hits any request of a client, such as Metadata or ListOffsets.
     Waits of_any_link(trace::Name client) {
         const trace::Name leader = now_.log(partition_).leader;
@@ -84,7 +97,10 @@ private:
         if (leader != trace::Name{} && stale.empty() && !is_starting &&
             of_broker(client, leader).empty())
             found = of_link(client, leader, api);
-        if (found.empty()) found = of_partition(client, partition_, needs_commit);
+        // While a former leader holds the request, the state of the new one does not matter.
+        const bool is_held = leader != trace::Name{} && !stale.empty() &&
+                             awaits(client, now_.name(stale.front().whom));
+        if (found.empty() && !is_held) found = of_partition(client, partition_, needs_commit);
         // A leader that does not know of its successor keeps serving its old log.
         if (api == core::ApiKey::fetch && !stale.empty()) {
             const trace::Name former = now_.name(stale.front().whom);
@@ -94,7 +110,10 @@ private:
         }
         // An unanswered request to the previous leader says more, and `of_response` reports it.
         if (found.empty() && !stale.empty() && !awaits(client, now_.name(stale.front().whom))) {
-            stale.front().because = of_peer(client, now_.name(stale.front().whom), api);
+            Waits& why = stale.front().because;
+            why = of_connection(client);
+            if (why.empty() || why.front().whom != stale.front().whom)
+                why = of_peer(client, now_.name(stale.front().whom), api);
             if (!stale.front().because.empty()) found = std::move(stale);
         }
         if (node.throttled_until > time_)
@@ -123,8 +142,15 @@ private:
                 message.api == core::ApiKey::fetch && message.to != leader &&
                 of_metadata(client, partition_).empty() && !settings.contains("client.rack"))
                 continue;
+            if (const trace::Name leader = now_.log(partition_).leader;
+                message.to != leader && awaits(client, leader) &&
+                (message.api == core::ApiKey::metadata ||
+                 message.api == core::ApiKey::list_offsets))
+                continue;
             Wait response = wait(For::response, client, text(message.to), {request.event, {}});
             response.because = of_peer(client, message.to, message.api);
+            if (response.because.empty() && message.api == core::ApiKey::produce)
+                response.because = of_metadata(message.to, partition_);
             if (response.because.empty() && message.api != core::ApiKey::fetch)
                 response.because = of_link(message.to, now_.controller());
             if (response.because.empty()) response.because = of_group_write(message);
@@ -136,7 +162,10 @@ private:
                 continue;
             response.request = core::to_string(message.api);
             response.is_lost = request.incarnation != now_.node(message.to).incarnation;
-            if (message.api == core::ApiKey::join_group)
+            // AbstractCoordinator.sendJoinGroupRequest waits for the longer of the two.
+            if (message.api == core::ApiKey::join_group &&
+                number_in(in_force(role, settings, "max.poll.interval.ms")) + 5000 >
+                    number_in(in_force(role, settings, "request.timeout.ms")))
                 limit(response, role, settings, "max.poll.interval.ms");
             else
                 limit(response, role, settings, "request.timeout.ms");
@@ -162,6 +191,11 @@ private:
                          client.id, {open.decided, {}});
         Waits& why = made.because;
         if (!is_decided) why = of_link(producer, coordinator, core::ApiKey::add_partitions_to_txn);
+        // A leader asks the coordinator before the first append of each transaction.
+        if (!is_decided && why.empty() && stall_.subject == Stall::Subject::producer &&
+            now_.log(partition_).leader != coordinator)
+            why = of_link(now_.log(partition_).leader, coordinator,
+                          core::ApiKey::add_partitions_to_txn);
         if (why.empty() || coordinator == trace::Name{}) why = of_partition(producer, state, true);
         if (!is_decided) return why.empty() ? Waits{} : Waits{made};
         for (const trace::Partition partition : open.partitions) {
@@ -185,6 +219,9 @@ private:
             if (!open.partitions.contains(partition_)) continue;
             append(held.because, of_process(consumer, now_.name(client.id)));
             append(held.because, of_transaction(client));
+            if (held.because.empty() && client.producer)
+                held.because = of_response(now_.name(client.id), core::ConfigRole::producer,
+                                           client.producer->config);
         }
         return {held};
     }
@@ -217,13 +254,27 @@ private:
         }
         const bool needs_all = setting("acks") == "all" || setting("acks") == "-1";
         Waits transaction = client != nullptr ? of_transaction(*client) : Waits{};
-        if (!transaction.empty() && transaction.front().reason == For::markers) return transaction;
-        found = of_requests(producer, core::ApiKey::produce, needs_all);
+        if (!transaction.empty() && transaction.front().reason == For::markers &&
+            of_partition(producer, partition_, false).empty())
+            return transaction;
+        // Nothing is appended, or replicated, until the coordinator has added the partition.
+        const bool can_append =
+            transaction.empty() || now_.transaction(scenario::transactional_id_of(*client))
+                                       .partitions.contains(partition_);
+        found = of_requests(producer, core::ApiKey::produce, needs_all && can_append);
         if (found.empty()) found = std::move(transaction);
         // An idempotent producer first needs a producer ID, which brokers get from the controller.
         if (found.empty() && needs_all && setting("enable.idempotence") == "true" &&
             !now_.node(producer).has_sent_batch) {
             found = of_controller(producer);
+            for (const scenario::Broker& broker : scenario_.cluster.brokers) {
+                Wait cut_off = wait(For::controller, producer, text(now_.controller()));
+                cut_off.because = of_link(now_.name(broker.id), now_.controller(),
+                                          core::ApiKey::allocate_producer_ids);
+                if (found.empty() && !cut_off.because.empty() &&
+                    now_.node(producer).asked_for_id == now_.name(broker.id))
+                    found = {cut_off};
+            }
             if (!found.empty()) found.front().request = "InitProducerId";
         }
         if (found.empty()) found = of_response(producer, core::ConfigRole::producer, settings);
@@ -247,6 +298,9 @@ private:
                          {job.event, {}});
         work.partition = text(job.partition);
         work.offset = job.offset;
+        if (const scenario::Client* client = scenario_.client(text(consumer));
+            !fails && client != nullptr && client->consumer && client->consumer->process.sink)
+            work.setting = "sink";
         return {work};
     }
     Waits of_commit(trace::Name consumer) {
@@ -282,6 +336,9 @@ private:
         if (found.empty()) found = of_work(subject_, consumer);
         if (found.empty()) found = of_stable_offset(consumer);
         if (found.empty()) found = of_consumer_response(consumer);
+        // ListOffsets fails until a new leader's high watermark has caught up (KIP-207).
+        if (found.empty() && !now_.node(consumer).positioned.contains(partition_))
+            found = of_followers(partition_);
         return found;
     }
 
@@ -303,6 +360,12 @@ private:
     Waits of_rebalance(const Situation::Group& group, trace::Name coordinator) {
         Waits found;
         Wait rebalance = wait(For::rebalance, subject_, stall_.name, {group.rebalancing, {}});
+        constexpr std::string_view delay = "group.initial.rebalance.delay.ms";
+        const bool is_first =
+            group.was_empty &&
+            time_ - group.last_join <
+                core::milliseconds(2 * number_in(in_force(core::ConfigRole::broker,
+                                                          scenario_.cluster.config, delay)));
         for (const auto& [id, member] : group.members) {
             const Situation::Node& node = now_.node(member.client);
             const auto is_in = [&, joined = member.incarnation](core::ApiKey api) {
@@ -318,8 +381,12 @@ private:
                 continue;
             }
             if (is_in(core::ApiKey::join_group)) {
-                if (group.was_empty)
-                    limit_by_brokers(rebalance, "group.initial.rebalance.delay.ms");
+                if (group.was_empty) limit_by_brokers(rebalance, delay);
+                continue;
+            }
+            // Each new member extends the first rebalance, which does not notice that one has died.
+            if (is_first && (!node.runs || node.incarnation != member.incarnation)) {
+                limit_by_brokers(rebalance, delay);
                 continue;
             }
             if (Waits silent = of_session(member, coordinator); !silent.empty()) {
@@ -331,6 +398,7 @@ private:
             limit(late, core::ConfigRole::consumer, consumer_settings(member.client),
                   "max.poll.interval.ms");
             late.because = of_work(subject_, member.client);
+            if (late.because.empty()) late.because = of_connection(member.client);
             if (late.because.empty()) late.because = of_consumer_response(member.client);
             found.push_back(std::move(late));
         }
@@ -407,6 +475,11 @@ private:
             if (found.empty() && has_coordinator) found = of_link(holder, coordinator);
             if (!found.empty()) return found;
         }
+        // A member that is still looking for its coordinator does not notice that it is down.
+        if (found = of_member_responses();
+            group.members.empty() && !found.empty() && !found.front().because.empty() &&
+            (found.front().whom != text(coordinator) || found.front().request == "FindCoordinator"))
+            return found;
         if (!has_coordinator) return {unavailable};
         if (found = of_fenced_member(group); !found.empty()) return found;
         if (group.rebalancing != trace::no_event) return of_rebalance(group, coordinator);

@@ -18,10 +18,12 @@ struct Cost {
         end_to_end_latency,  ///< nanoseconds from send() to the consumer
         failed_sends,        ///< records that failed or have an unknown outcome
         unavailability,      ///< nanoseconds, for the partition that was unavailable longest
+        run_time,            ///< nanoseconds until all work was done
     };
     Kind kind = Kind::ack_latency;
     std::string metric;  ///< such as `produce.latency.p50`; empty for failed sends
     std::int64_t before = 0, after = 0;
+    bool has_more_records = false;  ///< `after` is over more records, such as skipped ones
 };
 
 /// Another harm that a change introduced or increased. `harm.amount` is its size in the rerun.

@@ -18,6 +18,15 @@ std::string in_force(const scenario::Scenario& scenario, const scenario::Topic& 
     return in_force(core::ConfigRole::topic, topic.config, key);
 }
 
+std::pair<std::string, std::string> min_isr_setting(const scenario::Scenario& scenario,
+                                                    std::string_view topic) {
+    if (const std::string key = "transaction.state.log.min.isr"; topic == "__transaction_state")
+        return {key, in_force(core::ConfigRole::broker, scenario.cluster.config, key)};
+    const scenario::Topic* declared = scenario.topic(topic);
+    const std::string key = "min.insync.replicas";
+    return {key, in_force(scenario, declared == nullptr ? scenario::Topic{} : *declared, key)};
+}
+
 std::int64_t number_in(std::string_view text) {
     std::int64_t value = 0;
     std::from_chars(text.data(), text.data() + text.size(), value);

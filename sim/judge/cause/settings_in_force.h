@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace brokerscope::sim::cause {
 
@@ -15,6 +16,9 @@ std::string in_force(core::ConfigRole role, const scenario::Settings& own, std::
 /// The topic's own value, else the cluster's, else the default.
 std::string in_force(const scenario::Scenario& scenario, const scenario::Topic& topic,
                      std::string_view key);
+/// The setting that gives a topic its minimum ISR, and its value. The topic may be internal.
+std::pair<std::string, std::string> min_isr_setting(const scenario::Scenario& scenario,
+                                                    std::string_view topic);
 /// 0 if `text` is not a number.
 std::int64_t number_in(std::string_view text);
 /// `orders` for `orders/0`.

@@ -59,10 +59,12 @@ Situation::Situation(const scenario::Scenario& scenario, const trace::NameTable&
     : scenario_(scenario), names_(names), roles_(scenario, names_) {}
 
 bool Situation::on_event(const trace::Event& event) {
+    const trace::Name active = controller();
     roles_.on_event(event);
     const bool is_request = on_request_event(event);
     return on_network_event(event) || is_request || on_log_event(event) || on_client_event(event) ||
-           on_group_event(event) || on_transaction_event(event) || on_node_event(event);
+           on_group_event(event) || on_transaction_event(event) || on_node_event(event) ||
+           active != controller() || std::holds_alternative<trace::ConnectionClosed>(event.payload);
 }
 
 std::optional<trace::Name> Situation::voter_missing_from_majority() {
@@ -231,6 +233,7 @@ bool Situation::on_group_event(const trace::Event& event) {
     if (const auto* joined = std::get_if<trace::MemberJoined>(&event.payload)) {
         groups_[joined->group].members[joined->member] = {joined->client,
                                                           nodes_[joined->client].incarnation};
+        groups_[joined->group].last_join = event.time;
     } else if (const auto* left = std::get_if<trace::MemberLeft>(&event.payload)) {
         groups_[left->group].members.erase(left->member);
     } else if (const auto* started = std::get_if<trace::GroupRebalancing>(&event.payload)) {
@@ -314,6 +317,8 @@ bool Situation::on_client_event(const trace::Event& event) {
             nodes_[event.node].committing = event.id;
     } else if (const auto* result = std::get_if<trace::CommitAnswered>(&event.payload)) {
         if (!core::is_retriable(result->error)) nodes_[event.node].committing = trace::no_event;
+    } else if (std::holds_alternative<trace::ProducerIdentified>(event.payload)) {
+        nodes_[event.node].asked_for_id = {};
     } else if (std::holds_alternative<trace::RecordPolled>(event.payload)) {
         nodes_[event.node].committing = trace::no_event;
     } else if (const auto* learned = std::get_if<trace::LeaderLearned>(&event.payload)) {
@@ -324,6 +329,7 @@ bool Situation::on_client_event(const trace::Event& event) {
         nodes_[event.node].known_leaders.try_emplace(sent->partition,
                                                      logs_[sent->partition].leader);
     } else if (const auto* reset = std::get_if<trace::PositionReset>(&event.payload)) {
+        nodes_[event.node].positioned.insert(reset->partition);
         nodes_[event.node].known_leaders.try_emplace(reset->partition,
                                                      logs_[reset->partition].leader);
     } else if (const auto* batch = std::get_if<trace::BatchSent>(&event.payload)) {
@@ -401,6 +407,7 @@ bool Situation::on_request_event(const trace::Event& event) {
         if (sent->kind != trace::Kind::request || !has_node(roles_.clients(), sent->from))
             return false;
         Node& client = nodes_[sent->from];
+        if (sent->api == core::ApiKey::init_producer_id) client.asked_for_id = sent->to;
         if (sent->api == core::ApiKey::join_group) client.committing = trace::no_event;
         if (sent->api == core::ApiKey::consumer_group_heartbeat) {
             const bool is_rapid = event.time - client.last_heartbeat < core::milliseconds(200);

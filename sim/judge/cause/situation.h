@@ -39,6 +39,9 @@ public:
         bool is_fenced = true;  ///< a broker, in the controller's view
         bool is_back = false;   ///< a broker, unfenced since it last started
         bool has_sent_batch = false;
+        trace::Name
+            asked_for_id;  ///< the broker of its last InitProducerId request, until it has one
+        std::set<trace::Partition> positioned;
         trace::EventId committing = trace::no_event;  ///< a commit that blocks the consumer
         trace::EventId ending = trace::no_event;      ///< its transaction
         std::set<trace::Partition> written;           ///< in that transaction
@@ -74,7 +77,8 @@ public:
         std::map<trace::Partition, trace::Name> assigned;  ///< members, in the coordinator's view
         std::map<trace::Partition, trace::Name> holders;   ///< clients, in their own view
         trace::EventId rebalancing = trace::no_event;
-        bool was_empty = false;                ///< when that rebalance started
+        bool was_empty = false;  ///< when that rebalance started
+        core::Instant last_join;
         std::map<trace::Name, Member> stored;  ///< the members after the last complete rebalance
     };
     /// An active fault that affects traffic between two sets of nodes, or slows the nodes `a`.
@@ -86,6 +90,15 @@ public:
         std::optional<trace::Message> message;  ///< `messages`: the last one that it hit
         bool is_single = false;                 ///< it ends with that message
     };
+
+    /// An attempt to connect that timed out. No event marks its start, which is `from` or later.
+    struct Connecting {
+        trace::Name broker;
+        core::Instant from, to;
+        trace::EventId event = trace::no_event;
+    };
+    /// By client, in order. Only a pass over the whole trace can fill this.
+    std::map<trace::Name, std::vector<Connecting>> failed_attempts;
 
     /// `scenario` outlives the situation.
     Situation(const scenario::Scenario& scenario, const trace::NameTable& names);

@@ -88,6 +88,7 @@ private:
     };
     struct Writing {
         std::int64_t unacknowledged = 0;
+        std::int64_t written = 0;  ///< of those; the partition no longer waits for them
         Clock clock;
     };
     /// A transaction marker, or an aborted batch.
@@ -183,8 +184,9 @@ private:
             progress);
     }
     void update(Log& log, bool progress) const {
-        const bool has_writer = std::ranges::any_of(
-            log.writers, [](const auto& writer) { return writer.second.unacknowledged > 0; });
+        const bool has_writer = std::ranges::any_of(log.writers, [](const auto& writer) {
+            return writer.second.unacknowledged > writer.second.written;
+        });
         set(log.clock, has_writer || log.end > log.hw, progress);
         for (Reading& reading : log.readers) update(log, reading, false);
     }
@@ -210,6 +212,7 @@ private:
         if (log == nullptr) return;
         Writing& writing = log->writers[node];
         writing.unacknowledged = std::max<std::int64_t>(writing.unacknowledged + more, 0);
+        if (more < 0) writing.written = std::max<std::int64_t>(writing.written + more, 0);
         set(writing.clock, writing.unacknowledged > 0, progress);
         update(*log, false);
     }
@@ -246,6 +249,8 @@ private:
         const bool progress = fact.hw.value > log->hw;
         log->epoch = fact.epoch;
         log->leader = node;
+        if (fact.log_end_offset.value < log->end)
+            for (auto& [client, writing] : log->writers) writing.written = 0;
         // A new leader's high watermark lags, but what was committed stays so if it has it.
         log->hw = std::min(std::max(log->hw, fact.hw.value), fact.log_end_offset.value);
         log->end = fact.log_end_offset.value;
@@ -298,6 +303,15 @@ private:
     void on(trace::Name node, const trace::RecordSent& fact) {
         write(node, fact.partition, fact.count, false);
     }
+    void on(trace::Name node, const trace::ProduceHandled& fact) {
+        Log* log = log_of(fact.partition);
+        if (log == nullptr || log->leader != node || fact.duplicate ||
+            fact.error != core::ErrorCode::none)
+            return;
+        Writing& writing = log->writers[fact.client];
+        writing.written = std::min(writing.written + fact.count, writing.unacknowledged);
+        update(*log, false);
+    }
     void on(trace::Name node, const trace::BatchAcknowledged& fact) {
         write(node, fact.partition, -fact.count, true);
     }
@@ -331,7 +345,10 @@ private:
         reach(node, fact.partition, fact.offset.value + 1);
     }
     void on(trace::Name node, const trace::RecordParked& fact) {
-        reach(node, fact.partition, fact.offset.value + 1);
+        read(node, fact.partition, [&](Reading& reading) {
+            reading.next = std::max(reading.next, fact.offset.value + 1);
+            return false;
+        });
     }
     void on(trace::Name, const trace::OffsetsCommitted& fact) {
         reach(fact.client, fact.partition, fact.offset.value);

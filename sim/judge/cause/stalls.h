@@ -84,6 +84,7 @@ struct Wait {
         transaction_coordinator,  ///< this producer's transaction coordinator cannot serve it
         open_transaction,         ///< a transaction holds back this partition's last stable offset
         commit,                   ///< this consumer is in a synchronous offset commit
+        connection,               ///< `who` is connecting to this broker, and will time out
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits
@@ -96,7 +97,8 @@ struct Wait {
     std::optional<std::int32_t> fault;   ///< that directly caused it
     std::string setting, value;          ///< the setting that limits this wait; may be empty
     std::vector<Wait> because;           ///< why `whom` was not ready, longest first
-    bool is_lost = false;      ///< `response`: the broker has restarted since it got the request
+    /// `response`: the broker has restarted since it got the request. `network`: one message.
+    bool is_lost = false;
     core::Duration gaps = {};  ///< the time between `from` and `to` in which it did not hold
 
     core::Duration length() const { return to - from - gaps; }

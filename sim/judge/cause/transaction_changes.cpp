@@ -92,6 +92,15 @@ void verification(Draft& d) {
 }
 
 void long_transactions(Draft& d) {
+    const auto lengthen = [&](const scenario::Client& client) {
+        const scenario::Settings* settings = scenario::producer_settings_of(client);
+        if (settings != nullptr && is_transactional(d, client) &&
+            number_in(in_force(core::ConfigRole::producer, *settings, "transaction.timeout.ms")) <
+                60'000)
+            set_producer(d, client, "transaction.timeout.ms", "300000");
+    };
+    for (const auto& producer : d.producers) lengthen(*producer.client);
+    for (const auto& processor : processors_of(d)) lengthen(*processor.client);
     for (const ClientRow& row : d.outcome.report.clients)
         if (const scenario::Client* client = d.scenario.client(row.name);
             client != nullptr && !row.stopped_by.empty() && is_transactional(d, *client))
@@ -139,6 +148,20 @@ void commit_every_record(Draft& d) {
     }
 }
 
+void end_transactions(Draft& d) {
+    for (const auto& producer : d.producers)
+        for (std::size_t i = 0; i < producer.spec->send.size(); ++i)
+            if (producer.spec->send[i].transactions.end == scenario::Transactions::End::never)
+                d.set_key(Owner::application, producer.client->family,
+                          fmt::format("{}send.{}.transaction.", client_path(*producer.client), i),
+                          "end", "commit", "never");
+}
+
+void state_log_min_isr(Draft& d) {
+    if (scenario::has_transactions(d.scenario) && d.had_faults())
+        d.set_brokers("transaction.state.log.min.isr", "1");
+}
+
 constexpr ChangeRow transaction_rows[] = {
     {"read-committed", read_committed, {.key_order = 5, .repeated_effect = 9, .isolation = 9}},
     {"in-transaction", in_transaction, {.duplicate = 9, .redelivery = 5, .repeated_effect = 7}},
@@ -146,7 +169,7 @@ constexpr ChangeRow transaction_rows[] = {
     {"transaction-version", transaction_version, {.loss = 8, .isolation = 8, .atomicity = 9}},
     {"strict-markers", strict_markers, {.loss = 4, .isolation = 5, .atomicity = 7}},
     {"verification", verification, {.slow_read = 8, .atomicity = 8}},
-    {"long-transactions", long_transactions, {.failure = 7}},
+    {"long-transactions", long_transactions, {.unheard = 5, .redelivery = 5, .failure = 7}},
     {"transactional-id-expiration",
      transactional_id_expiration,
      {.loss = 9,
@@ -156,6 +179,8 @@ constexpr ChangeRow transaction_rows[] = {
       .failure = 9,
       .slow_read = 9,
       .repeated_effect = 9}},
+    {"end-transactions", end_transactions, {.unheard = 9, .ghost = 9, .slow_read = 9}},
+    {"state-log-min-isr", state_log_min_isr, {.failure = 4, .slow_write = 4, .slow_read = 2}},
     {"short-transactions", short_transactions, {.slow_read = 5}},
     {"commit-every-record", commit_every_record, {.slow_read = 8}},
 };

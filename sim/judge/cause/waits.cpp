@@ -52,12 +52,13 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
 }
 
 /// A client waits for a response from the moment that it sends the request, even while something
-/// else is a better reason for its stall.
+/// else is a better reason for its stall, unless that other reason covers nearly all of the time.
 void start_at_requests(Waits& waits, TraceReader& reader, core::Instant earliest) {
     for (Wait& wait : waits) {
         if (wait.reason == For::response && !wait.events.empty())
             if (const std::size_t sent = reader.lower_bound(wait.events.front());
-                sent < reader.size() && reader.at(sent).id == wait.events.front())
+                sent < reader.size() && reader.at(sent).id == wait.events.front() &&
+                (wait.from - std::max(reader.at(sent).time, earliest)) / 4 < wait.length())
                 wait.from = std::clamp(reader.at(sent).time, earliest, wait.from);
         start_at_requests(wait.because, reader, wait.from);
     }
@@ -73,14 +74,33 @@ void prune(Waits& waits, core::Duration shortest) {
     for (Wait& wait : waits) prune(wait.because, shortest);
 }
 
+void find_failed_attempts(TraceReader& reader, const Stall& stall, Situation& situation) {
+    // The default of socket.connection.setup.timeout.max.ms, with its jitter.
+    constexpr core::Duration longest = core::seconds(36);
+    std::map<std::pair<trace::Name, trace::Name>, core::Instant> last_contact;
+    for (std::size_t place = reader.lower_bound(stall.from); place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        if (event.time > stall.to + longest) break;
+        if (const auto* got = std::get_if<trace::MessageDelivered>(&event.payload))
+            last_contact[{got->to, got->from}] = event.time;
+        const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload);
+        if (closed == nullptr || closed->reason != trace::CloseCause::timed_out) continue;
+        const core::Instant contact =
+            std::exchange(last_contact[{closed->from, closed->to}], event.time);
+        situation.failed_attempts[closed->from].push_back(
+            {closed->to, std::max(contact, event.time - longest), event.time, event.id});
+    }
+}
+
 }  // namespace
 
 std::vector<Wait> find_waits(TraceReader& reader, const scenario::Scenario& scenario,
                              const Stall& stall) {
     Situation situation(scenario, reader.names());
+    find_failed_attempts(reader, stall, situation);
     const auto obstacles_at = obstacles_of(stall, situation, scenario);
     const core::Duration shortest = stall.length() / 50;
-    const core::Duration gap_max = stall.length() / 10;
+    const core::Duration gap_max = stall.length() / 2;
     Waits all, current;
     core::Instant since = stall.from;  // `current` has held since then
     bool is_stale = true;

@@ -3,6 +3,7 @@
 #include "sim/judge/check/evidence.h"
 
 #include <algorithm>
+#include <bit>
 #include <iterator>
 #include <utility>
 
@@ -21,7 +22,11 @@ void CheckResult::add(const std::string& scope, Witness witness, std::int64_t co
                           witness.producer, std::move(allowance)}];
     if (tally.count == 0) tally.first = witness;
     tally.count += count;
-    if (!witness.records.empty()) tally.numbers.push_back(witness.records.back().n);
+    if (!witness.records.empty()) {
+        if (std::has_single_bit(tally.numbers.size())) tally.samples.emplace_back();
+        if (!tally.samples.empty()) tally.samples.back() = witness;
+        tally.numbers.push_back(witness.records.back().n);
+    }
     if (witnesses.size() < witnesses_max) witnesses.push_back(std::move(witness));
 }
 

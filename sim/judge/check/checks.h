@@ -65,6 +65,7 @@ struct CheckResult {
         std::int64_t count = 0;
         Witness first;
         std::vector<std::int64_t> numbers = {};  ///< of the last record of each violation
+        std::vector<Witness> samples = {};  ///< the 2nd, 4th, 8th violation and so on, and the last
     };
     /// Why part of the run could not be examined. `found` is then a lower bound.
     struct Gap {

@@ -107,6 +107,9 @@ void judge_hanging(const Evidence& evidence, CheckResults& results) {
     std::set<trace::Name> ids;
     std::set<TransactionIndex> counted;
     for (const Part& part : evidence.fates().parts()) {
+        // The log of a deleted topic gets no marker, and holds back no consumer.
+        if (part.batch != core::FlatMap::none && evidence.history.is_deleted(part.partition))
+            continue;
         if (part.fate() != Fate::open || !counted.insert(part.transaction).second) continue;
         ids.insert(transactions.all()[part.transaction].as.transactional_id);
         add(evidence, Check::hung_txn, witness_of(evidence.history, part.transaction), &part,

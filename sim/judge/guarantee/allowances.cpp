@@ -114,15 +114,20 @@ Allowance Allowances::of(Check check, const std::string& scope, const Witness& w
 
 Allowance Allowances::decide(Check check, const std::string& scope, const Case& one) const {
     if (is_about_transactions(check)) return by_transactions(check, one);
-    if (run_.history.transactions().is_used())
-        if (Allowance allowance = by_transactions_of_record(check, one)) {
-            // A record before the consumer's start was skipped, whatever its transaction did.
-            const bool is_skip = (check == Check::lost_delivery || check == Check::lost_effect) &&
-                                 !one.is_hypothetical && one.group != nullptr &&
-                                 one.partition != core::FlatMap::none;
-            Allowance skip = is_skip ? skipped(*one.group, one) : Allowance{};
-            return skip && skip.because == one.group->starts_at_earliest ? skip : allowance;
-        }
+    Allowance own = by_record(check, scope, one);
+    if (!run_.history.transactions().is_used()) return own;
+    Allowance shared = by_transactions_of_record(check, one);
+    if (!own || !shared) return own ? own : shared;
+    // A transaction that may have been torn rarely was. The record's own reason says more, unless
+    // the consumer got two copies because it also reads aborted ones.
+    const std::vector<core::Offset>& offsets = one.witness.offsets;
+    const bool reads_aborted = shared.because == because::reads_uncommitted &&
+                               check == Check::dup_effect && offsets.size() > 1 &&
+                               offsets[0] != offsets[1];
+    return one.is_hypothetical || check == Check::unseen || reads_aborted ? shared : own;
+}
+
+Allowance Allowances::by_record(Check check, const std::string& scope, const Case& one) const {
     switch (check) {
         case Check::lost_silent: return {because::no_setting};
         case Check::dup_delivery:

@@ -47,6 +47,7 @@ private:
         std::optional<core::Offset> offset() const;
     };
     Allowance decide(Check check, const std::string& scope, const Case& one) const;
+    Allowance by_record(Check check, const std::string& scope, const Case& one) const;
     const ProducerTerms* producer_of(RecordSlot record) const;
     std::vector<trace::Name> nodes_of(const GroupTerms& group) const;
     trace::Partition name_of(PartitionIndex partition) const;
@@ -74,6 +75,7 @@ private:
     Allowance written_late(const Case& one) const;
     Allowance processed_late(Check check, const GroupTerms& group, const Case& one) const;
     Allowance spread_over_partitions(Check check, const GroupTerms& group, const Case& one) const;
+    Allowance inputs_spread(Check check, const GroupTerms& group, const Case& one) const;
     Allowance never_ordered(Check check, const Case& one) const;
 
     // allowances_transactions.cpp

@@ -45,6 +45,21 @@ bool is_recreated_between(const RunRecord& run, PartitionIndex partition, Record
            });
 }
 
+/// An application can resend for several reasons. If no send of the record failed, it restarted.
+Allowance why_resent(const RunRecord& run, const ProducerTerms& producer, RecordSlot record) {
+    const scenario::Client* client = run.scenario.client(producer.name);
+    const RecordState& state = run.history.state(record);
+    if (client == nullptr || !client->producer || state.failed || state.unknown ||
+        run.end_after(run.name_of(producer.name), trace::EventId{0}) == nullptr)
+        return {producer.sends_once, producer.name};
+    const scenario::OnRestart restart = client->producer->on_restart;
+    const bool is_relay =
+        producer.sends_once == because::outbox_resends && restart != scenario::OnRestart::again;
+    if (restart == scenario::OnRestart::next || is_relay)
+        return {producer.sends_once, producer.name};
+    return {because::application_resends_after_restart, producer.name};
+}
+
 }  // namespace
 
 Allowance Allowances::written_twice(const Case& one) const {
@@ -56,7 +71,7 @@ Allowance Allowances::written_twice(const Case& one) const {
         return producer.is_transactional ? emitted_twice(run_.topic_of(one.partition), one)
                                          : Allowance{because::emits_again, producer.name};
     const bool was_resent = one.record && run_.history.state(one.record).sends > 1;
-    if (was_resent && !producer.sends_once.empty()) return {producer.sends_once, producer.name};
+    if (was_resent && !producer.sends_once.empty()) return why_resent(run_, producer, one.record);
     if (one.partition == core::FlatMap::none) return {};
     if (!producer.retries_once.empty()) return {producer.retries_once, producer.name};
     // Why a real client bumps its epoch cannot be observed.
@@ -158,9 +173,10 @@ Allowance Allowances::reset_overwritten(const GroupTerms& group, const Case& one
 Allowance Allowances::written_late(const Case& one) const {
     if (one.producer == nullptr) return {};
     const ProducerTerms& producer = *one.producer;
-    if (!producer.in_order.empty()) return {producer.in_order, producer.name};
+
     if (one.record && run_.history.state(one.record).sends > 1 && !producer.sends_once.empty())
-        return {producer.sends_once, producer.name};
+        return why_resent(run_, producer, one.record);
+    if (!producer.in_order.empty()) return {producer.in_order, producer.name};
     if (one.record && run_.history.state(one.record).unknown && !producer.retries_once.empty())
         return {because::abandoned_request, producer.name};
     constexpr std::array kinds{SequenceBreak::Kind::first_batch_overtaken,
@@ -192,6 +208,21 @@ Allowance Allowances::spread_over_partitions(Check check, const GroupTerms& grou
     const scenario::Topic* declared = run_.scenario.topic(topic);
     if (declared != nullptr && declared->grown > 0) return {because::partitions_added, topic};
     return {};
+}
+
+/// The same for the inputs of two results of a processor.
+Allowance Allowances::inputs_spread(Check check, const GroupTerms& group, const Case& one) const {
+    if (!one.witness.records.front()) return {};
+    Witness inputs = one.witness;
+    inputs.earlier_partition = run_.history.state(inputs.records.front()).partition;
+    inputs.partition = run_.history.state(one.record).partition;
+    if (inputs.earlier_partition == inputs.partition) return {};
+    return spread_over_partitions(check, group,
+                                  {.witness = inputs,
+                                   .group = &group,
+                                   .record = one.record,
+                                   .producer = one.producer,
+                                   .partition = inputs.partition});
 }
 
 /// Kafka orders two records only if one producer sent them, or if the first was written before the
@@ -227,8 +258,12 @@ Allowance Allowances::processed_late(Check check, const GroupTerms& group, const
         if (Allowance late = written_late(one)) return late;
         return group.follows_commits.empty() ? moved_back(group, one) : Allowance{};
     }
-    if (is_dead_letter(run_, one.record, one.partition))
-        return {reason_for_derived(run_, one.partition)};
+    if (is_dead_letter(run_, one.record, one.partition)) {
+        if (reason_for_derived(run_, one.partition) == because::dead_letters)
+            return {because::dead_letters};
+        Allowance spread = inputs_spread(check, group, one);
+        return spread ? spread : Allowance{because::emits_in_own_order};
+    }
     if (is_dead_letter(run_, witness.records.front(), witness.earlier_partition))
         return {reason_for_derived(run_, witness.earlier_partition)};
     if (witness.earlier_partition != one.partition)

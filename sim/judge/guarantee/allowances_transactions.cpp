@@ -199,6 +199,11 @@ Allowance Allowances::emitted_twice(std::string_view topic, const Case& one, int
 
 Allowance Allowances::loop_broken(const GroupTerms& group, const Case& one) const {
     if (!group.emits) return {};
+    if (!group.reads_committed.empty() && one.record && !one.is_hypothetical)
+        for (const TransactionIndex index : transactions_of(run_, one.record, {one.partition}))
+            if (!run_.history.transactions().all()[index].is_committed &&
+                has_uncommitted(run_, run_.topic_of(one.partition)))
+                return {group.reads_committed, group.name};
     const std::vector<trace::Name> nodes = nodes_of(group);
     const bool has_aborted =
         std::ranges::any_of(run_.history.transactions().all(), [&](const Transaction& own) {
@@ -208,14 +213,13 @@ Allowance Allowances::loop_broken(const GroupTerms& group, const Case& one) cons
         if (!obstacle.empty() &&
             (obstacle != because::no_rewind || has_aborted || one.is_hypothetical))
             return {obstacle, group.name};
-    for (const trace::Name node : nodes)
-        if (Allowance torn = any_broken(node)) return torn;
     if (!group.reads_committed.empty() && has_uncommitted(run_, run_.topic_of(one.partition)))
         return {group.reads_committed, group.name};
-    if (Allowance reset = run_.offsets_reset(group, one.partition, true, trace::no_event))
-        return reset;
-    if (Allowance reset = run_.offsets_reset(group, one.partition, false, trace::no_event))
-        return reset;
+    for (const bool forward : {false, true})
+        if (Allowance reset = run_.offsets_reset(group, one.partition, forward, trace::no_event))
+            return reset;
+    for (const trace::Name node : nodes)
+        if (Allowance torn = any_broken(node)) return torn;
     if (Allowance torn = by_transactions_of_record(Check::dup_log, one)) return torn;
     // A deletion also removes the offsets of a transaction that is still open.
     if (Allowance deleted = run_.deleted(one.partition, nodes, trace::no_event)) return deleted;

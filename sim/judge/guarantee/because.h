@@ -41,7 +41,7 @@ inline constexpr std::string_view application_resends_after_restart =
 inline constexpr std::string_view application_ignores_failures =
     "the application ignores failed sends";
 inline constexpr std::string_view crash_loses_buffer =
-    "a producer that crashes loses its unsent records";
+    "a producer that crashes forgets its unfinished sends and transactions";
 inline constexpr std::string_view old_librdkafka =
     "librdkafka before 1.9 resets its sequence numbers";
 inline constexpr std::string_view without_kafka_19012 =
@@ -69,6 +69,8 @@ inline constexpr std::string_view continues_past_parked =
 inline constexpr std::string_view skips_failed_records = "a consumer skips records that fail";
 inline constexpr std::string_view emits_again =
     "a processor without transactions can emit a record twice, or out of order";
+inline constexpr std::string_view emits_in_own_order =
+    "a processor emits results in the order in which it processes their inputs";
 inline constexpr std::string_view dead_letters = "failed records go to a dead-letter topic";
 inline constexpr std::string_view consumer_seeks =
     "a consumer seeks, ignoring its group's committed offsets";

@@ -107,6 +107,10 @@ Allowance RunRecord::allowance_for(std::size_t index) const {
                             "unclean.leader.election.enable", "false") == "true"
                   ? because::unclean_election_enabled
                   : because::unclean_election;
+    if (const scenario::Topic* topic = scenario.topic(names.text(loss.partition.topic));
+        topic != nullptr && loss.cause != LogLoss::Cause::defect && !topic->deleted &&
+        topic->replication_factor == 1 && !has_fired(scenario::Reassign::word))
+        why = because::one_replica;
     return {why, partition_name(loss.partition), static_cast<std::int32_t>(index)};
 }
 

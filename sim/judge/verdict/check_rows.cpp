@@ -107,6 +107,8 @@ private:
             row.found += tally.count;
             row.kinds.push_back({kind.scope, tally.count, promise_for(check, kind.allowance),
                                  seen_as(tally.first), tally.numbers});
+            for (const Witness& sample : tally.samples)
+                row.kinds.back().samples.push_back(seen_as(sample));
         }
         std::ranges::stable_sort(row.kinds, std::greater{}, &CheckRow::Kind::count);
         for (const Witness& witness : result.witnesses)

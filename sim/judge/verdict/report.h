@@ -93,6 +93,7 @@ struct CheckRow {
         Seen first;
         /// The number of the last record of each violation. They all have the same sender.
         std::vector<std::int64_t> numbers = {};
+        std::vector<Seen> samples = {};  ///< a few later violations, up to the last
     };
     std::vector<Kind> kinds;  ///< all violations, the most common kind first
 };

@@ -16,8 +16,9 @@ MESSAGE(past_poll_overdue,
     "{node} 超过 max.poll.interval.ms（{interval_ms} ms）而离开了组")
 MESSAGE(past_member_left, "{client} left the group", "{client} 离开了组")
 MESSAGE(past_member_expired, "The session of {client} timed out", "{client} 的会话超时了")
-MESSAGE(past_member_late, "{client} was removed from the group for not rejoining in time",
-    "{client} 因没有及时重新加入而被移出了组")
+MESSAGE(past_member_late,
+    "{client} was removed from the group for not completing a rebalance in time",
+    "{client} 因没有及时完成再均衡而被移出了组")
 MESSAGE(past_member_replaced, "A process with the same group.instance.id replaced {client}",
     "group.instance.id 相同的进程取代了 {client}")
 
@@ -31,8 +32,9 @@ MESSAGE(fact_ended_in_flight, "Before {record} was acknowledged, {event}",
 MESSAGE(fact_ended_before_send,
     "After committing the row for {record} but before sending the record, {event}",
     "{record} 的数据库记录已提交、消息还没有发送时，{event}")
-MESSAGE(fact_ended_before_row, "After sending {record} but before committing its row, {event}",
-    "{record} 已发送、数据库记录还没有提交时，{event}")
+MESSAGE(fact_ended_before_row,
+    "After sending {record} but before committing its row (write: queue-first), {event}",
+    "在发送 {record} 之后、提交对应的行之前（write: queue-first），{event}")
 MESSAGE(fact_rebatched, "{node} sent {record} again in a new batch",
     "{node} 在新的批次中再次发送了 {record}")
 MESSAGE(fact_sent_after_restart,
@@ -61,10 +63,25 @@ MESSAGE(fact_failure_ignored, "{node} ignores the result of send() (on.failure: 
 MESSAGE(fact_split,
     "The batch with {record} was larger than the topic's max.message.bytes, so {node} split it",
     "{record} 所在的批次超过了主题的 max.message.bytes，{node} 将其拆分")
+MESSAGE(fact_split_in_vain,
+    "Splitting did not get the batch below max.message.bytes, because its parts can be as large "
+    "as batch.size{size}",
+    "拆分没能让批次小于 max.message.bytes，因为每一部分仍可以有 batch.size 那么大{size}")
+MESSAGE(fact_backlog,
+    "When {node} sent {record}, {ahead} of its earlier records had no result yet",
+    "{node} 发送 {record} 时，它之前还有 {ahead} 条消息没有结果")
 MESSAGE(fact_isr_too_small,
     "{node} rejected {record} with {error}, because the ISR ({isr}) was smaller than "
     "min.insync.replicas={min}",
     "ISR（{isr}）小于 min.insync.replicas={min}，{node} 以 {error} 拒绝了 {record}")
+MESSAGE(fact_not_verified,
+    "{node} could not confirm the transaction of {record} with its coordinator, which Kafka "
+    "reports as {meaning}",
+    "{node} 无法向协调者确认 {record} 的事务，Kafka 把这种情况报告为 {meaning}")
+MESSAGE(fact_partition_missing,
+    "{node} needed partition {number} of topic {log}, which had been created again without it "
+    "(partitions: {left})",
+    "{node} 需要主题 {log} 的分区 {number}，但重新创建的主题没有这个分区（分区数：{left}）")
 MESSAGE(fact_rejected, "{node} rejected {record} with {meaning}",
     "{node} 拒绝了 {record}：{meaning}")
 MESSAGE(fact_error_after_write, "{node} had written {record}, but responded with {meaning}",
@@ -90,9 +107,11 @@ MESSAGE(fact_sequence_lost,
     " have the sequence number that {node} expected",
     "{partition} 的 Leader 上任时缺少 {sender} 之前的批次，所以 {record} 的序列号与 {node} 期望的不符")
 MESSAGE(fact_polled_after_handover,
-    "{node} polled {record} from its old position, although the group had assigned {partition} to"
-    " {owner}",
-    "消费者组已把 {partition} 分配给 {owner}，{node} 却仍从原来的位置拉取了 {record}")
+    "{node} polled {record}, although the group had assigned {partition} to {owner}",
+    "{node} 拉取了 {record}，尽管组已把 {partition} 分配给 {owner}")
+MESSAGE(fact_polled_after_removal,
+    "{node} polled {record} without knowing that its session had timed out",
+    "{node} 拉取 {record} 时还不知道自己的会话已经超时")
 MESSAGE(fact_never_left,
     "Before the request with {record} had left the process, {event}",
     "带有 {record} 的请求还没有离开进程，{event}")
@@ -107,6 +126,9 @@ MESSAGE(fact_position_forgotten,
     "The group had been at offset {before} of {partition}, but no offset was stored before the "
     "partition was assigned again",
     "消费者组原本读到了 {partition} 的偏移量 {before}，但分区重新分配之前没有保存任何偏移量")
+MESSAGE(fact_inbox_expired,
+    "The entry for {record} in the deduplication table had expired (ttl: {ttl})",
+    "去重表中 {record} 的条目已经过期（ttl: {ttl}）")
 MESSAGE(fact_inbox_checked_first,
     "The deduplication table did not have {record} when {node} checked it before processing "
     "(inbox: check-first)",
@@ -138,18 +160,22 @@ MESSAGE(fact_abandoned_after_error,
     "{node} 得知 {record} 被拒绝，没有再发送")
 MESSAGE(fact_not_retriable, "{node} gave up on {record}, because it does not retry after {meaning}",
     "{node} 遇到 {meaning} 不会重试，于是放弃了 {record}")
+MESSAGE(fact_failed_with_transaction,
+    "{record} was discarded, because its transaction had failed with {meaning}",
+    "{record} 被丢弃，因为它的事务已因 {meaning} 而失败")
 MESSAGE(fact_closed,
     "{node} closed its producer and waited only {close} (close.timeout) for {record}",
     "{node} 关闭生产者时只为 {record} 等待了 {close}（close.timeout）")
 MESSAGE(fact_no_retries_left,
     "{node} had no retries left (retries={retries}), and gave up on {record} after {error}",
     "{node} 的重试次数已用完（retries={retries}），在 {error} 之后放弃了 {record}")
-MESSAGE(fact_expired, "{node} gave up on {record} after {elapsed} (delivery.timeout.ms={timeout})",
-    "{node} 在 {elapsed} 后放弃了 {record}（delivery.timeout.ms={timeout}）")
+MESSAGE(fact_expired,
+    "{node} gave up on {record} when its batch was {elapsed} old (delivery.timeout.ms={timeout})",
+    "{node} 在批次创建 {elapsed} 后放弃了 {record}（delivery.timeout.ms={timeout}）")
 MESSAGE(fact_expired_in_buffer,
-    "{record} expired after {elapsed} without ever leaving the producer's buffer "
+    "The batch with {record} expired after {elapsed} without ever leaving the producer's buffer "
     "(delivery.timeout.ms={timeout})",
-    "{record} 始终没有离开生产者的缓冲区，在 {elapsed} 后超时（delivery.timeout.ms={timeout}）")
+    "{record} 所在的批次在 {elapsed} 后过期，从未离开生产者的缓冲区（delivery.timeout.ms={timeout}）")
 MESSAGE(fact_row_alone, "{node} committed the row for {record} independently of the send",
     "{node} 提交 {record} 的数据库记录时，没有与发送绑定")
 MESSAGE(fact_row_undone,
@@ -206,8 +232,13 @@ MESSAGE(fact_wiped_leader, "{node} became the leader after a disk wipe had erase
 MESSAGE(fact_unsynced_leader,
     "{node} became the leader after it had lost {record}, which was not fsynced",
     "{node} 丢掉了尚未 fsync 的 {record}，随后它成为了 Leader")
-MESSAGE(fact_never_commits, "{node} never commits offsets (commit: never)",
-    "{node} 从不提交偏移量（commit: never）")
+MESSAGE(fact_state_lost,
+    "{node} became the coordinator of {id} after {partition} had lost its records from offset "
+    "{log_end_offset} on",
+    "{node} 成为 {id} 的协调者时，{partition} 已丢失从偏移量 {log_end_offset} 起的记录")
+MESSAGE(fact_never_commits,
+    "The application never commits offsets (commit: never)",
+    "应用从不提交偏移量（commit: never）")
 MESSAGE(fact_elected_unclean, "{broker} won an unclean election, because {reason}",
     "{broker} 通过非同步选举当选，因为{reason}")
 MESSAGE(fact_deleted_by_time, "Retention deleted {record} {age} after it was written ({setting})",
@@ -234,8 +265,10 @@ MESSAGE(fact_reassignment_competes,
 MESSAGE(fact_replica_removed, "A reassignment removed {node}, which deleted its copy of {record}",
     "分区迁移移除了 {node}，它删除了自己那份 {record}")
 MESSAGE(fact_topic_deleted, "Topic {topic} was deleted", "主题 {topic} 被删除了")
-MESSAGE(fact_topic_recreated, "Topic {topic} was created again, empty (partitions: {partitions})",
-    "主题 {topic} 被重新创建，内容为空（分区数：{partitions}）")
+MESSAGE(fact_topic_recreated,
+    "Topic {topic} was deleted and created again (partitions: {partitions}, replication factor: "
+    "{replication_factor})",
+    "主题 {topic} 被删除后又重新创建（分区数：{partitions}，副本数：{replication_factor}）")
 MESSAGE(fact_damaged_leader, "{node} became the leader with its damaged log",
     "{node} 带着损坏的日志成为了 Leader")
 MESSAGE(fact_down_at_end,
@@ -377,6 +410,9 @@ MESSAGE(order_partitions,
     "{late} is in {late_in} and {early} is in {early_in}, and Kafka keeps order only within a "
     "partition",
     "{late} 在 {late_in}，{early} 在 {early_in}，而 Kafka 只保证分区内的顺序")
+MESSAGE(fact_reason,
+    "The key is in both partitions because {reason}",
+    "这个键出现在两个分区中，因为{reason}")
 MESSAGE(order_producers,
     "{early} and {late} came from different producers, and the log has them in order of arrival "
     "(offsets {early_at} and {late_at})",
@@ -384,18 +420,22 @@ MESSAGE(order_producers,
 MESSAGE(order_in_log,
     "The log has {early} at offset {early_at}, ahead of {late} at offset {late_at}",
     "日志中 {early} 位于偏移量 {early_at}，排在偏移量 {late_at} 的 {late} 之前")
+MESSAGE(order_abandoned,
+    "{late} was written from a request that its producer had given up, after a request with "
+    "{early} on a newer connection had overtaken it",
+    "{late} 来自生产者已放弃的请求，写入之前已被新连接上带有 {early} 的请求超过")
 MESSAGE(order_retry,
-    "{early} was written while {late} waited for its retry after {error}{limit}, and without "
+    "{late} had to be retried after {error}, and {early} was written first{limit}; without "
     "sequence numbers the leader could not detect the gap",
-    "{late} 因 {error} 等待重试时，{early} 已被写入{limit}，没有序列号，Leader 无法发现缺口")
+    "{late} 因 {error} 需要重试，{early} 先写入了{limit}；没有序列号，Leader 无法发现缺口")
 MESSAGE(order_both_retried,
     "{late} was retried after {error}, but a retry of {early} was written first{limit}, and "
     "without sequence numbers the leader could not detect the gap",
     "{late} 因 {error} 而重试，但 {early} 的重试先被写入{limit}；没有序列号，Leader 无法发现缺口")
 MESSAGE(order_retry_idempotent,
-    "{early} was written while {late} waited for its retry after {error}{limit}, and the leader "
-    "accepted its sequence number",
-    "{late} 因 {error} 等待重试时，{early} 已被写入{limit}，Leader 接受了它的序列号")
+    "{late} had to be retried after {error}, and the leader accepted the sequence number of "
+    "{early} first{limit}",
+    "{late} 因 {error} 需要重试，而 Leader 先接受了 {early} 的序列号{limit}")
 MESSAGE(order_consumers,
     "The log has them in order, but {late_by} finished {late} after {early_by} had finished "
     "{early}",
@@ -442,6 +482,9 @@ MESSAGE(wait_no_leader, "{whom} had no leader for {length}{details}",
 MESSAGE(wait_leader,
     "{whom} was unavailable for {length}, but remained the leader of {partition}{details}",
     "{whom} 有 {length} 不可用，却仍是 {partition} 的 Leader{details}")
+MESSAGE(wait_only_replica,
+    "{whom}, the only replica of {partition}, was unavailable for {length}{details}",
+    "{partition} 唯一的副本 {whom} 有 {length} 不可用{details}")
 MESSAGE(wait_follower,
     "The leader waited {length} for {whom}, which was still in the ISR of {partition} but not "
     "replicating{details}",
@@ -452,13 +495,13 @@ MESSAGE(wait_controller,
     "{whom} was unavailable for {length}, so no leader or ISR could change{details}",
     "{whom} 有 {length} 不可用，Leader 和 ISR 都无法变更{details}")
 MESSAGE(wait_quorum,
-    "Without {whom}, the controller quorum had no majority for {length}, so no leader or ISR "
-    "could change{details}",
-    "没有 {whom}，控制器有 {length} 凑不够多数派，Leader 和 ISR 都无法变更{details}")
+    "The controller quorum had no majority for {length}, so no leader or ISR could "
+    "change{details}",
+    "控制器仲裁有 {length} 没有多数派，Leader 和 ISR 都无法变更{details}")
 MESSAGE(wait_producer_id,
-    "{whom} was unavailable for {length}, so {who} could not get the producer ID that idempotence "
-    "needs{details}",
-    "{whom} 有 {length} 不可用，所以 {who} 拿不到幂等所需的生产者 ID{details}")
+    "{whom} was unavailable or unreachable for {length}, so {who} could not get the producer ID "
+    "that idempotence needs{details}",
+    "{whom} 有 {length} 不可用或无法访问，{who} 因此拿不到幂等所需的生产者 ID{details}")
 MESSAGE(wait_fencing, "The controller did not fence {whom} for {length}{details}",
     "控制器在 {length} 内没有隔离 {whom}{details}")
 MESSAGE(wait_registration,
@@ -474,6 +517,14 @@ MESSAGE(wait_network,
 MESSAGE(wait_network_for_api,
     "{request} traffic between {who} and {whom} was dropped or delayed for {length}{details}",
     "{who} 与 {whom} 之间的 {request} 报文有 {length} 被丢弃或延迟{details}")
+MESSAGE(wait_network_to_itself,
+    "{request} traffic from the coordinator to the leader, both on {whom}, was dropped or delayed"
+    " for {length}{details}",
+    "协调者与 Leader（都在 {whom} 上）之间的 {request} 通信有 {length} 被丢弃或延迟{details}")
+MESSAGE(wait_one_message,
+    "One lost or delayed {request} message held up the connection between {who} and {whom} for "
+    "{length}{details}",
+    "一个丢失或延迟的 {request} 报文使 {who} 与 {whom} 之间的连接停顿了 {length}{details}")
 MESSAGE(wait_slow_node, "The disk or CPU of {whom} was slow or stalled for {length}{details}",
     "{whom} 的磁盘或 CPU 有 {length} 变慢或停滞{details}")
 MESSAGE(wait_throttled, "{whom} throttled {who} for {length}{details}",
@@ -484,15 +535,18 @@ MESSAGE(wait_stale_metadata,
 MESSAGE(wait_commit,
     "{whom} was blocked in a synchronous offset commit for {length}{details}",
     "{whom} 阻塞在同步提交偏移量上，持续了 {length}{details}")
+MESSAGE(wait_connection,
+    "{who} was trying to connect to {whom} for {length}{details}",
+    "{who} 有 {length} 在尝试连接 {whom}{details}")
 MESSAGE(wait_retries, "{who} kept retrying a batch for {whom} for {length}{details}",
     "{who} 在 {length} 内不断重试发往 {whom} 的批次{details}")
 MESSAGE(wait_response,
     "{who} was waiting for {request} responses from {whom} for {length}{details}",
     "{who} 等待 {whom} 的 {request} 响应，等了 {length}{details}")
 MESSAGE(wait_lost_request,
-    "{whom} restarted, but {who} did not see its connection close and waited {length} for a "
+    "{who} did not see its connection close when {whom} went down, and waited {length} for a "
     "response to its {request} request{details}",
-    "{whom} 重启了，但 {who} 没有看到连接关闭，等待 {request} 响应等了 {length}{details}")
+    "{whom} 停机时 {who} 没有看到连接关闭，为它的 {request} 请求等待响应 {length}{details}")
 
 // What Kafka's errors mean. The name is `error_` and the error's name.
 MESSAGE(error_unknown_topic_or_partition, "the broker does not know the topic or partition",

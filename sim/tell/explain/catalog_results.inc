@@ -19,8 +19,12 @@ MESSAGE(head_lost_effect,
 MESSAGE(head_lost_silent, "{record} was lost, and no application saw an error",
     "{record} 丢失了，没有任何应用看到错误")
 MESSAGE(head_lost_unheard,
-    "{record} is in no log, and {sender} neither resent it nor reported a failure",
-    "{record} 不在任何日志中，{sender} 既没有重发，也没有报告失败")
+    "{record} is in no log, and {sender} neither called send() again nor reported a failure",
+    "{record} 不在任何日志中，而 {sender} 既没有再次调用 send()，也没有报告失败")
+MESSAGE(head_unreadable_unheard,
+    "{record} cannot be read from {partition}, and {sender} neither called send() again nor "
+    "reported a failure",
+    "{record} 无法从 {partition} 读到，而 {sender} 既没有再次调用 send()，也没有报告失败")
 MESSAGE(head_lost_unheard_real,
     "{record} is in no log, and a recording cannot show whether {sender} handled the failure",
     "{record} 不在任何日志中，从录制中看不出 {sender} 是否处理了这次失败")
@@ -69,11 +73,11 @@ MESSAGE(head_commit_ahead,
     "processed",
     "{record}（偏移量 {first}）还没有处理，{who} 就提交了 {partition} 的偏移量 {last}")
 MESSAGE(head_ghost_effect,
-    "{record} is in {partition}, but its row is not in the database of {sender}",
-    "{record} 在 {partition} 中，但 {sender} 的数据库里没有对应的记录")
+    "{record} was written to {partition}, but its row is not in the database of {sender}",
+    "{record} 写入了 {partition}，但 {sender} 的数据库中没有对应的行")
 MESSAGE(head_row_alone,
-    "{sender} committed the database row for {record}, but the record is in no log",
-    "{sender} 提交了 {record} 的数据库记录，但消息不在任何日志中")
+    "{sender} committed the database row for {record}, but the record cannot be read",
+    "{sender} 提交了 {record} 的数据库行，但这条消息无法读到")
 MESSAGE(head_plain_commit_regress,
     "The committed offset of {who} in {partition} went back from {first} to {last}",
     "{who} 在 {partition} 上已提交的偏移量从 {first} 退回到了 {last}")
@@ -110,9 +114,18 @@ MESSAGE(head_stall_consumer,
     "虽然有消息在等待，{who} {where}仍有 {length} 没有进展（从 {from} 起）")
 MESSAGE(head_stall_producer, "{who} received no acknowledgment{where} for {length} (from {from})",
     "{who} {where}有 {length} 没有收到任何确认（从 {from} 起）")
+MESSAGE(head_stall_unsent,
+    "{who} could not send its records{where} for {length} (from {from})",
+    "{who} {where}有 {length} 无法发出消息（从 {from} 起）")
 MESSAGE(head_stall_partition,
     "{who} committed no record for {length} (from {from}), although records were waiting",
     "虽然有消息在等待，{who} 仍有 {length} 没有提交任何消息（从 {from} 起）")
+MESSAGE(head_until_end,
+    "{text}, and then the run ended",
+    "{text}，随后运行结束")
+MESSAGE(head_failed_in_all,
+    "{count} of its sends failed in all",
+    "它共有 {count} 次发送失败")
 MESSAGE(head_unread,
     "Records of topic {topic} were deleted before any consumer polled them ({count} in all)",
     "主题 {topic} 的消息还没有被任何消费者拉取就被删除了（共 {count} 条）")
@@ -159,6 +172,12 @@ MESSAGE(life_unsent, "{record} never reached a producer's buffer",
 MESSAGE(summary_facts, "{facts}", "{facts}")
 MESSAGE(summary_faults, "The cause is {faults}", "原因是{faults}")
 MESSAGE(summary_faults_and_facts, "The cause is {faults}: {facts}", "原因是{faults}：{facts}")
+MESSAGE(summary_acting,
+    "In this run, it came from {faults}: {facts}",
+    "在这次运行中，它来自{faults}：{facts}")
+MESSAGE(summary_indirect,
+    "{facts}. What led to this is {faults}",
+    "{facts}。导致这一情况的是{faults}")
 MESSAGE(summary_mainly,
     "The main cause is {faults}: {facts}",
     "主要原因是{faults}：{facts}")
@@ -173,21 +192,28 @@ MESSAGE(summary_some_faults_and_facts,
     "The cause is {faults}, perhaps together with other faults: {facts}",
     "原因是{faults}，可能还有其他故障：{facts}")
 MESSAGE(summary_more_with_faults,
-    "It also happens without faults, but more often with {faults}: {facts}",
-    "没有故障时也会发生，但{faults}使它更多：{facts}")
+    "It also happens without faults, but more often with {faults}; in this case, {facts}",
+    "没有故障时也会出现，但有{faults}时更多；在这一例中，{facts}")
 MESSAGE(summary_similar_with_faults,
     "In this case, {facts}. For harm of this kind, {faults} would be enough",
     "这一次，{facts}。只要有{faults}，就会出现这类问题")
 MESSAGE(summary_similar_without_faults,
     "In this case, {facts}. Other cases of this kind occur without any fault",
     "这一次，{facts}。同类的其他问题不需要故障也会发生")
-MESSAGE(summary_own_faults, "This case needed {faults}: {facts}", "这一例需要{faults}：{facts}")
+MESSAGE(summary_own_faults,
+    "This case comes from {faults}: {facts}",
+    "这一例来自{faults}：{facts}")
 MESSAGE(why_own_fault, "This case occurs with only {faults}, and not without faults",
     "只要有{faults}，这一例就会发生；没有故障则不会")
-MESSAGE(why_own_faults, "This case occurs with only {faults}, and not if one of them is removed",
-    "只要有{faults}，这一例就会发生；去掉其中任何一个则不会")
-MESSAGE(why_others_with_faults, "Other cases of this kind occur with only {faults}",
-    "只要有{faults}，就会出现同类的其他问题")
+MESSAGE(why_own_needs,
+    "This case disappears if any of these is removed from the run: {faults}",
+    "从这次运行中去掉其中任何一个，这一例就会消失：{faults}")
+MESSAGE(why_own_faults,
+    "This case also occurs in a rerun with only {faults}",
+    "只保留{faults}重新运行，这一例也会出现")
+MESSAGE(why_others_with_faults,
+    "For harm of this kind, {faults} would be enough",
+    "对于这类损害，只有{faults}就够了")
 MESSAGE(why_others_without_faults,
     "Other cases of this kind need no fault: in a rerun without any, {measure} is {after}",
     "同类的其他问题不需要故障：在没有任何故障的重跑中，{measure} 为 {after}")
@@ -201,6 +227,9 @@ MESSAGE(summary_guaranteed_by, "A configuration with {change} guarantees that it
     "使用 {change} 的配置能保证它不发生")
 MESSAGE(summary_no_fault, "No fault was needed: {facts}", "不需要任何故障：{facts}")
 MESSAGE(summary_fix, "A rerun with {change} prevents it", "改用 {change} 重新运行，问题不再出现")
+MESSAGE(summary_fix_and_guarantee,
+    "A rerun with {change} prevents it, and adding {rest} makes that a guarantee",
+    "改用 {change} 重新运行，问题不再出现；再加上 {rest} 就能得到保证")
 MESSAGE(summary_fix_but, "A rerun with {change} prevents it, but {effects}",
     "改用 {change} 重新运行，问题不再出现，但 {effects}")
 MESSAGE(summary_shortened,
@@ -213,18 +242,21 @@ MESSAGE(summary_reduced,
     "No change that was tried prevents it, but with {change}, {measure} is {after} instead of "
     "{before}",
     "试过的改动都不能避免它，但改用 {change} 后，{measure} 从 {before} 变为 {after}")
-MESSAGE(summary_no_fix, "No change that was tried prevents it", "试过的改动都不能避免它")
+MESSAGE(summary_no_fix,
+    "No change that was tried prevents it entirely",
+    "试过的改动都不能完全避免它")
 MESSAGE(summary_no_proven_fix, "No rerun proves that one of the changes tried prevents it",
     "没有哪次重新运行能证明试过的改动可以避免它")
 MESSAGE(why_processed_later,
     "{record} was processed in the end, so it was not lost",
     "{record} 最终得到了处理，所以并没有丢失")
-MESSAGE(why_no_fault, "No fault was needed: the configuration alone does it",
-    "不需要任何故障：仅凭配置就会如此")
+MESSAGE(why_no_fault,
+    "No fault was needed: the settings and the applications alone cause it",
+    "不需要任何故障：配置和应用本身就会导致这个结果")
 MESSAGE(why_no_fault_rerun,
-    "No fault was needed: the configuration alone does it. In a rerun without any fault, "
-    "{measure} is {after}",
-    "不需要任何故障：仅凭配置就会如此。去掉所有故障重新运行，{measure} 是 {after}")
+    "No fault was needed: the settings and the applications alone cause it. In a rerun without "
+    "any fault, {measure} is {after}",
+    "不需要任何故障：配置和应用本身就会导致这个结果。去掉所有故障重新运行，{measure} 是 {after}")
 MESSAGE(why_fault_needed,
     "It needed {fault}: in a rerun without that fault, {measure} is {after} instead of {before}",
     "{fault}是必要条件：去掉它重新运行，{measure} 从 {before} 变为 {after}")
@@ -233,9 +265,9 @@ MESSAGE(why_fault_contributes,
     "{before}",
     "部分原因是{fault}：去掉它重新运行，{measure} 从 {before} 变为 {after}")
 MESSAGE(why_fault_suffices,
-    "One cause is {fault}, but not the only one: in a rerun without that fault, {measure} is "
-    "{after}",
-    "{fault}是原因之一，但不是唯一的：去掉它重新运行，{measure} 是 {after}")
+    "One cause is {fault}, but other faults do similar harm: in a rerun without that fault, "
+    "{measure} is {after}",
+    "原因之一是{fault}，但其他故障也会造成类似的损害：去掉这个故障重新运行，{measure} 是 {after}")
 MESSAGE(why_fault_mitigates,
     "The outcome also depends on {fault}: in a rerun without that fault, {measure} is {after} "
     "instead of {before}",
@@ -248,6 +280,13 @@ MESSAGE(why_fault_alone, "It also occurs in a rerun with only {fault}",
 MESSAGE(why_fault_in_set, "It occurs with {fault}, which was not tested separately",
     "它伴随{fault}出现，这个故障没有单独测试")
 MESSAGE(why_alternative, "It also occurs with only {faults}", "只保留{faults} 时也会出现")
+MESSAGE(why_incidental,
+    "A rerun with --seed {seed} has such harm without {faults}, which may only have changed the "
+    "timing",
+    "用 --seed {seed} 重新运行，没有{faults}也有这类损害，它可能只是改变了时序")
+MESSAGE(why_acting,
+    "The trace also shows waits for {faults}, but the other faults alone do similar harm",
+    "轨迹还显示了对{faults}的等待，但仅凭其他故障也会造成类似的损害")
 MESSAGE(why_irrelevant, "Not needed: {faults}", "不是必要条件：{faults}")
 MESSAGE(why_untested, "Not tested, to keep the explanation fast: {faults}",
     "为了尽快给出解释，没有测试：{faults}")
@@ -294,8 +333,11 @@ MESSAGE(tried_not_guaranteed, "That is no guarantee for other runs: {reason}",
     "但对其他运行没有保证：{reason}")
 MESSAGE(tried_cost, "Cost: {costs}", "代价：{costs}")
 MESSAGE(tried_no_cost,
-    "The comparison of latency percentiles and availability found no cost",
-    "比较延迟的分位数和可用性，没有发现代价")
+    "No significant cost was measured",
+    "没有测到明显的代价")
+MESSAGE(tried_more_records,
+    "over more polled records",
+    "拉取的消息更多")
 MESSAGE(tried_side_effects, "Side effect: {effects}", "附带影响：{effects}")
 MESSAGE(tried_rises, "{name} rises from {before} to {after}", "{name} 从 {before} 升到 {after}")
 MESSAGE(tried_avoids_fault,
@@ -307,24 +349,36 @@ MESSAGE(tried_guaranteed_anyway,
     "the configuration guarantees the result",
     "改用 {change} 后，{measure} 是 {after}。那次运行中{faults} 不再起作用，但这个配置能保证结果")
 MESSAGE(tried_avoids_work,
-    "With {change}, {measure} is {after}, but that rerun proves little: fewer records were sent, "
-    "consumed or readable",
-    "改用 {change} 后，{measure} 是 {after}，但这说明不了什么：发送、消费或可读的消息变少了")
+    "With {change}, {measure} is {after}, but that rerun proves little: records were not sent, "
+    "acknowledged, consumed or readable when it ended",
+    "改用 {change} 后，{measure} 是 {after}，但这次重新运行说明不了多少：结束时有消息没有发送、确认、消费或无法读取")
 MESSAGE(tried_reduces, "Helps in part: with {change}, {measure} is {after} instead of {before}",
     "部分有效：改用 {change} 后，{measure} 从 {before} 变为 {after}")
+MESSAGE(tried_shifts,
+    "With {change}, {measure} is {after} instead of {before}, but records then wait or fail "
+    "elsewhere",
+    "改用 {change} 后，{measure} 是 {after} 而不是 {before}，但消息会在别处等待或失败")
 MESSAGE(tried_useless, "Tried without success: {changes}", "试过但无效：{changes}")
-MESSAGE(tried_out_of_budget, "Changes that were not tried, to keep the explanation fast: {count}",
-    "为了尽快给出解释而没有尝试的改动：{count} 个")
+MESSAGE(tried_out_of_budget,
+    "Not tested, to keep the explanation fast: {changes}",
+    "为了尽快给出解释，没有测试：{changes}")
 MESSAGE(measure_failed, "the number of failed sends", "发送失败的数量")
 MESSAGE(measure_failed_with, "the number of sends that fail with {error}",
     "因 {error} 而失败的发送数量")
 MESSAGE(measure_stopped, "the number of stopped applications", "停止的应用数量")
+MESSAGE(measure_polled,
+    "the number of records polled in the run",
+    "整次运行拉取到的消息数量")
+MESSAGE(measure_run_time,
+    "the length of the run",
+    "运行的时长")
 MESSAGE(measure_stall, "the stall", "停滞时间")
 MESSAGE(measure_such, "the number of such {check} cases", "这类 {check} 的数量")
 MESSAGE(measure_such_stops, "the number of times that {client} stops with {check}",
     "{client} 因 {check} 停止的次数")
-MESSAGE(measure_such_failures, "the number of sends of {client} that fail in this way",
-    "{client} 这样失败的发送数量")
+MESSAGE(measure_such_failures,
+    "the number of all sends of {client} that fail with {error}",
+    "{client} 因 {error} 而失败的发送总数")
 MESSAGE(measure_not_judged, "the number of checks not judged", "无法判定的检查数量")
 MESSAGE(group_violations, "{check}: {count}{where}; {reason}", "{check}：{count}{where}；{reason}")
 MESSAGE(group_not_guaranteed,
@@ -379,8 +433,9 @@ MESSAGE(change_commit_after,
     "A consumer that commits after processing repeats records after a crash instead of losing "
     "them",
     "处理完再提交的消费者，宕机后只会重复消息，不会丢失")
-MESSAGE(change_commit_each_record, "A commit after each record leaves at most one record to repeat",
-    "每处理一条就提交，最多只会重复一条")
+MESSAGE(change_commit_each_record,
+    "With a commit after each record, fewer processed records are uncommitted at any time",
+    "每条消息之后都提交，已处理但未提交的消息就更少")
 MESSAGE(change_inbox, "A deduplication table with a unique key makes a repeated record harmless",
     "带唯一键的去重表让重复的消息不再有害")
 MESSAGE(change_retry_errors, "An application that retries a failed record does not go past it",
@@ -389,8 +444,10 @@ MESSAGE(change_workers_by_key, "Records with the same key then go to the same wo
     "这样同一个键的消息会按顺序交给同一个线程")
 MESSAGE(change_poll_interval, "max.poll.interval.ms must be longer than the processing of one poll",
     "max.poll.interval.ms 必须长于处理一次 poll 所需的时间")
-MESSAGE(change_fewer_poll_records, "A smaller max.poll.records shortens the time between two polls",
-    "减小 max.poll.records 可以缩短两次 poll 的间隔")
+MESSAGE(change_fewer_poll_records,
+    "With a smaller max.poll.records, a consumer holds fewer unprocessed records and polls more "
+    "often",
+    "max.poll.records 更小时，消费者手里未处理的消息更少，拉取也更频繁")
 MESSAGE(change_long_session,
     "A longer session timeout gives a silent member more time, and delays the takeover from a "
     "crashed one",
@@ -480,12 +537,11 @@ MESSAGE(logs_expired,
     "… record(s) for {partition}:… ms has passed since batch creation”")
 MESSAGE(logs_repeated, "(repeats: {count})", "（另有 {count} 次）")
 MESSAGE(logs_other_library,
-    "The lines of {client} are shown as the Java client would log them; its own library uses "
-    "other words",
-    "{client} 的日志按 Java 客户端的写法显示；它自己的库措辞不同")
+    "{client} does not use the Java client, so its log lines and metrics are not shown",
+    "{client} 不使用 Java 客户端，因此不显示它的日志和指标")
 MESSAGE(logs_nothing,
-    "None of the Kafka log lines that Brokerscope models is about this",
-    "Brokerscope 模拟的 Kafka 日志中，没有与此相关的行")
+    "No log line is shown for this, but a real cluster may log some",
+    "这里没有可显示的日志，但真实集群可能会有")
 
 // Headings.
 MESSAGE(title_story, "What happened", "发生了什么")
@@ -540,6 +596,18 @@ MESSAGE(word_from, " from {nodes}", "（{nodes} 发出）")
 MESSAGE(word_to, " to {nodes}", "（发往 {nodes}）")
 MESSAGE(word_after_retries, "{error} after retries for {retried}",
     "{error}（此前因 {retried} 重试）")
+MESSAGE(word_stored_when_polled,
+    "librdkafka stores an offset as soon as its record is polled",
+    "librdkafka 在拉取到消息时就保存偏移量")
+MESSAGE(word_as_scripted,
+    "as the scenario tells it to",
+    "场景要求它这样做")
+MESSAGE(word_with_database,
+    "including its database writes",
+    "包括写数据库的时间")
+MESSAGE(word_with_either,
+    "{faults}, together with either {first} or {second}",
+    "{faults}，再加上{first}或{second}")
 MESSAGE(word_unset, "no {key}", "不设 {key}")
 MESSAGE(word_default, "the default {key}", "默认 {key}")
 MESSAGE(word_present, "the {key} setting", "{key} 设置")
@@ -549,7 +617,9 @@ MESSAGE(word_stops_on_failure, ", because it stops when a send fails (on.failure
 MESSAGE(word_all_fixes, "all of Kafka's fixes", "Kafka 的全部修复")
 MESSAGE(word_missing_fixes, "missing Kafka fixes (without)", "缺少 Kafka 的修复（without）")
 MESSAGE(word_in_send, "{error} from send()", "send() 返回 {error}")
-MESSAGE(word_maybe_written, "{error}, possibly written", "{error}，可能已写入")
+MESSAGE(word_maybe_written,
+    "{error}, outcome unknown to the producer",
+    "{error}，生产者不知道是否已写入")
 MESSAGE(word_settings_for, "{settings} for {owner}", "{owner} 的 {settings}")
 MESSAGE(word_variant, "the variant {name}", "变体 {name}")
 MESSAGE(word_base_scenario, "the base scenario", "基础场景")

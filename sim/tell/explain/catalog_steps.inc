@@ -18,6 +18,9 @@ MESSAGE(step_request, "{node} sends {record} to {to} in Produce request {correla
 MESSAGE(step_request_again,
     "{node} resends {record} to {to} in Produce request {correlation_id} (attempt {attempt})",
     "{node} 用 Produce 请求 {correlation_id} 向 {to} 重发 {record}（第 {attempt} 次尝试）")
+MESSAGE(step_from_abandoned_request,
+    "That write is from Produce request {correlation_id}, which {client} no longer waits for",
+    "这次写入来自 Produce 请求 {correlation_id}，{client} 已不再等待它")
 MESSAGE(step_split, "{node} splits the batch with {record}, which was too large for the broker",
     "{record} 所在的批次对 Broker 来说太大，{node} 将其拆分")
 MESSAGE(step_deduplicated,
@@ -139,6 +142,9 @@ MESSAGE(step_registration_rejected,
     "The controller rejects the registration of {to}: the session of its previous process has "
     "not expired",
     "控制器拒绝 {to} 的注册：它上一个进程的会话还没有过期")
+MESSAGE(step_not_registered,
+    "{from} does not accept the registration of {to}",
+    "{from} 没有接受 {to} 的注册")
 MESSAGE(unclean_requested, "an administrator requested it", "管理员要求这样做")
 MESSAGE(unclean_enabled, "no in-sync replica was available and unclean.leader.election.enable=true",
     "没有可用的同步副本，而且 unclean.leader.election.enable=true")
@@ -152,6 +158,9 @@ MESSAGE(unclean_last_leader,
 MESSAGE(step_fault, "Injected: {what} ({name})", "注入：{what}（{name}）")
 MESSAGE(step_fault_ended, "End of {name}", "{name} 结束")
 MESSAGE(step_message_dropped, "{message} is dropped ({name})", "{message} 被丢弃（{name}）")
+MESSAGE(step_request_sent,
+    "{from} sends {api} request {correlation_id} to {to}",
+    "{from} 向 {to} 发送 {api} 请求 {correlation_id}")
 MESSAGE(step_message_lost, "{message} is lost", "{message} 丢失")
 MESSAGE(step_message_delayed, "{message} is delayed ({name})", "{message} 被延迟（{name}）")
 MESSAGE(step_intercepted, "{message} is intercepted ({name}). The response is {meaning}",
@@ -161,8 +170,9 @@ MESSAGE(step_replaced, "{message} is replaced by {meaning} ({name})",
 MESSAGE(step_connection_lost, "{node} loses its connection to {to}", "{node} 与 {to} 的连接断开")
 MESSAGE(step_connection_refused, "{node} cannot connect to {to}: connection refused",
     "{node} 无法连接 {to}：连接被拒绝")
-MESSAGE(step_connection_timed_out, "{node} cannot connect to {to}: the attempt times out",
-    "{node} 无法连接 {to}：连接超时")
+MESSAGE(step_connection_timed_out,
+    "{node} gives up an attempt to connect to {to}",
+    "{node} 放弃连接 {to} 的一次尝试")
 MESSAGE(step_disconnected, "All connections of {node} close, without a LeaveGroup request",
     "{node} 的所有连接都关闭了，没有发送 LeaveGroup 请求")
 MESSAGE(step_crashed, "{node} crashes", "{node} 宕机")
@@ -210,6 +220,12 @@ MESSAGE(step_taken, "{node} starts processing {record} (worker {worker})",
     "{node} 开始处理 {record}（线程 {worker}）")
 MESSAGE(step_taken_offset, "{node} starts processing offset {offset} of {partition}",
     "{node} 开始处理 {partition} 的偏移量 {offset}")
+MESSAGE(step_failed_offset,
+    "{node} fails to process offset {offset} of {partition}",
+    "{node} 处理 {partition} 的偏移量 {offset} 失败")
+MESSAGE(step_processed_offset,
+    "{node} finishes processing offset {offset} of {partition}",
+    "{node} 处理完 {partition} 的偏移量 {offset}")
 MESSAGE(step_effect, "{node} performs \"{effect}\" for {record} (offset {at})",
     "{node} 为 {record} 执行“{effect}”（偏移量 {at}）")
 MESSAGE(step_effect_again, "{node} repeats \"{effect}\" for {record} (offset {at})",
@@ -259,9 +275,14 @@ MESSAGE(step_member_left, "{client} leaves group {group}", "{client} 离开组 {
 MESSAGE(step_member_expired,
     "The coordinator removes {client} from group {group}: its session timed out",
     "{client} 的会话超时，协调器把它移出组 {group}")
+MESSAGE(step_former_member_expired,
+    "The coordinator stops waiting for the previous process of {client}, and removes it from "
+    "group {group}",
+    "协调者不再等待 {client} 的上一个进程，把它移出组 {group}")
 MESSAGE(step_member_late,
-    "The coordinator removes {client} from group {group}: it did not rejoin in time",
-    "{client} 没有及时重新加入，协调器把它移出组 {group}")
+    "The coordinator removes {client} from group {group}: its JoinGroup or SyncGroup request did "
+    "not arrive in time",
+    "协调者把 {client} 移出组 {group}：它的 JoinGroup 或 SyncGroup 请求没有及时到达")
 MESSAGE(step_member_replaced,
     "A process with the same group.instance.id replaces {client} in group {group}",
     "group.instance.id 相同的进程取代了组 {group} 中的 {client}")

@@ -117,8 +117,8 @@ MESSAGE(end_aborted, "At the end of the run, {record} is in {partition}, but abo
 MESSAGE(step_below_watermark, "The high watermark rises to {hw}, past {record}",
     "高水位升到 {hw}，越过了 {record}")
 MESSAGE(fact_aborts,
-    "{owner} asked to abort transaction {number}",
-    "{owner} 请求中止事务 {number}")
+    "{owner} asked to abort transaction {number}{how}",
+    "{owner} 请求中止事务 {number}{how}")
 MESSAGE(fact_transactional_id_expired,
     "The coordinator had forgotten the idle transactional.id of {node} "
     "(transactional.id.expiration.ms)",

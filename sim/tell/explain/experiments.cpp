@@ -12,29 +12,11 @@ namespace brokerscope::sim::narrative {
 namespace {
 
 using FaultRole = cause::FaultRole::Role;
-using Result = cause::Attempt::Result;
 
 std::string_view role_name(FaultRole role) {
     constexpr std::string_view names[] = {"needed",     "contributes", "redundant", "mitigates",
                                           "irrelevant", "idle",        "untested"};
     return names[static_cast<std::size_t>(role)];
-}
-
-std::string_view result_name(Result result) {
-    constexpr std::string_view names[] = {"prevents", "avoids-fault", "avoids-work", "reduces",
-                                          "does-not-help"};
-    return names[static_cast<std::size_t>(result)];
-}
-
-std::string cost_text(const cause::Cost& cost, const Words& words) {
-    const bool is_count = cost.kind == cause::Cost::Kind::failed_sends;
-    const auto value = [&](std::int64_t amount) {
-        return is_count ? std::to_string(amount) : duration_text(core::Duration{amount});
-    };
-    return words.say(Message::tried_rises,
-                     {{"name", is_count ? words.say(Message::measure_failed) : cost.metric},
-                      {"before", value(cost.before)},
-                      {"after", value(cost.after)}});
 }
 
 /// The faults that change which clients run.
@@ -72,6 +54,32 @@ bool precedes_its_faults(const cause::NeededFaults& needed, const Survey& survey
     });
 }
 
+Message message_for(const cause::FaultRole& one, bool is_main, const cause::NeededFaults& needed) {
+    Message message = Message::why_fault_suffices;
+    if (one.role == FaultRole::needed) message = Message::why_fault_needed;
+    if (one.role == FaultRole::contributes) message = Message::why_fault_contributes;
+    if ((!is_main && one.role == FaultRole::mitigates) ||
+        (one.role == FaultRole::contributes && (!is_main || needed.example_differs)))
+        message = Message::why_fault_mitigates;
+    if (one.role == FaultRole::untested || !one.without)
+        message = needed.sufficient.size() == 1 && needed.is_minimal ? Message::why_fault_alone
+                                                                     : Message::why_fault_in_set;
+    return message;
+}
+
+/// The fault that an event belongs to, or that directly caused it.
+std::optional<std::int32_t> fault_behind(TraceReader& reader, trace::EventId id) {
+    for (int depth = 0; depth < 2; ++depth) {
+        const std::size_t place = reader.lower_bound(id);
+        if (place >= reader.size() || reader.at(place).id != id) break;
+        const trace::Event& event = reader.at(place);
+        if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload)) return fired->fault;
+        if (const auto* hit = std::get_if<trace::FaultTouched>(&event.payload)) return hit->fault;
+        id = event.cause;
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
@@ -97,10 +105,12 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
         // A rerun of a stored trace may number its events differently.
         if (excerpt_ && reruns.needs_control) {
             needed_.example = harm.example;
+            needed_.example_needs.clear();
             needed_.example_faults.reset();
         }
         if (harm.name.starts_with("dup-") && precedes_its_faults(needed_, findings.survey)) {
             needed_.example_differs = true;
+            needed_.example_needs.clear();
             needed_.example_faults.reset();
         }
         std::erase_if(needed_.faults,
@@ -109,6 +119,67 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
     } else if (what.try_out) {
         preventions_ = try_changes_by_callback(findings, harm);
     }
+}
+
+/// Faults that the case needs in addition, but that are not in its story, only chose the record.
+bool Experiments::drop_bystanders() {
+    std::vector<std::int32_t> extra = own();
+    if (std::erase_if(extra,
+                      [&](std::int32_t fault) { return contains(needed_.sufficient, fault); }) <
+            needed_.sufficient.size() ||
+        std::ranges::find_first_of(extra, involved_) != extra.end() ||
+        std::ranges::find_first_of(needed_.sufficient, involved_) == needed_.sufficient.end())
+        return false;
+    needed_.example_faults.reset();
+    needed_.example_needs.clear();
+    needed_.example_differs = false;
+    return true;
+}
+
+/// Of two sets that each suffice, one may have come too late to do the harm in this run.
+bool Experiments::prefer_timely_set() {
+    const auto is_late = [&](const std::vector<std::int32_t>& faults) {
+        return std::ranges::any_of(findings_.survey.firings, [&](const auto& fired) {
+            return contains(faults, fired.first) && fired.second.time > harm_done_;
+        });
+    };
+    if (needed_.alternative.empty() || is_late(needed_.sufficient) == is_late(needed_.alternative))
+        return false;
+    if (is_late(needed_.sufficient)) std::swap(needed_.sufficient, needed_.alternative);
+    is_alternative_late_ = true;
+    return true;
+}
+
+bool Experiments::weigh(const std::vector<Fact>& facts) {
+    for (const Fact& fact : facts) {
+        facts_text_ += fact.statement.text;
+        if (fact.awaited_fault) {
+            awaited_.push_back(*fact.awaited_fault);
+            involved_.push_back(*fact.awaited_fault);
+        }
+        for (const trace::EventId event : fact.events)
+            if (const auto fault = fault_behind(findings_.what.reader, event))
+                involved_.push_back(*fault);
+    }
+    TraceReader& reader = findings_.what.reader;
+    if (!facts.empty() && !harm_.stall)
+        if (const Place last = std::ranges::max(facts, {}, &Fact::place).place;
+            last < reader.size())
+            harm_done_ = reader.at(last).time;
+    if (!needed_.tested || is_unread(harm_)) return false;
+    if (!own().empty()) return drop_bystanders();
+    if (prefer_timely_set()) return true;
+    cause::Lab lab(excerpt_ ? excerpt_->reruns : *findings_.what.reruns,
+                   excerpt_ ? excerpt_->outcome : findings_.outcome,
+                   cause::Lab::default_budget / 3);
+    incidental_ = cause::find_incidental_faults(lab, excerpt_ ? excerpt_->harm : harm_,
+                                                needed_.sufficient, involved_);
+    if (incidental_.faults.empty()) return !needed_.is_minimal;
+    std::erase_if(needed_.sufficient,
+                  [&](std::int32_t fault) { return contains(incidental_.faults, fault); });
+    needed_.is_minimal |= needed_.sufficient.size() == 1;
+    needed_.alternative.clear();
+    return true;
 }
 
 bool Experiments::needs_no_fault() const {
@@ -148,17 +219,61 @@ std::vector<std::int32_t> Experiments::blamed() const {
     std::vector<std::int32_t> known;
     for (const cause::FaultRole& one : needed_.faults)
         if (contains(needed_.sufficient, one.fault) &&
-            (one.role == FaultRole::needed || one.role == FaultRole::contributes))
+            (one.role == FaultRole::needed || one.role == FaultRole::contributes ||
+             contains(involved_, one.fault)))
             known.push_back(one.fault);
-    return needed_.is_minimal || known.empty() ? needed_.sufficient : known;
+    if (needed_.is_minimal) return needed_.sufficient;
+    if (!known.empty()) return known;
+    for (const cause::FaultRole& one : needed_.faults)
+        if (const auto fired = findings_.survey.firings.find(one.fault);
+            contains(needed_.sufficient, one.fault) && one.role == FaultRole::untested &&
+            fired != findings_.survey.firings.end() && fired->second.time <= harm_done_)
+            known.push_back(one.fault);
+    return known.empty() ? needed_.sufficient : known;
 }
 
-std::string Experiments::main_faults() const { return described(blamed()); }
+std::string Experiments::main_faults() const {
+    std::vector<std::int32_t> common, first, second = needed_.alternative;
+    for (const std::int32_t fault : blamed())
+        (std::erase(second, fault) > 0 ? common : first).push_back(fault);
+    if (common.empty() || first.size() != 1 || second.size() != 1 || is_alternative_late_)
+        return described(blamed());
+    return words_.say(Message::word_with_either, {{"faults", described(common)},
+                                                  {"first", described(first)},
+                                                  {"second", described(second)}});
+}
 
-std::string Experiments::other_faults() const { return described(needed_.alternative); }
+std::string Experiments::other_faults() const {
+    const bool overlaps = std::ranges::find_first_of(needed_.alternative, needed_.sufficient) !=
+                          needed_.alternative.end();
+    return overlaps || is_alternative_late_ ? std::string() : described(needed_.alternative);
+}
 
-std::string Experiments::own_faults() const {
-    return needed_.example_faults ? described(*needed_.example_faults) : std::string();
+std::vector<std::int32_t> Experiments::own() const {
+    return needed_.example_faults.value_or(needed_.example_needs);
+}
+
+std::string Experiments::own_faults() const { return described(own()); }
+
+std::string Experiments::acting_faults() const {
+    const std::vector<std::int32_t> main = own().empty() ? blamed() : own();
+    if (main.empty() || std::ranges::all_of(awaited_, [&](std::int32_t fault) {
+            return contains(main, fault) || (own().empty() && contains(needed_.alternative, fault));
+        }))
+        return {};
+    std::vector<std::int32_t> acting;
+    for (const cause::FaultRole& one : needed_.faults) {
+        const bool matters = one.role == FaultRole::needed || one.role == FaultRole::contributes ||
+                             one.spares_example || contains(involved_, one.fault);
+        if (contains(awaited_, one.fault) || (contains(main, one.fault) && matters))
+            acting.push_back(one.fault);
+    }
+    return described(acting);
+}
+
+bool Experiments::is_indirect() const {
+    return harm_.kind == cause::Harm::Kind::check && !harm_.who.empty() &&
+           std::ranges::find_first_of(needed_.sufficient, involved_) == needed_.sufficient.end();
 }
 
 std::string Experiments::extent() const {
@@ -187,19 +302,24 @@ Arguments Experiments::measured(std::int64_t value) const {
     if (is_part || needed_.counts_a_part) {
         Message such = Message::measure_such;
         if (harm_.kind == cause::Harm::Kind::stopped) such = Message::measure_such_stops;
-        if (harm_.kind == cause::Harm::Kind::failed_sends) such = Message::measure_such_failures;
-        if (such != Message::measure_such_failures || harm_.reason.empty())
-            name = words_.say(such, {{"check", harm_.name}, {"client", harm_.who}});
+        name = words_.say(such, {{"check", harm_.name}, {"client", harm_.who}});
     }
+    if (const FailureGroup* failure = findings_.failure_of(harm_.who);
+        failure != nullptr && harm_.kind == cause::Harm::Kind::failed_sends &&
+        (needed_.counts_a_part || !harm_.reason.empty()))
+        name = words_.say(Message::measure_such_failures,
+                          {{"client", harm_.who}, {"error", core::to_string(failure->error)}});
     return {{"measure", name},
             {"before", measure_text(harm_, value_before())},
             {"after", measure_text(harm_, value)}};
 }
 
 std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::int32_t>& own) const {
-    Sentence first{.text = words_.sentence(words_.say(
-                       own.size() == 1 ? Message::why_own_fault : Message::why_own_faults,
-                       {{"faults", described(own)}}))};
+    Sentence first{.text =
+                       words_.sentence(words_.say(!needed_.example_faults ? Message::why_own_needs
+                                                  : own.size() == 1       ? Message::why_own_fault
+                                                                          : Message::why_own_faults,
+                                                  {{"faults", described(own)}}))};
     for (const auto& [fault, firings] : findings_.survey.firings)
         if (contains(own, fault)) first.events.push_back(firings.first);
     const std::string others =
@@ -210,7 +330,7 @@ std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::in
 }
 
 std::vector<Sentence> Experiments::fault_sentences() const {
-    if (needed_.example_faults) return own_fault_sentences(*needed_.example_faults);
+    if (!own().empty()) return own_fault_sentences(own());
     std::vector<Sentence> sentences;
     const auto add = [&](Message message, const Arguments& arguments) {
         sentences.push_back({.text = words_.sentence(words_.say(message, arguments))});
@@ -228,27 +348,26 @@ std::vector<Sentence> Experiments::fault_sentences() const {
         return sentences;
     }
     const std::vector<std::int32_t> main = blamed();
-    std::vector<std::int32_t> irrelevant, untested;
-    for (const cause::FaultRole& one : needed_.faults) {
+    std::vector<std::int32_t> irrelevant, untested, awaited, shifting;
+    std::vector<cause::FaultRole> roles = needed_.faults;
+    std::ranges::stable_partition(roles,
+                                  [&](const auto& one) { return contains(main, one.fault); });
+    for (const cause::FaultRole& one : roles) {
+        if (contains(incidental_.faults, one.fault)) continue;
         const bool is_main = contains(main, one.fault);
         if (!is_main && one.role == FaultRole::untested &&
             !contains(needed_.alternative, one.fault))
             untested.push_back(one.fault);
-        if (!is_main && one.role == FaultRole::irrelevant) irrelevant.push_back(one.fault);
+        if (!is_main && one.role == FaultRole::irrelevant)
+            (contains(awaited_, one.fault) ? awaited
+             : one.spares_example          ? shifting
+                                           : irrelevant)
+                .push_back(one.fault);
         const bool mitigates = !is_main && one.role == FaultRole::mitigates && !needs_no_fault();
         if (!is_main && !mitigates && one.role != FaultRole::contributes &&
             one.role != FaultRole::needed)
             continue;
-        Message message = Message::why_fault_suffices;
-        if (one.role == FaultRole::needed) message = Message::why_fault_needed;
-        if (one.role == FaultRole::contributes) message = Message::why_fault_contributes;
-        if (mitigates ||
-            (one.role == FaultRole::contributes && (!is_main || needed_.example_differs)))
-            message = Message::why_fault_mitigates;
-        if (one.role == FaultRole::untested || !one.without)
-            message = needed_.sufficient.size() == 1 && needed_.is_minimal
-                          ? Message::why_fault_alone
-                          : Message::why_fault_in_set;
+        const Message message = message_for(one, is_main, needed_);
         Arguments arguments = measured(one.without.value_or(0));
         arguments.emplace_back("fault",
                                words_.fault(one.fault) + words_.aside(describe(one.fault)));
@@ -257,8 +376,17 @@ std::vector<Sentence> Experiments::fault_sentences() const {
             fired != findings_.survey.firings.end())
             sentences.back().events = {fired->second.first};
     }
+    if (!incidental_.faults.empty())
+        add(incidental_.seed == words_.scenario.seed ? Message::why_similar_without
+                                                     : Message::why_incidental,
+            {{"faults", described(incidental_.faults)},
+             {"seed", std::to_string(incidental_.seed)}});
     if (!needed_.alternative.empty())
         add(Message::why_alternative, {{"faults", fault_list(needed_.alternative)}});
+    if (!awaited.empty() && !needs_no_fault())
+        add(Message::why_acting, {{"faults", fault_list(awaited)}});
+    if (!shifting.empty() && !needs_no_fault())
+        add(Message::why_similar_without, {{"faults", fault_list(shifting)}});
     if (!irrelevant.empty() && !needs_no_fault())
         add(needed_.example_differs ? Message::why_similar_without : Message::why_irrelevant,
             {{"faults", fault_list(irrelevant)}});
@@ -269,226 +397,14 @@ std::vector<Sentence> Experiments::fault_sentences() const {
     return sentences;
 }
 
-std::string Experiments::setting_text(const cause::Setting& setting, bool as_it_was) const {
-    const auto is_absent = [](const std::string& value) {
-        return value.empty() || value == "null";
-    };
-    const std::string& value = as_it_was ? setting.was : setting.value;
-    const bool is_behavior = setting.owner == cause::Setting::Owner::application;
-    const Arguments arguments{{"key", setting.key}};
-    if (setting.key == "without")
-        return words_.say(as_it_was ? Message::word_missing_fixes : Message::word_all_fixes);
-    if (value == std::to_string(INT64_MAX)) return words_.say(Message::word_default, arguments);
-    if (!is_absent(value)) return setting.key + (is_behavior ? ": " : "=") + value;
-    if (setting.key == "sink") return words_.say(Message::word_no_inbox);
-    // A change that removes something does not record what it was.
-    if (as_it_was && is_absent(setting.value)) return words_.say(Message::word_present, arguments);
-    return words_.say(as_it_was || is_behavior ? Message::word_unset : Message::word_default,
-                      arguments);
-}
-
-/// `acks=all and retries=5 for shop`, with the settings of each owner together.
-std::string Experiments::settings_text(const cause::Change& change, bool as_they_were) const {
-    using Owner = cause::Setting::Owner;
-    std::vector<std::pair<std::string, std::vector<std::string>>> owners;
-    for (const cause::Setting& setting : change.settings) {
-        // The assignment only spells out the new replication factor.
-        if (setting.key == "replicas" && !change.variant) continue;
-        std::string owner = setting.target;
-        if (setting.owner == Owner::topic)
-            owner = words_.say(Message::word_topic, {{"topic", setting.target}});
-        if (owner.empty()) owner = words_.say(Message::word_the_cluster);
-        if (owners.empty() || owners.back().first != owner) owners.push_back({owner, {}});
-        if (std::string text = setting_text(setting, as_they_were);
-            !contains(owners.back().second, text))
-            owners.back().second.push_back(std::move(text));
-    }
-    std::vector<std::string> parts;
-    parts.reserve(owners.size());
-    for (const auto& [owner, settings] : owners)
-        parts.push_back(words_.say(Message::word_settings_for,
-                                   {{"settings", words_.list(settings)}, {"owner", owner}}));
-    return words_.join(parts, Message::word_plus);
-}
-
-std::string Experiments::describe(const cause::Change& change) const {
-    if (!change.variant) return settings_text(change, false);
-    if (change.variant->empty()) return words_.say(Message::word_base_scenario);
-    std::string title;
-    for (const scenario::VariantInfo& known : findings_.what.scenario.variants)
-        if (known.name == *change.variant) title = known.title.in(words_.language);
-    return words_.say(Message::word_variant, {{"name", *change.variant}}) + words_.aside(title);
-}
-
-std::optional<Sentence> Experiments::settings_that_mattered() const {
-    // The best fix may change more than this run needed, in order to give a guarantee.
-    const cause::Change* smallest = nullptr;
-    for (const std::vector<cause::Attempt>* attempts : {&preventions_.fixes, &preventions_.others})
-        for (const cause::Attempt& attempt : *attempts) {
-            const std::size_t size = attempt.change.settings.size();
-            if (attempt.result == Result::prevents && size > 0 &&
-                (smallest == nullptr || size < smallest->settings.size()))
-                smallest = &attempt.change;
-        }
-    // Of several changes together, no single one was shown to matter.
-    if (smallest == nullptr || smallest->rows.size() > 1) return std::nullopt;
-    // A change is made for all producers of a topic, but the story is about one of them.
-    cause::Change own = *smallest;
-    const auto& example = needed_.example;
-    if (example && example->records.size() == 1) {
-        const std::string& record = example->records.front();
-        const scenario::Client* sender =
-            words_.scenario.client(record.substr(0, record.rfind('/')));
-        if (sender != nullptr && contains(own.settings, sender->family, &cause::Setting::target))
-            std::erase_if(own.settings, [&](const cause::Setting& one) {
-                return one.owner == cause::Setting::Owner::producer && one.target != sender->family;
-            });
-    }
-    return Sentence{
-        .text = words_.sentence(
-            words_.say(own.settings.size() > 1 ? Message::why_some_settings : Message::why_settings,
-                       {{"settings", settings_text(own, true)}}))};
-}
-
-std::string Experiments::side_effects(const cause::Attempt& attempt) const {
-    std::vector<std::string> items;
-    items.reserve(attempt.side_effects.size());
-    for (const cause::SideEffect& effect : attempt.side_effects)
-        items.push_back(words_.say(Message::tried_rises,
-                                   {{"name", measure_name(effect.harm, words_)},
-                                    {"before", measure_text(effect.harm, effect.before)},
-                                    {"after", measure_text(effect.harm, effect.harm.amount)}}));
-    return words_.list(items);
-}
-
-std::string Experiments::fix() const {
-    std::string text;
-    const std::vector<cause::Attempt>& others = preventions_.others;
-    if (!preventions_.fixes.empty()) {
-        // The summary prefers a fix without side effects, and settings to the name of a variant.
-        const cause::Attempt& best =
-            *std::ranges::min_element(preventions_.fixes, {}, [](const cause::Attempt& one) {
-                return std::pair(!one.side_effects.empty(), one.change.variant.has_value());
-            });
-        Message message =
-            best.side_effects.empty() ? Message::summary_fix : Message::summary_fix_but;
-        if (harm_.stall && best.value >= core::seconds(1).ns)
-            message = best.side_effects.empty() ? Message::summary_shortened
-                                                : Message::summary_shortened_but;
-        words_.append(text, message,
-                      {{"change", describe(best.change)},
-                       {"effects", side_effects(best)},
-                       {"after", measure_text(harm_, best.value)}});
-    } else if (const auto safe = std::ranges::find_if(
-                   others,
-                   [](const cause::Attempt& one) {
-                       return one.result == Result::avoids_fault && one.guaranteed;
-                   });
-               safe != others.end()) {
-        words_.append(text, Message::summary_guaranteed_by, {{"change", describe(safe->change)}});
-    } else if (const auto partial =
-                   std::ranges::find(others, Result::reduces, &cause::Attempt::result);
-               partial != others.end()) {
-        Arguments arguments = measured(partial->value);
-        arguments.emplace_back("change", describe(partial->change));
-        words_.append(text, Message::summary_reduced, arguments);
-    } else if (!others.empty()) {
-        const bool is_open = contains(others, Result::avoids_fault, &cause::Attempt::result) ||
-                             contains(others, Result::avoids_work, &cause::Attempt::result);
-        words_.append(text, is_open ? Message::summary_no_proven_fix : Message::summary_no_fix);
-    }
-    return text;
-}
-
-Sentence Experiments::tell_fix(const cause::Attempt& attempt) const {
-    std::string text;
-    Arguments arguments = measured(attempt.value);
-    arguments.emplace_back("change", describe(attempt.change));
-    words_.append(text, Message::tried_prevents, arguments);
-    for (const std::string_view row : attempt.change.rows)
-        if (const auto effect = find_message("change", row)) words_.append(text, *effect);
-    if (attempt.guaranteed)
-        words_.append(text, Message::tried_guaranteed);
-    else if (!attempt.reason.empty())
-        words_.append(text, Message::tried_not_guaranteed,
-                      {{"reason", in_words({.because = attempt.reason}, words_.language)}});
-    std::vector<std::string> costs;
-    costs.reserve(attempt.costs.size());
-    for (const cause::Cost& cost : attempt.costs) costs.push_back(cost_text(cost, words_));
-    if (!costs.empty())
-        words_.append(text, Message::tried_cost, {{"costs", words_.list(costs)}});
-    else if (attempt.side_effects.empty())
-        words_.append(text, Message::tried_no_cost);
-    if (!attempt.side_effects.empty())
-        words_.append(text, Message::tried_side_effects, {{"effects", side_effects(attempt)}});
-    return {.text = std::move(text)};
-}
-
-std::vector<Sentence> Experiments::change_sentences() const {
-    std::vector<Sentence> sentences;
-    const auto add = [&](Message message, const Arguments& arguments) {
-        sentences.push_back({.text = words_.sentence(words_.say(message, arguments))});
-    };
-    sentences.reserve(preventions_.fixes.size());
-    for (const cause::Attempt& attempt : preventions_.fixes) sentences.push_back(tell_fix(attempt));
-    std::vector<std::string> useless;
-    for (const cause::Attempt& attempt : preventions_.others) {
-        Arguments arguments = measured(attempt.value);
-        arguments.emplace_back("change", describe(attempt.change));
-        arguments.emplace_back("faults", fault_list(attempt.missed_faults));
-        switch (attempt.result) {
-            case Result::prevents: break;  // it contains a smaller fix
-            case Result::avoids_fault:
-                add(attempt.guaranteed ? Message::tried_guaranteed_anyway
-                                       : Message::tried_avoids_fault,
-                    arguments);
-                break;
-            case Result::avoids_work: add(Message::tried_avoids_work, arguments); break;
-            case Result::reduces: add(Message::tried_reduces, arguments); break;
-            case Result::does_not_help: useless.push_back(describe(attempt.change)); break;
-        }
-    }
-    constexpr std::size_t useless_max = 6;
-    if (useless.size() > useless_max) {
-        const auto more = static_cast<std::int64_t>(useless.size() - useless_max + 1);
-        useless.resize(useless_max);
-        useless.back() = words_.say(Message::word_more_changes, {{"count", more}});
-    }
-    if (!useless.empty())
-        add(Message::tried_useless, {{"changes", words_.join(useless, Message::word_semicolon)}});
-    if (preventions_.fixes.empty() && !preventions_.untried.empty())
-        add(Message::tried_out_of_budget, {{"count", std::ssize(preventions_.untried)}});
-    return sentences;
-}
-
 std::vector<FaultTrial> Experiments::fault_trials() const {
     std::vector<FaultTrial> trials;
     if (!needed_.tested) return trials;
     for (const cause::FaultRole& one : needed_.faults)
-        trials.push_back({one.fault, describe(one.fault), std::string(role_name(one.role)),
-                          contains(needed_.sufficient, one.fault), one.without});
-    return trials;
-}
-
-std::vector<ChangeTrial> Experiments::change_trials() const {
-    std::vector<ChangeTrial> trials;
-    for (const std::vector<cause::Attempt>* attempts : {&preventions_.fixes, &preventions_.others})
-        for (const cause::Attempt& attempt : *attempts) {
-            ChangeTrial& trial = trials.emplace_back();
-            for (const cause::Setting& setting : attempt.change.settings)
-                trial.settings.push_back(setting.set);
-            trial.variant = attempt.change.variant;
-            trial.result = result_name(attempt.result);
-            trial.harm = {is_unread(harm_) ? harm_.name : question_for(harm_), value_before(),
-                          attempt.value};
-            trial.guaranteed = attempt.guaranteed;
-            for (const cause::Cost& cost : attempt.costs)
-                trial.costs.push_back(
-                    {cost.metric.empty() ? "failed" : cost.metric, cost.before, cost.after});
-            for (const cause::SideEffect& effect : attempt.side_effects)
-                trial.side_effects.push_back(
-                    {question_for(effect.harm), effect.before, effect.harm.amount});
-        }
+        trials.push_back(
+            {one.fault, describe(one.fault), std::string(role_name(one.role)),
+             contains(needed_.sufficient, one.fault) || contains(incidental_.faults, one.fault),
+             one.without});
     return trials;
 }
 

@@ -12,6 +12,10 @@ public:
     /// Runs them, as far as `findings.what` allows. Both arguments outlive the object.
     Experiments(const Findings& findings, const cause::Harm& harm);
 
+    /// Compares the results with the facts of the story. Faults and settings that they name come
+    /// first. Returns whether that has cleared a fault, which changes the story.
+    bool weigh(const std::vector<Fact>& facts);
+
     const cause::NeededFaults& needed() const { return needed_; }
     /// Whether the harm is known to occur without any fault.
     bool needs_no_fault() const;
@@ -22,8 +26,13 @@ public:
     std::string main_faults() const;
     /// The same for another set of faults that is enough too; empty if none was found.
     std::string other_faults() const;
-    /// The same for the faults that the case being told needs, if they differ from the main ones.
+    /// The faults that the case being told needs; empty unless they differ from the main ones.
+    std::vector<std::int32_t> own() const;
     std::string own_faults() const;
+    /// The faults that were waited for in this run; empty if the reruns blame them all anyway.
+    std::string acting_faults() const;
+    /// Whether a consumer's harm needed faults that appear nowhere in its story.
+    bool is_indirect() const;
     /// The sentence that says how much of the run the reruns cover; empty if they cover all of it.
     std::string extent() const;
     /// What the reruns showed about the faults.
@@ -46,6 +55,10 @@ private:
     std::string described(const std::vector<std::int32_t>& faults) const;
     std::string fault_list(const std::vector<std::int32_t>& faults) const;
     std::string side_effects(const cause::Attempt& attempt) const;
+    bool drop_bystanders();
+    bool prefer_timely_set();
+    bool is_in_facts(const cause::Change& change) const;
+    std::string best_fix() const;
     Sentence tell_fix(const cause::Attempt& attempt) const;
     Arguments measured(std::int64_t value) const;
     /// The harm in the part of the run that the reruns cover, as a user reads it.
@@ -55,9 +68,15 @@ private:
     const Words& words_;
     const cause::Harm& harm_;
     bool is_testable_ = false;
+    bool is_alternative_late_ = false;
     std::optional<cause::Excerpt> excerpt_;
     cause::NeededFaults needed_;
     cause::Preventions preventions_;
+    cause::Incidental incidental_;
+    std::vector<std::int32_t> involved_;  ///< the faults that the facts cite
+    std::vector<std::int32_t> awaited_;
+    core::Instant harm_done_ = core::Instant::never();  ///< by the last fact
+    std::string facts_text_;
 };
 
 /// Tries changes through `Explainable::try_out`, for callers that supply no `reruns`.

@@ -11,6 +11,8 @@
 #include "sim/tell/explain/waits.h"
 
 #include <algorithm>
+#include "sim/judge/guarantee/because.h"
+#include "sim/tell/explain/kafka_facts.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -34,6 +36,14 @@ std::vector<Fact> weightiest(const std::vector<Fact>& facts, std::size_t count,
     kept.reserve(chosen.size());
     for (const std::size_t i : chosen) kept.push_back(facts[i]);
     return kept;
+}
+
+/// These reasons say why a key is in two partitions, which no event shows.
+bool is_mechanism(std::string_view reason) {
+    constexpr std::string_view reasons[] = {
+        because::key_hashes_differ, because::partitioner_ignores_keys,
+        because::partitions_chosen_manually, because::partitions_added};
+    return contains(reasons, reason);
 }
 
 class Explainer {
@@ -88,20 +98,34 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     if (!subject.has_story) return {};
     if (subject.focus.aspects == aspect::skipped)
         subject.waiting = wait_until_skipped(what_.reader, subject.focus, words_);
+    // A wait is the story of a stall, but only the background of a duplicate or a rejection.
+    const bool is_background =
+        (subject.focus.aspects & (aspect::rewritten | aspect::reordered)) != 0 ||
+        (subject.failure != nullptr && !core::is_retriable(subject.failure->error));
     std::vector<Fact> waits;
     if (subject.waiting)
-        waits = wait_facts(what_.reader, *subject.waiting, words_, subject.focus.irrelevant_faults);
+        // A fault that is not needed, because another would do, may still be what was waited for.
+        waits = wait_facts(what_.reader, *subject.waiting, words_,
+                           is_background || (subject.focus.needed_faults.empty() &&
+                                             subject.focus.aspects != aspect::delayed)
+                               ? subject.focus.irrelevant_faults
+                               : std::set<std::int32_t>{});
     for (const Fact& wait : waits)
         subject.focus.decisive.insert(wait.events.begin(), wait.events.end());
     slice_ = make_slice(what_.reader, words_, subject.focus);
     made_.story = slice_.steps;
+    made_.records.clear();
     for (const Fate& fate : slice_.trail.fates) made_.records.push_back(fate.label);
     std::vector<Fact> facts = slice_.facts;
-    // A wait is the story of a stall, but only the background of a duplicate or a rejection.
-    const bool is_background =
-        (subject.focus.aspects & aspect::rewritten) != 0 ||
-        (subject.failure != nullptr && !core::is_retriable(subject.failure->error));
-    for (Fact& wait : waits) wait.weight -= is_background ? 1 : 0;
+    const bool is_of_transaction =
+        waits.empty() && slice_.timed_out && !subject.focus.needed_faults.empty();
+    if (is_of_transaction)
+        waits =
+            wait_facts(what_.reader, *slice_.timed_out, words_, subject.focus.irrelevant_faults);
+    for (Fact& wait : waits) {
+        if (is_background || is_of_transaction) wait.awaited_fault.reset();
+        if (is_background && !is_of_transaction) --wait.weight;
+    }
     const Place start = waits.empty() ? 0 : waits.front().place;
     const auto before =
         std::ranges::find_if(facts, [&](const Fact& fact) { return fact.place > start; });
@@ -177,7 +201,7 @@ void Explainer::tell_logs() {
         const trace::Event& event = what_.reader.at(touch.place);
         const auto* failed = std::get_if<trace::BatchFailed>(&event.payload);
         if (failed == nullptr || failed->error != core::ErrorCode::request_timed_out ||
-            words_.is_real(event.node) ||
+            !runs_kafka_code(what_.scenario, words_.names.text(event.node)) ||
             words_.setting(words_.name(event.node), "retries", "") == "0")
             continue;
         note(Message::logs_expired, {{"partition", words_.topic_partition(failed->partition)}});
@@ -187,9 +211,9 @@ void Explainer::tell_logs() {
         made_.logs_note.size() == notes)
         note(Message::logs_loss_silent, {{"record", made_.records.front()}});
     for (const scenario::Client& client : what_.scenario.clients)
-        if (!client.profile.empty() && !client.profile.starts_with("java") && !client.is_real() &&
-            std::ranges::any_of(made_.logs,
-                                [&](const auto& line) { return line.node == client.id; }))
+        if (const trace::Name* node = words_.names.find(client.id);
+            node != nullptr && slice_.nodes.contains(*node) && !client.is_real() &&
+            !runs_kafka_code(what_.scenario, client.id))
             note(Message::logs_other_library, {{"client", client.id}});
     if (made_.logs.empty() && made_.logs_note.empty() && !is_recording())
         note(Message::logs_nothing);
@@ -240,13 +264,16 @@ void Explainer::tell_cause(const Experiments& experiments, const std::vector<Fac
     const std::string others = experiments.other_faults();
     const Arguments cause{
         {"faults", faults}, {"others", others}, {"facts", in_one_sentence(facts, true)}};
-    const bool fails_anyway = made_.check == "failed" && !faults.empty() && needed.without_any > 0;
-    if (needed.example_faults && !facts.empty())
+
+    if (const std::string acting = experiments.acting_faults(); !acting.empty())
+        add_to_summary(Message::summary_acting,
+                       {{"faults", acting}, {"facts", in_one_sentence(facts, true)}});
+    else if (!experiments.own().empty() && !facts.empty())
         add_to_summary(Message::summary_own_faults, {{"faults", experiments.own_faults()},
                                                      {"facts", in_one_sentence(facts, true)}});
     else if (experiments.needs_no_fault() && needed.example_differs && !facts.empty())
         add_to_summary(Message::summary_similar_without_faults, cause);
-    else if ((needed.example_needs_no_fault || fails_anyway) && !facts.empty())
+    else if (needed.example_needs_no_fault && !facts.empty())
         add_to_summary(Message::summary_more_with_faults, cause);
     else if (!facts.empty() && !faults.empty() && needed.example_differs)
         add_to_summary(Message::summary_similar_with_faults, cause);
@@ -261,9 +288,15 @@ void Explainer::tell_cause(const Experiments& experiments, const std::vector<Fac
     else if (!others.empty())
         add_to_summary(facts.empty() ? Message::summary_either : Message::summary_either_and_facts,
                        cause);
-    else if (!faults.empty() && !facts.empty() && contains(check_names, made_.check) &&
+    else if (!faults.empty() && !facts.empty() &&
+             (contains(check_names, made_.check) || made_.check == "failed") &&
              needed.without_any > 0)
-        add_to_summary(Message::summary_mainly, cause);
+        add_to_summary(
+            experiments.is_indirect() ? Message::summary_more_with_faults : Message::summary_mainly,
+            cause);
+    else if (!faults.empty() && !facts.empty() && experiments.is_indirect())
+        add_to_summary(Message::summary_indirect,
+                       {{"faults", faults}, {"facts", in_one_sentence(facts, false)}});
     else if (!faults.empty())
         add_to_summary(facts.empty() ? Message::summary_faults : Message::summary_faults_and_facts,
                        cause);
@@ -276,18 +309,30 @@ void Explainer::tell_cause(const Experiments& experiments, const std::vector<Fac
 void Explainer::tell_harm(const cause::Harm& harm) {
     made_.check = question_for(harm);
     const cause::Harm tested = findings_.narrowed(harm);
-    const Experiments experiments(findings_, tested);
+    Experiments experiments(findings_, tested);
     const cause::NeededFaults& needed = experiments.needed();
     Subject subject = subject_of(findings_, harm, needed.example);
-    const std::vector<std::int32_t> blamed = needed.example_faults.value_or(experiments.blamed());
+    const std::vector<std::int32_t> blamed =
+        experiments.own().empty() ? experiments.blamed() : experiments.own();
     subject.focus.needed_faults = {blamed.begin(), blamed.end()};
     // A fault that the number of cases does not need may still have caused this one.
     const bool is_settled = needed.example_faults || !needed.example_differs;
     for (const cause::FaultRole& one : needed.faults)
         if (is_settled && !contains(blamed, one.fault) && !contains(needed.sufficient, one.fault) &&
-            (experiments.needs_no_fault() || one.role == cause::FaultRole::Role::irrelevant))
+            (experiments.needs_no_fault() ||
+             (one.role == cause::FaultRole::Role::irrelevant && !one.spares_example)))
             subject.focus.irrelevant_faults.insert(one.fault);
     std::vector<Fact> facts = tell_story(subject);
+    if (experiments.weigh(facts)) {
+        const std::vector<std::int32_t> kept = experiments.blamed();
+        subject.focus.needed_faults = {kept.begin(), kept.end()};
+        facts = tell_story(subject);
+    }
+    if (!facts.empty() && is_mechanism(harm.reason))
+        facts.push_back({.weight = 3,
+                         .statement = words_.state(
+                             Message::fact_reason,
+                             {{"reason", in_words({.because = harm.reason}, words_.language)}})});
     if (const std::optional<Fact> warning = shared_client_id(subject)) facts = {*warning};
     made_.summary = made_.headline = headline_of(findings_, harm, subject, slice_);
 

@@ -30,6 +30,8 @@ Message violation_message(const cause::Harm& harm, const Subject& subject, const
                           const Words& words) {
     const Fate* fate = slice.trail.fates.empty() ? nullptr : &slice.trail.fates.front();
     if (fate == nullptr) return find_message("head_plain", harm.name).value_or(Message::head_plain);
+    if (harm.name == Check::ghost_effect && !subject.example.partition.empty())
+        return Message::head_ghost_effect;
     if (harm.name == Check::dup_log && slice.trail.fates.size() > 1)
         return Message::head_dup_log_emitted;
     if (harm.name == Check::dup_effect && slice.trail.fates.size() > 1)
@@ -46,6 +48,8 @@ Message violation_message(const cause::Harm& harm, const Subject& subject, const
     if (harm.name == Check::ghost_effect && fate->readable.empty()) return Message::head_row_alone;
     if (harm.name == Check::lost_unheard && words.is_real(fate->id.client))
         return Message::head_lost_unheard_real;
+    if (harm.name == Check::lost_unheard && !fate->writes.empty())
+        return Message::head_unreadable_unheard;
     if (harm.name == Check::dup_effect && subject.focus.consumer.empty())
         return Message::head_dup_call;
     return find_message("head", harm.name).value_or(Message::head_plain);
@@ -106,7 +110,9 @@ std::string stall_text(const cause::Stall& stall, const Words& words) {
     using Of = cause::Stall::Subject;
     Message message = Message::head_stall_consumer;
     if (stall.subject == Of::group) message = Message::head_stall_group;
-    if (stall.subject == Of::producer) message = Message::head_stall_producer;
+    if (stall.subject == Of::producer)
+        message = words.setting(stall.name, "acks", "") == "0" ? Message::head_stall_unsent
+                                                               : Message::head_stall_producer;
     if (stall.subject == Of::partition) message = Message::head_stall_partition;
     return words.say(
         message, {{"who", stall.name},
@@ -120,7 +126,11 @@ std::string stall_text(const cause::Stall& stall, const Words& words) {
 /// For every kind of harm but a check's violations and failed sends.
 std::string harm_text(const Findings& findings, const cause::Harm& harm) {
     const Words& words = findings.words;
-    if (harm.stall) return stall_text(*harm.stall, words);
+    if (harm.stall) {
+        const std::string text = stall_text(*harm.stall, words);
+        const bool is_endless = !harm.stall->recovered && harm.stall->to == findings.survey.end;
+        return is_endless ? words.say(Message::head_until_end, {{"text", text}}) : text;
+    }
     if (is_unread(harm))
         return words.say(Message::head_unread, {{"count", harm.amount}, {"topic", harm.topic}});
     if (harm.kind == HarmKind::stopped)
@@ -179,7 +189,11 @@ std::string headline_of(const Findings& findings, const cause::Harm& harm, const
     if (harm.kind == HarmKind::check)
         return words.sentence(violation_text(harm, subject, slice, words));
     if (harm.kind == HarmKind::failed_sends && subject.failure != nullptr)
-        return words.sentence(failure_text(*subject.failure, slice.failed_for_certain, words));
+        return words.sentence(
+            failure_text(*subject.failure, slice.failed_for_certain, words) +
+            words.aside(harm.amount > subject.failure->count
+                            ? words.say(Message::head_failed_in_all, {{"count", harm.amount}})
+                            : ""));
     return words.sentence(harm_text(findings, harm));
 }
 
@@ -258,7 +272,7 @@ std::string measure_name(const cause::Harm& harm, const Words& words) {
         case HarmKind::stopped: return words.say(Message::measure_stopped);
         case HarmKind::stall: return words.say(Message::measure_stall);
         case HarmKind::not_judged: return words.say(Message::measure_not_judged);
-        default: return harm.name;
+        default: return is_unread(harm) ? words.say(Message::measure_polled) : harm.name;
     }
 }
 

@@ -11,6 +11,7 @@
 #include "sim/tell/explain/words.h"
 
 #include <set>
+#include "sim/judge/cause/stalls.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -48,6 +49,7 @@ struct Focus {
     /// The event at which an invariant was violated, and what was found.
     std::optional<std::pair<Place, std::string>> violation;
     std::set<trace::EventId> decisive;  ///< events to include in any case
+    Place failed_at = no_place;         ///< nothing after a failed send is a reason for it
 };
 
 /// Something that decided the fate of a record.
@@ -57,6 +59,7 @@ struct Fact {
     std::int32_t weight = 1;  ///< 1: background; 2: a step toward the harm; 3: the deciding step
     Statement statement;
     std::vector<trace::EventId> events;
+    std::optional<std::int32_t> awaited_fault = std::nullopt;  ///< behind one of the main waits
 };
 
 struct Slice {
@@ -68,6 +71,8 @@ struct Slice {
     Place from = 0, until = 0;
     /// The first record's send failed, and no request can have written it.
     bool failed_for_certain = false;
+    /// The life of the first transaction in the slice that timed out, as a wait of its producer.
+    std::optional<cause::Stall> timed_out = std::nullopt;
 };
 
 Slice make_slice(TraceReader& reader, const Words& words, const Focus& focus);

@@ -42,6 +42,14 @@ Slicer::Slicer(TraceReader& reader, const Words& words, const Focus& focus)
     slice_.trail = follow_records(reader, focus.records, focus.found_at);
     const std::vector<Fate>& fates = slice_.trail.fates;
     progress_.resize(fates.size());
+    for (const Touch& touch : slice_.trail.touches) {
+        const trace::Event& event = reader.at(touch.place);
+        Progress& ahead = progress_[touch.record];
+        if (std::holds_alternative<trace::RecordPolled>(event.payload))
+            ahead.polls.emplace_back(touch.place, event.node);
+        if (const auto* response = std::get_if<trace::ProduceAnswered>(&event.payload))
+            ahead.errors.insert(response->error);
+    }
     aspects_ = focus.aspects & possible_aspects(fates);
     // A send has failed even if a later one of the same record succeeded.
     if (focus.aspects == aspect::unwritten) aspects_ = focus.aspects;
@@ -132,10 +140,19 @@ void Slicer::tell(Message message, const Arguments& arguments, std::string varie
 void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
                   const Arguments& arguments) {
     if ((aspects & aspects_) == 0) return;
+    if (place_ > focus_.failed_at && message != Message::fact_connection_timed_out) return;
     // An aborted record is still in the log, whatever has happened to some of its replicas.
-    if (aspects == aspect::erased && record_ != no_record && fate().is_aborted) return;
+    if ((aspects & aspects_) == aspect::erased && (aspects & aspect::undecided) == 0 &&
+        record_ != no_record && fate().is_aborted)
+        return;
     const Firing* firing = firing_behind();
     if (firing != nullptr && focus_.irrelevant_faults.contains(firing->fact.fault)) return;
+    // A replica matters less if no success was reported, or if its leader has already been
+    // replaced.
+    if (aspects == aspect::erased && record_ != no_record &&
+        ((aspects_ & aspect::unwritten) != 0 ||
+         noted_.contains({Message::fact_leader_lacks, record_, trace::Name{}})))
+        weight = std::min(weight, 2);
     // The loss of a replica is worth noting for each broker.
     const trace::Name node = aspects == aspect::erased ? event_->node : trace::Name{};
     if (!noted_.insert({message, record_, node}).second) return;
@@ -179,10 +196,16 @@ Slice Slicer::run() && {
         if (const auto* phase = std::get_if<trace::RunPhase>(&event.payload))
             in_audit = phase->phase >= trace::Phase::audit;
         if (const auto* audit = std::get_if<trace::AuditEnded>(&event.payload)) on(*audit);
-        if (in_audit || place_ > focus_.until) continue;
+        // A transaction can still time out during the final read.
+        const bool ends_transaction = std::holds_alternative<trace::TxnChanged>(event.payload) ||
+                                      std::holds_alternative<trace::MarkerAppended>(event.payload);
+        if ((in_audit && !ends_transaction) || place_ > focus_.until) continue;
+
         roles_.on_event(event);
+
         const std::size_t told = steps_.size();
         for (; touch != touches.end() && touch->place <= place_; ++touch) {
+            if (in_audit && touch->place < place_) continue;
             record_ = touch->record;
             offset_ = touch->offset;
             std::visit([this](const auto& fact) { about(fact); }, event.payload);

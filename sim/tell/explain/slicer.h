@@ -37,6 +37,7 @@ private:
         core::Instant taken;
         std::optional<Fact> early_commit;  ///< that was sent before it was finished
         std::optional<Step> early_step;
+        Place moved_back = no_place;  ///< since its last poll
     };
     struct Progress {
         std::int32_t sends = 0, attempts = 0;
@@ -49,9 +50,17 @@ private:
         core::Instant sent, written;
         trace::Name awaits;                                ///< the broker of the request in flight
         core::ErrorCode response = core::ErrorCode::none;  ///< to the last request
-        core::ErrorCode retried_for = core::ErrorCode::none;  ///< the first retry
+        core::ErrorCode retried_for = core::ErrorCode::none;  ///< before `kept_at`
         std::int32_t rejections = 0;              ///< requests that were answered with an error
         std::optional<trace::BatchSent> request;  ///< the last one
+        /// The requests that the producer has not given up: broker and correlation ID.
+        std::map<trace::BatchNumber, std::pair<trace::Name, std::int32_t>> awaited;
+        Place kept_at = no_place;  ///< the write of the first copy in the final log
+        std::int32_t kept_request = 0;
+        std::int64_t queued_behind = 0;                    ///< other records, at its last send
+        std::set<core::ErrorCode> errors;                  ///< of all responses in the run
+        std::vector<std::pair<Place, trace::Name>> polls;  ///< in the whole run
+        bool kept_abandoned = false;  ///< it came from a request that had been given up
         std::optional<trace::BatchAppended> first_write;
         bool kept_a_retry = false;  ///< the first copy in the final log was written by a retry
         std::vector<Replica> replicas;
@@ -87,6 +96,8 @@ private:
         std::optional<bool> asked_commit = std::nullopt;
         bool has_ended = false;   ///< for its application
         bool is_decided = false;  ///< by its coordinator
+        bool has_failed = false;
+        bool is_orphan = false;  ///< the process that began it has ended
         /// Its first and last offset in each partition.
         std::map<trace::Partition, std::pair<core::Offset, core::Offset>> spans = {};
     };
@@ -150,6 +161,8 @@ private:
     void note_rejection(trace::Partition partition, core::ErrorCode error);
     void note_missing_key(trace::Partition partition, core::ErrorCode error);
     void note_unhandled();
+    void note_missing_partition();
+    bool is_abandoned(std::int32_t correlation_id);
     void about(const trace::RecordMade&);
     void about(const trace::RecordSent&);
     void about(const trace::RecordRefused&);
@@ -170,12 +183,15 @@ private:
     void about(const trace::ServiceEffect&);
     void on(const trace::BatchAppended&);
     void on(const trace::ProducerIdentified&);
+    void on(const trace::RecordSent&);
     bool is_stalled_producer(trace::Partition partition) const;
     void on(const trace::BatchRetried&);
     void on(const trace::BatchAcknowledged&);
     void on(const trace::BatchFailed&);
 
     // slicer_log.cpp
+    bool is_skipped_already() const;
+    void note_lost_state(const trace::LeaderStarted& fact);
     void note_rewrite(const trace::BatchAppended& fact);
     bool drop_from(trace::Partition partition, core::Offset end, Message step, Message fact);
     void remove(trace::Partition partition, core::Offset from, core::Offset to, Message step,
@@ -209,6 +225,7 @@ private:
     /// The group that `node` reads for; null if that group is not in the slice.
     const std::string* group_of(trace::Name node) const;
     bool is_our_group(trace::Name group) const;
+    bool is_former_coordinator(trace::Name group) const;
     bool processes(trace::Name node) const;
     Reading* reading();
     std::optional<core::Offset> offset_in(trace::Partition partition, const std::string& group);
@@ -221,7 +238,8 @@ private:
     void reject_commit(trace::Name client, trace::Partition partition, core::Offset offset,
                        core::ErrorCode error);
     void note_input_commit(const trace::OffsetsCommitted& fact);
-    void note_order();
+    bool polls_again();
+    void note_inbox(core::Duration since_first);
     void about(const trace::RecordPolled&);
     void about(const trace::RecordTaken&);
     void about(const trace::RecordEffect&);
@@ -232,6 +250,7 @@ private:
     void about(const trace::RecordRecognised&);
     void on(const trace::RecordPolled&);
     void on(const trace::RecordTaken&);
+    void on(const trace::RecordProcessed&);
     void on(const trace::PositionReset&);
     void on(const trace::PartitionAcquired&);
     void on(const trace::PartitionRevoked&);
@@ -246,6 +265,9 @@ private:
     void on(const trace::GroupRebalancing&);
     void on(const trace::GroupRebalanced&);
 
+    // slicer_order.cpp
+    void note_order();
+
     // slicer_transactions.cpp
     void follow_transaction(bool is_output);
     /// Calls `visit` for each transaction that `is_meant`, with its record as the current one.
@@ -255,6 +277,7 @@ private:
     static Arguments arguments_of(const Followed& transaction, const Words& words);
     Followed* latest_transaction();
     void note_late_write();
+    void note_timeout(trace::Name client);
     void note_isolation();
     void extend_transactions(const trace::BatchAppended& fact);
     void note_interleaving();
@@ -284,7 +307,8 @@ private:
     unsigned aspects_ = 0;
     bool tells_log_ = false;  ///< requests, replication and brokers matter
 
-    Place place_ = 0;
+    Place place_ = 0, last_leader_write_ = 0;
+    std::map<trace::Name, std::int64_t> buffered_;  ///< records without a result, by producer
     const trace::Event* event_ = nullptr;
     static constexpr std::size_t no_record = SIZE_MAX;
     std::size_t record_ = no_record;
@@ -302,6 +326,7 @@ private:
     std::set<trace::Name> auto_committing_;
     std::map<trace::Name, trace::TxnBegun> begun_;  ///< the open transaction of each client
     std::vector<Followed> transactions_;
+    std::map<trace::Name, core::Instant> begun_at_;
     std::set<std::string, std::less<>> expired_ids_;  ///< transactional IDs
     std::map<std::int32_t, Firing> firings_;          ///< the last of each fault
     std::map<trace::MessageId, Watched> watched_;
@@ -310,8 +335,13 @@ private:
     core::Offset input_committed_{-1};
     bool input_rewound_ = false;
     std::set<trace::Name> harmlessly_down_;  ///< by a fault that the harm does not need
-    std::set<trace::Name> halting_, wiped_, lost_unsynced_, damaged_;
+    std::set<trace::Name> halting_, wiped_, lost_unsynced_, damaged_, ever_damaged_;
     std::set<trace::Name> deleted_topics_;
+    std::map<trace::Partition, core::Offset> high_watermarks_;
+    std::map<std::pair<trace::Name, trace::BatchNumber>, core::Instant> batch_starts_;
+    std::map<std::string, std::int32_t> recreated_;  ///< topics, with their number of partitions
+    std::map<trace::Name, Place> starts_, joins_;  ///< the last of each node, and of each member ID
+    std::set<trace::Name> expelled_;               ///< consumers that do not know it yet
     std::set<trace::Partition> reassigned_;
     std::set<std::string> fenced_, registering_;
     /// Of real clients.

@@ -3,6 +3,7 @@
 #include "sim/tell/explain/slicer.h"
 
 #include <algorithm>
+#include "sim/scenario/client_config.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -90,6 +91,8 @@ void Slicer::about(const trace::RecordPolled& fact) {
         is_again && (state->offset != offset_ || state->partition != fact.partition);
     tell(is_again && !is_other_copy ? Message::step_polled_again : Message::step_polled);
     note_isolation();
+    if (expelled_.contains(event_->node) && !is_again)
+        note(aspect::reread, 3, Message::fact_polled_after_removal);
     if (is_other_copy)
         note(aspect::rewritten, 2, Message::fact_copies_look_different, {{"first", state->offset}});
     else if (is_again && !state->holders.empty() && !state->holders.contains(event_->node))
@@ -101,6 +104,7 @@ void Slicer::about(const trace::RecordPolled& fact) {
              {{"owner", words_.name(owner)}});
     state->partition = fact.partition;
     state->offset = offset_;
+    state->moved_back = no_place;
     state->holders.try_emplace(event_->node, false);
 }
 
@@ -126,9 +130,16 @@ void Slicer::on(const trace::RecordTaken&) {
         tell(Message::step_taken_offset);
 }
 
+void Slicer::on(const trace::RecordProcessed& fact) {
+    if (progress_.empty() && focus_.decisive.contains(event_->id))
+        tell(fact.failed ? Message::step_failed_offset : Message::step_processed_offset);
+}
+
 void Slicer::finish_reading(Reading& state, std::int32_t worker) {
     state.holders[event_->node] = true;
-    if (!state.finished) {
+    if (state.finished) {
+        note_inbox(event_->time - state.finished->sentence.time.value_or(event_->time));
+    } else {
         state.finished = steps_.back();
         state.worker = worker;
     }
@@ -138,15 +149,22 @@ void Slicer::finish_reading(Reading& state, std::int32_t worker) {
              {{"owner", words_.name(owner)}});
 }
 
+/// Why a deduplication table did not stop a second side effect.
+void Slicer::note_inbox(core::Duration since_first) {
+    const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
+    if (client == nullptr || !client->consumer) return;
+    const scenario::Sink sink = client->consumer->process.sink.value_or(scenario::Sink{});
+    if (sink.inbox != scenario::Sink::Inbox::none && sink.ttl && since_first >= *sink.ttl)
+        note(aspect::reread | aspect::rewritten, 3, Message::fact_inbox_expired,
+             {{"ttl", scenario::to_string(*sink.ttl)}});
+    else if (sink.inbox == scenario::Sink::Inbox::check_first)
+        note(aspect::reread | aspect::rewritten, 3, Message::fact_inbox_checked_first);
+}
+
 void Slicer::about(const trace::RecordEffect& fact) {
     Reading* state = reading();
     if (state == nullptr) return;
     tell(state->effects++ > 0 ? Message::step_effect_again : Message::step_effect);
-    if (const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
-        state->effects > 1 && client != nullptr && client->consumer)
-        if (const auto& sink = client->consumer->process.sink;
-            sink && sink->inbox == scenario::Sink::Inbox::check_first)
-            note(aspect::reread | aspect::rewritten, 3, Message::fact_inbox_checked_first);
     finish_reading(*state, fact.worker);
 }
 
@@ -234,6 +252,14 @@ void Slicer::about(const trace::RecordRecognised&) {
     note(aspect::skipped, 2, Message::fact_in_inbox);
 }
 
+/// Whether the current event's consumer polls the current record later in the slice.
+bool Slicer::polls_again() {
+    const Progress& reading = progress();
+    return std::ranges::any_of(reading.polls, [&](const auto& poll) {
+        return poll.first > place_ && poll.first <= focus_.until && poll.second == event_->node;
+    });
+}
+
 void Slicer::note_reset(const trace::PositionReset& fact, const std::string& group) {
     const std::optional<core::Offset> offset = offset_in(fact.partition, group);
     if (!offset) return;
@@ -275,6 +301,15 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
     if (how == Message::moved_out_of_range && fact.from == committed && client != nullptr &&
         client->profile == "sarama" && !words_.scenario.cluster.fixes.has(core::Fix::kip_207))
         note(aspects, 3, Message::fact_latest_behind, {{"committed", committed}});
+    // A consumer that goes back need not be the one that gets the record again.
+    if (goes_back && !polls_again()) return;
+    // Of several moves before the next poll, the last one counts.
+    if (const Place earlier =
+            goes_back ? std::exchange(progress().readings[group].moved_back, place_) : no_place;
+        std::erase_if(slice_.facts, [&](const Fact& one) {
+            return one.place == earlier && earlier != no_place && one.weight < Fact::weight_max;
+        }) > 0)
+        noted_.erase({Message::fact_moved_back, record_, trace::Name{}});
     note(aspects, how == Message::moved_to_committed || progress().was_removed ? 2 : 3,
          goes_back ? Message::fact_moved_back : Message::fact_moved_past,
          {{"move", words_.state(how, {}, event_).clause}});
@@ -344,6 +379,9 @@ void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
     const Cursor& cursor = cursors_[{group, fact.partition}];
     if (fact.offset <= offset_ || cursor.committed > offset_) return;
     tells = true;
+    if (noted_.contains({Message::fact_moved_past, record_, trace::Name{}}) &&
+        !progress().readings.contains(group))
+        return;
     const auto read = progress().readings.find(group);
     const scenario::Client* client = words_.scenario.client(words_.name(fact.client));
     std::string how;
@@ -351,6 +389,10 @@ void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
         const scenario::Commit::When when = client->consumer->process.commit.when;
         if (when == scenario::Commit::When::before) how = "commit: before";
         if (when == scenario::Commit::When::stored) how = "commit: stored";
+        if (when == scenario::Commit::When::automatic &&
+            client->profile.starts_with("librdkafka") &&
+            scenario::stores_offsets_when_polled(client->consumer->config))
+            how = words_.say(Message::word_stored_when_polled);
     }
     const Arguments arguments{
         {"how", words_.aside(auto_committing_.contains(fact.client) ? "enable.auto.commit" : "")},
@@ -447,15 +489,24 @@ void Slicer::on(const trace::MemberJoined& fact) {
     if (!is_our_group(fact.group)) return;
     brokers_.insert(event_->node);
     in_group_.insert(fact.client);
+    joins_[fact.member] = place_;
+    expelled_.erase(fact.client);
     if (progress_.empty()) tell(Message::step_joined, {}, words_.name(fact.client));
+}
+
+/// A coordinator that has been replaced may not know it, but changes nothing.
+bool Slicer::is_former_coordinator(trace::Name group) const {
+    const std::vector<trace::Name> coordinator = roles_.resolve(
+        {{.kind = scenario::NodeRef::Kind::coordinator, .name = words_.name(group)}}, nullptr);
+    return !coordinator.empty() && !contains(coordinator, event_->node);
 }
 
 void Slicer::on(const trace::MemberLeft& fact) {
     if (!is_our_group(fact.group) || !follows(fact.client)) return;
-    // A coordinator that has been replaced may not know it, but removes nobody.
-    const std::vector<trace::Name> coordinator = roles_.resolve(
-        {{.kind = scenario::NodeRef::Kind::coordinator, .name = words_.name(fact.group)}}, nullptr);
-    if (!coordinator.empty() && !contains(coordinator, event_->node)) return;
+    if (is_former_coordinator(fact.group)) return;
+    if (fact.departure != trace::Departure::replaced &&
+        joins_[fact.member] < starts_[fact.client] && !words_.is_real(fact.client))
+        return tell(Message::step_former_member_expired, {}, words_.name(fact.client));
     const std::string_view how = trace::name_of(fact.departure);
     tell(find_message("step_member", how).value_or(Message::step_member_left), {},
          words_.name(fact.client));
@@ -464,10 +515,11 @@ void Slicer::on(const trace::MemberLeft& fact) {
         contains(steps_, Message::step_poll_overdue, &Step::message))
         return;
     interrupt_reading(fact.client, words_.state(past, {}, event_).clause);
+    if (fact.departure == trace::Departure::expired) expelled_.insert(fact.client);
 }
 
 void Slicer::on(const trace::GroupRebalancing& fact) {
-    if (!is_our_group(fact.group)) return;
+    if (!is_our_group(fact.group) || is_former_coordinator(fact.group)) return;
     const std::string_view why = trace::name_of(fact.why);
     tell(find_message("step_rebalance", why).value_or(Message::step_rebalance_joined));
 }
@@ -475,54 +527,6 @@ void Slicer::on(const trace::GroupRebalancing& fact) {
 void Slicer::on(const trace::GroupRebalanced& fact) {
     if (is_our_group(fact.group) && (aspects_ & aspect::delayed) != 0)
         tell(Message::step_rebalanced);
-}
-
-/// Compares the two records of a reordering, from the producer to the worker.
-void Slicer::note_order() {
-    if ((aspects_ & aspect::reordered) == 0 || progress_.size() != 2 || steps_.empty()) return;
-    const Fate &early = slice_.trail.fates[0], &late = slice_.trail.fates[1];
-    if (early.writes.empty() || late.writes.empty()) return;
-    const Placement& first = early.readable.empty() ? early.writes.back() : early.readable.front();
-    const Placement& second = late.readable.empty() ? late.writes.back() : late.readable.front();
-    Arguments arguments{
-        {"early", early.label},
-        {"late", late.label},
-        {"early_at", first.offset},
-        {"late_at", second.offset},
-        {"early_in", words_.partition(first.partition)},
-        {"late_in", words_.partition(second.partition)},
-        {"error", core::to_string(progress_[1].retried_for)},
-        {"limit",
-         words_.setting_aside(late.id.client, "max.in.flight.requests.per.connection", "5")}};
-    const auto add = [&](Message message) {
-        slice_.facts.push_back({place_, 3, words_.state(message, arguments), {}});
-    };
-    // A send that was complete before the other one started cannot have been overtaken by it.
-    for (const Touch& touch : slice_.trail.touches)
-        if (touch.record == 1 && touch.place < early.first && late.sends == 1 &&
-            std::holds_alternative<trace::BatchAcknowledged>(reader_.at(touch.place).payload))
-            std::erase_if(slice_.facts,
-                          [&](const Fact& fact) { return fact.place <= touch.place; });
-    if (first.partition != second.partition) return add(Message::order_partitions);
-    if (first.offset < second.offset) {
-        if (early.id.client != late.id.client) return add(Message::order_producers);
-        if (progress_[1].retried_for == core::ErrorCode::none || late.sends > 1)
-            return add(Message::order_in_log);
-        const std::optional<trace::BatchAppended>& write = progress_[0].first_write;
-        if (!write || write->producer_id.value >= 0) return add(Message::order_retry_idempotent);
-        return add(progress_[0].kept_a_retry ? Message::order_both_retried : Message::order_retry);
-    }
-    if (progress_[0].readings.empty() || progress_[1].readings.empty()) return;
-    const Reading& a = progress_[0].readings.begin()->second;
-    const Reading& b = progress_[1].readings.begin()->second;
-    if (!a.finished || !b.finished) return;
-    arguments.emplace_back("early_by", words_.name(a.finished->node));
-    arguments.emplace_back("late_by", words_.name(b.finished->node));
-    arguments.emplace_back("took",
-                           duration_text(b.finished->sentence.time.value_or(b.taken) - b.taken));
-    if (a.finished->node != b.finished->node) return add(Message::order_consumers);
-    add(a.worker != b.worker && b.taken <= a.finished->sentence.time ? Message::order_workers
-                                                                     : Message::order_processing);
 }
 
 }  // namespace brokerscope::sim::narrative

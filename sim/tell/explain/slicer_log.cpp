@@ -5,6 +5,8 @@
 #include "sim/tell/explain/slicer.h"
 
 #include <algorithm>
+#include "sim/judge/cause/settings_in_force.h"
+#include "sim/scenario/transactions.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -70,12 +72,15 @@ void Slicer::about(const trace::BatchAppended& fact) {
     if (has_it && latest_transaction() == nullptr) note_rewrite(fact);
     note_late_write();
     if (const auto& kept = fate().readable;
-        !kept.empty() && kept.front().offset == offset_ && !has_it)
+        !kept.empty() && kept.front().offset == offset_ && !has_it) {
         writing.kept_a_retry = writing.attempts > 1;
+        writing.kept_at = place_;
+    }
+    last_leader_write_ = place_;
     if (fact.partition != fate().partition && focus_.found_at)
         note(aspect::all, 3, Message::fact_wrong_partition,
              {{"intended", words_.partition(fate().partition)}});
-    if (!writing.first_write) writing.written = event_->time;
+    if (!has_it) writing.written = event_->time;
     if (!writing.first_write || !has_it) writing.first_write = fact;
     for (const auto& [key, cursor] : cursors_)
         if (key.second == fact.partition && std::max(cursor.position, cursor.committed) > offset_)
@@ -85,6 +90,8 @@ void Slicer::about(const trace::BatchAppended& fact) {
 }
 
 void Slicer::on(const trace::HwAdvanced& fact) {
+    if (fact.role == trace::Role::leader)
+        high_watermarks_[fact.partition] = std::max(high_watermarks_[fact.partition], fact.hw);
     if (fact.role != trace::Role::leader || !concerns(fact.partition)) return;
     for_each_record([&] {
         for (Replica& replica : progress().replicas) {
@@ -138,7 +145,8 @@ void Slicer::on(const trace::LogRecovered& fact) {
     // Recovery may have removed the damage.
     damaged_.erase(event_->node);
     Message why = Message::fact_lost_in_recovery;
-    if (lost_unsynced_.contains(event_->node)) why = Message::fact_lost_unsynced;
+    if (lost_unsynced_.contains(event_->node) && !ever_damaged_.contains(event_->node))
+        why = Message::fact_lost_unsynced;
     if (wiped_.contains(event_->node)) why = Message::fact_lost_to_wipe;
     drop_from(fact.partition, fact.log_end_offset, Message::step_recovered_without, why);
 }
@@ -150,7 +158,36 @@ void Slicer::on(const trace::FollowerStarted& fact) {
                                                 : Message::fact_lost_in_recovery);
 }
 
+/// A coordinator knows only what its partition of an internal topic has kept.
+void Slicer::note_lost_state(const trace::LeaderStarted& fact) {
+    core::Offset& committed = high_watermarks_[fact.partition];
+    if (fact.log_end_offset >= committed) return;
+    committed = fact.log_end_offset;
+    if (focus_.needed_faults.empty() && !focus_.irrelevant_faults.empty()) return;
+    const auto check = [&](const std::string& id, std::string_view partitions, unsigned aspects) {
+        const std::int64_t count = cause::number_in(
+            cause::in_force(core::ConfigRole::broker, words_.scenario.cluster.config, partitions));
+        if (id.empty() || (aspects & aspects_) == 0 ||
+            partition_for_id(id, static_cast<std::int32_t>(count)) != fact.partition.index)
+            return;
+        tell(Message::fact_state_lost, {{"id", id}});
+        note(aspects, 3, Message::fact_state_lost, {{"id", id}});
+    };
+    const std::string topic = words_.name(fact.partition.topic);
+    for (const trace::Name node : slice_.nodes) {
+        const scenario::Client* client = words_.scenario.client(words_.names.text(node));
+        if (topic == "__consumer_offsets" && readers_.contains(node))
+            check(words_.group_of(node), "offsets.topic.num.partitions",
+                  aspect::reread | (progress_.empty() ? aspect::delayed : 0));
+        if (topic == "__transaction_state" && client != nullptr &&
+            (follows(node) || members_.empty()))
+            check(scenario::transactional_id_of(*client), "transaction.state.log.num.partitions",
+                  aspect::undecided | aspect::unwritten | aspect::delayed);
+    }
+}
+
 void Slicer::on(const trace::LeaderStarted& fact) {
+    note_lost_state(fact);
     if (!concerns(fact.partition)) return;
     on(trace::FollowerStarted{.partition = fact.partition, .log_end_offset = fact.log_end_offset});
     Leadership& leadership = leadership_[fact.partition];
@@ -178,6 +215,15 @@ void Slicer::on(const trace::LeaderStarted& fact) {
     });
 }
 
+/// A deletion after the consumer has gone past the record is not why it missed it.
+bool Slicer::is_skipped_already() const {
+    constexpr Message skips[] = {Message::fact_moved_past, Message::fact_failed_and_skipped,
+                                 Message::fact_dead_letter};
+    return aspects_ == aspect::skipped && std::ranges::any_of(skips, [&](Message skip) {
+               return noted_.contains({skip, 0, trace::Name{}});
+           });
+}
+
 /// Retention, compaction or a deletion removed [from, to) on purpose. All replicas do the same.
 void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset to, Message step,
                     Message fact, const Arguments& arguments) {
@@ -191,14 +237,19 @@ void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset 
         if (gone == writing.replicas.end()) return;
         offset_ = gone->offset;
         writing.replicas.erase(gone);
-        if (std::exchange(writing.was_removed, true)) return;
+        // A consumer can read the record for as long as the leader has it.
+        const std::string leader = words_.broker(leadership_[partition].last_leader);
+        const bool is_served = step == Message::step_deleted &&
+                               std::ranges::any_of(writing.replicas, [&](const Replica& one) {
+                                   return words_.name(one.node) == leader &&
+                                          one.offset == offset_ && !down_.contains(one.node);
+                               });
+        if (is_served || std::exchange(writing.was_removed, true)) return;
         const core::Duration age = event_->time - writing.written;
         Arguments all = arguments;
         all.emplace_back("age", duration_text(age));
         tell(step, all);
-        if (aspects_ == aspect::skipped &&
-            noted_.contains({Message::fact_moved_past, record_, trace::Name{}}))
-            return;
+        if (is_skipped_already()) return;
         if (writing.sends == 1 &&
             noted_.contains({Message::fact_abort_marker, record_, trace::Name{}}))
             return;
@@ -237,7 +288,8 @@ void Slicer::on(const trace::ReassignmentStarted& fact) {
         return node != nullptr && follows(*node);
     };
     if (!concerns(fact.partition) && std::ranges::none_of(fact.adding.view(), is_followed)) return;
-    if (fact.adding.count == 0) return;
+    // Every controller of a quorum applies it.
+    if (fact.adding.count == 0 || event_->node != roles_.active_controller()) return;
     const Arguments arguments{{"brokers", words_.brokers(fact.adding)}};
     if (concerns(fact.partition)) tell(Message::step_reassignment_started, arguments);
     const bool is_needed = std::ranges::any_of(firings_, [&](const auto& entry) {
@@ -250,6 +302,7 @@ void Slicer::on(const trace::ReassignmentStarted& fact) {
 void Slicer::on(const trace::ReassignmentEnded& fact) {
     if (!concerns(fact.partition)) return;
     reassigned_.insert(fact.partition);
+    if (event_->node != roles_.active_controller()) return;
     tell(fact.canceled ? Message::step_reassignment_canceled : Message::step_reassignment_completed,
          {{"brokers", words_.brokers(fact.replicas)}});
 }
@@ -268,14 +321,19 @@ void Slicer::on(const trace::TopicDeleted& fact) {
     if (!concerns_topic(fact.topic)) return;
     deleted_topics_.insert(fact.topic);
     tell(Message::step_topic_deleted);
-    if (!is_irrelevant_deletion(fact.topic)) note(aspect::all, 3, Message::fact_topic_deleted);
+    const bool is_written_later = !progress_.empty() && !progress_.front().first_write &&
+                                  !slice_.trail.fates.front().writes.empty();
+    if (!is_irrelevant_deletion(fact.topic) && !is_skipped_already())
+        note(aspect::all, is_written_later ? 2 : 3, Message::fact_topic_deleted);
 }
 
 void Slicer::on(const trace::TopicCreated& fact) {
     if (!concerns_topic(fact.topic)) return;
     tell(Message::step_topic_created);
+    if (deleted_topics_.contains(fact.topic)) recreated_[words_.name(fact.topic)] = fact.partitions;
     if (deleted_topics_.contains(fact.topic) && !is_irrelevant_deletion(fact.topic))
-        note(aspect::unwritten | aspect::skipped | aspect::reread, 2,
+        note(aspect::unwritten | aspect::skipped | aspect::reread | aspect::erased,
+             aspects_ == aspect::erased && fact.replication_factor == 1 ? 3 : 2,
              Message::fact_topic_recreated);
 }
 

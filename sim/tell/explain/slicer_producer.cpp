@@ -5,6 +5,7 @@
 #include "sim/tell/explain/slicer.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope::sim::narrative {
 
@@ -44,6 +45,7 @@ void Slicer::interrupt_sends(const std::string& event, bool ends_process) {
                  {{"event", event}});
         sending.pending = false;
         sending.restarted = true;
+        sending.awaited.clear();
     });
 }
 
@@ -55,6 +57,7 @@ void Slicer::about(const trace::RecordSent&) {
     Progress& sending = progress();
     sending.pending = true;
     sending.sent = event_->time;
+    sending.queued_behind = buffered_[event_->node];
     const bool restarted = std::exchange(sending.restarted, false);
     const bool is_real = words_.is_real(event_->node);
     const bool is_first = sending.sends++ == 0;
@@ -88,7 +91,26 @@ void Slicer::about(const trace::RecordRefused& fact) {
           {"block", words_.setting(sender, "max.block.ms", "60000")},
           {"request", words_.setting(sender, "max.request.size", "1048576")},
           {"buffer", words_.setting(sender, "buffer.memory", "33554432")}});
+    if (why == Message::fact_send_blocked) note_missing_partition();
     note_unhandled();
+}
+
+void Slicer::note_missing_partition() {
+    const auto check = [&](const std::string& topic, std::int32_t index) {
+        const auto count = recreated_.find(topic);
+        if (count == recreated_.end() || index < count->second) return;
+        const std::size_t facts = slice_.facts.size();
+        note(unwritten | unpaired, Fact::weight_max, Message::fact_partition_missing,
+             {{"log", topic}, {"number", index}, {"left", count->second}});
+        for (const auto& [number, firing] : firings_)
+            if (slice_.facts.size() > facts && words_.name(firing.fact.target) == topic &&
+                words_.name(firing.fact.action) == scenario::DeleteTopic::word)
+                slice_.facts.back().awaited_fault = number;
+    };
+    if (fate().sends > 0) return check(words_.name(fate().partition.topic), fate().partition.index);
+    if (const scenario::ProducerSpec* producer = producer_called(words_, event_->node))
+        for (const scenario::Send& send : producer->send)
+            check(send.topic, send.partition.value_or(0));
 }
 
 void Slicer::note_unhandled() {
@@ -104,6 +126,7 @@ void Slicer::about(const trace::BatchSent& fact) {
     ++sending.attempts;
     sending.awaits = fact.to;
     sending.request = fact;
+    sending.awaited[fact.batch] = {fact.to, fact.correlation_id};
     sending.response = ErrorCode::none;
     if (!tells_log_) return;
     tell(fact.attempt > 1 ? Message::step_request_again : Message::step_request,
@@ -112,6 +135,10 @@ void Slicer::about(const trace::BatchSent& fact) {
 
 void Slicer::about(const trace::BatchSplit&) {
     tell(Message::step_split);
+    // The parts are as large as batch.size allows, so they may never fit (KAFKA-8350).
+    if (noted_.contains({Message::fact_split, record_, trace::Name{}}) && fate().writes.empty())
+        note(unwritten | unpaired, Fact::weight_max, Message::fact_split_in_vain,
+             {{"size", words_.setting_aside(event_->node, "batch.size", "16384")}});
     note(unwritten | reordered, 2, Message::fact_split);
 }
 
@@ -120,7 +147,19 @@ void Slicer::about(const trace::MessageSent& fact) {
     progress().has_left = true;
 }
 
+bool Slicer::is_abandoned(std::int32_t correlation_id) {
+    return !words_.is_real(fate().id.client) && !contains(progress().awaited | std::views::values,
+                                                          std::pair(event_->node, correlation_id));
+}
+
 void Slicer::about(const trace::ProduceHandled& fact) {
+    if (fact.error == ErrorCode::none && !fact.duplicate &&
+        progress().kept_at == last_leader_write_)
+        progress().kept_request = fact.correlation_id;
+    if (fact.error == ErrorCode::none && !fact.duplicate && is_abandoned(fact.correlation_id)) {
+        tell(Message::step_from_abandoned_request);
+        if (progress().kept_at == last_leader_write_) progress().kept_abandoned = true;
+    }
     if (fact.duplicate) tell(Message::step_deduplicated);
     if (fact.error == ErrorCode::none ||
         words_.setting(words_.name(fact.client), "acks", "all") != "0")
@@ -147,6 +186,13 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
                               {"min", words_.min_isr(partition)}};
     const bool is_written = contains(progress().replicas, event_->node, &Replica::node);
     constexpr unsigned aspects = unwritten | reordered | delayed | unpaired;
+    // ReplicaManager.handleProduceAppend also reports a failed verification with this error.
+    if (error == ErrorCode::not_enough_replicas &&
+        leadership.isr.count >= words_.min_isr(partition))
+        return note(
+            aspects, 3,
+            latest_transaction() != nullptr ? Message::fact_not_verified : Message::fact_rejected,
+            {{"meaning", core::to_string(error)}});
     if (error == ErrorCode::not_enough_replicas)
         return note(aspects, 3, Message::fact_isr_too_small, arguments);
     note_missing_key(partition, error);
@@ -164,6 +210,8 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
 
 void Slicer::about(const trace::ProduceAnswered& fact) {
     Progress& sending = progress();
+    // The producer has closed that connection, so it never gets this response.
+    if (is_abandoned(fact.correlation_id)) return;
     sending.response = fact.error;
     if (fact.error != ErrorCode::none) {
         ++sending.rejections;
@@ -191,9 +239,12 @@ void Slicer::about(const trace::ProduceAnswered& fact) {
 
 void Slicer::about(const trace::BatchRetried& fact) {
     Progress& sending = progress();
-    if (sending.retried_for == ErrorCode::none) sending.retried_for = fact.error;
+    if (sending.kept_at == no_place) sending.retried_for = fact.error;
     sending.awaits = {};
+    sending.awaited.erase(fact.batch);
     tell(Message::step_retry, {}, std::string(core::to_string(fact.error)));
+    // A retry that never left the producer duplicates nothing.
+    if (fate().attempts == fate().sends && !words_.is_real(event_->node)) return;
     if (sending.response == ErrorCode::none && !sending.replicas.empty())
         note(rewritten, 3, Message::fact_retried_unanswered, {{"holders", holders()}});
     else if (sending.response == ErrorCode::none)
@@ -211,6 +262,7 @@ void Slicer::about(const trace::BatchAcknowledged&) {
 void Slicer::about(const trace::BatchFailed& fact) {
     Progress& sending = progress();
     sending.pending = false;
+    sending.awaited.erase(fact.batch);
     // A real client's own view is unknown, but every request that it sent and its response are.
     const bool is_certain = fact.outcome == trace::Outcome::failed ||
                             (words_.is_real(event_->node) && fate().writes.empty() &&
@@ -225,22 +277,33 @@ void Slicer::about(const trace::BatchFailed& fact) {
     const std::string sender = words_.name(event_->node);
     const scenario::ProducerSpec* producer = producer_called(words_, event_->node);
     const std::string retries = words_.setting(sender, "retries", "2147483647");
+    const std::string timeout = words_.setting(sender, "delivery.timeout.ms", "120000");
+    const auto start = batch_starts_.find({event_->node, fact.batch});
+    const core::Duration age =
+        event_->time - (start == batch_starts_.end() ? sending.sent : start->second);
+    const bool has_expired = age.ns / 1'000'000 >= scenario::parse_integer(timeout).value_or(0);
+    const Followed* own = latest_transaction();
     Message why = Message::fact_not_retriable;
     if (producer != nullptr && producer->close_timeout &&
         fact.error == ErrorCode::unknown_server_error)
         why = Message::fact_closed;
+    else if (own != nullptr && own->has_failed && !has_expired && sending.response != fact.error)
+        why = Message::fact_failed_with_transaction;
     else if (retries == std::to_string(sending.attempts - 1))
         why = Message::fact_no_retries_left;
     else if (fact.error == ErrorCode::request_timed_out || core::is_retriable(fact.error))
         why = sending.attempts == 0 ? Message::fact_expired_in_buffer : Message::fact_expired;
+    if (has_expired && sending.queued_behind >= 20)
+        note(unwritten, 1, Message::fact_backlog, {{"ahead", sending.queued_behind}});
     const core::Duration close =
         producer != nullptr ? producer->close_timeout.value_or(core::Duration{}) : core::Duration{};
     note(unwritten | unpaired | rewritten | reordered, (aspects_ & unwritten) != 0 ? 3 : 2, why,
          {{"retries", retries},
           {"close", duration_text(close)},
           {"meaning", words_.error(core::to_string(fact.error))},
-          {"elapsed", duration_text(event_->time - sending.sent)},
-          {"timeout", words_.setting(sender, "delivery.timeout.ms", "120000")}});
+          {"elapsed", duration_text(age)},
+          {"timeout", timeout}});
+    note_missing_partition();
     note_unhandled();
 }
 
@@ -263,10 +326,18 @@ void Slicer::on(const trace::BatchAppended& fact) {
             ours->base_sequence >= fact.base_sequence)
             return;
         const std::size_t facts = slice_.facts.size();
+        if (!progress().errors.contains(ErrorCode::out_of_order_sequence_number)) return;
         note(unwritten | reordered | delayed | unpaired, Fact::weight_max,
              Message::fact_sequence_overtaken);
         if (slice_.facts.size() > facts) tell(Message::step_sequence_overtaken);
     });
+}
+
+/// A batch expires as a whole, by the time of its first record.
+void Slicer::on(const trace::RecordSent& fact) {
+    buffered_[event_->node] += fact.count;
+    if (fact.index == 0 && concerns(fact.partition))
+        batch_starts_[{event_->node, fact.batch}] = event_->time;
 }
 
 void Slicer::on(const trace::ProducerIdentified&) {
@@ -287,11 +358,13 @@ void Slicer::on(const trace::BatchRetried& fact) {
 }
 
 void Slicer::on(const trace::BatchAcknowledged& fact) {
+    buffered_[event_->node] -= fact.count;
     if (is_stalled_producer(fact.partition) && place_ == focus_.until)
         tell(Message::step_batch_acknowledged);
 }
 
 void Slicer::on(const trace::BatchFailed& fact) {
+    buffered_[event_->node] -= fact.count;
     if (is_stalled_producer(fact.partition)) tell(Message::step_batch_failed);
 }
 

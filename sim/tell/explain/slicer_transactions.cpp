@@ -13,6 +13,13 @@ namespace {
 /// What the end of a transaction can do to a record.
 constexpr unsigned of_outcome = aspect::undecided | aspect::erased | aspect::rewritten |
                                 aspect::reread | aspect::unwritten | aspect::skipped;
+bool is_told_to_abort(const scenario::Client& client, std::int64_t transaction) {
+    if (client.consumer) return contains(client.consumer->process.abort, transaction);
+    // Each entry numbers its own transactions.
+    return client.producer && !client.producer->send.empty() &&
+           contains(client.producer->send.front().transactions.abort, transaction);
+}
+
 }  // namespace
 
 Arguments Slicer::arguments_of(const Followed& transaction, const Words& words) {
@@ -51,7 +58,7 @@ void Slicer::for_own_transaction(std::int64_t number, const std::function<void(F
     for_each_transaction(
         [&](const Followed& one) {
             return one.client == event_->node && one.as.transaction == number && !one.has_ended &&
-                   one.as.producer_epoch == open->second.producer_epoch;
+                   !one.is_orphan && one.as.producer_epoch == open->second.producer_epoch;
         },
         visit);
 }
@@ -89,6 +96,7 @@ void Slicer::extend_transactions(const trace::BatchAppended& fact) {
 
 void Slicer::note_interleaving() {
     if (progress_.size() != 2) return;
+    slice_.facts.clear();
     Arguments arguments;
     for_each_record([&] {
         std::vector<std::string> places;
@@ -123,7 +131,19 @@ void Slicer::about(const trace::MarkerAppended& fact) {
              Message::fact_abort_marker, arguments);
 }
 
-void Slicer::on(const trace::TxnBegun& fact) { begun_[event_->node] = fact; }
+void Slicer::on(const trace::TxnBegun& fact) {
+    begun_[event_->node] = fact;
+    begun_at_[event_->node] = event_->time;
+}
+
+void Slicer::note_timeout(trace::Name client) {
+    if (slice_.timed_out || slice_.partitions.empty() || members_.contains(client)) return;
+    slice_.timed_out = {.subject = cause::Stall::Subject::producer,
+                        .name = words_.name(client),
+                        .partition = words_.partition(*slice_.partitions.begin()),
+                        .from = begun_at_[client],
+                        .to = event_->time};
+}
 
 void Slicer::on(const trace::TxnOffsetSent& fact) {
     for_own_transaction(fact.transaction, [&](const Followed& own) {
@@ -141,9 +161,14 @@ void Slicer::on(const trace::TxnEnding& fact) {
         const scenario::Client* client = words_.scenario.client(words_.names.text(own.client));
         const bool goes_on = own.is_output && client != nullptr && client->consumer &&
                              !client->consumer->process.rewinds;
+        if (own.is_decided && !goes_on) return;
+        Arguments arguments = arguments_of(own, words_);
+        const bool is_scripted =
+            !own.has_failed && client != nullptr && is_told_to_abort(*client, fact.transaction);
+        arguments.emplace_back(
+            "how", words_.aside(is_scripted ? words_.say(Message::word_as_scripted) : ""));
         note(of_outcome, goes_on ? Fact::weight_max : 2,
-             goes_on ? Message::fact_aborts_without_rewind : Message::fact_aborts,
-             arguments_of(own, words_));
+             goes_on ? Message::fact_aborts_without_rewind : Message::fact_aborts, arguments);
     });
 }
 
@@ -162,7 +187,8 @@ void Slicer::on(const trace::TxnFailed& fact) {
     const Message message =
         fact.fatal ? Message::step_producer_unusable : Message::step_transaction_failed;
     const std::size_t told = steps_.size();
-    for_own_transaction(fact.transaction, [&](const Followed& own) {
+    for_own_transaction(fact.transaction, [&](Followed& own) {
+        own.has_failed = true;
         tell(message);
         Arguments arguments = arguments_of(own, words_);
         arguments.emplace_back("meaning", words_.error(core::to_string(fact.error)));
@@ -172,7 +198,10 @@ void Slicer::on(const trace::TxnFailed& fact) {
     if (steps_.size() == told && focus_.nodes.contains(event_->node)) tell(message);
     const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
     if (fact.error == core::ErrorCode::invalid_producer_id_mapping && client != nullptr &&
-        follows(event_->node) && expired_ids_.contains(scenario::transactional_id_of(*client)))
+        follows(event_->node) &&
+        (steps_.size() > told || !members_.contains(event_->node) || progress_.empty() ||
+         contains(slice_.trail.fates.front().polled_by, event_->node)) &&
+        expired_ids_.contains(scenario::transactional_id_of(*client)))
         note(aspect::all & ~aspect::erased, Fact::weight_max,
              Message::fact_transactional_id_expired);
 }
@@ -200,6 +229,7 @@ void Slicer::on(const trace::TxnChanged& fact) {
         const Arguments arguments = arguments_of({client, open}, words_);
         tell(forced, arguments);
         note(aspect::all, Fact::weight_max, forced, arguments);
+        if (fact.cause == trace::TxnCause::timeout) note_timeout(client);
         return;
     }
     for_each_transaction(
@@ -214,7 +244,10 @@ void Slicer::on(const trace::TxnChanged& fact) {
                 tell(forced, arguments);
                 if (fact.cause == trace::TxnCause::timeout && !own.asked_commit)
                     note(of_outcome | aspect::delayed, 3, Message::fact_not_ended, arguments);
-                return note(of_outcome | aspect::delayed, 3, forced, arguments);
+                if (fact.cause == trace::TxnCause::timeout) note_timeout(own.client);
+                return note(of_outcome | aspect::delayed,
+                            aspects_ == aspect::unwritten ? Fact::weight_max : 3, forced,
+                            arguments);
             }
             tell(commits ? Message::step_decides_commit : Message::step_decides_abort, arguments);
             if (own.asked_commit != commits && fact.cause == trace::TxnCause::request)
@@ -232,6 +265,10 @@ void Slicer::on(const trace::TxnRejected& fact) {
 
 void Slicer::on(const trace::MarkerRejected& fact) {
     if (!concerns(fact.partition) && (aspects_ & aspect::undecided) == 0) return;
+    // It can leave a transaction open, but explains no early read and no order.
+    if ((aspects_ & aspect::delayed) == 0 &&
+        (!members_.empty() || (aspects_ & aspect::reordered) != 0))
+        return;
     tell(Message::fact_marker_rejected);
     note(aspect::undecided | aspect::delayed, 3, Message::fact_marker_rejected);
 }
@@ -239,6 +276,10 @@ void Slicer::on(const trace::MarkerRejected& fact) {
 void Slicer::on(const trace::LsoChanged& fact) {
     if ((aspects_ & aspect::delayed) == 0 || members_.empty() || !concerns(fact.partition) ||
         fact.lso == fact.hw)
+        return;
+    if (words_.setting(words_.name(members_.begin()->first), "isolation.level", "") !=
+            "read_committed" &&
+        !words_.is_real(members_.begin()->first))
         return;
     tell(Message::step_lso_held);
     if (!progress_.empty()) note(aspect::delayed, 2, Message::fact_lso_held);

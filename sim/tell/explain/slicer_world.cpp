@@ -6,6 +6,7 @@
 #include "sim/tell/explain/slicer.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace brokerscope::sim::narrative {
 
@@ -128,6 +129,9 @@ void Slicer::on(const trace::FaultEnded& fact) {
     const auto firing = firings_.find(fact.fault);
     if (firing == firings_.end()) return;
     const std::optional<std::size_t> step = firing->second.step;
+    // The end of these says nothing: the node that they took down has steps of its own.
+    const std::string action = words_.name(firing->second.fact.action);
+    if (action == scenario::CrashAt::word || action == scenario::DiskError::word) return;
     if (step && !steps_[*step].sentence.text.empty())
         tell(Message::step_fault_ended, {{"name", words_.fault(fact.fault)}},
              std::to_string(fact.fault));
@@ -150,7 +154,11 @@ void Slicer::tell_message(const Watched& watched, Message message, Message fact,
     const unsigned repeats = is_request && fact == Message::fact_message_answered ? 0 : rewritten;
     // Once a send has its result, the producer ignores what becomes of its earlier attempts.
     if (watched.record)
-        note((progress().pending ? unwritten | repeats | reordered | delayed : 0) |
+        note((progress().pending &&
+                      (is_request || contains(progress().awaited | std::views::values,
+                                              std::pair(sent.from, sent.correlation_id)))
+                  ? unwritten | repeats | reordered | delayed
+                  : 0) |
                  (is_request ? erased : 0),
              fact == Message::fact_message_answered ? 3 : 2, fact, arguments);
     else if (is_request)  // an offset commit takes effect without its response
@@ -202,6 +210,8 @@ void Slicer::on(const trace::MessageLost& fact) {
 
 void Slicer::on(const trace::MessageSent& fact) {
     const bool is_request = fact.kind == trace::Kind::request;
+    if (is_request && focus_.decisive.contains(event_->id) && !watched_.contains(fact.message))
+        tell(Message::step_request_sent);
     if (fact.api == core::ApiKey::leave_group) in_group_.erase(fact.from);
     if (fact.api == core::ApiKey::offset_commit) {
         const trace::Name client = is_request ? fact.from : fact.to;
@@ -213,8 +223,11 @@ void Slicer::on(const trace::MessageSent& fact) {
     // A registration that the controller accepts is an event of its own.
     const bool is_rejection = fact.api == core::ApiKey::broker_registration && !is_request &&
                               registering_.erase(words_.name(fact.to)) > 0;
+    // The trace does not show the error, and a controller in a quorum may just not be active.
     if (is_rejection && !fenced_.contains(words_.name(fact.to)) && follows(fact.to))
-        tell(Message::step_registration_rejected, {}, words_.name(fact.to));
+        tell(roles_.controllers().size() == 1 ? Message::step_registration_rejected
+                                              : Message::step_not_registered,
+             {}, words_.name(fact.to));
 }
 
 void Slicer::on(const trace::MessageDelivered& fact) {
@@ -275,6 +288,8 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
         harmlessly_down_.insert(node);
     for_each_record([&] {
         const std::vector<Replica>& replicas = progress().replicas;
+        // Once another leader has started without the record, its holder no longer matters.
+        if (noted_.contains({Message::step_leader_lacks, record_, trace::Name{}})) return;
         if (!replicas.empty() && std::ranges::all_of(replicas, [&](const Replica& replica) {
                 return replica.node == node;
             }))
@@ -284,6 +299,8 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
     interrupt_sends(event, ends_process);
     interrupt_reading(node, event);
     if (!ends_process) return;
+    for (Followed& one : transactions_) one.is_orphan |= one.client == node;
+    begun_.erase(node);
     if (const std::string* group = group_of(node))
         for (Progress& one : progress_)
             if (const auto reading = one.readings.find(*group); reading != one.readings.end())
@@ -313,6 +330,8 @@ void Slicer::on(const trace::NodePaused&) {
 void Slicer::on(const trace::NodeResumed&) { tell_node(Message::step_resumed); }
 
 void Slicer::on(const trace::NodeStarted&) {
+    starts_[event_->node] = place_;
+    buffered_.erase(event_->node);
     if (down_.erase(event_->node) > 0)
         tell_node(Message::step_restarted);
     else if (event_->time > core::Instant{} && !words_.is_real(event_->node))
@@ -329,6 +348,10 @@ void Slicer::on(const trace::ApplicationStopped& fact) {
         {"policy", is_policy ? words_.say(Message::word_stops_on_failure) : ""}};
     const bool has_error = fact.error != core::ErrorCode::none;
     tell(has_error ? Message::step_stopped : Message::step_stopped_over_record);
+    // Another member's end explains no redelivery.
+    if (aspects_ == aspect::reread && !progress_.empty() &&
+        !contains(slice_.trail.fates.front().polled_by, event_->node))
+        return;
     note(aspect::all & ~aspect::erased, 3,
          has_error ? Message::fact_stopped : Message::fact_stopped_over_record, arguments);
 }
@@ -366,6 +389,7 @@ void Slicer::on(const trace::DiskDamaged& fact) {
     const std::string damage = words_.say(
         find_message("damage", trace::name_of(fact.how)).value_or(Message::damage_flipped));
     tell(Message::step_disk_damaged, {{"damage", damage}});
+    ever_damaged_.insert(event_->node);
     if (is_irrelevant_disk_trouble()) return;
     damaged_.insert(event_->node);
     note(aspect::erased | aspect::skipped | aspect::delayed, 3, Message::fact_disk_damaged,

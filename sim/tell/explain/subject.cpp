@@ -17,10 +17,6 @@ namespace {
 using Kind = cause::Harm::Kind;
 using Stalled = cause::Stall::Subject;
 
-constexpr std::string_view producer_counts[] = {"sent", "acked", "failed", "unknown", "alarms"};
-constexpr std::string_view other_counts[] = {"polled", "processed", "retries", "elections",
-                                             "rebalances"};
-
 /// What must have happened to a record for a check to count it.
 unsigned aspects_of(std::string_view check) {
     using namespace aspect;
@@ -56,53 +52,6 @@ unsigned aspects_of(std::string_view check) {
     for (const auto& [known, aspects] : table)
         if (check == known) return aspects;
     return all;
-}
-
-/// The scenario was written to show this harm.
-bool is_expected(const Findings& findings, const cause::Harm& harm) {
-    const CheckRow* row = harm.kind == Kind::check ? findings.row_of(harm) : nullptr;
-    return row != nullptr && row->expected && !row->expected->holds(0, 0);
-}
-
-/// A latency as a harm, which is gone in a run with less than `limit`.
-cause::Harm high_latency(const Findings& findings, std::string_view name, std::int64_t limit) {
-    using scenario::Comparison;
-    cause::Harm harm{
-        .kind = Kind::figure,
-        .name = std::string(name),
-        .expected = Comparison{Comparison::Relation::less, limit, Comparison::Unit::nanoseconds}};
-    harm.amount = cause::measure(harm, findings.outcome);
-    return harm;
-}
-
-/// The scenario was written to show that something is slow.
-std::optional<cause::Harm> expected_latency(const Findings& findings) {
-    for (const FigureRow& row : findings.what.report.figures)
-        if (row.name.contains(".latency.") && !row.expected.holds(0, 0) &&
-            row.expected.holds(INT64_MAX, 0))
-            return high_latency(findings, row.name, row.expected.value);
-    return std::nullopt;
-}
-
-/// A harm for something that can be asked about although nothing is wrong with it.
-std::optional<cause::Harm> harm_on_request(const Findings& findings, std::string_view name) {
-    if (name == "stall" && !findings.outcome.stalls.empty())
-        return cause::harm_of(findings.outcome.stalls.front());
-    for (const CheckRow& row : findings.what.report.checks) {
-        if (row.name != name) continue;
-        if (row.found > 0 && !row.witnesses.empty())
-            return cause::Harm{.name = row.name,
-                               .scope = row.scope.value_or(""),
-                               .amount = row.found,
-                               .example = row.witnesses.front()};
-        if (row.status == Status::not_judged)
-            return cause::Harm{.kind = Kind::not_judged, .name = row.name, .amount = 1};
-    }
-    if (auto harm = expected_latency(findings); harm && harm->name == name) return harm;
-    if (name == "failed" || (!contains(producer_counts, name) && !contains(other_counts, name) &&
-                             scenario::find_metric_fault(name)))
-        return std::nullopt;
-    return cause::Harm{.kind = Kind::figure, .name = std::string(name)};
 }
 
 /// The offset of a record that an event on a log drops, lacks or exposes.
@@ -212,8 +161,10 @@ void Locator::violation(const cause::Harm& harm, const std::optional<CheckRow::S
     for (const std::string& label : example->records)
         if (const auto record = parse_record(label, words_.names)) about.records.push_back(*record);
     if (about.records.empty()) add_partition(example->partition);
-    follow_outputs(harm);
+    if (harm.name == Check::ghost_effect && !example->partition.empty())
+        about.aspects = aspect::unpaired;
     name_consumer(example->consumer);
+    follow_outputs(harm);
     if (const auto place =
             example->event ? place_of(trace::EventId{*example->event}) : std::nullopt)
         witness(harm, *place);
@@ -232,6 +183,17 @@ void Locator::follow_outputs(const cause::Harm& harm) {
     });
     if (!is_output) return;
     Focus& about = subject_.focus;
+    if (about.aspects == aspect::reordered && harm.name != Check::order_log &&
+        about.records.size() == 2) {
+        // The results are in the order in which the processor handled the inputs.
+        const Trail inputs = follow_records(reader_, about.records);
+        for (const trace::Name node : inputs.fates.front().processed_by)
+            if (const scenario::Client* client = words_.scenario.client(words_.name(node));
+                client != nullptr && client->consumer &&
+                client->consumer->process.emit == words_.name(partition->topic) &&
+                inputs.fates.front().partition != inputs.fates.back().partition)
+                return name_consumer(scope_of(node));
+    }
     std::vector<RecordId> records;
     for (const RecordId& record : about.records) {
         std::vector<RecordId> outputs = outputs_of(reader_, record, partition->topic);
@@ -313,10 +275,14 @@ core::Instant Locator::end_of_process(trace::Name node, Place place) {
 void Locator::find_wait() {
     const Focus& about = subject_.focus;
     using namespace aspect;
-    if (about.records.empty() || (about.aspects & (delayed | unwritten | rewritten)) == 0) return;
-    const Trail trail = follow_records(reader_, {about.records.front()});
+    const bool is_order = about.aspects == reordered;
+    if (about.records.empty() ||
+        (!is_order && (about.aspects & (delayed | unwritten | rewritten)) == 0))
+        return;
+    const Trail trail =
+        follow_records(reader_, {is_order ? about.records.back() : about.records.front()});
     const Fate& fate = trail.fates.front();
-    if (trail.touches.empty()) return;
+    if (trail.touches.empty() || (is_order && fate.attempts < 2)) return;
     // A second write explains no redelivery if consumers only ever got one of the copies.
     if (about.aspects == (reread | rewritten) && about.records.size() == 1 &&
         fate.polled_copies.size() == 1) {
@@ -328,6 +294,7 @@ void Locator::find_wait() {
     wait.from = wait.to = reader_.at(fate.first).time;
     const bool is_duplicate = (about.aspects & rewritten) != 0;
     std::optional<Place> pending;
+    bool was_sent = false;
     for (const Touch& touch : trail.touches) {
         const trace::Event& event = reader_.at(touch.place);
         if (event.node != fate.id.client ||
@@ -343,6 +310,8 @@ void Locator::find_wait() {
             wait.from = std::min(wait.from, event.time - core::milliseconds(blocked));
         }
         if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
+            // Until then, the record was not in the producer.
+            if (!std::exchange(was_sent, true)) wait.from = event.time;
             pending = touch.place;
             if (is_duplicate) wait.partition = words_.partition(sent->partition);
         }
@@ -361,8 +330,8 @@ void Locator::find_wait() {
         wait.name = about.consumer;
         wait.from = wait.to;
         wait.to = findings_.survey.end;
-    } else if (wait.length() < core::seconds(1) ||
-               (fate.acknowledged && fate.writes.size() < 2 && about.aspects != unwritten)) {
+    } else if (wait.length() < core::seconds(1) || (fate.acknowledged && fate.writes.size() < 2 &&
+                                                    about.aspects != unwritten && !is_order)) {
         return;
     }
     subject_.waiting = wait;
@@ -415,7 +384,7 @@ void Locator::figure(const cause::Harm& harm) {
                 return violation(other, other.example);
         return failure(findings_.failure_of(""));
     }
-    if (contains(producer_counts, harm.name)) return failure(findings_.failure_of(harm.scope));
+    if (is_producer_count(harm.name)) return failure(findings_.failure_of(harm.scope));
     if (harm.name == "retries" && survey.first_retried) {
         focus(aspect::reordered | aspect::rewritten | aspect::delayed).records = {
             *survey.first_retried};
@@ -466,12 +435,14 @@ void Locator::stop(const std::string& client) {
     }
     subject_.focus.nodes.insert(*node);
     subject_.focus.until = place;
+    subject_.focus.failed_at = no_place;
 }
 
 void Locator::failure(const FailureGroup* group) {
     if (group == nullptr) return;
     subject_.failure = group;
     focus(aspect::unwritten).records = {group->example};
+    subject_.focus.failed_at = group->first;
     find_wait();
 }
 
@@ -484,98 +455,13 @@ void Locator::stall(const cause::Stall* stall) {
         name_consumer(stall->name);
     const trace::Name* node = words_.names.find(stall->name);
     if (stall->subject == Stalled::producer && node != nullptr) about.nodes.insert(*node);
+    if (stall->recovered) about.decisive.insert(stall->last);
     about.from = static_cast<Place>(reader_.lower_bound(stall->from));
     about.until =
         place_of(stall->last).value_or(static_cast<Place>(reader_.lower_bound(stall->to)));
 }
 
 }  // namespace
-
-Findings::Findings(const Explainable& explainable, std::string_view language)
-    : what(explainable),
-      words{
-          what.reader.names(),
-          // Edits are faults only in the scenario that is rerun.
-          what.reruns != nullptr && what.reruns->edits > 0 ? what.reruns->scenario : what.scenario,
-          language},
-      survey(survey_trace(what.reader, words)),
-      outcome{what.report, cause::find_stalls(what.reader, words.scenario)},
-      harms(cause::harms_of(outcome)) {
-    for (const FailureGroup& group : survey.failures)
-        if (!group.is_call)
-            outcome.failures[{words.name(group.example.client),
-                              std::string(core::to_string(group.error))}] += group.count;
-    if (survey.unread.empty()) return;
-    cause::Harm unread{.kind = Kind::figure,
-                       .name = "polled",
-                       .topic = words.name(survey.unread.front().partition.topic)};
-    for (const UnreadRecords& records : survey.unread)
-        if (words.name(records.partition.topic) == unread.topic) unread.amount += records.count;
-    unread.expected = {.relation = scenario::Comparison::Relation::at_least,
-                       .value = what.report.counts.polled + unread.amount};
-    harms.insert(std::ranges::find(harms, Kind::stall, &cause::Harm::kind), std::move(unread));
-}
-
-const FailureGroup* Findings::failure_of(std::string_view client) const {
-    for (const FailureGroup& group : survey.failures)
-        if (client.empty() || words.names.text(group.example.client) == client) return &group;
-    return nullptr;
-}
-
-cause::Harm Findings::narrowed(cause::Harm harm) const {
-    const FailureGroup* group = harm.kind == Kind::failed_sends ? failure_of(harm.who) : nullptr;
-    if (group == nullptr || group->is_call) return harm;
-    const std::string error(core::to_string(group->error));
-    const std::int64_t count = outcome.failures.at({harm.who, error});
-    if (count >= harm.amount) return harm;
-    harm.reason = error;
-    harm.others = harm.amount - count;
-    harm.amount = count;
-    return harm;
-}
-
-const CheckRow* Findings::row_of(const cause::Harm& harm) const {
-    const CheckRow* found = nullptr;
-    for (const CheckRow& row : what.report.checks)
-        if (row.name == harm.name && (found == nullptr || row.scope.value_or("") == harm.scope))
-            found = &row;
-    return found;
-}
-
-bool is_unread(const cause::Harm& harm) { return harm.kind == Kind::figure && !harm.topic.empty(); }
-
-std::string question_for(const cause::Harm& harm) {
-    if (is_unread(harm)) return "unread";
-    return harm.kind == Kind::stopped ? "stopped" : harm.name;
-}
-
-std::expected<std::optional<cause::Harm>, std::string> choose_harm(const Findings& findings,
-                                                                   std::string_view check) {
-    const std::vector<cause::Harm>& harms = findings.harms;
-    const auto first = [&](const std::function<bool(const cause::Harm&)>& fits) {
-        const auto found = std::ranges::find_if(harms, fits);
-        return found == harms.end() ? std::nullopt : std::optional(*found);
-    };
-    if (check.empty()) {
-        if (auto harm = first([&](const cause::Harm& one) { return one.fails_run; })) return harm;
-        if (auto harm = first([&](const cause::Harm& one) { return is_expected(findings, one); }))
-            return harm;
-        return harms.empty() ? expected_latency(findings) : harms.front();
-    }
-    if (auto harm = first([&](const cause::Harm& one) { return question_for(one) == check; }))
-        return harm;
-    if (check == "unknown" || check == "alarms")
-        if (auto harm =
-                first([](const cause::Harm& one) { return one.kind == Kind::failed_sends; }))
-            return harm;
-    if (auto harm = harm_on_request(findings, check)) return harm;
-    constexpr std::string_view others[] = {"failed", "stopped", "unread", "stall", "vacuous"};
-    if (contains(check_names, check) || contains(invariant_names, check) || contains(others, check))
-        return std::nullopt;
-    return std::unexpected("there is no check \"" + core::printable(check) +
-                           "\". --check takes a check, an invariant, a count, a metric, or one of "
-                           "failed, stopped, unread, stall and vacuous");
-}
 
 Subject subject_of(const Findings& findings, const cause::Harm& harm,
                    const std::optional<CheckRow::Seen>& example) {

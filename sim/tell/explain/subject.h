@@ -29,6 +29,8 @@ struct Findings {
 
 /// The name by which `--check` asks for a harm.
 std::string question_for(const cause::Harm& harm);
+/// Whether `name` counts what producers did, such as `acked`.
+bool is_producer_count(std::string_view name);
 /// Whether the harm is records that were deleted unread.
 bool is_unread(const cause::Harm& harm);
 

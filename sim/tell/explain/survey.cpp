@@ -21,7 +21,7 @@ public:
     }
     Survey finish() && {
         for (const auto& [partition, start] : starts_)
-            if (has_consumer(partition.topic)) count_unread(partition, start);
+            if (has_consumer(partition)) count_unread(partition, start);
         for (const auto& [partition, replicas] : replicas_)
             if (!replicas.offline.empty() || replicas.in_sync < replicas.most)
                 survey_.unsettled.push_back(partition);
@@ -58,12 +58,12 @@ private:
         failure.first = place_;
         survey_.failures.push_back(failure);
     }
-    bool has_consumer(trace::Name topic) const {
-        const std::string_view name = words_.names.text(topic);
+    bool has_consumer(trace::Partition partition) const {
+        const std::string name = words_.name(partition.topic);
         return std::ranges::any_of(words_.scenario.clients, [&](const scenario::Client& client) {
             return client.consumer &&
                    (contains(client.consumer->subscribe, name) ||
-                    contains(client.consumer->assign, name, &core::TopicPartition::topic));
+                    contains(client.consumer->assign, core::TopicPartition{name, partition.index}));
         });
     }
     void count_unread(trace::Partition partition, core::Offset start) {

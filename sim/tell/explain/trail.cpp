@@ -144,7 +144,15 @@ private:
     }
 
     void on(const trace::BatchAppended& fact) {
-        if (fact.role == trace::Role::leader) appended_ = {place_, fact.epoch, fact.producer_id};
+        if (fact.role == trace::Role::leader) {
+            appended_ = {place_, fact.epoch, fact.producer_id};
+            // A later leader has lost the record, so its markers are about other records.
+            std::erase_if(written_by_, [&](const auto& write) {
+                const Placement& at = write.first;
+                return at.partition == fact.partition && at.offset >= fact.base_offset &&
+                       at.epoch < fact.epoch;
+            });
+        }
         const Placement* at = placed(fact.partition, fact.base_offset, fact.count, fact.epoch);
         if (at == nullptr) return;
         if (fact.role == trace::Role::leader && fate().writes.size() < placements_.size())
@@ -182,6 +190,8 @@ private:
         if (const Slot* in = request_of(fact)) touch(fact.base_offset + in->index);
     }
     void on(const trace::TopicCreated& fact) {
+        std::erase_if(written_by_,
+                      [&](const auto& write) { return write.first.partition.topic == fact.topic; });
         std::erase_if(placements_, [&](const Placement& at) {
             return at.partition.topic == fact.topic && !fate().writes.empty();
         });

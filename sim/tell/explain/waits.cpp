@@ -21,7 +21,8 @@ Message message_for(const cause::Wait& wait) {
             return wait.partition.empty() ? Message::wait_busy : Message::wait_busy_with;
         case For::failing_record: return Message::wait_failing_record;
         case For::no_leader: return Message::wait_no_leader;
-        case For::leader: return Message::wait_leader;
+        case For::leader:
+            return wait.value.empty() ? Message::wait_leader : Message::wait_only_replica;
         case For::follower: return Message::wait_follower;
         case For::min_isr: return Message::wait_min_isr;
         case For::controller:
@@ -33,6 +34,8 @@ Message message_for(const cause::Wait& wait) {
         case For::stopped: return Message::wait_stopped;
         case For::paused: return Message::wait_paused;
         case For::network:
+            if (wait.who == wait.whom) return Message::wait_network_to_itself;
+            if (wait.is_lost) return Message::wait_one_message;
             return wait.request.empty() ? Message::wait_network : Message::wait_network_for_api;
         case For::slow_node: return Message::wait_slow_node;
         case For::throttled: return Message::wait_throttled;
@@ -47,6 +50,7 @@ Message message_for(const cause::Wait& wait) {
         case For::open_transaction: return Message::wait_open_transaction;
         case For::commit:
             return wait.request.empty() ? Message::wait_commit : Message::wait_transaction_end;
+        case For::connection: return Message::wait_connection;
         case For::retries: return Message::wait_retries;
     }
     return Message::wait_down;
@@ -56,6 +60,7 @@ Message message_for(const cause::Wait& wait) {
 bool is_condition(const cause::Wait& wait) {
     using For = cause::Wait::For;
     constexpr For conditions[] = {For::down,
+                                  For::connection,
                                   For::stopped,
                                   For::paused,
                                   For::network,
@@ -77,10 +82,17 @@ bool is_condition(const cause::Wait& wait) {
     return contains(conditions, wait.reason);
 }
 
+/// Any other wait can start or continue unseen, behind a better reason.
+bool has_own_limits(const cause::Wait& wait) {
+    using For = cause::Wait::For;
+    return wait.reason == For::member_to_rejoin || (wait.reason == For::processing && wait.offset);
+}
+
 struct WaitTeller {
     TraceReader& reader;
     const Words& words;
     const std::set<std::int32_t>& irrelevant_faults;
+    core::Duration whole;
     std::vector<Fact> facts;
     std::set<std::tuple<cause::Wait::For, std::string, trace::EventId>> conditions = {};
 
@@ -101,7 +113,11 @@ struct WaitTeller {
         constexpr int depth_max = 3;
         std::vector<Message> told;
         for (const cause::Wait& wait : waits) {
-            if (is_irrelevant(wait)) continue;
+            // An ordinary round trip is no wait.
+            const bool is_quick =
+                wait.reason == cause::Wait::For::response && wait.because.empty() &&
+                wait.length() < std::min(core::milliseconds(500), (to - from) / 4);
+            if (is_irrelevant(wait) || is_quick) continue;
             if (depth > depth_max || told.size() == waits_max ||
                 (!told.empty() && wait.length().ns < (to - from).ns / 10))
                 break;
@@ -112,10 +128,10 @@ struct WaitTeller {
             const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down;
             // A wait is cut to the time that it explains, and may have lasted longer.
             tell(wait,
-                 is_obvious || is_repeat ? 1
-                 : is_first              ? 3
-                                         : 2,
-                 wait.from <= from || wait.to >= to || is_condition(wait));
+                 is_obvious || is_repeat                  ? 1
+                 : is_first && (depth < 2 || !wait.fault) ? 3
+                                                          : 2,
+                 wait.from <= from || wait.to >= to || !has_own_limits(wait));
             add(wait.because, wait.from, wait.to, is_first, depth + 1);
         }
     }
@@ -134,6 +150,8 @@ struct WaitTeller {
         std::vector<std::string> details;
         if (!wait.value.empty())
             details.push_back(wait.setting.empty() ? wait.value : wait.setting + '=' + wait.value);
+        else if (wait.setting == "sink")
+            details.push_back(words.say(Message::word_with_database));
         else if (!wait.setting.empty())
             details.push_back(wait.setting);
         if (wait.fault) details.push_back(words.fault(*wait.fault));
@@ -150,6 +168,7 @@ struct WaitTeller {
             return;
         facts.push_back(
             {static_cast<Place>(reader.lower_bound(wait.from)), weight, statement, wait.events});
+        if (wait.length() >= whole / 4) facts.back().awaited_fault = wait.fault;
     }
 };
 
@@ -157,14 +176,22 @@ struct WaitTeller {
 
 std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, const Words& words,
                              const std::set<std::int32_t>& irrelevant_faults) {
-    WaitTeller teller{reader, words, irrelevant_faults, {}};
+    WaitTeller teller{reader, words, irrelevant_faults, stall.length(), {}};
     teller.add(cause::find_waits(reader, words.scenario, stall), stall.from, stall.to, true, 0);
     return std::move(teller.facts);
 }
 
 std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus& focus,
                                                const Words& words) {
-    if (focus.records.empty() || focus.consumer.empty()) return std::nullopt;
+    if (focus.records.empty()) return std::nullopt;
+    if (focus.consumer.empty()) {
+        Focus first = focus;
+        for (const scenario::Client& client : words.scenario.clients)
+            if (first.consumer.empty() && client.consumer && !focus.partitions.empty() &&
+                contains(client.consumer->subscribe, words.name(focus.partitions.begin()->topic)))
+                first.consumer = client.consumer->group();
+        return first.consumer.empty() ? std::nullopt : wait_until_skipped(reader, first, words);
+    }
     const Trail trail = follow_records(reader, {focus.records.front()});
     const Fate& fate = trail.fates.front();
     const auto is_ours = [&](trace::Name node) {
@@ -183,9 +210,13 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
     // A consumer that starts again without a committed offset skips records however soon it is
     // back.
     bool is_late_start = !focus.needed_faults.empty();
+    std::optional<core::Instant> started;
     for (Place place = 0; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         wait.to = event.time;
+        if (!started && std::holds_alternative<trace::NodeStarted>(event.payload) &&
+            is_ours(event.node))
+            started = event.time;
         const bool is_long = wait.length() >= core::seconds(1);
         // A consumer is not late for a record that is not in the log yet.
         if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload);
@@ -194,8 +225,12 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
             wait.from = event.time;
         const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
         if (reset && reset->partition == at.partition && is_ours(event.node)) {
-            if (reset->to > at.offset)
-                return is_long && is_late_start ? std::optional(wait) : std::nullopt;
+            if (reset->to > at.offset) {
+                // It has been late since it started, also before this record was written.
+                wait.from = started.value_or(wait.from);
+                return is_late_start && wait.length() >= core::seconds(1) ? std::optional(wait)
+                                                                          : std::nullopt;
+            }
             is_late_start = false;
         }
         const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);

@@ -7,6 +7,7 @@
 #include "sim/tell/report/figure_text.h"
 
 #include <algorithm>
+#include "sim/judge/cause/settings_in_force.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -257,7 +258,17 @@ std::string Words::setting_aside(trace::Name client, std::string_view key,
 
 std::int32_t Words::min_isr(trace::Partition partition) const {
     const scenario::Topic* topic = scenario.topic(names.text(partition.topic));
-    if (topic == nullptr) return 1;
+    if (topic == nullptr) {
+        const std::string_view log = names.text(partition.topic);
+        const std::string replicas = cause::in_force(
+            core::ConfigRole::broker, scenario.cluster.config,
+            log == "__consumer_offsets"    ? "offsets.topic.replication.factor"
+            : log == "__transaction_state" ? "transaction.state.log.replication.factor"
+                                           : "default.replication.factor");
+        return static_cast<std::int32_t>(std::min<std::int64_t>(
+            {cause::number_in(cause::min_isr_setting(scenario, log).second),
+             cause::number_in(replicas), std::ssize(scenario.cluster.brokers)}));
+    }
     if (scenario.cluster.fixes.has(core::Fix::kafka_15583))
         return effective_min_isr(scenario, *topic);
     const std::string asked = topic_setting(scenario, topic->name, "min.insync.replicas", "1");

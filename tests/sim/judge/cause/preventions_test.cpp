@@ -246,7 +246,9 @@ cluster:
   config: {transaction.partition.verification.enable: false}
   topics: {orders: {}, invoices: {}}
 clients:
-  shop: {producer: {transactional.id: shop}, send: {topic: orders, count: 2}}
+  shop:
+    producer: {transactional.id: shop}
+    send: {topic: orders, partition: 0, count: 2, transaction: {end: never}}
   audit: {consumer: {isolation.level: read_committed}, assign: [orders/0]}
   billing:
     consumer: {group.id: billing}

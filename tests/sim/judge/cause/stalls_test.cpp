@@ -175,7 +175,7 @@ expect: {}
                  "shop");
     EXPECT_EQ(shop.chain({For::response}).request, "Produce");
     EXPECT_EQ(shop.chain({For::response}).whom, "broker-1");
-    EXPECT_EQ(shop.chain({For::response, For::network}).whom, "controller-1");
+    EXPECT_EQ(shop.chain({For::response, For::stale_metadata, For::network}).whom, "controller-1");
 }
 
 TEST(Stalls, AProducerKeepsConnectingToAFormerLeaderWithoutPower) {
@@ -191,8 +191,9 @@ faults: [{at: 1s, do: {power-loss: broker-2}, for: 60s}]
 expect: {}
 )",
                  "shop");
-    EXPECT_EQ(shop.chain({For::stale_metadata, For::down}).whom, "broker-2");
-    EXPECT_GT(shop.chain({For::stale_metadata, For::down}).length(), core::seconds(5));
+    EXPECT_EQ(shop.chain({For::stale_metadata, For::connection, For::down}).whom, "broker-2");
+    EXPECT_GT(shop.chain({For::stale_metadata, For::connection, For::down}).length(),
+              core::seconds(5));
 }
 
 TEST(Stalls, IdleTimeIsNoStall) {

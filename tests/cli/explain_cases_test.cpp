@@ -1,0 +1,135 @@
+// Random scenarios in which several faults and settings interact, and what `explain` must say.
+
+#include "tests/cli/explain_fixture.h"
+
+namespace brokerscope::test {
+namespace {
+
+TEST_F(Explain, a_fault_that_only_shifts_the_timing_is_no_cause) {
+    expect_facts(sample("reassignment-shifts-the-timing.yaml"),
+                 {"may only have changed the timing"}, {"independently"});
+}
+
+TEST_F(Explain, the_case_that_is_told_fits_the_faults_that_are_named) {
+    expect_facts(sample("most-skipped-after-a-crash.yaml"), {"but no offset was stored"});
+    expect_facts(sample("two-different-losses.yaml"), {"This case comes from fault 1"});
+    expect_facts(sample("either-cut-will-do.yaml"), {"together with either fault 0"});
+}
+
+TEST_F(Explain, a_wait_is_told_even_if_another_fault_would_have_done_the_same) {
+    expect_facts(sample("leader-crashes-after-follower.yaml"), {"broker-3 was unavailable"});
+    expect_facts(sample("isolated-leader-crashes.yaml"), {"did not fence broker-3"});
+}
+
+TEST_F(Explain, a_wait_names_the_setting_that_limits_it) {
+    expect_facts(sample("coordinator-without-power.yaml"),
+                 {"was trying to connect to broker-3", "socket.connection.setup.timeout.ms=1000"});
+    expect_facts(sample("state-log-below-minimum.yaml"), {"transaction.state.log.min.isr=2"});
+    expect_facts(sample("restarts-extend-the-first-rebalance.yaml"), {"for more members to join"},
+                 {"stayed in the group"});
+}
+
+TEST_F(Explain, a_reordering_says_which_request_was_written) {
+    expect_facts(sample("abandoned-request-written-late.yaml"),
+                 {"a request that its producer had given up"});
+    expect_facts(sample("retries-in-reverse-order.yaml"), {"a retry of shop/21 was written first"},
+                 {"newer connection"});
+    expect_facts(sample("inputs-in-two-partitions.yaml"), {"because the partitioner ignores keys"},
+                 {"without transactions"});
+}
+
+TEST_F(Explain, a_failed_send_has_its_own_reason) {
+    expect_facts(sample("coordinator-cannot-verify.yaml"), {"transaction coordinator of app"},
+                 {"was smaller than"});
+    expect_facts(sample("discarded-with-its-transaction.yaml"),
+                 {"because its transaction had failed"});
+    expect_facts(sample("recreated-with-one-partition.yaml"),
+                 {"needed partition 1 of topic orders"}, {"Helps in part: with max.block.ms"});
+}
+
+TEST_F(Explain, a_coordinator_can_lose_its_state) {
+    expect_facts(sample("transaction-state-lost.yaml"),
+                 {"__transaction_state/0 had lost its records"});
+    expect_facts(sample("group-state-lost.yaml"), {"__consumer_offsets/1 had lost its records"});
+}
+
+TEST_F(Explain, a_transaction_is_not_mistaken_for_another) {
+    expect_facts(sample("transactions-renumbered.yaml"), {"part of transaction 2"},
+                 {"transaction 2 is committed"});
+    expect_facts(sample("late-marker-is-harmless.yaml"), {"not isolated"}, {"rejected the marker"});
+}
+
+TEST_F(Explain, what_harms_nobody_is_no_finding) {
+    expect_facts(sample("partition-without-a-consumer.yaml"), {"Nothing went wrong"});
+    expect_facts(sample("open-in-a-deleted-topic.yaml"), {"failed: shop"}, {"hung-txn"});
+    expect_facts(sample("only-the-response-waits.yaml"), {"shop was paused"},
+                 {"committed no record"});
+}
+
+TEST_F(Explain, a_finding_is_listed_with_the_reason_that_applies) {
+    expect_facts(sample("outbox-filled-again.yaml"), {"resends records after a restart"},
+                 {"outbox relay resends"});
+    expect_facts(sample("rolled-back-and-compacted.yaml"), {"but its row is not in the database"},
+                 {"committed the database row"});
+    expect_facts(sample("inbox-entry-expired.yaml"), {"deduplication table had expired"});
+}
+
+TEST_F(Explain, a_change_is_reported_as_it_was_measured) {
+    expect_facts(sample("parking-is-no-progress.yaml"), {"on.error: park-key"},
+                 {"with on.error: park-key"});
+    expect_facts(sample("shorter-timeout-moves-the-stall.yaml"), {"then wait or fail elsewhere"});
+    expect_facts(sample("skipped-records-arrive-late.yaml"), {"over more polled records"});
+    expect_facts(sample("idempotence-spares-resends.yaml"),
+                 {"enable.idempotence=true for shop prevents it"});
+    expect_facts(sample("transaction-left-open.yaml"), {"end: commit for app prevents it"});
+}
+
+TEST_F(Explain, logs_and_metrics_are_those_of_the_node_in_question) {
+    expect_facts(sample("exits-while-connecting.yaml"), {"would log"}, {"setup timeout"});
+    expect_facts(sample("consumer-protocol-logger.yaml"), {"internals.CommitRequestManager)"});
+    expect_facts(sample("transactional-log-prefix.yaml"),
+                 {"clientId=shop, transactionalId=shop-tx]"});
+    expect_facts(sample("offsets-topic-below-minimum.yaml"),
+                 {"broker-2 UnderMinIsrPartitionCount 0 → 7"});
+    expect_facts(sample("librdkafka-expires-a-record.yaml"), {"does not use the Java client"},
+                 {"TimeoutException"});
+}
+
+TEST_F(Explain, a_fault_that_hit_nothing_or_came_too_late_is_no_cause) {
+    expect_facts(sample("burst-after-a-pause.yaml"),
+                 {"is fault 2", "earlier records had no result"}, {"fault 0"});
+    expect_facts(sample("skipped-before-the-deletion.yaml"), {"No fault was needed"},
+                 {"was deleted with its topic"});
+    expect_facts(sample("second-cause-comes-later.yaml"), {"What led to this is fault 2"},
+                 {"independently"});
+    expect_facts(sample("fault-only-delays-the-retry.yaml"), {"This case comes from fault 3"});
+}
+
+TEST_F(Explain, a_producer_waits_for_what_blocks_its_own_request) {
+    expect_facts(sample("no-producer-id.yaml"), {"could not get the producer ID"});
+    expect_facts(sample("only-broker-without-power.yaml"), {"the only replica of orders/1"},
+                 {"write the markers"});
+    expect_facts(sample("leader-cut-off-from-coordinator.yaml"),
+                 {"between broker-1 and broker-2 was blocked"},
+                 {"still in the ISR of __transaction_state"});
+    expect_facts(sample("split-never-fits.yaml"), {"Splitting did not get the batch below"},
+                 {"no longer fit"});
+}
+
+TEST_F(Explain, a_late_consumer_is_explained_from_its_start) {
+    expect_facts(sample("coordinator-lookup-delayed.yaml"), {"FindCoordinator responses"});
+    expect_facts(sample("deleted-during-the-first-rebalance.yaml"), {"for more members to join"});
+}
+
+TEST_F(Explain, a_loss_is_told_as_it_happened) {
+    expect_facts(sample("power-loss-after-a-wipe.yaml"),
+                 {"and fault 3 (a power loss on broker-2 at T): shop counted"});
+    expect_facts(sample("recreated-with-one-replica.yaml"),
+                 {"replication factor: 1", "default.replication.factor=2"});
+    expect_facts(sample("fsynced-write-lost.yaml"), {"torn-txn"}, {"not fsynced"});
+    expect_facts(sample("marker-of-another-record.yaml"), {"shop/1"},
+                 {"offset 1 of orders/0 commits shop/1"});
+}
+
+}  // namespace
+}  // namespace brokerscope::test
