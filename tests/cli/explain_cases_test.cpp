@@ -96,8 +96,8 @@ TEST_F(Explain, logs_and_metrics_are_those_of_the_node_in_question) {
 }
 
 TEST_F(Explain, a_fault_that_hit_nothing_or_came_too_late_is_no_cause) {
-    expect_facts(sample("burst-after-a-pause.yaml"),
-                 {"is fault 2", "earlier records had no result"}, {"fault 0"});
+    expect_facts(sample("burst-after-a-pause.yaml"), {"is fault 2", "had no result yet"},
+                 {"fault 0"});
     expect_facts(sample("skipped-before-the-deletion.yaml"), {"No fault was needed"},
                  {"was deleted with its topic"});
     expect_facts(sample("second-cause-comes-later.yaml"), {"What led to this is fault 2"},
@@ -129,6 +129,33 @@ TEST_F(Explain, a_loss_is_told_as_it_happened) {
     expect_facts(sample("fsynced-write-lost.yaml"), {"torn-txn"}, {"not fsynced"});
     expect_facts(sample("marker-of-another-record.yaml"), {"shop/1"},
                  {"offset 1 of orders/0 commits shop/1"});
+}
+
+TEST_F(Explain, of_several_obstacles_at_once_the_longest_is_the_reason) {
+    expect_facts(sample("producer-id-outlasts-the-election.yaml"),
+                 {"T): for at least T, shop could not get the producer ID"});
+    expect_facts(sample("open-transaction-outlasts-an-outage.yaml"),
+                 {"The cause is fault 0", "request.timeout.ms=2000 for shop"});
+    expect_facts(sample("busy-with-other-partitions.yaml"),
+                 {"Without faults, the longest such stall"}, {"independently"});
+}
+
+TEST_F(Explain, the_fault_that_acted_comes_before_one_that_could_have) {
+    expect_facts(sample("delay-would-skip-records-too.yaml"), {"main cause is fault 2"},
+                 {"independently"});
+    expect_facts(sample("leader-stale-by-an-earlier-hold.yaml"),
+                 {"were blocked or delayed (fault 8)"});
+    expect_facts(sample("misdirected-write-then-power-loss.yaml"), {"The cause is fault 0"},
+                 {"changed the timing"});
+}
+
+TEST_F(Explain, a_consumer_is_harmed_by_its_own_steps) {
+    expect_facts(sample("rewind-after-a-scripted-abort.yaml"),
+                 {"after aborting transaction 3 (as the scenario tells it to)"});
+    expect_facts(sample("deleted-after-the-poll.yaml"), {"librdkafka stores an offset"},
+                 {"DeleteRecords request deleted"});
+    expect_facts(sample("hashes-differ-despite-a-fixed-partition.yaml"), {"hash keys differently"},
+                 {"because a producer chooses"});
 }
 
 }  // namespace

@@ -66,10 +66,13 @@ bool keeps_expiry(const Harm& harm, const Change& change) {
 
 /// The records wait just as long, only somewhere else.
 bool moves_stall(const Harm& harm, const Outcome& before, const Outcome& after) {
+    const bool reads = harm.stall && (harm.stall->subject == Stall::Subject::group ||
+                                      harm.stall->subject == Stall::Subject::consumer);
     return harm.stall && std::ranges::any_of(after.stalls, [&](const Stall& stall) {
                return stall.partition == harm.stall->partition &&
                       stall.length().ns * 2 > harm.amount &&
-                      value_of(harm_of(stall), before) * 2 < stall.length().ns;
+                      (value_of(harm_of(stall), before) * 2 < stall.length().ns ||
+                       (reads && stall.subject == Stall::Subject::partition));
            });
 }
 

@@ -33,7 +33,9 @@ Symptoms symptoms_of_check(std::string_view check, const Report& report) {
     if (check == Check::eos_loop) return {&R::duplicate, &R::unprocessed, &R::isolation, &R::loss};
     if (check == Check::write_cycle) return {&R::key_order};
     if (check == Check::lost_unheard) return {&R::unheard};
-    if (check == Check::ghost_effect) return {&R::ghost};
+    if (check == Check::ghost_effect)
+        return report.counts.failed + report.counts.unknown > 0 ? Symptoms{&R::ghost, &R::unheard}
+                                                                : Symptoms{&R::ghost};
     if (check == Check::dup_log) return {&R::duplicate};
     if (check == Check::order_log) return {&R::log_order};
     if (check == Check::failed_but_visible) return {&R::failure, &R::duplicate};

@@ -36,6 +36,21 @@ bool acts_on_traffic(std::string_view action) {
     return std::ranges::count(words, action) > 0;
 }
 
+/// Whether a healthy cluster sees such an action every day.
+bool is_routine(const scenario::Action& action) {
+    constexpr std::string_view words[] = {scenario::Reassign::word, scenario::Elect::word,
+                                          scenario::SendMore::word, scenario::Delay::word};
+    return std::ranges::count(words, scenario::name_of(action)) > 0;
+}
+
+Faults suspects_of(const scenario::Scenario& original) {
+    Faults suspects;
+    for (std::size_t i = 0; i < original.faults.size(); ++i)
+        if (!is_repair_or_setup(original.faults[i].action))
+            suspects.push_back(static_cast<std::int32_t>(i));
+    return suspects;
+}
+
 /// Notes in the topics what `action` may do to them.
 void note_topic_changes(const scenario::Action& action, std::vector<scenario::Topic>& topics) {
     if (const auto* choice = std::get_if<scenario::OneOf>(&action.what))
@@ -382,13 +397,20 @@ NeededFaults find_needed_faults(Lab& lab, const Harm& harm) {
     return FaultSearch(lab, harm).search();
 }
 
+bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults) {
+    const Rerun* rerun =
+        lab.run(without_faults(lab.scenario(), minus(suspects_of(lab.scenario()), faults)));
+    if (rerun == nullptr || rerun->end != Rerun::End::finished) return false;
+    harm.others = INT64_MAX;
+    return measure(harm, rerun->outcome) >= enough_of(harm) &&
+           (!harm.stall || has_stall(rerun->outcome, *harm.stall)) &&
+           (!harm.example || has_case(harm, *harm.example, rerun->outcome));
+}
+
 Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::int32_t> blamed,
                                   const std::vector<std::int32_t>& involved) {
     const scenario::Scenario& original = lab.scenario();
-    Faults suspects;
-    for (std::size_t i = 0; i < original.faults.size(); ++i)
-        if (!is_repair_or_setup(original.faults[i].action))
-            suspects.push_back(static_cast<std::int32_t>(i));
+    const Faults suspects = suspects_of(original);
     blamed = minus(blamed, minus(blamed, suspects));
     const Faults doubtful = minus(blamed, involved);
     Incidental found;
@@ -408,6 +430,8 @@ Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::i
     constexpr std::uint64_t other_seeds = 3;
     for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)
         for (const std::int32_t fault : minus(doubtful, found.faults) | std::views::reverse) {
+            // With another seed, other nodes lead, so that says little about the failure of a node.
+            if (!is_routine(original.faults[static_cast<std::size_t>(fault)].action)) continue;
             Faults more = found.faults;
             more.insert(std::ranges::lower_bound(more, fault), fault);
             try_without(more, original.seed + seed);

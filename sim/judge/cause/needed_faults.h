@@ -55,6 +55,9 @@ struct NeededFaults {
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm);
 
+/// Whether a rerun with only `faults` has most of the harm, and its example.
+bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults);
+
 /// Faults that may only have shifted the timing or a random choice.
 struct Incidental {
     std::vector<std::int32_t> faults;

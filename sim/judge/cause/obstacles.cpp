@@ -94,13 +94,13 @@ private:
         Waits found, stale = of_metadata(client, partition_);
         const bool is_starting = api == core::ApiKey::produce && !node.has_sent_batch &&
                                  !node.unanswered.empty() && !awaits(client, leader);
-        if (leader != trace::Name{} && stale.empty() && !is_starting &&
-            of_broker(client, leader).empty())
+        if (leader != trace::Name{} && stale.empty() && !is_starting)
             found = of_link(client, leader, api);
         // While a former leader holds the request, the state of the new one does not matter.
         const bool is_held = leader != trace::Name{} && !stale.empty() &&
                              awaits(client, now_.name(stale.front().whom));
-        if (found.empty() && !is_held) found = of_partition(client, partition_, needs_commit);
+        if (!is_held && (found.empty() || !of_broker(client, leader).empty()))
+            append(found, of_partition(client, partition_, needs_commit));
         // A leader that does not know of its successor keeps serving its old log.
         if (api == core::ApiKey::fetch && !stale.empty()) {
             const trace::Name former = now_.name(stale.front().whom);
@@ -206,12 +206,12 @@ private:
         }
         return {made};
     }
-    /// Empty unless the consumer fetches, but gets nothing because of an open transaction.
+    /// Empty unless an open transaction limits what the consumer can read.
     Waits of_stable_offset(trace::Name consumer) {
         const Situation::Log& log = now_.log(partition_);
         const scenario::Client* reader = scenario_.client(text(consumer));
         if (log.held_back == trace::no_event || reader == nullptr ||
-            !scenario::reads_committed(*reader) || !of_consumer_response(consumer).empty())
+            !scenario::reads_committed(*reader))
             return {};
         Wait held = wait(For::open_transaction, consumer, stall_.partition, {log.held_back, {}});
         for (const scenario::Client& client : scenario_.clients) {
@@ -237,6 +237,17 @@ private:
         return found;
     }
 
+    Waits of_producer_id(trace::Name producer) {
+        const trace::Name broker = now_.node(producer).asked_for_id;
+        if (broker == trace::Name{} || now_.node(producer).has_sent_batch) return {};
+        Wait id = wait(For::producer_id, producer, text(producer));
+        id.because = of_controller(producer);
+        if (id.because.empty())
+            id.because = of_link(broker, now_.controller(), core::ApiKey::allocate_producer_ids);
+        if (id.because.empty()) id.because = of_peer(producer, broker);
+        return {id};
+    }
+
     Waits of_producer(trace::Name producer) {
         Waits found = of_process(producer, producer);
         if (!found.empty()) return found;
@@ -258,25 +269,18 @@ private:
             of_partition(producer, partition_, false).empty())
             return transaction;
         // Nothing is appended, or replicated, until the coordinator has added the partition.
+        const bool is_adding = std::ranges::any_of(
+            now_.node(producer).unanswered,
+            [](const auto& one) { return one.message.api == core::ApiKey::add_partitions_to_txn; });
         const bool can_append =
-            transaction.empty() || now_.transaction(scenario::transactional_id_of(*client))
-                                       .partitions.contains(partition_);
+            client == nullptr || transaction.empty() ||
+            (!is_adding && now_.transaction(scenario::transactional_id_of(*client))
+                               .partitions.contains(partition_));
         found = of_requests(producer, core::ApiKey::produce, needs_all && can_append);
-        if (found.empty()) found = std::move(transaction);
-        // An idempotent producer first needs a producer ID, which brokers get from the controller.
-        if (found.empty() && needs_all && setting("enable.idempotence") == "true" &&
-            !now_.node(producer).has_sent_batch) {
-            found = of_controller(producer);
-            for (const scenario::Broker& broker : scenario_.cluster.brokers) {
-                Wait cut_off = wait(For::controller, producer, text(now_.controller()));
-                cut_off.because = of_link(now_.name(broker.id), now_.controller(),
-                                          core::ApiKey::allocate_producer_ids);
-                if (found.empty() && !cut_off.because.empty() &&
-                    now_.node(producer).asked_for_id == now_.name(broker.id))
-                    found = {cut_off};
-            }
-            if (!found.empty()) found.front().request = "InitProducerId";
-        }
+        // These hold at the same time as the trouble of a leader. The longest one is the reason.
+        if (found.empty() || !can_append) append(found, std::move(transaction));
+        if (client != nullptr && scenario::transactional_id_of(*client).empty())
+            append(found, of_producer_id(producer));
         if (found.empty()) found = of_response(producer, core::ConfigRole::producer, settings);
         const auto& retrying = now_.node(producer).retrying;
         if (const auto last = retrying.find(partition_); found.empty() && last != retrying.end()) {
@@ -332,13 +336,22 @@ private:
         Waits found = of_process(subject_, consumer);
         if (found.empty()) found = of_commit(consumer);
         if (found.empty()) found = of_output(consumer);
-        if (found.empty()) found = of_requests(consumer, core::ApiKey::fetch, false);
+        const auto& cursors = now_.node(consumer).cursors;
+        const auto cursor = cursors.find(partition_);
+        // It needs no broker for records that it has already polled.
+        if (found.empty() && cursor != cursors.end() &&
+            cursor->second.taken < cursor->second.polled)
+            found = of_work(subject_, consumer);
+        if (!found.empty()) return found;
+        found = of_requests(consumer, core::ApiKey::fetch, false);
+        const bool is_at_lso =
+            cursor != cursors.end() && cursor->second.polled + 1 >= now_.log(partition_).lso;
+        if (is_at_lso) append(found, of_stable_offset(consumer));
         if (found.empty()) found = of_work(subject_, consumer);
-        if (found.empty()) found = of_stable_offset(consumer);
         if (found.empty()) found = of_consumer_response(consumer);
+        if (found.empty()) found = of_stable_offset(consumer);
         // ListOffsets fails until a new leader's high watermark has caught up (KIP-207).
-        if (found.empty() && !now_.node(consumer).positioned.contains(partition_))
-            found = of_followers(partition_);
+        if (found.empty() && cursor == cursors.end()) found = of_followers(partition_);
         return found;
     }
 

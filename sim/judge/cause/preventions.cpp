@@ -76,10 +76,12 @@ auto rank_of(const Attempt& fix) {
 class PreventionSearch {
 public:
     PreventionSearch(Lab& lab, const Harm& harm, const NeededFaults& needed,
-                     std::span<const scenario::Scenario> variants)
+                     std::span<const scenario::Scenario> variants,
+                     const std::function<bool(const Change&)>& is_promising)
         : lab_(lab), harm_(harm), needed_(needed) {
         for (Change& change : changes_for(lab.scenario(), lab.original(), harm))
             queue_.push_back({std::move(change), nullptr});
+        if (is_promising) std::ranges::stable_partition(queue_, is_promising, &Candidate::change);
         // Variants come first if they are meant as a fix, otherwise last.
         std::size_t place = 0;
         for (const scenario::Scenario& variant : variants) {
@@ -284,8 +286,9 @@ private:
 }  // namespace
 
 Preventions find_preventions(Lab& lab, const Harm& harm, const NeededFaults& needed,
-                             std::span<const scenario::Scenario> variants) {
-    return PreventionSearch(lab, harm, needed, variants).search();
+                             std::span<const scenario::Scenario> variants,
+                             const std::function<bool(const Change&)>& is_promising) {
+    return PreventionSearch(lab, harm, needed, variants, is_promising).search();
 }
 
 }  // namespace brokerscope::sim::cause

@@ -60,8 +60,10 @@ struct Preventions {
     std::vector<Change> untried;  ///< candidates that the budget did not cover
 };
 
-/// `variants` are the other forms of the same scenario file, loaded.
+/// `variants` are the other forms of the same scenario file, loaded. The rows of the table for
+/// which `is_promising` holds are tried before the others.
 Preventions find_preventions(Lab& lab, const Harm& harm, const NeededFaults& needed,
-                             std::span<const scenario::Scenario> variants = {});
+                             std::span<const scenario::Scenario> variants = {},
+                             const std::function<bool(const Change&)>& is_promising = {});
 
 }  // namespace brokerscope::sim::cause

@@ -285,6 +285,7 @@ bool Situation::on_transaction_event(const trace::Event& event) {
     } else if (const auto* added = std::get_if<trace::TxnPartitionAdded>(&event.payload)) {
         transactions_[added->transactional_id].partitions.insert(added->partition);
     } else if (const auto* stable = std::get_if<trace::LsoChanged>(&event.payload)) {
+        logs_[stable->partition].lso = stable->lso;
         logs_[stable->partition].held_back = stable->lso < stable->hw ? event.id : trace::no_event;
     } else {
         return false;
@@ -294,6 +295,7 @@ bool Situation::on_transaction_event(const trace::Event& event) {
 
 bool Situation::on_client_event(const trace::Event& event) {
     if (const auto* taken = std::get_if<trace::RecordTaken>(&event.payload)) {
+        nodes_[event.node].cursors[taken->partition].taken = taken->offset + 1;
         nodes_[event.node].jobs[taken->worker] = {taken->partition, taken->offset.value, event.id};
     } else if (const auto* done = std::get_if<trace::RecordProcessed>(&event.payload)) {
         Node& node = nodes_[event.node];
@@ -319,7 +321,8 @@ bool Situation::on_client_event(const trace::Event& event) {
         if (!core::is_retriable(result->error)) nodes_[event.node].committing = trace::no_event;
     } else if (std::holds_alternative<trace::ProducerIdentified>(event.payload)) {
         nodes_[event.node].asked_for_id = {};
-    } else if (std::holds_alternative<trace::RecordPolled>(event.payload)) {
+    } else if (const auto* poll = std::get_if<trace::RecordPolled>(&event.payload)) {
+        nodes_[event.node].cursors[poll->partition].polled = poll->offset + poll->count;
         nodes_[event.node].committing = trace::no_event;
     } else if (const auto* learned = std::get_if<trace::LeaderLearned>(&event.payload)) {
         nodes_[event.node].known_leaders[learned->partition] = broker(learned->leader.value);
@@ -329,7 +332,7 @@ bool Situation::on_client_event(const trace::Event& event) {
         nodes_[event.node].known_leaders.try_emplace(sent->partition,
                                                      logs_[sent->partition].leader);
     } else if (const auto* reset = std::get_if<trace::PositionReset>(&event.payload)) {
-        nodes_[event.node].positioned.insert(reset->partition);
+        nodes_[event.node].cursors[reset->partition] = {reset->to, reset->to};
         nodes_[event.node].known_leaders.try_emplace(reset->partition,
                                                      logs_[reset->partition].leader);
     } else if (const auto* batch = std::get_if<trace::BatchSent>(&event.payload)) {

@@ -29,6 +29,10 @@ public:
         trace::EventId event = trace::no_event;
         std::int32_t incarnation = 0;  ///< of the receiver; a later one never responds
     };
+    /// The next offset that a consumer polls, and the next that it starts to process.
+    struct Cursor {
+        core::Offset polled, taken;
+    };
     struct Node {
         bool runs = false;
         std::int32_t incarnation = 0;
@@ -41,7 +45,7 @@ public:
         bool has_sent_batch = false;
         trace::Name
             asked_for_id;  ///< the broker of its last InitProducerId request, until it has one
-        std::set<trace::Partition> positioned;
+        std::map<trace::Partition, Cursor> cursors;
         trace::EventId committing = trace::no_event;  ///< a commit that blocks the consumer
         trace::EventId ending = trace::no_event;      ///< its transaction
         std::set<trace::Partition> written;           ///< in that transaction
@@ -62,7 +66,7 @@ public:
         std::set<trace::Name> replicas;
         trace::EventId elected = trace::no_event, isr_changed = trace::no_event;
         trace::EventId held_back = trace::no_event;  ///< its last stable offset, by a transaction
-        core::Offset end, hw;                        ///< of its leader
+        core::Offset end, hw, lso;                   ///< of its leader
     };
     struct Transaction {
         trace::EventId decided = trace::no_event;

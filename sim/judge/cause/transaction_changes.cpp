@@ -99,7 +99,13 @@ void long_transactions(Draft& d) {
                 60'000)
             set_producer(d, client, "transaction.timeout.ms", "300000");
     };
-    for (const auto& producer : d.producers) lengthen(*producer.client);
+    for (const auto& producer : d.producers) {
+        lengthen(*producer.client);
+        // In librdkafka, the delivery timeout follows the transaction timeout.
+        if (producer.client->profile.starts_with("librdkafka") &&
+            d.changes(producer.client->family, "transaction.timeout.ms"))
+            d.raise(producer, "delivery.timeout.ms", 300'000);
+    }
     for (const auto& processor : processors_of(d)) lengthen(*processor.client);
     for (const ClientRow& row : d.outcome.report.clients)
         if (const scenario::Client* client = d.scenario.client(row.name);
@@ -143,7 +149,12 @@ void commit_every_record(Draft& d) {
                 continue;
             d.set_key(Owner::application, client.family,
                       fmt::format("{}send.{}.", client_path(client), i), "transaction",
-                      "{records: 1}", "");
+                      "{records: 1}",
+                      send.transactions.end == End::never
+                          ? "{end: never}"
+                          : fmt::format("{{records: {}}}", send.transactions.records > 0
+                                                               ? send.transactions.records
+                                                               : send.count));
         }
     }
 }
@@ -180,7 +191,9 @@ constexpr ChangeRow transaction_rows[] = {
       .slow_read = 9,
       .repeated_effect = 9}},
     {"end-transactions", end_transactions, {.unheard = 9, .ghost = 9, .slow_read = 9}},
-    {"state-log-min-isr", state_log_min_isr, {.failure = 4, .slow_write = 4, .slow_read = 2}},
+    {"state-log-min-isr",
+     state_log_min_isr,
+     {.failure = 4, .slow_write = 4, .slow_read = 2, .atomicity = 9}},
     {"short-transactions", short_transactions, {.slow_read = 5}},
     {"commit-every-record", commit_every_record, {.slow_read = 8}},
 };

@@ -62,6 +62,13 @@ bool may_miss_downgrade(const RunRecord& run, const GroupTerms& group) {
                                [&](const Leadership& leader) { return leader.from > left; });
 }
 
+bool crashed_before_result(const RunRecord& run, trace::Name producer, RecordSlot record) {
+    const RecordState& state = run.history.state(record);
+    const ProcessEnd* end = run.end_after(producer, state.sent);
+    return !state.failed && !state.unknown && state.acked == trace::no_event && end != nullptr &&
+           end->crashed;
+}
+
 /// The partitions that a producer's transactions have written to.
 std::set<PartitionIndex> partitions_of(const RunRecord& run, trace::Name producer) {
     std::set<PartitionIndex> partitions;
@@ -117,7 +124,11 @@ Allowance Allowances::unsent(trace::Name producer, const Case& one) const {
 Allowance Allowances::lost_unheard(const Case& one) const {
     if (one.producer == nullptr) return {};
     const ProducerTerms& producer = *one.producer;
-    if (!producer.handles_failures.empty()) return {producer.handles_failures, producer.name};
+    if (!producer.handles_failures.empty()) {
+        const bool crashed = !one.is_hypothetical && !producer.is_real &&
+                             crashed_before_result(run_, run_.name_of(producer.name), one.record);
+        return {crashed ? because::crash_loses_buffer : producer.handles_failures, producer.name};
+    }
     trace::EventId sent{0};
     if (!one.is_hypothetical) {
         const RecordState& state = run_.history.state(one.record);

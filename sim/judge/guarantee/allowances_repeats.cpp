@@ -45,6 +45,16 @@ bool is_recreated_between(const RunRecord& run, PartitionIndex partition, Record
            });
 }
 
+/// It chooses partitions, but not for all of its keyed records in this topic.
+bool hashes_some_keys(const RunRecord& run, const ProducerTerms& producer, std::string_view topic) {
+    const scenario::Client* client = run.scenario.client(producer.name);
+    return producer.keeps_keys_together == because::partitions_chosen_manually &&
+           client != nullptr && client->producer &&
+           std::ranges::any_of(client->producer->send, [&](const scenario::Send& send) {
+               return send.topic == topic && send.key && !send.partition;
+           });
+}
+
 /// An application can resend for several reasons. If no send of the record failed, it restarted.
 Allowance why_resent(const RunRecord& run, const ProducerTerms& producer, RecordSlot record) {
     const scenario::Client* client = run.scenario.client(producer.name);
@@ -133,7 +143,13 @@ Allowance Allowances::dup_effect(const Case& one) const {
         Allowance duplicate = written_twice(one);
         if (duplicate || !is_redelivery) return duplicate;
     }
-    if (!group.commits_first.empty()) return {group.commits_first, group.name};
+    if (!group.commits_first.empty()) {
+        Allowance reset = one.is_hypothetical
+                              ? Allowance{}
+                              : run_.offsets_reset(group, one.partition, false, witness.event,
+                                                   witness.earlier_event);
+        return reset ? reset : Allowance{group.commits_first, group.name};
+    }
     const trace::EventId sent = sent_at(run_, one.record);
     if (Allowance reset = run_.offsets_reset(group, one.partition, false, witness.event, sent))
         return reset;
@@ -143,6 +159,9 @@ Allowance Allowances::dup_effect(const Case& one) const {
 
 Allowance Allowances::commit_regress(const GroupTerms& group, const Case& one) const {
     if (!group.has_one_committer.empty()) return {group.has_one_committer, group.name};
+    // A loss that moved the consumer back says more than the chance of a late commit.
+    Allowance back = moved_back(group, one);
+    if (back && back.incident >= 0 && !run_.scenario.came.outside) return back;
     for (const scenario::Client* member : group.members)
         if (run_.incidents.commits_overtaken.contains(run_.name_of(member->id)))
             return {because::commits_reordered, member->id};
@@ -152,7 +171,7 @@ Allowance Allowances::commit_regress(const GroupTerms& group, const Case& one) c
     if (run_.scenario.came.outside)
         if (Allowance real = terms_.obstacle(Check::commit_regress, group.name, Terms::Of::clients))
             return real;
-    return moved_back(group, one);
+    return back;
 }
 
 /// A consumer with manual assignment is no member of its group, so the coordinator accepts a reset
@@ -200,11 +219,13 @@ Allowance Allowances::spread_over_partitions(Check check, const GroupTerms& grou
     if (Allowance deleted = topic_deleted(one)) return deleted;
     if (!by_key) return {because::several_partitions, topic};
     const ProducerTerms* other = producer_of(one.witness.records.front());
+    const bool hashes_differ =
+        one.producer != nullptr && other != nullptr && one.producer->key_hash != other->key_hash;
     for (const ProducerTerms* producer : {one.producer, other})
-        if (producer != nullptr && !producer->keeps_keys_together.empty())
+        if (producer != nullptr && !producer->keeps_keys_together.empty() &&
+            !(hashes_differ && hashes_some_keys(run_, *producer, topic)))
             return {producer->keeps_keys_together, producer->name};
-    if (one.producer != nullptr && other != nullptr && one.producer->key_hash != other->key_hash)
-        return {because::key_hashes_differ, topic};
+    if (hashes_differ) return {because::key_hashes_differ, topic};
     const scenario::Topic* declared = run_.scenario.topic(topic);
     if (declared != nullptr && declared->grown > 0) return {because::partitions_added, topic};
     return {};

@@ -68,8 +68,8 @@ MESSAGE(fact_split_in_vain,
     "as batch.size{size}",
     "拆分没能让批次小于 max.message.bytes，因为每一部分仍可以有 batch.size 那么大{size}")
 MESSAGE(fact_backlog,
-    "When {node} sent {record}, {ahead} of its earlier records had no result yet",
-    "{node} 发送 {record} 时，它之前还有 {ahead} 条消息没有结果")
+    "When {node} sent {record}, {ahead} of its earlier records for {partition} had no result yet",
+    "{node} 发送 {record} 时，它发往 {partition} 的消息还有 {ahead} 条没有结果")
 MESSAGE(fact_isr_too_small,
     "{node} rejected {record} with {error}, because the ISR ({isr}) was smaller than "
     "min.insync.replicas={min}",
@@ -236,6 +236,9 @@ MESSAGE(fact_state_lost,
     "{node} became the coordinator of {id} after {partition} had lost its records from offset "
     "{log_end_offset} on",
     "{node} 成为 {id} 的协调者时，{partition} 已丢失从偏移量 {log_end_offset} 起的记录")
+MESSAGE(fact_fetch_hindered,
+    "The fetches of {node} from {source} were blocked or delayed ({name})",
+    "{node} 从 {source} 的拉取被阻断或延迟（{name}）")
 MESSAGE(fact_never_commits,
     "The application never commits offsets (commit: never)",
     "应用从不提交偏移量（commit: never）")
@@ -366,6 +369,9 @@ MESSAGE(moved_to_committed, "{node} resumed at the committed offset {to}",
     "{node} 从已提交的偏移量 {to} 继续")
 MESSAGE(moved_by_seek, "{node} moved to offset {to} with a seek",
     "{node} 通过 seek 移到了偏移量 {to}")
+MESSAGE(moved_after_abort,
+    "{node} went back to offset {to} after aborting transaction {number}{how}",
+    "{node} 中止事务 {number}{how} 后回到了偏移量 {to}")
 MESSAGE(moved_by_fetch, "{node} fetched from offset {to}", "{node} 从偏移量 {to} 开始拉取")
 MESSAGE(moved_by_truncation,
     "{node} detected that the log had been truncated, and went back to offset {to}",
@@ -470,8 +476,9 @@ MESSAGE(wait_no_coordinator, "The group had no coordinator for {length}{details}
     "组有 {length} 没有协调器{details}")
 MESSAGE(wait_processing, "{whom} spent {length} processing offset {offset} of {partition}{details}",
     "{whom} 处理 {partition} 的偏移量 {offset} 用了 {length}{details}")
-MESSAGE(wait_busy, "{whom} was busy processing records for {length}{details}",
-    "{whom} 有 {length} 在忙于处理消息{details}")
+MESSAGE(wait_busy,
+    "{whom} was busy processing records of several partitions for {length}{details}",
+    "{whom} 有 {length} 忙于处理多个分区的消息{details}")
 MESSAGE(wait_busy_with, "{whom} was busy processing records of {partition} for {length}{details}",
     "{whom} 有 {length} 忙于处理 {partition} 的消息{details}")
 MESSAGE(wait_failing_record,
@@ -499,9 +506,9 @@ MESSAGE(wait_quorum,
     "change{details}",
     "控制器仲裁有 {length} 没有多数派，Leader 和 ISR 都无法变更{details}")
 MESSAGE(wait_producer_id,
-    "{whom} was unavailable or unreachable for {length}, so {who} could not get the producer ID "
-    "that idempotence needs{details}",
-    "{whom} 有 {length} 不可用或无法访问，{who} 因此拿不到幂等所需的生产者 ID{details}")
+    "For {length}, {whom} could not get the producer ID that idempotence needs, which brokers get"
+    " from the controller",
+    "{whom} 有 {length} 拿不到幂等所需的生产者 ID，Broker 要向控制器申请这些 ID")
 MESSAGE(wait_fencing, "The controller did not fence {whom} for {length}{details}",
     "控制器在 {length} 内没有隔离 {whom}{details}")
 MESSAGE(wait_registration,

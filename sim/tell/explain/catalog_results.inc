@@ -178,6 +178,9 @@ MESSAGE(summary_acting,
 MESSAGE(summary_indirect,
     "{facts}. What led to this is {faults}",
     "{facts}。导致这一情况的是{faults}")
+MESSAGE(summary_longer_with_faults,
+    "{facts}. Without faults, the longest such stall is {length}, and {faults} made it longer",
+    "{facts}。没有故障时，这类停滞最长为 {length}，{faults}使它更长")
 MESSAGE(summary_mainly,
     "The main cause is {faults}: {facts}",
     "主要原因是{faults}：{facts}")
@@ -203,14 +206,15 @@ MESSAGE(summary_similar_without_faults,
 MESSAGE(summary_own_faults,
     "This case comes from {faults}: {facts}",
     "这一例来自{faults}：{facts}")
-MESSAGE(why_own_fault, "This case occurs with only {faults}, and not without faults",
-    "只要有{faults}，这一例就会发生；没有故障则不会")
+MESSAGE(why_own_stall,
+    "A rerun with only {faults} has a similar stall at the same time",
+    "只保留{faults}重新运行，同一时间也有类似的停滞")
 MESSAGE(why_own_needs,
     "This case disappears if any of these is removed from the run: {faults}",
     "从这次运行中去掉其中任何一个，这一例就会消失：{faults}")
 MESSAGE(why_own_faults,
-    "This case also occurs in a rerun with only {faults}",
-    "只保留{faults}重新运行，这一例也会出现")
+    "A rerun with only {faults} does such harm to the same record",
+    "只保留{faults}重新运行，同一条消息也受到这类损害")
 MESSAGE(why_others_with_faults,
     "For harm of this kind, {faults} would be enough",
     "对于这类损害，只有{faults}就够了")
@@ -279,7 +283,9 @@ MESSAGE(why_fault_alone, "It also occurs in a rerun with only {fault}",
     "只保留{fault}重新运行，它也会出现")
 MESSAGE(why_fault_in_set, "It occurs with {fault}, which was not tested separately",
     "它伴随{fault}出现，这个故障没有单独测试")
-MESSAGE(why_alternative, "It also occurs with only {faults}", "只保留{faults} 时也会出现")
+MESSAGE(why_alternative,
+    "Harm of this kind also occurs with only {faults}",
+    "只保留{faults} 时也会出现这类损害")
 MESSAGE(why_incidental,
     "A rerun with --seed {seed} has such harm without {faults}, which may only have changed the "
     "timing",
@@ -608,6 +614,12 @@ MESSAGE(word_with_database,
 MESSAGE(word_with_either,
     "{faults}, together with either {first} or {second}",
     "{faults}，再加上{first}或{second}")
+MESSAGE(word_by_timing,
+    "perhaps only by changing what the faults hit",
+    "也许只是因为故障命中的对象变了")
+MESSAGE(word_no_partition,
+    "no explicit partition",
+    "不指定分区")
 MESSAGE(word_unset, "no {key}", "不设 {key}")
 MESSAGE(word_default, "the default {key}", "默认 {key}")
 MESSAGE(word_present, "the {key} setting", "{key} 设置")

@@ -233,7 +233,9 @@ MESSAGE(step_effect_again, "{node} repeats \"{effect}\" for {record} (offset {at
 MESSAGE(step_processed, "{node} finishes processing {record}", "{node} 处理完 {record}")
 MESSAGE(step_processed_again, "{node} processes {record} again", "{node} 再次处理 {record}")
 MESSAGE(step_processing_failed, "{node} fails to process {record}", "{node} 处理 {record} 失败")
-MESSAGE(step_parked, "{node} parks {record} for a later retry", "{node} 暂存 {record}，稍后重试")
+MESSAGE(step_parked,
+    "{node} parks {record}, because it or an earlier record with its key has to be retried",
+    "{node} 暂存 {record}，因为它或同一个键更早的消息需要重试")
 MESSAGE(step_dead_letter, "{node} sends {record} to its dead-letter topic",
     "{node} 把 {record} 发到死信主题")
 MESSAGE(step_emitted, "{node} emits its result for {record} to topic {output}",

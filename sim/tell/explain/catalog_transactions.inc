@@ -46,6 +46,9 @@ MESSAGE(step_transaction_request_rejected,
     ", and the current one is {current_epoch}",
     "协调者 {node} 以 {error} 拒绝了 {client} 的 {api}：它的 epoch 是 {producer_epoch}，当前的"
     "是 {current_epoch}")
+MESSAGE(step_transaction_request_failed,
+    "Coordinator {node} rejects {api} from {client} with {error}",
+    "协调者 {node} 以 {error} 拒绝 {client} 的 {api}")
 MESSAGE(step_lso_held,
     "An open transaction holds the last stable offset of {partition} at {lso}",
     "未结束的事务把 {partition} 的 LSO 停在 {lso}")

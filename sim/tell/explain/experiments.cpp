@@ -95,12 +95,12 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
         // Without a consumer, every record is unread. Faults that start one are part of the setup.
         const std::vector<std::int32_t> setup =
             is_unread(harm) ? starts_in(what.reruns->scenario) : std::vector<std::int32_t>{};
-        const cause::Reruns reruns = keeping(*what.reruns, setup);
+        const cause::Reruns& reruns = reruns_ = keeping(*what.reruns, setup);
         excerpt_ = cause::make_excerpt(what.reader, reruns, findings.outcome, harm);
         const cause::Harm& tested = excerpt_ ? excerpt_->harm : harm;
-        cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns,
-                       excerpt_ ? excerpt_->outcome : findings.outcome,
-                       cause::budget_after(what.report));
+        cause::Lab& lab = lab_.emplace(excerpt_ ? excerpt_->reruns : reruns,
+                                       excerpt_ ? excerpt_->outcome : findings.outcome,
+                                       cause::budget_after(what.report));
         needed_ = cause::find_needed_faults(lab, tested);
         // A rerun of a stored trace may number its events differently.
         if (excerpt_ && reruns.needs_control) {
@@ -115,7 +115,7 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
         }
         std::erase_if(needed_.faults,
                       [&](const cause::FaultRole& one) { return contains(setup, one.fault); });
-        preventions_ = cause::find_preventions(lab, tested, needed_, what.variants);
+
     } else if (what.try_out) {
         preventions_ = try_changes_by_callback(findings, harm);
     }
@@ -123,6 +123,8 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
 
 /// Faults that the case needs in addition, but that are not in its story, only chose the record.
 bool Experiments::drop_bystanders() {
+    // Which leader loses a record can depend on elections that no fact cites.
+    if (harm_.name == Check::lost_acked) return false;
     std::vector<std::int32_t> extra = own();
     if (std::erase_if(extra,
                       [&](std::int32_t fault) { return contains(needed_.sufficient, fault); }) <
@@ -136,17 +138,55 @@ bool Experiments::drop_bystanders() {
     return true;
 }
 
-/// Of two sets that each suffice, one may have come too late to do the harm in this run.
-bool Experiments::prefer_timely_set() {
-    const auto is_late = [&](const std::vector<std::int32_t>& faults) {
-        return std::ranges::any_of(findings_.survey.firings, [&](const auto& fired) {
-            return contains(faults, fired.first) && fired.second.time > harm_done_;
-        });
+bool Experiments::is_late(std::int32_t fault) const {
+    const auto fired = findings_.survey.firings.find(fault);
+    return fired != findings_.survey.firings.end() && fired->second.time > harm_done_;
+}
+
+/// Of two sets that each suffice, one may have come too late, or had no part in this run.
+bool Experiments::prefer_acting_set() {
+    const auto fit = [&](const std::vector<std::int32_t>& faults,
+                         const std::vector<std::int32_t>& others) {
+        return std::pair(
+            std::ranges::none_of(faults, [&](std::int32_t fault) { return is_late(fault); }),
+            std::ranges::any_of(faults, [&](std::int32_t fault) {
+                return contains(involved_, fault) && !contains(others, fault);
+            }));
     };
-    if (needed_.alternative.empty() || is_late(needed_.sufficient) == is_late(needed_.alternative))
-        return false;
-    if (is_late(needed_.sufficient)) std::swap(needed_.sufficient, needed_.alternative);
-    is_alternative_late_ = true;
+    const auto first = fit(needed_.sufficient, needed_.alternative);
+    const auto second = fit(needed_.alternative, needed_.sufficient);
+    if (needed_.alternative.empty() || first == second) return false;
+    if (first < second) std::swap(needed_.sufficient, needed_.alternative);
+    is_alternative_idle_ = true;
+    return true;
+}
+
+/// The smallest set that suffices need not be the one that acted. Tries that of the story.
+bool Experiments::prefer_involved(cause::Lab& lab) {
+    std::vector<std::int32_t> acting;
+    bool adds = false, drops = false;
+    for (const cause::FaultRole& one : needed_.faults) {
+        const bool acts = contains(involved_, one.fault) || one.role == FaultRole::needed;
+        if (acts) acting.push_back(one.fault);
+        if (acts != contains(needed_.sufficient, one.fault)) (acts ? adds : drops) = true;
+    }
+    cause::Harm harm = excerpt_ ? excerpt_->harm : harm_;
+    harm.example = needed_.example;
+    if (!adds || !drops || !cause::faults_suffice(lab, harm, acting)) return false;
+    needed_.alternative = std::exchange(needed_.sufficient, acting);
+    needed_.example_differs = false;
+    return is_alternative_idle_ = true;
+}
+
+/// A fault after the harm only matters to a rerun, which would end too early without it.
+bool Experiments::drop_late_faults() {
+    std::vector<std::int32_t> timely = needed_.sufficient;
+    for (const cause::FaultRole& one : needed_.faults)
+        if (one.role == FaultRole::redundant && !one.spares_example && is_late(one.fault))
+            std::erase(timely, one.fault);
+    if (timely.empty() || timely == needed_.sufficient) return false;
+    needed_.sufficient = std::move(timely);
+    needed_.alternative.clear();
     return true;
 }
 
@@ -168,10 +208,11 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
             harm_done_ = reader.at(last).time;
     if (!needed_.tested || is_unread(harm_)) return false;
     if (!own().empty()) return drop_bystanders();
-    if (prefer_timely_set()) return true;
-    cause::Lab lab(excerpt_ ? excerpt_->reruns : *findings_.what.reruns,
+    if (prefer_acting_set() || drop_late_faults()) return true;
+    cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
                    excerpt_ ? excerpt_->outcome : findings_.outcome,
                    cause::Lab::default_budget / 3);
+    if (prefer_involved(lab)) return true;
     incidental_ = cause::find_incidental_faults(lab, excerpt_ ? excerpt_->harm : harm_,
                                                 needed_.sufficient, involved_);
     if (incidental_.faults.empty()) return !needed_.is_minimal;
@@ -180,6 +221,16 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
     needed_.is_minimal |= needed_.sufficient.size() == 1;
     needed_.alternative.clear();
     return true;
+}
+
+void Experiments::try_changes() {
+    if (!lab_) return;
+    preventions_ =
+        cause::find_preventions(*lab_, excerpt_ ? excerpt_->harm : harm_, needed_,
+                                findings_.what.variants, [this](const cause::Change& change) {
+                                    return harm_.kind != cause::Harm::Kind::check &&
+                                           change.rows.size() == 1 && is_in_facts(change);
+                                });
 }
 
 bool Experiments::needs_no_fault() const {
@@ -236,7 +287,7 @@ std::string Experiments::main_faults() const {
     std::vector<std::int32_t> common, first, second = needed_.alternative;
     for (const std::int32_t fault : blamed())
         (std::erase(second, fault) > 0 ? common : first).push_back(fault);
-    if (common.empty() || first.size() != 1 || second.size() != 1 || is_alternative_late_)
+    if (common.empty() || first.size() != 1 || second.size() != 1 || is_alternative_idle_)
         return described(blamed());
     return words_.say(Message::word_with_either, {{"faults", described(common)},
                                                   {"first", described(first)},
@@ -246,7 +297,7 @@ std::string Experiments::main_faults() const {
 std::string Experiments::other_faults() const {
     const bool overlaps = std::ranges::find_first_of(needed_.alternative, needed_.sufficient) !=
                           needed_.alternative.end();
-    return overlaps || is_alternative_late_ ? std::string() : described(needed_.alternative);
+    return overlaps || is_alternative_idle_ ? std::string() : described(needed_.alternative);
 }
 
 std::vector<std::int32_t> Experiments::own() const {
@@ -263,7 +314,8 @@ std::string Experiments::acting_faults() const {
         return {};
     std::vector<std::int32_t> acting;
     for (const cause::FaultRole& one : needed_.faults) {
-        const bool matters = one.role == FaultRole::needed || one.role == FaultRole::contributes ||
+        const bool matters = harm_.kind == cause::Harm::Kind::check ||
+                             one.role == FaultRole::needed || one.role == FaultRole::contributes ||
                              one.spares_example || contains(involved_, one.fault);
         if (contains(awaited_, one.fault) || (contains(main, one.fault) && matters))
             acting.push_back(one.fault);
@@ -317,7 +369,7 @@ Arguments Experiments::measured(std::int64_t value) const {
 std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::int32_t>& own) const {
     Sentence first{.text =
                        words_.sentence(words_.say(!needed_.example_faults ? Message::why_own_needs
-                                                  : own.size() == 1       ? Message::why_own_fault
+                                                  : harm_.stall           ? Message::why_own_stall
                                                                           : Message::why_own_faults,
                                                   {{"faults", described(own)}}))};
     for (const auto& [fault, firings] : findings_.survey.firings)
@@ -358,10 +410,11 @@ std::vector<Sentence> Experiments::fault_sentences() const {
         if (!is_main && one.role == FaultRole::untested &&
             !contains(needed_.alternative, one.fault))
             untested.push_back(one.fault);
-        if (!is_main && one.role == FaultRole::irrelevant)
-            (contains(awaited_, one.fault) ? awaited
-             : one.spares_example          ? shifting
-                                           : irrelevant)
+        if (!is_main && one.role == FaultRole::irrelevant &&
+            !contains(needed_.alternative, one.fault))
+            (contains(awaited_, one.fault)                          ? awaited
+             : one.spares_example || contains(involved_, one.fault) ? shifting
+                                                                    : irrelevant)
                 .push_back(one.fault);
         const bool mitigates = !is_main && one.role == FaultRole::mitigates && !needs_no_fault();
         if (!is_main && !mitigates && one.role != FaultRole::contributes &&
@@ -381,6 +434,8 @@ std::vector<Sentence> Experiments::fault_sentences() const {
                                                      : Message::why_incidental,
             {{"faults", described(incidental_.faults)},
              {"seed", std::to_string(incidental_.seed)}});
+    if (!main.empty() && needed_.without_any > 0 && harm_.kind == cause::Harm::Kind::check)
+        add(Message::why_others_without_faults, measured(needed_.without_any.value_or(0)));
     if (!needed_.alternative.empty())
         add(Message::why_alternative, {{"faults", fault_list(needed_.alternative)}});
     if (!awaited.empty() && !needs_no_fault())

@@ -9,12 +9,16 @@ namespace brokerscope::sim::narrative {
 
 class Experiments {
 public:
-    /// Runs them, as far as `findings.what` allows. Both arguments outlive the object.
+    /// Tests the faults, as far as `findings.what` allows. Both arguments outlive the object.
     Experiments(const Findings& findings, const cause::Harm& harm);
+    Experiments(const Experiments&) = delete;
+    Experiments& operator=(const Experiments&) = delete;
 
     /// Compares the results with the facts of the story. Faults and settings that they name come
     /// first. Returns whether that has cleared a fault, which changes the story.
     bool weigh(const std::vector<Fact>& facts);
+    /// Call after `weigh`.
+    void try_changes();
 
     const cause::NeededFaults& needed() const { return needed_; }
     /// Whether the harm is known to occur without any fault.
@@ -56,7 +60,10 @@ private:
     std::string fault_list(const std::vector<std::int32_t>& faults) const;
     std::string side_effects(const cause::Attempt& attempt) const;
     bool drop_bystanders();
-    bool prefer_timely_set();
+    bool is_late(std::int32_t fault) const;
+    bool prefer_acting_set();
+    bool prefer_involved(cause::Lab& lab);
+    bool drop_late_faults();
     bool is_in_facts(const cause::Change& change) const;
     std::string best_fix() const;
     Sentence tell_fix(const cause::Attempt& attempt) const;
@@ -68,8 +75,10 @@ private:
     const Words& words_;
     const cause::Harm& harm_;
     bool is_testable_ = false;
-    bool is_alternative_late_ = false;
+    bool is_alternative_idle_ = false;
+    cause::Reruns reruns_;
     std::optional<cause::Excerpt> excerpt_;
+    std::optional<cause::Lab> lab_;
     cause::NeededFaults needed_;
     cause::Preventions preventions_;
     cause::Incidental incidental_;

@@ -47,6 +47,7 @@ std::string Experiments::setting_text(const cause::Setting& setting, bool as_it_
         return words_.say(as_it_was ? Message::word_missing_fixes : Message::word_all_fixes);
     if (value == std::to_string(INT64_MAX)) return words_.say(Message::word_default, arguments);
     if (!is_absent(value)) return setting.key + (is_behavior ? ": " : "=") + value;
+    if (setting.key == "partition") return words_.say(Message::word_no_partition);
     if (setting.key == "sink") return words_.say(Message::word_no_inbox);
     // A change that removes something does not record what it was.
     if (as_it_was && is_absent(setting.value)) return words_.say(Message::word_present, arguments);
@@ -171,6 +172,8 @@ std::string Experiments::best_fix() const {
         rest = std::move(more);
         best = &part;
     }
+    const bool may_be_chance =
+        harm_.stall && !blamed().empty() && !best->change.variant && !is_in_facts(best->change);
     std::vector<std::string> effects;
     if (!best->side_effects.empty()) effects.push_back(side_effects(*best));
     for (const cause::Cost& cost : best->costs)
@@ -183,7 +186,8 @@ std::string Experiments::best_fix() const {
     return words_.sentence(words_.say(message, {{"change", describe(best->change)},
                                                 {"rest", describe(rest)},
                                                 {"effects", words_.list(effects)},
-                                                {"after", measure_text(harm_, best->value)}}));
+                                                {"after", measure_text(harm_, best->value)}}) +
+                           words_.aside(may_be_chance ? words_.say(Message::word_by_timing) : ""));
 }
 
 std::string Experiments::fix() const {
@@ -197,9 +201,13 @@ std::string Experiments::fix() const {
                                                });
         safe != others.end()) {
         words_.append(text, Message::summary_guaranteed_by, {{"change", describe(safe->change)}});
-    } else if (const auto partial =
-                   std::ranges::find(others, Result::reduces, &cause::Attempt::result);
-               partial != others.end()) {
+    } else if (const auto partial = std::ranges::min_element(
+                   others, {},
+                   [](const cause::Attempt& one) {
+                       return std::tuple(one.result != Result::reduces, !one.side_effects.empty(),
+                                         one.value);
+                   });
+               partial != others.end() && partial->result == Result::reduces) {
         Arguments arguments = measured(partial->value);
         arguments.emplace_back("change", describe(partial->change));
         words_.append(text, Message::summary_reduced, arguments);

@@ -75,7 +75,8 @@ private:
     void tell_logs();
     bool tell_life(std::string_view label);
     void tell_vacuous();
-    void tell_cause(const Experiments& experiments, const std::vector<Fact>& facts);
+    void tell_cause(const cause::Harm& harm, const Experiments& experiments,
+                    const std::vector<Fact>& facts);
     void tell_harm(const cause::Harm& harm);
 
     Findings findings_;
@@ -122,9 +123,11 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     if (is_of_transaction)
         waits =
             wait_facts(what_.reader, *slice_.timed_out, words_, subject.focus.irrelevant_faults);
+    const bool is_minor = std::ranges::none_of(
+        waits, [](const Fact& wait) { return wait.awaited_fault.has_value(); });
     for (Fact& wait : waits) {
         if (is_background || is_of_transaction) wait.awaited_fault.reset();
-        if (is_background && !is_of_transaction) --wait.weight;
+        if (is_of_transaction ? is_minor : is_background) --wait.weight;
     }
     const Place start = waits.empty() ? 0 : waits.front().place;
     const auto before =
@@ -258,14 +261,20 @@ void Explainer::tell_vacuous() {
                                    {{"first", made_.summary}, {"second", made_.why.front().text}});
 }
 
-void Explainer::tell_cause(const Experiments& experiments, const std::vector<Fact>& facts) {
+void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experiments,
+                           const std::vector<Fact>& facts) {
     const cause::NeededFaults& needed = experiments.needed();
     const std::string faults = experiments.main_faults();
     const std::string others = experiments.other_faults();
     const Arguments cause{
         {"faults", faults}, {"others", others}, {"facts", in_one_sentence(facts, true)}};
 
-    if (const std::string acting = experiments.acting_faults(); !acting.empty())
+    if (harm.stall && !faults.empty() && !facts.empty() && needed.without_any > harm.amount / 3 * 2)
+        add_to_summary(Message::summary_longer_with_faults,
+                       {{"faults", faults},
+                        {"facts", in_one_sentence(facts, false)},
+                        {"length", measure_text(harm, needed.without_any.value_or(0))}});
+    else if (const std::string acting = experiments.acting_faults(); !acting.empty())
         add_to_summary(Message::summary_acting,
                        {{"faults", acting}, {"facts", in_one_sentence(facts, true)}});
     else if (!experiments.own().empty() && !facts.empty())
@@ -326,8 +335,10 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     if (experiments.weigh(facts)) {
         const std::vector<std::int32_t> kept = experiments.blamed();
         subject.focus.needed_faults = {kept.begin(), kept.end()};
+        for (const std::int32_t fault : kept) subject.focus.irrelevant_faults.erase(fault);
         facts = tell_story(subject);
     }
+    experiments.try_changes();
     if (!facts.empty() && is_mechanism(harm.reason))
         facts.push_back({.weight = 3,
                          .statement = words_.state(
@@ -336,7 +347,7 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     if (const std::optional<Fact> warning = shared_client_id(subject)) facts = {*warning};
     made_.summary = made_.headline = headline_of(findings_, harm, subject, slice_);
 
-    tell_cause(experiments, facts);
+    tell_cause(harm, experiments, facts);
     const std::string fix = experiments.fix();
     for (const std::string& sentence : {fix, fix.empty() ? fix : experiments.extent()})
         if (!sentence.empty())

@@ -172,6 +172,8 @@ std::string violations_text(const cause::Harm& harm, const Findings& findings) {
         reason = words.say(Message::group_not_guaranteed, {{"reason", reason}});
     std::vector<std::string> where;
     if (!harm.who.empty()) where.push_back(words.consumer(harm.who));
+    if (harm.who.empty() && words.scenario.client(harm.scope) != nullptr)
+        where.push_back(harm.scope);
     if (!harm.topic.empty())
         where.push_back(words.say(Message::word_topic, {{"topic", harm.topic}}));
     return words.say(Message::group_violations,

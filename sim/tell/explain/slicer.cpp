@@ -195,6 +195,10 @@ Slice Slicer::run() && {
         event_ = &event;
         if (const auto* phase = std::get_if<trace::RunPhase>(&event.payload))
             in_audit = phase->phase >= trace::Phase::audit;
+        // A transaction that is still open has been waiting until now.
+        if (in_audit && aspects_ == aspect::undecided && members_.empty() &&
+            !transactions_.empty() && !transactions_.back().has_ended)
+            note_timeout(transactions_.back().client);
         if (const auto* audit = std::get_if<trace::AuditEnded>(&event.payload)) on(*audit);
         // A transaction can still time out during the final read.
         const bool ends_transaction = std::holds_alternative<trace::TxnChanged>(event.payload) ||

@@ -62,6 +62,7 @@ private:
         std::vector<std::pair<Place, trace::Name>> polls;  ///< in the whole run
         bool kept_abandoned = false;  ///< it came from a request that had been given up
         std::optional<trace::BatchAppended> first_write;
+        trace::Name writer;         ///< the leader of its last write
         bool kept_a_retry = false;  ///< the first copy in the final log was written by a retry
         std::vector<Replica> replicas;
         std::map<std::string, Reading> readings;  ///< by group
@@ -97,6 +98,7 @@ private:
         bool has_ended = false;   ///< for its application
         bool is_decided = false;  ///< by its coordinator
         bool has_failed = false;
+        bool is_forced = false;  ///< by a timeout or a newer producer
         bool is_orphan = false;  ///< the process that began it has ended
         /// Its first and last offset in each partition.
         std::map<trace::Partition, std::pair<core::Offset, core::Offset>> spans = {};
@@ -191,6 +193,7 @@ private:
 
     // slicer_log.cpp
     bool is_skipped_already() const;
+    void note_hindrance(trace::Name source);
     void note_lost_state(const trace::LeaderStarted& fact);
     void note_rewrite(const trace::BatchAppended& fact);
     bool drop_from(trace::Partition partition, core::Offset end, Message step, Message fact);
@@ -308,7 +311,14 @@ private:
     bool tells_log_ = false;  ///< requests, replication and brokers matter
 
     Place place_ = 0, last_leader_write_ = 0;
-    std::map<trace::Name, std::int64_t> buffered_;  ///< records without a result, by producer
+    /// Records without a result, by producer.
+    std::map<trace::Name, std::map<trace::Partition, std::int64_t>> buffered_;
+    std::map<trace::MessageId, std::pair<trace::Name, trace::Name>> fetches_;  ///< in flight
+    std::map<std::pair<trace::Name, trace::Name>, std::int32_t>
+        hindered_;  ///< Fetch traffic, by this fault
+    std::map<trace::Name, std::pair<std::int64_t, bool>>
+        aborts_;                     ///< since the last poll; scripted?
+    std::set<trace::Name> failing_;  ///< producers whose open transaction has failed
     const trace::Event* event_ = nullptr;
     static constexpr std::size_t no_record = SIZE_MAX;
     std::size_t record_ = no_record;

@@ -109,6 +109,7 @@ void Slicer::about(const trace::RecordPolled& fact) {
 }
 
 void Slicer::on(const trace::RecordPolled& fact) {
+    aborts_.erase(event_->node);
     const std::string* group = concerns(fact.partition) ? group_of(event_->node) : nullptr;
     if (group == nullptr) return;
     readers_.insert(event_->node);
@@ -285,6 +286,14 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
     else if (is_automatic)
         how = words_.group_of(event_->node).empty() ? Message::moved_without_group
                                                     : Message::moved_without_commit;
+    Arguments abort;
+    if (const auto last = aborts_.find(event_->node);
+        how == Message::moved_by_seek && last != aborts_.end()) {
+        how = Message::moved_after_abort;
+        abort = {{"number", last->second.first},
+                 {"how",
+                  words_.aside(last->second.second ? words_.say(Message::word_as_scripted) : "")}};
+    }
     const unsigned aspects = goes_back ? aspect::reread : aspect::skipped;
     if (fact.from < core::Offset{0} && (is_automatic || policy == "committed") &&
         committed >= core::Offset{0} && (is_automatic || fact.to < committed))
@@ -312,7 +321,7 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
         noted_.erase({Message::fact_moved_back, record_, trace::Name{}});
     note(aspects, how == Message::moved_to_committed || progress().was_removed ? 2 : 3,
          goes_back ? Message::fact_moved_back : Message::fact_moved_past,
-         {{"move", words_.state(how, {}, event_).clause}});
+         {{"move", words_.state(how, abort, event_).clause}});
 }
 
 void Slicer::on(const trace::PositionReset& fact) {

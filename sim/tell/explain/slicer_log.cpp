@@ -26,6 +26,18 @@ std::optional<std::string> retention_of(const Words& words, trace::Name topic,
 
 }  // namespace
 
+/// The fault that keeps the current broker from fetching records or metadata from `source`.
+void Slicer::note_hindrance(trace::Name source) {
+    const auto fault = hindered_.find(std::minmax(event_->node, source));
+    if (fault == hindered_.end() || !firings_.contains(fault->second)) return;
+    const std::size_t facts = slice_.facts.size();
+    note(aspect::erased, 2, Message::fact_fetch_hindered,
+         {{"source", words_.name(source)}, {"name", words_.fault(fault->second)}});
+    if (slice_.facts.size() == facts) return;
+    slice_.facts.back().events = {firings_.at(fault->second).event};
+    slice_.facts.back().awaited_fault = fault->second;
+}
+
 void Slicer::note_rewrite(const trace::BatchAppended& fact) {
     const std::optional<trace::BatchAppended>& first = progress().first_write;
     if (!first || progress().sends > 1) return;
@@ -65,6 +77,7 @@ void Slicer::about(const trace::BatchAppended& fact) {
     if (const core::BrokerId elected = leadership_[fact.partition].last_leader;
         elected != core::no_broker && words_.broker(elected) != words_.name(event_->node)) {
         tell(Message::step_written_by_deposed);
+        note_hindrance(roles_.active_controller());
         note(aspect::erased, 3, Message::fact_stale_leader, {{"broker", words_.broker(elected)}});
     } else {
         tell(writing.first_write ? Message::step_written_again : Message::step_written);
@@ -77,6 +90,7 @@ void Slicer::about(const trace::BatchAppended& fact) {
         writing.kept_at = place_;
     }
     last_leader_write_ = place_;
+    writing.writer = event_->node;
     if (fact.partition != fate().partition && focus_.found_at)
         note(aspect::all, 3, Message::fact_wrong_partition,
              {{"intended", words_.partition(fate().partition)}});
@@ -211,6 +225,7 @@ void Slicer::on(const trace::LeaderStarted& fact) {
         if (lost_by(Message::fact_lost_unsynced)) why = Message::fact_unsynced_leader;
         if (lost_by(Message::fact_wiped) || lost_by(Message::fact_lost_to_wipe))
             why = Message::fact_wiped_leader;
+        if (why == Message::fact_leader_lacks) note_hindrance(writing.writer);
         note(aspect::erased | aspect::reordered, 3, why);
     });
 }
@@ -249,7 +264,10 @@ void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset 
         Arguments all = arguments;
         all.emplace_back("age", duration_text(age));
         tell(step, all);
-        if (is_skipped_already()) return;
+        // Nor does a consumer need the log for a record that it has polled.
+        if (is_skipped_already() ||
+            (aspects_ == aspect::skipped && focus_.until != no_place && !writing.readings.empty()))
+            return;
         if (writing.sends == 1 &&
             noted_.contains({Message::fact_abort_marker, record_, trace::Name{}}))
             return;
@@ -289,7 +307,10 @@ void Slicer::on(const trace::ReassignmentStarted& fact) {
     };
     if (!concerns(fact.partition) && std::ranges::none_of(fact.adding.view(), is_followed)) return;
     // Every controller of a quorum applies it.
-    if (fact.adding.count == 0 || event_->node != roles_.active_controller()) return;
+    const bool adds = std::ranges::any_of(fact.adding.view(), [&](std::int32_t id) {
+        return !fact.removing.contains(core::BrokerId{id});
+    });
+    if (!adds || event_->node != roles_.active_controller()) return;
     const Arguments arguments{{"brokers", words_.brokers(fact.adding)}};
     if (concerns(fact.partition)) tell(Message::step_reassignment_started, arguments);
     const bool is_needed = std::ranges::any_of(firings_, [&](const auto& entry) {

@@ -53,11 +53,11 @@ void Slicer::about(const trace::RecordMade&) {
     if (fate().sends == 0) tell(Message::step_made);
 }
 
-void Slicer::about(const trace::RecordSent&) {
+void Slicer::about(const trace::RecordSent& fact) {
     Progress& sending = progress();
     sending.pending = true;
     sending.sent = event_->time;
-    sending.queued_behind = buffered_[event_->node];
+    sending.queued_behind = buffered_[event_->node][fact.partition];
     const bool restarted = std::exchange(sending.restarted, false);
     const bool is_real = words_.is_real(event_->node);
     const bool is_first = sending.sends++ == 0;
@@ -335,7 +335,7 @@ void Slicer::on(const trace::BatchAppended& fact) {
 
 /// A batch expires as a whole, by the time of its first record.
 void Slicer::on(const trace::RecordSent& fact) {
-    buffered_[event_->node] += fact.count;
+    buffered_[event_->node][fact.partition] += fact.count;
     if (fact.index == 0 && concerns(fact.partition))
         batch_starts_[{event_->node, fact.batch}] = event_->time;
 }
@@ -358,13 +358,13 @@ void Slicer::on(const trace::BatchRetried& fact) {
 }
 
 void Slicer::on(const trace::BatchAcknowledged& fact) {
-    buffered_[event_->node] -= fact.count;
+    buffered_[event_->node][fact.partition] -= fact.count;
     if (is_stalled_producer(fact.partition) && place_ == focus_.until)
         tell(Message::step_batch_acknowledged);
 }
 
 void Slicer::on(const trace::BatchFailed& fact) {
-    buffered_[event_->node] -= fact.count;
+    buffered_[event_->node][fact.partition] -= fact.count;
     if (is_stalled_producer(fact.partition)) tell(Message::step_batch_failed);
 }
 

@@ -83,7 +83,8 @@ void Slicer::note_isolation() {
         return;
     // If its only transaction commits, a read_committed consumer gets the record too.
     if (fate().readable.empty() || fate().is_aborted || aspects_ == aspect::undecided)
-        note(of_outcome | aspect::reordered, 3, Message::fact_read_uncommitted);
+        note(of_outcome | aspect::reordered, aspects_ == aspect::undecided ? Fact::weight_max : 3,
+             Message::fact_read_uncommitted);
 }
 
 void Slicer::extend_transactions(const trace::BatchAppended& fact) {
@@ -127,20 +128,25 @@ void Slicer::about(const trace::MarkerAppended& fact) {
     if (fact.commit && own->asked_commit != true)
         note(of_outcome, 3, Message::fact_wrong_commit_marker, arguments);
     else if (!fact.commit)
-        note(of_outcome, own->is_decided && own->asked_commit != true ? 2 : 3,
+        note(of_outcome, own->is_forced || (own->is_decided && own->asked_commit != true) ? 2 : 3,
              Message::fact_abort_marker, arguments);
 }
 
 void Slicer::on(const trace::TxnBegun& fact) {
     begun_[event_->node] = fact;
     begun_at_[event_->node] = event_->time;
+    failing_.erase(event_->node);
 }
 
 void Slicer::note_timeout(trace::Name client) {
     if (slice_.timed_out || slice_.partitions.empty() || members_.contains(client)) return;
+    // A commit waits for the sends to all partitions.
+    trace::Partition awaited = *slice_.partitions.begin();
+    for (const auto& [partition, count] : buffered_[client])
+        if (count > 0) awaited = partition;
     slice_.timed_out = {.subject = cause::Stall::Subject::producer,
                         .name = words_.name(client),
-                        .partition = words_.partition(*slice_.partitions.begin()),
+                        .partition = words_.partition(awaited),
                         .from = begun_at_[client],
                         .to = event_->time};
 }
@@ -153,18 +159,21 @@ void Slicer::on(const trace::TxnOffsetSent& fact) {
 }
 
 void Slicer::on(const trace::TxnEnding& fact) {
+    const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
+    const bool is_scripted = !failing_.contains(event_->node) && client != nullptr &&
+                             is_told_to_abort(*client, fact.transaction);
+    if (!fact.commit) aborts_[event_->node] = {fact.transaction, is_scripted};
     for_own_transaction(fact.transaction, [&](Followed& own) {
         own.asked_commit = fact.commit;
         tell(fact.commit ? Message::step_asks_commit : Message::step_asks_abort,
              arguments_of(own, words_));
         if (fact.commit) return;
-        const scenario::Client* client = words_.scenario.client(words_.names.text(own.client));
+
         const bool goes_on = own.is_output && client != nullptr && client->consumer &&
                              !client->consumer->process.rewinds;
         if (own.is_decided && !goes_on) return;
         Arguments arguments = arguments_of(own, words_);
-        const bool is_scripted =
-            !own.has_failed && client != nullptr && is_told_to_abort(*client, fact.transaction);
+
         arguments.emplace_back(
             "how", words_.aside(is_scripted ? words_.say(Message::word_as_scripted) : ""));
         note(of_outcome, goes_on ? Fact::weight_max : 2,
@@ -184,6 +193,7 @@ void Slicer::on(const trace::TxnEnded& fact) {
 }
 
 void Slicer::on(const trace::TxnFailed& fact) {
+    failing_.insert(event_->node);
     const Message message =
         fact.fatal ? Message::step_producer_unusable : Message::step_transaction_failed;
     const std::size_t told = steps_.size();
@@ -239,6 +249,7 @@ void Slicer::on(const trace::TxnChanged& fact) {
         },
         [&](Followed& own) {
             own.is_decided = true;
+            own.is_forced = is_forced;
             const Arguments arguments = arguments_of(own, words_);
             if (is_forced) {
                 tell(forced, arguments);
@@ -260,7 +271,9 @@ void Slicer::on(const trace::TxnRejected& fact) {
         return one.client == fact.client && !one.has_ended;
     });
     if (is_followed || focus_.nodes.contains(fact.client))
-        tell(Message::step_transaction_request_rejected);
+        tell(fact.current_epoch.value < 0 || fact.current_epoch == fact.producer_epoch
+                 ? Message::step_transaction_request_failed
+                 : Message::step_transaction_request_rejected);
 }
 
 void Slicer::on(const trace::MarkerRejected& fact) {

@@ -167,6 +167,9 @@ void Slicer::tell_message(const Watched& watched, Message message, Message fact,
 }
 
 void Slicer::on(const trace::FaultTouched& fact) {
+    if (const auto fetch = fetches_.find(fact.message);
+        fact.what == trace::Touched::message && fetch != fetches_.end())
+        hindered_[fetch->second] = fact.fault;
     const auto watched = watched_.find(fact.message);
     const auto firing = firings_.find(fact.fault);
     if (fact.what != trace::Touched::message || watched == watched_.end() ||
@@ -209,6 +212,8 @@ void Slicer::on(const trace::MessageLost& fact) {
 }
 
 void Slicer::on(const trace::MessageSent& fact) {
+    if (fact.api == core::ApiKey::fetch && (aspects_ & aspect::erased) != 0)
+        fetches_[fact.message] = std::minmax(fact.from, fact.to);
     const bool is_request = fact.kind == trace::Kind::request;
     if (is_request && focus_.decisive.contains(event_->id) && !watched_.contains(fact.message))
         tell(Message::step_request_sent);
@@ -231,6 +236,9 @@ void Slicer::on(const trace::MessageSent& fact) {
 }
 
 void Slicer::on(const trace::MessageDelivered& fact) {
+    if (const auto fetch = fetches_.extract(fact.message);
+        fetch && fact.kind == trace::Kind::response)
+        hindered_.erase(fetch.mapped());
     if (fact.api == core::ApiKey::broker_registration && fact.kind == trace::Kind::request)
         registering_.insert(words_.name(fact.from));
     if (!watched_.empty()) watched_.erase(fact.message);

@@ -46,6 +46,7 @@ private:
         return {event_->node, trace::RecordNumber{number}};
     }
     void add(FailureGroup failure) {
+        if (in_audit_) return;  // the report does not count it either
         if (failure.retried_for == failure.error) failure.retried_for = core::ErrorCode::none;
         for (FailureGroup& known : survey_.failures) {
             if (known.example.client != failure.example.client || known.error != failure.error ||
@@ -180,6 +181,7 @@ private:
             survey_.last_failed[event_->node] = fact;
     }
     void on(const trace::RunPhase& fact) {
+        in_audit_ = fact.phase >= trace::Phase::audit;
         if (fact.phase <= trace::Phase::audit) survey_.end = event_->time;
     }
     void on(const trace::AuditEnded& fact) {
@@ -191,6 +193,7 @@ private:
     const Words& words_;
     Survey survey_;
     Place place_ = 0;
+    bool in_audit_ = false;
     const trace::Event* event_ = nullptr;
     std::map<trace::Name, std::map<trace::BatchNumber, OpenBatch>> batches_;
     std::map<trace::Name, std::vector<bool>> keyed_;

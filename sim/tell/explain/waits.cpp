@@ -25,8 +25,8 @@ Message message_for(const cause::Wait& wait) {
             return wait.value.empty() ? Message::wait_leader : Message::wait_only_replica;
         case For::follower: return Message::wait_follower;
         case For::min_isr: return Message::wait_min_isr;
-        case For::controller:
-            return wait.request.empty() ? Message::wait_controller : Message::wait_producer_id;
+        case For::controller: return Message::wait_controller;
+        case For::producer_id: return Message::wait_producer_id;
         case For::quorum: return Message::wait_quorum;
         case For::fencing: return Message::wait_fencing;
         case For::registration: return Message::wait_registration;
