@@ -29,9 +29,13 @@ bool Consumer::is_fetchable(const Partition& partition) const {
 
 /// AbstractFetch.selectReadReplica
 BrokerId Consumer::broker_to_read(Partition& partition) {
-    if (partition.read_replica != no_broker && (env_.clock().now() > partition.read_replica_until ||
-                                                !metadata_.endpoint(partition.read_replica)))
+    if (partition.read_replica != no_broker && env_.clock().now() > partition.read_replica_until)
         set_read_replica(partition, no_broker);
+    if (partition.read_replica != no_broker && !metadata_.endpoint(partition.read_replica)) {
+        // Without new metadata, the leader would name the same unknown broker again.
+        set_read_replica(partition, no_broker);
+        metadata_.request_update();
+    }
     return partition.read_replica != no_broker ? partition.read_replica : partition.leader.leader;
 }
 
