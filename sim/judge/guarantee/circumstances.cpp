@@ -195,6 +195,8 @@ void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& c
     } else if (const auto* parked = std::get_if<trace::RequestParked>(&event.payload)) {
         if (parked->api == commit) on_handled(parked->client, parked->correlation_id);
     } else if (const auto* stored = std::get_if<trace::OffsetsCommitted>(&event.payload)) {
+        circumstances.incidents.committers.insert(
+            {stored->group, stored->partition.topic, stored->client});
         const auto oldest = queued_commits_.lower_bound({event.node, stored->client, INT32_MIN});
         if (oldest != queued_commits_.end() && std::get<0>(oldest->first) == event.node &&
             std::get<1>(oldest->first) == stored->client)

@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -116,6 +117,8 @@ struct Incidents {
     std::set<trace::Name> busy_at_end;        ///< when the time to settle ran out
     /// By group and partition: when its committed offset expired, in order.
     std::map<std::pair<trace::Name, trace::Partition>, std::vector<trace::EventId>> offsets_expired;
+    /// Group, topic and client of every stored commit. One that a coordinator loaded has no client.
+    std::set<std::tuple<trace::Name, trace::Name, trace::Name>> committers;
     /// By action and target, as in `fault.fired`: when such a fault fired, in order.
     std::map<std::pair<trace::Name, trace::Name>, std::vector<trace::EventId>> faults_fired;
 

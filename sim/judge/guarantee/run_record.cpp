@@ -256,6 +256,11 @@ Allowance RunRecord::offsets_reset(const GroupTerms& group, PartitionIndex parti
     if (fired == incidents.faults_fired.end()) return {};
     const auto next = std::ranges::upper_bound(fired->second, event);
     if (next == fired->second.begin()) return {};
+    // A coordinator rejects the reset while the group has members.
+    const auto has_committed = [&](trace::Name client) {
+        return incidents.committers.contains({name_of(group.name), name_of(topic), client});
+    };
+    if (!has_committed(name_of("admin")) && !has_committed({})) return {};
     // The admin client may need several attempts, and exits when it is done.
     const ProcessEnd* done = end_after(name_of("admin"), *std::prev(next));
     if (done != nullptr && done->event < since) return {};
