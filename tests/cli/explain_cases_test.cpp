@@ -18,7 +18,7 @@ TEST_F(Explain, the_case_that_is_told_fits_the_faults_that_are_named) {
 
 TEST_F(Explain, a_wait_is_told_even_if_another_fault_would_have_done_the_same) {
     expect_facts(sample("leader-crashes-after-follower.yaml"), {"broker-3 was unavailable"});
-    expect_facts(sample("isolated-leader-crashes.yaml"), {"did not fence broker-3"});
+    expect_facts(sample("isolated-leader-crashes.yaml"), {"had not fenced broker-3"});
 }
 
 TEST_F(Explain, a_wait_names_the_setting_that_limits_it) {
@@ -39,8 +39,8 @@ TEST_F(Explain, a_reordering_says_which_request_was_written) {
 }
 
 TEST_F(Explain, a_failed_send_has_its_own_reason) {
-    expect_facts(sample("coordinator-cannot-verify.yaml"), {"transaction coordinator of app"},
-                 {"was smaller than"});
+    expect_facts(sample("coordinator-cannot-verify.yaml"),
+                 {"app could not use its transaction coordinator"}, {"was smaller than"});
     expect_facts(sample("discarded-with-its-transaction.yaml"),
                  {"because its transaction had failed"});
     expect_facts(sample("recreated-with-one-partition.yaml"),
@@ -77,7 +77,7 @@ TEST_F(Explain, a_finding_is_listed_with_the_reason_that_applies) {
 TEST_F(Explain, a_change_is_reported_as_it_was_measured) {
     expect_facts(sample("parking-is-no-progress.yaml"), {"on.error: park-key"},
                  {"with on.error: park-key"});
-    expect_facts(sample("shorter-timeout-moves-the-stall.yaml"), {"then wait or fail elsewhere"});
+    expect_facts(sample("shorter-timeout-moves-the-stall.yaml"), {"but that is no fix"});
     expect_facts(sample("skipped-records-arrive-late.yaml"), {"over more polled records"});
     expect_facts(sample("idempotence-spares-resends.yaml"),
                  {"enable.idempotence=true for shop prevents it"});
@@ -97,7 +97,7 @@ TEST_F(Explain, logs_and_metrics_are_those_of_the_node_in_question) {
 
 TEST_F(Explain, a_fault_that_hit_nothing_or_came_too_late_is_no_cause) {
     expect_facts(sample("burst-after-a-pause.yaml"), {"is fault 2", "had no result yet"},
-                 {"fault 0"});
+                 {"fault 0 ("});
     expect_facts(sample("skipped-before-the-deletion.yaml"), {"No fault was needed"},
                  {"was deleted with its topic"});
     expect_facts(sample("second-cause-comes-later.yaml"), {"What led to this is fault 2"},
@@ -156,6 +156,41 @@ TEST_F(Explain, a_consumer_is_harmed_by_its_own_steps) {
                  {"DeleteRecords request deleted"});
     expect_facts(sample("hashes-differ-despite-a-fixed-partition.yaml"), {"hash keys differently"},
                  {"because a producer chooses"});
+}
+
+TEST_F(Explain, a_consumer_asks_for_metadata_about_an_unknown_read_replica) {
+    expect_facts(sample("read-replica-unknown.yaml"),
+                 {"auto.offset.reset=earliest for mailer prevents it"}, {"for 282 s"});
+}
+
+TEST_F(Explain, a_rejected_offset_reset_excuses_nothing) {
+    expect_facts(sample("reset-rejected.yaml"), {"auto.offset.reset is not earliest"},
+                 {"an offset reset skips"});
+    expect_facts(sample("reset-rejected-never-commits.yaml"), {"commit: never"},
+                 {"offsets are reset to earlier"});
+}
+
+TEST_F(Explain, a_change_that_was_only_lucky_is_no_guarantee_and_no_fix) {
+    expect_facts(sample("segment-size-moves-the-crash.yaml"),
+                 {"no guarantee for other runs: a producer that crashes"});
+    expect_facts(sample("earliest-in-a-deleted-topic.yaml"), {"a topic is deleted"},
+                 {"guarantees it"});
+    expect_facts(sample("first-send-waits-for-metadata.yaml"), {"stall: shop"},
+                 {"=500 for the cluster prevents it"});
+}
+
+TEST_F(Explain, a_stall_is_followed_to_what_ended_it) {
+    expect_facts(sample("assignment-never-arrives.yaml"), {"SyncGroup traffic"},
+                 {"unresponsive member"});
+    expect_facts(sample("high-watermark-stuck.yaml"), {"high watermark of", "did not advance"});
+    expect_facts(sample("marker-request-lost-with-power.yaml"),
+                 {"response to its WriteTxnMarkers request"});
+    expect_facts(sample("stalls-while-deleted.yaml"), {"did not exist for"});
+}
+
+TEST_F(Explain, a_stop_is_not_blamed_on_what_the_client_recovered_from) {
+    expect_facts(sample("fenced-after-state-loss.yaml"), {"became the coordinator"},
+                 {"T): transaction 1"});
 }
 
 }  // namespace

@@ -54,14 +54,21 @@ Promise promise_for(const Harm& harm, const scenario::Scenario& changed, const O
     return promises_of(narrow).at(harm.name);
 }
 
-/// Guarantees assume that records and inbox entries are kept long enough. If the harm shows that
-/// they are not, a change that leaves their expiry alone guarantees nothing.
-bool keeps_expiry(const Harm& harm, const Change& change) {
-    if (harm.reason != because::deleted_before_read && harm.reason != because::inbox_expires)
-        return false;
-    return std::ranges::none_of(change.settings, [](const Setting& one) {
-        return one.key.contains("retention") || one.key.contains("ttl");
-    });
+/// Guarantees assume that records and inbox entries are kept long enough, and that no producer
+/// crashes with unsent records. If the harm shows otherwise, a change has to be about that.
+bool keeps_exception(const Harm& harm, const Change& change) {
+    const auto lacks = [&](std::string_view one, std::string_view other) {
+        return std::ranges::none_of(change.settings, [&](const Setting& setting) {
+            return setting.key.contains(one) || setting.key.contains(other);
+        });
+    };
+    if (harm.reason == because::deleted_before_read || harm.reason == because::inbox_expires)
+        return lacks("retention", "ttl");
+    if (harm.reason == because::crash_loses_buffer) return lacks("on.restart", "write");
+    constexpr std::string_view accidents[] = {
+        because::disk_broke_contract, because::unclean_election, because::offsets_reset_forward,
+        because::database_wiped,      because::topic_deleted,    because::endless_fault};
+    return std::ranges::count(accidents, harm.reason) > 0;
 }
 
 /// The records wait just as long, only somewhere else.
@@ -100,22 +107,26 @@ bool postpones_failures(const Harm& harm, std::int64_t left, const scenario::Sce
     return saved * 2 < harm.amount - left;
 }
 
-bool avoids_work(const Attempt& attempt, const scenario::Scenario& changed, const Counts& before,
-                 const Counts& after) {
+bool sends_less(const Attempt& attempt, const scenario::Scenario& changed, const Report& before,
+                const Report& after) {
     // A record that the application sends or emits again counts as sent twice.
-    const bool stops_resending =
-        std::ranges::any_of(attempt.change.settings, [](const Setting& one) {
-            return one.was == "resend" || one.was == "again" ||
-                   one.value.contains("in-transaction");
-        });
-    const bool has_fewer_failures = after.acked >= before.acked &&
-                                    after.failed + after.unknown < before.failed + before.unknown &&
-                                    after.acked == after.sent;
-    const bool may_resend_less =
-        std::ranges::any_of(changed.clients, resends) && after.acked * 4 >= before.acked * 3;
-    if (!stops_resending && !has_fewer_failures && !may_resend_less &&
-        after.sent * 10 < before.sent * 9)
-        return true;
+    if (std::ranges::any_of(attempt.change.settings, [](const Setting& one) {
+            return one.was == "resend" || one.was == "again";
+        }))
+        return false;
+    std::int64_t missing = 0;
+    for (const ClientRow& was : before.clients) {
+        const auto is = std::ranges::find(after.clients, was.name, &ClientRow::name);
+        const scenario::Client* client = changed.client(was.name);
+        const Counts now = is == after.clients.end() ? Counts{} : is->counts;
+        const bool has_fewer_failures = now.acked >= was.counts.acked && now.acked == now.sent;
+        if (client == nullptr || now.acked == 0 || (!resends(*client) && !has_fewer_failures))
+            missing += was.counts.sent - now.sent;
+    }
+    return missing * 10 > before.counts.sent;
+}
+
+bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& after) {
     // Rejecting every write is a way to keep a guarantee, and it is reported as a cost.
     return !attempt.guaranteed &&
            ((before.acked > 0 && after.acked == 0) || (before.polled > 0 && after.polled == 0));
@@ -224,9 +235,12 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
             row->configured.given ? row->configured : promise_for(harm, changed, after);
         attempt.guaranteed = left == 0 && !is_blind && promise.given;
         attempt.reason = promise.because;
-        if (keeps_expiry(harm, attempt.change)) {
+        const scenario::Topic* topic = changed.topic(harm.topic);
+        const bool is_deleted =
+            topic != nullptr && topic->deleted && harm.name.starts_with("lost-");
+        if (promise.given && (is_deleted || keeps_exception(harm, attempt.change))) {
             attempt.guaranteed = false;
-            attempt.reason = harm.reason;
+            attempt.reason = is_deleted ? because::topic_deleted : harm.reason;
         }
     }
     attempt.missed_faults = missed_faults(attempt.change, needed, before.report, after.report);
@@ -244,8 +258,8 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
         });
     if (is_blind || stops_consumer ||
         postpones_failures(harm, left, changed, before.report, after.report) ||
-        (!skips_aborted &&
-         avoids_work(attempt, changed, before.report.counts, after.report.counts)))
+        (!skips_aborted && (sends_less(attempt, changed, before.report, after.report) ||
+                            avoids_work(attempt, before.report.counts, after.report.counts))))
         attempt.result = left == 0 ? Attempt::Result::avoids_work : Attempt::Result::does_not_help;
     else if (left > 0)
         attempt.result = Attempt::Result::reduces;

@@ -59,7 +59,8 @@ void flush_all(Draft& d) {
 void topic_defaults(Draft& d) {
     if (!d.had({"delete-topic"})) return;
     for (const scenario::Topic* topic : d.topics) {
-        d.set_brokers("num.partitions", std::to_string(topic->partitions));
+        if (d.outcome.report.counts.failed + d.outcome.report.counts.unknown > 0)
+            d.set_brokers("num.partitions", std::to_string(topic->partitions));
         d.set_brokers("default.replication.factor", std::to_string(topic->replication_factor));
     }
 }

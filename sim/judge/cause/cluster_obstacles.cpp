@@ -68,8 +68,11 @@ Waits ClusterObstacles::of_slowness(trace::Name who, trace::Name whom) {
 }
 
 Waits ClusterObstacles::of_peer(trace::Name who, trace::Name whom, core::ApiKey api) {
+    Waits link = of_link(who, whom, api);
+    // A lost request stays lost, whatever happens to the node afterward.
+    if (!link.empty() && link.front().is_lost) return link;
     Waits found = of_process(who, whom);
-    if (found.empty()) found = of_link(who, whom, api);
+    if (found.empty()) found = std::move(link);
     if (found.empty()) found = of_slowness(who, whom);
     return found;
 }
@@ -162,9 +165,19 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
     return found;
 }
 
+/// Partition.maybeIncrementLeaderHW also waits for a replica that has just left the ISR.
+Waits ClusterObstacles::of_high_watermark(trace::Name leader, trace::Partition partition) {
+    const Situation::Log& log = now_.log(partition);
+    if (log.leader != leader || log.end <= log.hw || log.isr.size() >= log.replicas.size())
+        return {};
+    return {wait(For::high_watermark, leader, text(partition), {log.isr_changed, {}})};
+}
+
 Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition,
                                      bool needs_commit) {
     const Situation::Log& log = now_.log(partition);
+    if (log.replicas.empty() && log.deleted.event != trace::no_event)
+        return {wait(For::deleted, who, text(partition), log.deleted)};
     // Fencing the only replica changes nothing for those who wait.
     if (log.replicas.size() == 1) {
         Wait only = wait(For::leader, who, text(*log.replicas.begin()));

@@ -39,6 +39,8 @@ public:
     Waits of_metadata(trace::Name who, trace::Partition partition);
     /// What keeps the high watermark of a partition with a working leader from advancing.
     Waits of_followers(trace::Partition partition);
+    /// Empty unless `leader` has uncommitted records, and a replica is outside the ISR.
+    Waits of_high_watermark(trace::Name leader, trace::Partition partition);
     Waits of_partition(trace::Name who, trace::Partition partition, bool needs_commit);
 
 private:

@@ -149,18 +149,28 @@ void add_clients(const Report& report, std::vector<Harm>& harms) {
     }
 }
 
+/// What was only unfinished when the run ended follows from whatever kept it busy.
+bool is_unfinished_work(const Harm& harm, const Report& report) {
+    const auto client = std::ranges::find(report.clients, harm.scope, &ClientRow::name);
+    const bool is_processor = client != report.clients.end() && client->counts.polled > 0;
+    return harm.reason == because::still_busy_at_end || harm.reason == because::ends_unsettled ||
+           (harm.reason == because::endless_fault && harm.name != Check::hung_txn) ||
+           (harm.name == Check::lost_unheard && is_processor && report.reached_duration);
+}
+
 /// Lower is more important. Of the checks that one incident trips, the one closest to the cause
 /// comes first.
-int importance_of(const Harm& harm) {
+int importance_of(const Harm& harm, const Report& report) {
     constexpr Check most_important[] = {
-        Check::txn_lost,     Check::torn_txn,     Check::hung_txn,      Check::lost_acked,
-        Check::lost_unheard, Check::lost_effect,  Check::lost_delivery, Check::ghost_effect,
-        Check::lost_silent,  Check::dup_log,      Check::dup_effect,    Check::eos_loop,
-        Check::aborted_read, Check::dup_delivery, Check::order_log,     Check::order_key,
-        Check::order_global};
+        Check::txn_lost,     Check::torn_txn,    Check::hung_txn,      Check::lost_acked,
+        Check::lost_unheard, Check::lost_effect, Check::lost_delivery, Check::ghost_effect,
+        Check::dup_log,      Check::dup_effect,  Check::eos_loop,      Check::aborted_read,
+        Check::dup_delivery, Check::order_log,   Check::order_key,     Check::order_global};
     switch (harm.kind) {
         case Harm::Kind::invariant: return 0;
         case Harm::Kind::check: {
+            if (is_unfinished_work(harm, report)) return 35;
+            if (harm.name == Check::lost_silent) return 36;  // another check counts that loss too
             const auto* known = std::ranges::find_if(
                 most_important, [&](Check check) { return harm.name == check; });
             return known == std::end(most_important) ? 40
@@ -208,10 +218,10 @@ std::vector<Harm> harms_of(const Outcome& outcome) {
         if (harm.kind != Harm::Kind::check) harm.amount = measure(harm, outcome);
     for (const Stall& stall : outcome.stalls)
         if (stall.length() >= stall_worth_telling) harms.push_back(harm_of(stall));
-    std::ranges::stable_sort(harms, {}, [](const Harm& harm) {
+    std::ranges::stable_sort(harms, {}, [&](const Harm& harm) {
         // An invariant that the scenario allows to break matters less than its consequences.
         const bool is_allowed = harm.kind == Harm::Kind::invariant && !harm.fails_run;
-        return std::tuple(!harm.fails_run, is_allowed ? 45 : importance_of(harm),
+        return std::tuple(!harm.fails_run, is_allowed ? 45 : importance_of(harm, report),
                           harm.kind == Harm::Kind::figure ? 0 : -harm.amount);
     });
     return harms;

@@ -188,6 +188,12 @@ private:
                std::max<std::int64_t>(harm_.amount / 10, harm_.amount > 3 ? 1 : 0);
     }
 
+    /// A client that has stopped has no stall, which clears no fault.
+    bool stops_instead(const Outcome& outcome) const {
+        const Harm stop{.kind = Harm::Kind::stopped, .who = harm_.who};
+        return harm_.stall && measure(stop, outcome) > measure(stop, lab_.original());
+    }
+
     void test_singly(const Faults& faults) {
         std::vector<scenario::Scenario> scenarios;
         scenarios.reserve(faults.size());
@@ -195,7 +201,7 @@ private:
         const std::vector<const Rerun*> reruns = lab_.run(scenarios, left_for_fixes);
         for (std::size_t i = 0; i < faults.size(); ++i) {
             const Outcome* outcome = outcome_of(reruns[i]);
-            if (outcome == nullptr) continue;
+            if (outcome == nullptr || stops_instead(*outcome)) continue;
             const std::int64_t amount = amount_in(*outcome);
             FaultRole& role = role_of(faults[i]);
             role.without = value_in(*outcome);

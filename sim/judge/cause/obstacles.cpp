@@ -154,6 +154,8 @@ private:
             if (response.because.empty() && message.api != core::ApiKey::fetch)
                 response.because = of_link(message.to, now_.controller());
             if (response.because.empty()) response.because = of_group_write(message);
+            if (response.because.empty() && message.api == core::ApiKey::produce)
+                response.because = of_high_watermark(message.to, partition_);
             const bool is_held =
                 (message.api == core::ApiKey::fetch || message.api == core::ApiKey::join_group) &&
                 request.incarnation == now_.node(message.to).incarnation;
@@ -197,6 +199,10 @@ private:
             why = of_link(now_.log(partition_).leader, coordinator,
                           core::ApiKey::add_partitions_to_txn);
         if (why.empty() || coordinator == trace::Name{}) why = of_partition(producer, state, true);
+        // A slow disk delays each write a little, but keeps no transaction open.
+        if (!is_decided && !awaits(producer, coordinator) &&
+            stall_.subject != Stall::Subject::producer)
+            std::erase_if(why, [](const Wait& one) { return one.reason == For::slow_node; });
         if (!is_decided) return why.empty() ? Waits{} : Waits{made};
         for (const trace::Partition partition : open.partitions) {
             if (why.empty()) why = of_partition(coordinator, partition, true);
@@ -204,6 +210,8 @@ private:
                 why = of_link(coordinator, now_.log(partition).leader,
                               core::ApiKey::write_txn_markers);
         }
+        if (why.empty() || why.front().reason != For::network)
+            append(why, of_response(coordinator, core::ConfigRole::broker, no_settings_));
         return {made};
     }
     /// Empty unless an open transaction limits what the consumer can read.
@@ -219,9 +227,9 @@ private:
             if (!open.partitions.contains(partition_)) continue;
             append(held.because, of_process(consumer, now_.name(client.id)));
             append(held.because, of_transaction(client));
-            if (held.because.empty() && client.producer)
-                held.because = of_response(now_.name(client.id), core::ConfigRole::producer,
-                                           client.producer->config);
+            if (client.producer)
+                append(held.because, of_response(now_.name(client.id), core::ConfigRole::producer,
+                                                 client.producer->config));
         }
         return {held};
     }
@@ -237,13 +245,15 @@ private:
         return found;
     }
 
-    Waits of_producer_id(trace::Name producer) {
+    Waits of_producer_id(trace::Name producer, const scenario::Settings& settings) {
         const trace::Name broker = now_.node(producer).asked_for_id;
         if (broker == trace::Name{} || now_.node(producer).has_sent_batch) return {};
         Wait id = wait(For::producer_id, producer, text(producer));
         id.because = of_controller(producer);
         if (id.because.empty())
             id.because = of_link(broker, now_.controller(), core::ApiKey::allocate_producer_ids);
+        if (id.because.empty())
+            id.because = of_response(producer, core::ConfigRole::producer, settings);
         if (id.because.empty()) id.because = of_peer(producer, broker);
         return {id};
     }
@@ -278,9 +288,10 @@ private:
                                .partitions.contains(partition_));
         found = of_requests(producer, core::ApiKey::produce, needs_all && can_append);
         // These hold at the same time as the trouble of a leader. The longest one is the reason.
-        if (found.empty() || !can_append) append(found, std::move(transaction));
+        if (found.empty() || (!can_append && transaction.front().reason != For::markers))
+            append(found, std::move(transaction));
         if (client != nullptr && scenario::transactional_id_of(*client).empty())
-            append(found, of_producer_id(producer));
+            append(found, of_producer_id(producer, settings));
         if (found.empty()) found = of_response(producer, core::ConfigRole::producer, settings);
         const auto& retrying = now_.node(producer).retrying;
         if (const auto last = retrying.find(partition_); found.empty() && last != retrying.end()) {
@@ -360,7 +371,9 @@ private:
         const Situation::Node& node = now_.node(member.client);
         Wait session = wait(For::session_timeout, subject_, text(member.client));
         session.because = of_process(subject_, member.client);
-        if (session.because.empty()) session.because = of_link(coordinator, member.client);
+        for (const core::ApiKey api :
+             {core::ApiKey::heartbeat, core::ApiKey::consumer_group_heartbeat})
+            if (session.because.empty()) session.because = of_link(coordinator, member.client, api);
         if (session.because.empty() && node.incarnation == member.incarnation) return {};
         if (session.because.empty()) session.events.push_back(node.changed.event);
         const scenario::Settings& settings = consumer_settings(member.client);
@@ -413,6 +426,7 @@ private:
             late.because = of_work(subject_, member.client);
             if (late.because.empty()) late.because = of_connection(member.client);
             if (late.because.empty()) late.because = of_consumer_response(member.client);
+            if (Waits lossy = of_link(member.client, coordinator); !lossy.empty()) return lossy;
             found.push_back(std::move(late));
         }
         if (rebalance.value == "0") rebalance.setting = rebalance.value = "";

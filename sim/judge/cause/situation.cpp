@@ -222,7 +222,8 @@ bool Situation::on_log_event(const trace::Event& event) {
             logs_[moved->partition].replicas.erase(broker(id));
     } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&event.payload)) {
         for (auto& [partition, log] : logs_)
-            if (partition.topic == deleted->topic) log = {.elected = event.id};
+            if (partition.topic == deleted->topic)
+                log = {.elected = event.id, .deleted = {event.id, last_deletion_}};
     } else {
         return false;
     }
@@ -358,6 +359,7 @@ bool Situation::on_client_event(const trace::Event& event) {
 
 void Situation::on_fault(const trace::Event& event, const trace::FaultFired& fired) {
     firings_[event.id] = fired.fault;
+    if (names_.text(fired.action) == scenario::DeleteTopic::word) last_deletion_ = fired.fault;
     const scenario::Fault* fault = scenario_.fault(fired.fault);
     const scenario::Action* action =
         fault == nullptr ? nullptr : action_called(fault->action, names_.text(fired.action));
@@ -407,7 +409,8 @@ void Situation::on_touch(const trace::Event& event, const trace::FaultTouched& t
 
 bool Situation::on_request_event(const trace::Event& event) {
     if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
-        if (sent->kind != trace::Kind::request || !has_node(roles_.clients(), sent->from))
+        if (sent->kind != trace::Kind::request || (!has_node(roles_.clients(), sent->from) &&
+                                                   sent->api != core::ApiKey::write_txn_markers))
             return false;
         Node& client = nodes_[sent->from];
         if (sent->api == core::ApiKey::init_producer_id) client.asked_for_id = sent->to;

@@ -67,6 +67,7 @@ public:
         trace::EventId elected = trace::no_event, isr_changed = trace::no_event;
         trace::EventId held_back = trace::no_event;  ///< its last stable offset, by a transaction
         core::Offset end, hw, lso;                   ///< of its leader
+        Mark deleted = {};
     };
     struct Transaction {
         trace::EventId decided = trace::no_event;
@@ -155,6 +156,7 @@ private:
     std::map<trace::Name, Group> groups_;
     std::map<trace::Name, Transaction> transactions_;
     std::vector<Obstacle> obstacles_;
+    std::optional<std::int32_t> last_deletion_;  ///< the fault
     std::map<trace::EventId, std::int32_t> firings_;
     std::map<trace::MessageId, trace::Message> in_flight_;
 };

@@ -232,6 +232,7 @@ private:
     }
 
     void on(trace::Name node, const trace::NodeStarted&) {
+        starts_[node] = now_;
         Reader* reader = node_of(node).reader;
         if (reader == nullptr || reader->has_started) return;
         reader->has_started = true;
@@ -302,6 +303,18 @@ private:
 
     void on(trace::Name node, const trace::RecordSent& fact) {
         write(node, fact.partition, fact.count, false);
+        // The first send() blocks until the producer has metadata, and only then is it an event.
+        const Node& sender = node_of(node);
+        Log* log = log_of(fact.partition);
+        if (!senders_.insert(node).second || log == nullptr || sender.client == nullptr ||
+            sender.client->is_real())
+            return;
+        const std::optional<scenario::ProducerSpec>& producer = sender.client->producer;
+        if (!producer || producer->send.empty() || !producer->database.empty()) return;
+        const core::Instant due = std::max(
+            starts_[node],
+            core::Instant{} + std::ranges::min(producer->send, {}, &scenario::Send::start).start);
+        if (now_ - due > core::seconds(1)) log->writers[node].clock.since = due;
     }
     void on(trace::Name node, const trace::ProduceHandled& fact) {
         Log* log = log_of(fact.partition);
@@ -386,6 +399,8 @@ private:
     std::map<trace::Name, Node> nodes_;
     std::map<trace::Partition, Log> logs_;
     std::map<trace::Name, Clock> blocked_;
+    std::map<trace::Name, core::Instant> starts_;
+    std::set<trace::Name> senders_;  ///< that have sent a record
     core::Instant now_;
     trace::EventId event_ = trace::no_event;
     bool is_over_ = false;

@@ -85,7 +85,9 @@ struct Wait {
         open_transaction,         ///< a transaction holds back this partition's last stable offset
         commit,                   ///< this consumer is in a synchronous offset commit
         connection,               ///< `who` is connecting to this broker, and will time out
-        producer_id,  ///< this idempotent producer has asked for a producer ID, and has none yet
+        producer_id,     ///< this idempotent producer has asked for a producer ID, and has none yet
+        high_watermark,  ///< it does not advance in this partition, although the ISR is healthy
+        deleted,         ///< this partition was deleted with its topic
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits

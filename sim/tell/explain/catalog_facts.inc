@@ -64,9 +64,9 @@ MESSAGE(fact_split,
     "The batch with {record} was larger than the topic's max.message.bytes, so {node} split it",
     "{record} 所在的批次超过了主题的 max.message.bytes，{node} 将其拆分")
 MESSAGE(fact_split_in_vain,
-    "Splitting did not get the batch below max.message.bytes, because its parts can be as large "
-    "as batch.size{size}",
-    "拆分没能让批次小于 max.message.bytes，因为每一部分仍可以有 batch.size 那么大{size}")
+    "Splitting did not get the batch below max.message.bytes={limit}, and the producer kept "
+    "trying{size}",
+    "拆分没能让批次小于 max.message.bytes={limit}，生产者不断重试{size}")
 MESSAGE(fact_backlog,
     "When {node} sent {record}, {ahead} of its earlier records for {partition} had no result yet",
     "{node} 发送 {record} 时，它发往 {partition} 的消息还有 {ahead} 条没有结果")
@@ -402,6 +402,9 @@ MESSAGE(fact_commit_reloaded,
     "The new coordinator, {node}, loaded offset {offset}, although offset {before} had been "
     "committed",
     "已提交的偏移量本是 {before}，新的协调器 {node} 却加载了 {offset}")
+MESSAGE(fact_commit_unstored,
+    "{node} had sent a commit of offset {offset}, but it had not taken effect at the coordinator",
+    "{node} 已经发出偏移量 {offset} 的提交，但它没有在协调者处生效")
 MESSAGE(fact_commit_failed, "The commit of offset {offset} by {member} failed with {meaning}",
     "{member} 提交偏移量 {offset} 失败了：{meaning}")
 MESSAGE(fact_offsets_expired,
@@ -506,11 +509,11 @@ MESSAGE(wait_quorum,
     "change{details}",
     "控制器仲裁有 {length} 没有多数派，Leader 和 ISR 都无法变更{details}")
 MESSAGE(wait_producer_id,
-    "For {length}, {whom} could not get the producer ID that idempotence needs, which brokers get"
-    " from the controller",
-    "{whom} 有 {length} 拿不到幂等所需的生产者 ID，Broker 要向控制器申请这些 ID")
-MESSAGE(wait_fencing, "The controller did not fence {whom} for {length}{details}",
-    "控制器在 {length} 内没有隔离 {whom}{details}")
+    "For {length}, {whom} could not get the producer ID that idempotence needs",
+    "{whom} 有 {length} 拿不到幂等所需的生产者 ID")
+MESSAGE(wait_fencing,
+    "The controller had not fenced {whom} yet{details}",
+    "控制器还没有隔离（fence）{whom}{details}")
 MESSAGE(wait_registration,
     "After its restart, {whom} waited {length} to be registered and unfenced{details}",
     "{whom} 重启后等了 {length} 才完成注册并解除隔离{details}")
@@ -545,6 +548,14 @@ MESSAGE(wait_commit,
 MESSAGE(wait_connection,
     "{who} was trying to connect to {whom} for {length}{details}",
     "{who} 有 {length} 在尝试连接 {whom}{details}")
+MESSAGE(wait_high_watermark,
+    "The high watermark of {whom} did not advance for {length}: a leader also waits for a replica"
+    " that was caught up when it left the ISR, and checks again only on the next write or ISR "
+    "change",
+    "{whom} 的高水位有 {length} 没有前进：Leader 也会等待离开 ISR 时尚未落后的副本，并且只在下一次写入或 ISR 变更时才重新检查")
+MESSAGE(wait_deleted,
+    "{whom} did not exist for {length}, because its topic had been deleted{details}",
+    "{whom} 有 {length} 不存在，因为它的主题被删除了{details}")
 MESSAGE(wait_retries, "{who} kept retrying a batch for {whom} for {length}{details}",
     "{who} 在 {length} 内不断重试发往 {whom} 的批次{details}")
 MESSAGE(wait_response,

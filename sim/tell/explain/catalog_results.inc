@@ -69,9 +69,9 @@ MESSAGE(head_poll_skip,
     "A poll of {who} jumped from offset {first} to {last} of {partition}, and skipped {record}",
     "{who} 的一次拉取从 {partition} 的偏移量 {first} 跳到了 {last}，跳过了 {record}")
 MESSAGE(head_commit_ahead,
-    "Offset {last} of {partition} was committed for {who} before {record} (offset {first}) was "
-    "processed",
-    "{record}（偏移量 {first}）还没有处理，{who} 就提交了 {partition} 的偏移量 {last}")
+    "A commit of offset {last} of {partition} was sent for {who} while {record} (offset {first}) "
+    "was not processed",
+    "为{who}发出 {partition} 偏移量 {last} 的提交时，{record}（偏移量 {first}）还没有处理")
 MESSAGE(head_ghost_effect,
     "{record} was written to {partition}, but its row is not in the database of {sender}",
     "{record} 写入了 {partition}，但 {sender} 的数据库中没有对应的行")
@@ -106,12 +106,12 @@ MESSAGE(head_unknown,
     "whether they were written",
     "{sender} 放弃了 {count} 条消息（{error}），例如 {record}，无法确定是否已写入")
 MESSAGE(head_stall_group,
-    "Group {who} made no progress{where} for {length} (from {from}), although records were "
-    "waiting",
-    "虽然有消息在等待，组 {who} {where}仍有 {length} 没有进展（从 {from} 起）")
+    "Group {who} made no progress{where} for {length} (from {from}), although it had not caught "
+    "up",
+    "组 {who} {where}有 {length} 没有进展（从 {from} 起），尽管它还没有读完")
 MESSAGE(head_stall_consumer,
-    "{who} made no progress{where} for {length} (from {from}), although records were waiting",
-    "虽然有消息在等待，{who} {where}仍有 {length} 没有进展（从 {from} 起）")
+    "{who} made no progress{where} for {length} (from {from}), although it had not caught up",
+    "{who} {where}有 {length} 没有进展（从 {from} 起），尽管它还没有读完")
 MESSAGE(head_stall_producer, "{who} received no acknowledgment{where} for {length} (from {from})",
     "{who} {where}有 {length} 没有收到任何确认（从 {from} 起）")
 MESSAGE(head_stall_unsent,
@@ -210,8 +210,8 @@ MESSAGE(why_own_stall,
     "A rerun with only {faults} has a similar stall at the same time",
     "只保留{faults}重新运行，同一时间也有类似的停滞")
 MESSAGE(why_own_needs,
-    "This case disappears if any of these is removed from the run: {faults}",
-    "从这次运行中去掉其中任何一个，这一例就会消失：{faults}")
+    "This case disappears without {faults}, and may need other faults too",
+    "去掉{faults}，这一例就会消失；它可能还需要其他故障")
 MESSAGE(why_own_faults,
     "A rerun with only {faults} does such harm to the same record",
     "只保留{faults}重新运行，同一条消息也受到这类损害")
@@ -361,9 +361,9 @@ MESSAGE(tried_avoids_work,
 MESSAGE(tried_reduces, "Helps in part: with {change}, {measure} is {after} instead of {before}",
     "部分有效：改用 {change} 后，{measure} 从 {before} 变为 {after}")
 MESSAGE(tried_shifts,
-    "With {change}, {measure} is {after} instead of {before}, but records then wait or fail "
-    "elsewhere",
-    "改用 {change} 后，{measure} 是 {after} 而不是 {before}，但消息会在别处等待或失败")
+    "With {change}, {measure} is {after} instead of {before}, but that is no fix: other work is "
+    "then delayed or left undone",
+    "改用 {change} 后，{measure} 是 {after} 而不是 {before}，但这不算修复：其他工作会被延迟或没有完成")
 MESSAGE(tried_useless, "Tried without success: {changes}", "试过但无效：{changes}")
 MESSAGE(tried_out_of_budget,
     "Not tested, to keep the explanation fast: {changes}",
@@ -383,7 +383,7 @@ MESSAGE(measure_such, "the number of such {check} cases", "这类 {check} 的数
 MESSAGE(measure_such_stops, "the number of times that {client} stops with {check}",
     "{client} 因 {check} 停止的次数")
 MESSAGE(measure_such_failures,
-    "the number of all sends of {client} that fail with {error}",
+    "the total of {error} failures of {client}",
     "{client} 因 {error} 而失败的发送总数")
 MESSAGE(measure_not_judged, "the number of checks not judged", "无法判定的检查数量")
 MESSAGE(group_violations, "{check}: {count}{where}; {reason}", "{check}：{count}{where}；{reason}")
@@ -392,7 +392,9 @@ MESSAGE(group_not_guaranteed,
     "没有保证，因为{reason}")
 MESSAGE(group_failed, "failed: {count} ({sender}); {error}", "failed：{count}（{sender}）；{error}")
 MESSAGE(group_other, "{check}: {text}", "{check}：{text}")
-MESSAGE(group_vacuous, "vacuous: A fault had no effect", "vacuous：有故障没有产生任何影响")
+MESSAGE(group_vacuous,
+    "vacuous: {faults} had no effect",
+    "vacuous：{faults} 没有产生任何影响")
 MESSAGE(group_explained, "{text} (explained above)", "{text}（见上文）")
 
 // What a change does. The name is `change_` and the ID of a row in
@@ -436,9 +438,8 @@ MESSAGE(change_earliest,
     "record",
     "auto.offset.reset=earliest 时，没有有效偏移量的消费者从最早的消息开始")
 MESSAGE(change_commit_after,
-    "A consumer that commits after processing repeats records after a crash instead of losing "
-    "them",
-    "处理完再提交的消费者，宕机后只会重复消息，不会丢失")
+    "A consumer that commits after processing resumes at or before its first unprocessed record",
+    "处理之后才提交的消费者，会从第一条未处理的消息或更早的位置继续")
 MESSAGE(change_commit_each_record,
     "With a commit after each record, fewer processed records are uncommitted at any time",
     "每条消息之后都提交，已处理但未提交的消息就更少")
@@ -557,8 +558,9 @@ MESSAGE(title_why, "Why", "为什么")
 MESSAGE(title_prevention, "What would have prevented it", "怎样可以避免")
 MESSAGE(title_groups, "All findings, by cause", "全部发现（按原因分组）")
 MESSAGE(title_logs, "What a real cluster would log", "真实集群的日志会显示什么")
-MESSAGE(title_metrics, "What its metrics would show (start → peak → end)",
-    "指标会显示什么（开始 → 最高 → 结束）")
+MESSAGE(title_metrics,
+    "What its metrics would show (start → peak → end; rates as counts)",
+    "它的指标会显示什么（开始 → 峰值 → 结束；速率按累计次数）")
 
 // Small words.
 MESSAGE(word_period, ".", "。")

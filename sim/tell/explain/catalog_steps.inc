@@ -102,6 +102,9 @@ MESSAGE(step_damaged_leader, "{node} starts leading {partition} with its damaged
 MESSAGE(step_leader_lacks,
     "{node} starts leading {partition} without {record}: its log ends at offset {log_end_offset}",
     "{node} 成为 {partition} 的 Leader，但没有 {record}：日志止于偏移量 {log_end_offset}")
+MESSAGE(step_leader_diverges,
+    "{node} starts leading {partition} without {record}",
+    "{node} 开始担任 {partition} 的 Leader，但没有 {record}")
 MESSAGE(step_deleted,
     "{node} deletes {record}: {partition} now starts at offset {log_start_offset} ({setting})",
     "{node} 删除 {record}：{partition} 现在从偏移量 {log_start_offset} 开始（{setting}）")

@@ -132,6 +132,10 @@ bool Experiments::drop_bystanders() {
         std::ranges::find_first_of(extra, involved_) != extra.end() ||
         std::ranges::find_first_of(needed_.sufficient, involved_) == needed_.sufficient.end())
         return false;
+    for (const cause::FaultRole& one : needed_.faults)
+        if (contains(extra, one.fault) &&
+            (one.role == FaultRole::contributes || one.role == FaultRole::needed))
+            return false;
     needed_.example_faults.reset();
     needed_.example_needs.clear();
     needed_.example_differs = false;
@@ -358,7 +362,8 @@ Arguments Experiments::measured(std::int64_t value) const {
     }
     if (const FailureGroup* failure = findings_.failure_of(harm_.who);
         failure != nullptr && harm_.kind == cause::Harm::Kind::failed_sends &&
-        (needed_.counts_a_part || !harm_.reason.empty()))
+        (needed_.counts_a_part || !harm_.reason.empty() ||
+         std::ranges::count(findings_.harms, harm_.kind, &cause::Harm::kind) > 1))
         name = words_.say(Message::measure_such_failures,
                           {{"client", harm_.who}, {"error", core::to_string(failure->error)}});
     return {{"measure", name},

@@ -109,9 +109,10 @@ std::optional<Sentence> Experiments::settings_that_mattered() const {
     // Of several changes together, no single one was shown to matter.
     if (smallest == nullptr || smallest->rows.size() > 1) return std::nullopt;
     // Such a change may only have shifted the timing.
-    if ((harm_.stall || contains(smallest->rows, "fewer-poll-records")) && !blamed().empty() &&
-        !is_in_facts(*smallest))
-        return std::nullopt;
+    const bool is_sure = std::ranges::any_of(preventions_.fixes, [&](const cause::Attempt& one) {
+        return one.guaranteed && contains(one.change.settings, smallest->settings.front());
+    });
+    if (!is_sure && !blamed().empty() && !is_in_facts(*smallest)) return std::nullopt;
     // A change is made for all producers of a topic, but the story is about one of them.
     cause::Change own = *smallest;
     const auto& example = needed_.example;
@@ -172,8 +173,8 @@ std::string Experiments::best_fix() const {
         rest = std::move(more);
         best = &part;
     }
-    const bool may_be_chance =
-        harm_.stall && !blamed().empty() && !best->change.variant && !is_in_facts(best->change);
+    const bool may_be_chance = harm_.stall && best->side_effects.empty() && !blamed().empty() &&
+                               !best->change.variant && !is_in_facts(best->change);
     std::vector<std::string> effects;
     if (!best->side_effects.empty()) effects.push_back(side_effects(*best));
     for (const cause::Cost& cost : best->costs)
@@ -224,13 +225,13 @@ Sentence Experiments::tell_fix(const cause::Attempt& attempt) const {
     Arguments arguments = measured(attempt.value);
     arguments.emplace_back("change", describe(attempt.change));
     words_.append(text, Message::tried_prevents, arguments);
-    for (const std::string_view row : attempt.change.rows)
-        if (const auto effect = find_message("change", row)) words_.append(text, *effect);
     if (attempt.guaranteed)
         words_.append(text, Message::tried_guaranteed);
     else if (!attempt.reason.empty())
         words_.append(text, Message::tried_not_guaranteed,
                       {{"reason", in_words({.because = attempt.reason}, words_.language)}});
+    for (const std::string_view row : attempt.change.rows)
+        if (const auto effect = find_message("change", row)) words_.append(text, *effect);
     std::vector<std::string> costs;
     costs.reserve(attempt.costs.size());
     for (const cause::Cost& cost : attempt.costs) costs.push_back(cost_text(cost, words_));

@@ -389,11 +389,14 @@ std::expected<Explanation, std::string> Explainer::answer(const Question& questi
         else
             made_.summary = made_.headline = headline_without_harm(findings_, question.check);
         if (made_.groups.empty()) made_.groups = groups_of(findings_, nullptr, nullptr);
+        std::vector<std::string> idle;
+        for (const FaultRow& row : what_.report.faults)
+            if (row.vacuous()) idle.push_back(words_.fault(row.fault));
         if (has_vacuous && made_.check != "vacuous")
-            made_.groups.push_back(
-                {.check = "vacuous",
-                 .count = std::ranges::count_if(what_.report.faults, &FaultRow::vacuous),
-                 .text = words_.sentence(words_.say(Message::group_vacuous))});
+            made_.groups.push_back({.check = "vacuous",
+                                    .count = std::ssize(idle),
+                                    .text = words_.sentence(words_.say(
+                                        Message::group_vacuous, {{"faults", words_.list(idle)}}))});
     }
     tell_logs();
     return std::move(made_);

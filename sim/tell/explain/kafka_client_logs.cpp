@@ -174,7 +174,15 @@ private:
                                           is_about_records()};
     }
     void on(const trace::BatchAcknowledged& fact) { process().attempts.erase(fact.batch); }
-    void on(const trace::BatchSplit& fact) { process().attempts.erase(fact.batch); }
+    void on(const trace::BatchSplit& fact) {
+        if (process().attempts.erase(fact.batch) > 0 && concerns(fact.partition) &&
+            slice_.nodes.contains(event_->node))
+            add("WARN", sender,
+                fmt::format(
+                    "{}Got error produce response in correlation id … on topic-partition {}, "
+                    "splitting and retrying (… attempts left). Error: MESSAGE_TOO_LARGE",
+                    producer_prefix(), topic_partition(fact.partition)));
+    }
     void on(const trace::BatchRetried&);
     void on(const trace::BatchFailed&);
     void on(const trace::PositionReset&);

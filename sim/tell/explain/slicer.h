@@ -37,7 +37,8 @@ private:
         core::Instant taken;
         std::optional<Fact> early_commit;  ///< that was sent before it was finished
         std::optional<Step> early_step;
-        Place moved_back = no_place;  ///< since its last poll
+        std::optional<Step> unstored_commit;  ///< the first one that was sent for it
+        Place moved_back = no_place;          ///< since its last poll
     };
     struct Progress {
         std::int32_t sends = 0, attempts = 0;
@@ -193,6 +194,7 @@ private:
 
     // slicer_log.cpp
     bool is_skipped_already() const;
+    bool is_written_later() const;
     void note_hindrance(trace::Name source);
     void note_lost_state(const trace::LeaderStarted& fact);
     void note_rewrite(const trace::BatchAppended& fact);

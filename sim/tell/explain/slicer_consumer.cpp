@@ -91,6 +91,14 @@ void Slicer::about(const trace::RecordPolled& fact) {
         is_again && (state->offset != offset_ || state->partition != fact.partition);
     tell(is_again && !is_other_copy ? Message::step_polled_again : Message::step_polled);
     note_isolation();
+    if (const std::optional<Step>& commit = state->unstored_commit;
+        commit && is_again && !is_other_copy && aspects_ == aspect::reread &&
+        !noted_.contains({Message::fact_commit_failed, record_, trace::Name{}}) &&
+        noted_.insert({Message::fact_commit_unstored, record_, trace::Name{}}).second)
+        slice_.facts.push_back({commit->place,
+                                2,
+                                {commit->sentence.text, commit->sentence.text},
+                                commit->sentence.events});
     if (expelled_.contains(event_->node) && !is_again)
         note(aspect::reread, 3, Message::fact_polled_after_removal);
     if (is_other_copy)
@@ -183,6 +191,10 @@ void Slicer::about(const trace::RecordProcessed& fact) {
         if (client != nullptr && client->consumer &&
             client->consumer->process.on_error == scenario::OnError::skip) {
             state->holders.erase(event_->node);
+            // It would have been skipped whenever its offset was committed.
+            if (aspects_ == aspect::skipped && focus_.until == no_place &&
+                !noted_.contains({Message::fact_failed_and_skipped, record_, trace::Name{}}))
+                slice_.facts.clear();
             return note(aspect::skipped | aspect::reordered | aspect::delayed, 3,
                         Message::fact_failed_and_skipped);
         }
@@ -269,7 +281,9 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
     const bool goes_back = was_polled && fact.to <= offset_;
     const bool is_done =
         was_polled && (progress().readings[group].finished.has_value() || !processes(event_->node));
-    const bool goes_past = !is_done && fact.from <= offset_ && offset_ < fact.to;
+    const bool goes_past = !is_done &&
+                           (fact.from <= offset_ || (!was_polled && fact.to < fact.from)) &&
+                           offset_ < fact.to;
     if (!goes_back && !goes_past) return;
     const std::string policy = words_.name(fact.policy);
     const bool is_automatic = policy == "earliest" || policy == "latest";
@@ -362,14 +376,15 @@ void Slicer::on(const trace::CommitSent& fact) {
         auto_committing_.insert(event_->node);
     else
         auto_committing_.erase(event_->node);
-    const std::string* group = aspects_ == aspect::skipped ? group_of(event_->node) : nullptr;
+    const std::string* group = group_of(event_->node);
     if (group == nullptr) return;
     for_each_record([&] {
         const auto read = progress().readings.find(*group);
         if (read == progress().readings.end()) return;
         Reading& state = read->second;
-        if (state.finished || state.partition != fact.partition || state.offset >= fact.offset)
-            return;
+        if (state.partition != fact.partition || state.offset >= fact.offset) return;
+        if (!state.unstored_commit) state.unstored_commit = step(Message::fact_commit_unstored);
+        if (state.finished || aspects_ != aspect::skipped) return;
         const Arguments how{{"how", words_.aside(fact.automatic ? "enable.auto.commit" : "")}};
         state.early_step = step(Message::fact_commit_sent_early, how);
         state.early_commit = {
@@ -388,6 +403,7 @@ void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
     const Cursor& cursor = cursors_[{group, fact.partition}];
     if (fact.offset <= offset_ || cursor.committed > offset_) return;
     tells = true;
+    noted_.insert({Message::fact_commit_unstored, record_, trace::Name{}});
     if (noted_.contains({Message::fact_moved_past, record_, trace::Name{}}) &&
         !progress().readings.contains(group))
         return;

@@ -217,7 +217,8 @@ void Slicer::on(const trace::LeaderStarted& fact) {
             writing.was_removed || contains(writing.replicas, event_->node, &Replica::node))
             return;
         if (!noted_.insert({Message::step_leader_lacks, record_, trace::Name{}}).second) return;
-        tell(Message::step_leader_lacks);
+        tell(fact.log_end_offset > writing.first_write->base_offset ? Message::step_leader_diverges
+                                                                    : Message::step_leader_lacks);
         const auto lost_by = [&](Message loss) {
             return noted_.contains({loss, record_, event_->node});
         };
@@ -226,7 +227,7 @@ void Slicer::on(const trace::LeaderStarted& fact) {
         if (lost_by(Message::fact_wiped) || lost_by(Message::fact_lost_to_wipe))
             why = Message::fact_wiped_leader;
         if (why == Message::fact_leader_lacks) note_hindrance(writing.writer);
-        note(aspect::erased | aspect::reordered, 3, why);
+        note(aspect::erased | aspect::reordered, aspects_ == aspect::reordered ? 2 : 3, why);
     });
 }
 
@@ -273,11 +274,13 @@ void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset 
             return;
         note(aspect::erased | aspect::skipped | aspect::delayed, 3, fact, all);
         const auto limit = retention_of(words_, partition.topic, "retention.ms");
-        if (fact == Message::fact_deleted_by_time && limit &&
-            age.ns / 1'000'000 < scenario::parse_integer(*limit).value_or(0))
+        const std::int64_t limit_ms = scenario::parse_integer(limit.value_or("")).value_or(0);
+        const bool waited_long = writing.written - writing.sent > age / 4;
+        if (fact == Message::fact_deleted_by_time && age.ns / 1'000'000 < limit_ms &&
+            (waited_long || (event_->time - writing.sent).ns / 1'000'000 < limit_ms))
             note(aspect::erased | aspect::skipped | aspect::delayed, 3,
-                 writing.written - writing.sent > age ? Message::fact_aged_in_producer
-                                                      : Message::fact_retention_uses_timestamps,
+                 waited_long ? Message::fact_aged_in_producer
+                             : Message::fact_retention_uses_timestamps,
                  {{"length", duration_text(writing.written - writing.sent)}});
     });
 }
@@ -338,14 +341,17 @@ void Slicer::on(const trace::LogDeleted& fact) {
            Message::fact_log_deleted, {});
 }
 
+bool Slicer::is_written_later() const {
+    return !progress_.empty() && !progress_.front().first_write &&
+           !slice_.trail.fates.front().writes.empty();
+}
+
 void Slicer::on(const trace::TopicDeleted& fact) {
     if (!concerns_topic(fact.topic)) return;
     deleted_topics_.insert(fact.topic);
     tell(Message::step_topic_deleted);
-    const bool is_written_later = !progress_.empty() && !progress_.front().first_write &&
-                                  !slice_.trail.fates.front().writes.empty();
     if (!is_irrelevant_deletion(fact.topic) && !is_skipped_already())
-        note(aspect::all, is_written_later ? 2 : 3, Message::fact_topic_deleted);
+        note(aspect::all, is_written_later() ? 2 : 3, Message::fact_topic_deleted);
 }
 
 void Slicer::on(const trace::TopicCreated& fact) {
@@ -354,7 +360,8 @@ void Slicer::on(const trace::TopicCreated& fact) {
     if (deleted_topics_.contains(fact.topic)) recreated_[words_.name(fact.topic)] = fact.partitions;
     if (deleted_topics_.contains(fact.topic) && !is_irrelevant_deletion(fact.topic))
         note(aspect::unwritten | aspect::skipped | aspect::reread | aspect::erased,
-             aspects_ == aspect::erased && fact.replication_factor == 1 ? 3 : 2,
+             aspects_ == aspect::erased && fact.replication_factor == 1 && is_written_later() ? 3
+                                                                                              : 2,
              Message::fact_topic_recreated);
 }
 

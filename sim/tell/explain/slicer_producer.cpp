@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include "sim/judge/cause/settings_in_force.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -135,10 +136,14 @@ void Slicer::about(const trace::BatchSent& fact) {
 
 void Slicer::about(const trace::BatchSplit&) {
     tell(Message::step_split);
+    const scenario::Topic* topic = words_.scenario.topic(words_.name(fate().partition.topic));
     // The parts are as large as batch.size allows, so they may never fit (KAFKA-8350).
     if (noted_.contains({Message::fact_split, record_, trace::Name{}}) && fate().writes.empty())
         note(unwritten | unpaired, Fact::weight_max, Message::fact_split_in_vain,
-             {{"size", words_.setting_aside(event_->node, "batch.size", "16384")}});
+             {{"limit", topic == nullptr
+                            ? ""
+                            : cause::in_force(words_.scenario, *topic, "max.message.bytes")},
+              {"size", words_.setting_aside(event_->node, "batch.size", "16384")}});
     note(unwritten | reordered, 2, Message::fact_split);
 }
 
@@ -243,7 +248,8 @@ void Slicer::about(const trace::BatchRetried& fact) {
     sending.awaits = {};
     sending.awaited.erase(fact.batch);
     tell(Message::step_retry, {}, std::string(core::to_string(fact.error)));
-    // A retry that never left the producer duplicates nothing.
+    // A retry that wrote nothing, or never left the producer, duplicates nothing.
+    if (fate().sends > 1 && std::ssize(fate().writes) <= fate().sends) return;
     if (fate().attempts == fate().sends && !words_.is_real(event_->node)) return;
     if (sending.response == ErrorCode::none && !sending.replicas.empty())
         note(rewritten, 3, Message::fact_retried_unanswered, {{"holders", holders()}});

@@ -123,6 +123,8 @@ void Slicer::about(const trace::MarkerAppended& fact) {
                    (one.is_decided || one.asked_commit || &one == latest_transaction());
         });
     if (own == transactions_.rend()) return;
+    // The marker of a former leader decides nothing.
+    if (words_.broker(leadership_[fact.partition].last_leader) != words_.name(event_->node)) return;
     const Arguments arguments = arguments_of(*own, words_);
     tell(fact.commit ? Message::step_commit_marker : Message::step_abort_marker, arguments);
     if (fact.commit && own->asked_commit != true)
@@ -182,6 +184,13 @@ void Slicer::on(const trace::TxnEnding& fact) {
 }
 
 void Slicer::on(const trace::TxnEnded& fact) {
+    // It has recovered from all that came before.
+    if (fact.commit && progress_.empty() && focus_.nodes.contains(event_->node) &&
+        place_ < focus_.until && focus_.from == 0) {
+        slice_.facts.clear();
+        noted_.clear();
+        slice_.timed_out.reset();
+    }
     for_own_transaction(fact.transaction, [&](Followed& own) {
         own.has_ended = true;
         tell(fact.commit ? Message::step_told_committed : Message::step_told_aborted,
@@ -254,7 +263,8 @@ void Slicer::on(const trace::TxnChanged& fact) {
             if (is_forced) {
                 tell(forced, arguments);
                 if (fact.cause == trace::TxnCause::timeout && !own.asked_commit)
-                    note(of_outcome | aspect::delayed, 3, Message::fact_not_ended, arguments);
+                    note(of_outcome | aspect::delayed, own.is_output ? 2 : 3,
+                         Message::fact_not_ended, arguments);
                 if (fact.cause == trace::TxnCause::timeout) note_timeout(own.client);
                 return note(of_outcome | aspect::delayed,
                             aspects_ == aspect::unwritten ? Fact::weight_max : 3, forced,

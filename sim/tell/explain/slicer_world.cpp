@@ -80,7 +80,15 @@ bool Slicer::tell_node(Message message, const Arguments& arguments) {
     const bool is_needed = firing != nullptr && focus_.needed_faults.contains(firing->fact.fault);
     const bool is_server =
         contains(roles_.brokers(), event_->node) || contains(roles_.controllers(), event_->node);
-    if (!follows(event_->node) && !(is_needed && is_server)) return false;
+    // These faults take a node down later, at a disk operation.
+    const bool is_armed =
+        (message == Message::step_crashed || message == Message::step_halted) &&
+        firing == nullptr && std::ranges::any_of(firings_, [&](const auto& entry) {
+            const std::string action = words_.name(entry.second.fact.action);
+            return focus_.needed_faults.contains(entry.first) &&
+                   (action == scenario::CrashAt::word || action == scenario::DiskError::word);
+        });
+    if (!follows(event_->node) && !((is_needed || is_armed) && is_server)) return false;
     tell(message, arguments);
     if (firing == nullptr) return true;
     Step& told = steps_.back();

@@ -144,6 +144,7 @@ private:
     void unreadable();
     void figure(const cause::Harm& harm);
     void metric(const cause::Harm& harm);
+    bool has_committed_between(trace::Name client, Place from, Place until);
     void stop(const std::string& client);
     void failure(const FailureGroup* group);
     void stall(const cause::Stall* stall);
@@ -416,6 +417,15 @@ void Locator::metric(const cause::Harm& harm) {
     }
 }
 
+bool Locator::has_committed_between(trace::Name client, Place from, Place until) {
+    for (Place place = from; place < until; ++place) {
+        const trace::Event& event = reader_.at(place);
+        const auto* ended = std::get_if<trace::TxnEnded>(&event.payload);
+        if (event.node == client && ended != nullptr && ended->commit) return true;
+    }
+    return false;
+}
+
 void Locator::stop(const std::string& client) {
     const trace::Name* node = words_.names.find(client);
     const Survey& survey = findings_.survey;
@@ -424,7 +434,12 @@ void Locator::stop(const std::string& client) {
     const FailureGroup* failed = findings_.failure_of(client);
     for (const FailureGroup& earlier : survey.failures)
         if (earlier.example.client == *node && earlier.first < failed->first) failed = &earlier;
-    if (failed != nullptr) {
+    // An application that continued after a failed send stopped for another reason.
+    const scenario::Client* spec = words_.scenario.client(client);
+    const bool stops_on_failure = spec != nullptr && spec->producer &&
+                                  spec->producer->on_failure == scenario::OnFailure::stop;
+    if (failed != nullptr &&
+        (stops_on_failure || !has_committed_between(*node, failed->first, place))) {
         failure(failed);
     } else {
         focus(aspect::delayed);

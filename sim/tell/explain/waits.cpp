@@ -51,6 +51,8 @@ Message message_for(const cause::Wait& wait) {
         case For::commit:
             return wait.request.empty() ? Message::wait_commit : Message::wait_transaction_end;
         case For::connection: return Message::wait_connection;
+        case For::high_watermark: return Message::wait_high_watermark;
+        case For::deleted: return Message::wait_deleted;
         case For::retries: return Message::wait_retries;
     }
     return Message::wait_down;
@@ -86,6 +88,28 @@ bool is_condition(const cause::Wait& wait) {
 bool has_own_limits(const cause::Wait& wait) {
     using For = cause::Wait::For;
     return wait.reason == For::member_to_rejoin || (wait.reason == For::processing && wait.offset);
+}
+
+/// The whole time for which a node was down or paused, if that was one outage and it ended.
+std::optional<core::Duration> outage_of(TraceReader& reader, const cause::Wait& wait) {
+    using For = cause::Wait::For;
+    if ((wait.reason != For::down && wait.reason != For::paused) || wait.events.empty())
+        return std::nullopt;
+    std::size_t place = reader.lower_bound(wait.events.front());
+    if (place >= reader.size()) return std::nullopt;
+    const trace::Event start = reader.at(place);
+    while (++place < reader.size()) {
+        const trace::Event& event = reader.at(place);
+        const auto* phase = std::get_if<trace::RunPhase>(&event.payload);
+        if (phase != nullptr && phase->phase >= trace::Phase::audit) break;
+        if (event.node != start.node) continue;
+        if (std::holds_alternative<trace::NodeStarted>(event.payload) ||
+            std::holds_alternative<trace::NodeResumed>(event.payload) ||
+            (wait.reason == For::paused &&
+             std::holds_alternative<trace::NodeCrashed>(event.payload)))
+            return event.time >= wait.to ? std::optional(event.time - start.time) : std::nullopt;
+    }
+    return std::nullopt;
 }
 
 struct WaitTeller {
@@ -126,6 +150,7 @@ struct WaitTeller {
             told.push_back(message_for(wait));
             // That a node was down adds little to the wait that it explains.
             const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down;
+            const std::size_t first_fact = facts.size();
             // A wait is cut to the time that it explains, and may have lasted longer.
             tell(wait,
                  is_obvious || is_repeat                  ? 1
@@ -133,6 +158,12 @@ struct WaitTeller {
                                                           : 2,
                  wait.from <= from || wait.to >= to || !has_own_limits(wait));
             add(wait.because, wait.from, wait.to, is_first, depth + 1);
+            // It added no time if a much longer wait held throughout.
+            const cause::Wait& longest = waits.front();
+            if (longest.from <= wait.from && wait.to <= longest.to &&
+                longest.gaps < wait.length() / 2 && wait.length().ns * 3 < longest.length().ns * 2)
+                for (std::size_t i = first_fact; i < facts.size(); ++i)
+                    facts[i].awaited_fault.reset();
         }
     }
 
@@ -147,6 +178,7 @@ struct WaitTeller {
         if (has_gaps || is_cut || wait.gaps.ns > 0)
             length = words.say(has_gaps ? Message::word_in_total : Message::word_at_least,
                                {{"length", length}});
+        if (const auto outage = outage_of(reader, wait)) length = duration_text(*outage);
         std::vector<std::string> details;
         if (!wait.value.empty())
             details.push_back(wait.setting.empty() ? wait.value : wait.setting + '=' + wait.value);
