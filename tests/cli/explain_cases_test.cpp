@@ -40,7 +40,7 @@ TEST_F(Explain, a_reordering_says_which_request_was_written) {
 
 TEST_F(Explain, a_failed_send_has_its_own_reason) {
     expect_facts(sample("coordinator-cannot-verify.yaml"),
-                 {"app could not use its transaction coordinator"}, {"was smaller than"});
+                 {"transaction of app needed a coordinator"}, {"was smaller than"});
     expect_facts(sample("discarded-with-its-transaction.yaml"),
                  {"because its transaction had failed"});
     expect_facts(sample("recreated-with-one-partition.yaml"),
@@ -77,7 +77,7 @@ TEST_F(Explain, a_finding_is_listed_with_the_reason_that_applies) {
 TEST_F(Explain, a_change_is_reported_as_it_was_measured) {
     expect_facts(sample("parking-is-no-progress.yaml"), {"on.error: park-key"},
                  {"with on.error: park-key"});
-    expect_facts(sample("shorter-timeout-moves-the-stall.yaml"), {"but that is no fix"});
+    expect_facts(sample("shorter-timeout-moves-the-stall.yaml"), {"still has long waits"});
     expect_facts(sample("skipped-records-arrive-late.yaml"), {"over more polled records"});
     expect_facts(sample("idempotence-spares-resends.yaml"),
                  {"enable.idempotence=true for shop prevents it"});
@@ -191,6 +191,45 @@ TEST_F(Explain, a_stall_is_followed_to_what_ended_it) {
 TEST_F(Explain, a_stop_is_not_blamed_on_what_the_client_recovered_from) {
     expect_facts(sample("fenced-after-state-loss.yaml"), {"became the coordinator"},
                  {"T): transaction 1"});
+}
+
+TEST_F(Explain, a_duplicate_is_explained_by_what_came_before_it) {
+    expect_facts(sample("aborted-record-read-twice.yaml"), {"billing crashed"},
+                 {"whether or not its transaction"});
+    expect_facts(sample("retry-never-sent.yaml"), {"dup-log"}, {"although it was already written"});
+    expect_facts(sample("both-copies-deleted.yaml"),
+                 {"was written more than once, at offsets 0 and 84"});
+    expect_facts(sample("parked-record-holds-the-commit.yaml"),
+                 {"waited for a retry (on.error: park-key)"});
+}
+
+TEST_F(Explain, a_wait_for_the_controller_says_what_it_had_to_do) {
+    expect_facts(sample("elected-at-the-periodic-check.yaml"),
+                 {"retries elections only periodically"}, {"needed fault 3"});
+    expect_facts(sample("majority-without-a-leader.yaml"), {"a majority but no active leader"});
+    expect_facts(sample("restart-within-the-session.yaml"),
+                 {"needs its previous session to expire", "broker.session.timeout.ms=2000"});
+}
+
+TEST_F(Explain, another_set_of_faults_is_no_cause_if_it_spares_the_record) {
+    expect_facts(sample("other-set-loses-other-records.yaml"), {"fault 0"},
+                 {"together with either"});
+    expect_facts(sample("cut-fills-the-requests-in-flight.yaml"), {"it came from fault 0"});
+}
+
+TEST_F(Explain, an_abort_is_told_with_its_reason) {
+    expect_facts(sample("aborts-after-a-rebalance.yaml"),
+                 {"(it had failed with ILLEGAL_GENERATION)"});
+    expect_facts(sample("sends-into-an-aborted-transaction.yaml"),
+                 {"outlasted transaction.timeout.ms"});
+}
+
+TEST_F(Explain, a_consumer_waits_for_its_own_broker_and_its_own_timeout) {
+    expect_facts(sample("follower-lacks-the-high-watermark.yaml"), {"from the follower broker-3"});
+    expect_facts(sample("removed-by-the-rebalance-timeout.yaml"), {"(max.poll.interval.ms=5000)"});
+    expect_facts(sample("second-power-loss-changes-nothing.yaml"), {"The cause is fault 1"});
+    expect_facts(sample("deleted-whatever-was-committed.yaml"), {"etention deleted shop/10"},
+                 {"no offset was stored"});
 }
 
 }  // namespace

@@ -405,7 +405,8 @@ TEST_F(Explain, a_rejection_is_told_with_its_reason) {
 TEST_F(Explain, a_duplicate_is_told_with_what_came_before_it) {
     expect_facts(sample("reset-before-processor.yaml"),
                  {"moved the committed offset back from 21 to 0"}, {"as one step"});
-    expect_facts(sample("duplicate-before-main-fault.yaml"), {"In this case,"}, {"Not needed"});
+    expect_facts(sample("duplicate-before-main-fault.yaml"), {"it came from fault 2"},
+                 {"Not needed"});
 }
 
 TEST_F(Explain, a_write_cycle_shows_both_orders) {

@@ -184,7 +184,10 @@ std::vector<SideEffect> side_effects_of(const Harm& cured, const Outcome& before
         const auto is_same = [&](const SideEffect& one) {
             return one.harm.kind == harm.kind && one.harm.name == harm.name;
         };
-        if (!counts || std::ranges::any_of(effects, is_same)) continue;
+        // The end of an excerpt leaves work unfinished.
+        const bool is_cut_off = after.report.verdict == RunVerdict::incomplete &&
+                                (harm.name == Check::hung_txn || harm.name == Check::unseen);
+        if (!counts || is_cut_off || std::ranges::any_of(effects, is_same)) continue;
         if (harm.kind == Harm::Kind::check) {
             harm = {.name = harm.name, .fails_run = harm.fails_run, .example = harm.example};
             harm.amount = measure(harm, after);

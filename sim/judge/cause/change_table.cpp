@@ -76,9 +76,7 @@ void flush(Draft& d) {
         if (d.had({"power-loss"})) d.set(*topic, "flush.messages", "1");
 }
 void broker_session(Draft& d) {
-    if (!d.had_faults() || d.scenario.cluster.brokers.size() < 2 ||
-        number_in(d.broker("broker.session.timeout.ms")) <= 2000)
-        return;
+    if (!d.had_faults() || number_in(d.broker("broker.session.timeout.ms")) <= 2000) return;
     d.set_brokers("broker.session.timeout.ms", "2000");
     if (number_in(d.broker("broker.heartbeat.interval.ms")) > 500)
         d.set_brokers("broker.heartbeat.interval.ms", "500");
@@ -491,7 +489,7 @@ void current_client(Draft& d) {
 
 // clang-format off
 constexpr ChangeRow table_rows[] = {
-    {"acks-all", acks_all, {.loss = 9, .unheard = 6}},
+    {"acks-all", acks_all, {.loss = 9, .unheard = 6, .key_order = 2}},
     {"min-isr", min_isr, {.loss = 7}},
     {"replication-factor", replication_factor,
      {.loss = 6, .failure = 6, .slow_write = 8, .slow_read = 4}},
@@ -537,7 +535,7 @@ constexpr ChangeRow table_rows[] = {
     {"fewer-poll-records", fewer_poll_records, {.unprocessed = 2, .redelivery = 4, .slow_read = 2}},
     {"long-session", long_session, {.redelivery = 4, .key_order = 2}},
     {"short-session", short_session, {.slow_read = 7}},
-    {"initial-delay", initial_delay, {.slow_read = 6}},
+    {"initial-delay", initial_delay, {.skip = 1, .slow_read = 6}},
     {"static-membership", static_membership, {.redelivery = 2, .slow_read = 8}},
     {"cooperative", cooperative, {.redelivery = 2, .slow_read = 6}},
     {"consumer-protocol", consumer_protocol, {.slow_read = 5}},

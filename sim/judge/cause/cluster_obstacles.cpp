@@ -82,7 +82,10 @@ Waits ClusterObstacles::of_controller(trace::Name who) {
     const trace::Name whom = voter.value_or(now_.controller());
     Waits trouble = of_process(who, whom);
     const Situation::Obstacle* cut = trouble.empty() ? now_.isolation(whom) : nullptr;
-    if (trouble.empty() && cut == nullptr) return {};
+    if (trouble.empty() && cut == nullptr)
+        return now_.node(whom).is_active || scenario_.cluster.controllers.size() < 2
+                   ? Waits{}
+                   : Waits{wait(For::activation, who, "")};
     Wait controller = wait(voter ? For::quorum : For::controller, who, text(whom),
                            cut != nullptr ? cut->mark : Situation::Mark{});
     controller.because = std::move(trouble);
@@ -96,7 +99,8 @@ Waits ClusterObstacles::of_broker(trace::Name who, trace::Name broker) {
     Wait registration = wait(For::registration, who, text(broker), node.changed);
     registration.because = of_peer(broker, now_.controller());
     // The controller rejects a new registration until the old session has expired.
-    if (!node.is_fenced && registration.because.empty())
+    if (registration.because.empty()) registration.because = of_controller(broker);
+    if ((!node.is_fenced || node.registrations > 1) && registration.because.empty())
         limit_by_brokers(registration, "broker.session.timeout.ms");
     return {registration};
 }
@@ -197,6 +201,8 @@ Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition
                    trouble.empty() ? of_link(now_.controller(), replica) : std::move(trouble));
         }
         append(none.because, of_controller(waiting));
+        if (none.because.empty() && !log.replicas.empty())
+            none.because = {wait(For::election, waiting, text(partition))};
         return {none};
     }
     Wait leader = wait(For::leader, who, text(log.leader));

@@ -104,6 +104,7 @@ public:
                 suspects_.push_back(fault);
         }
         found_.example = harm.example;
+        found_.repairs = repairs_;
     }
 
     NeededFaults search() && {
@@ -214,7 +215,8 @@ private:
                 return one.name == harm_.who && !one.recovered;
             };
             if (harm_.stall && std::ranges::count(repairs_, faults[i]) > 0 &&
-                std::ranges::any_of(outcome->stalls, is_endless))
+                (std::ranges::any_of(outcome->stalls, is_endless) ||
+                 outcome->report.counts.acked < lab_.original().report.counts.acked))
                 role.role = Role::irrelevant;
             if (!keeps_harm(outcome) && std::ranges::count(essential_, faults[i]) == 0)
                 essential_.push_back(faults[i]);
@@ -382,7 +384,10 @@ private:
             }
             std::ranges::sort(before);
         }
-        if (own != faults && !own.empty()) found_.example_faults = std::move(own);
+        if (own == faults || own.empty()) return;
+        std::ranges::copy(minus(found_.sufficient, faults), std::back_inserter(own));
+        std::ranges::sort(own);
+        found_.example_faults = std::move(own);
     }
 
     Lab& lab_;

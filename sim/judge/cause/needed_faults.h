@@ -51,6 +51,7 @@ struct NeededFaults {
     std::optional<std::vector<std::int32_t>> example_faults = std::nullopt;
     /// If the example differs: the faults whose removal from the run spares its record.
     std::vector<std::int32_t> example_needs = {};
+    std::vector<std::int32_t> repairs = {};  ///< starts, heals and new topics, which reruns keep
 };
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm);

@@ -148,7 +148,9 @@ private:
                  message.api == core::ApiKey::list_offsets))
                 continue;
             Wait response = wait(For::response, client, text(message.to), {request.event, {}});
-            response.because = of_peer(client, message.to, message.api);
+            // Once a restart has lost the request, nothing else is a reason.
+            if (request.incarnation == now_.node(message.to).incarnation)
+                response.because = of_peer(client, message.to, message.api);
             if (response.because.empty() && message.api == core::ApiKey::produce)
                 response.because = of_metadata(message.to, partition_);
             if (response.because.empty() && message.api != core::ApiKey::fetch)
@@ -249,7 +251,8 @@ private:
         const trace::Name broker = now_.node(producer).asked_for_id;
         if (broker == trace::Name{} || now_.node(producer).has_sent_batch) return {};
         Wait id = wait(For::producer_id, producer, text(producer));
-        id.because = of_controller(producer);
+        id.because = of_link(producer, broker, core::ApiKey::init_producer_id);
+        if (id.because.empty()) id.because = of_controller(producer);
         if (id.because.empty())
             id.because = of_link(broker, now_.controller(), core::ApiKey::allocate_producer_ids);
         if (id.because.empty())
@@ -355,6 +358,15 @@ private:
             found = of_work(subject_, consumer);
         if (!found.empty()) return found;
         found = of_requests(consumer, core::ApiKey::fetch, false);
+        if (const auto replica = now_.node(consumer).read_replicas.find(partition_);
+            replica != now_.node(consumer).read_replicas.end() &&
+            replica->second != trace::Name{} && !found.empty()) {
+            Wait follower = wait(For::read_replica, consumer, text(replica->second));
+            follower.partition = stall_.partition;
+            limit(follower, core::ConfigRole::consumer, consumer_settings(consumer), "client.rack");
+            follower.because = std::exchange(found, {});
+            found.push_back(std::move(follower));
+        }
         const bool is_at_lso =
             cursor != cursors.end() && cursor->second.polled + 1 >= now_.log(partition_).lso;
         if (is_at_lso) append(found, of_stable_offset(consumer));
@@ -373,7 +385,7 @@ private:
         session.because = of_process(subject_, member.client);
         for (const core::ApiKey api :
              {core::ApiKey::heartbeat, core::ApiKey::consumer_group_heartbeat})
-            if (session.because.empty()) session.because = of_link(coordinator, member.client, api);
+            if (session.because.empty()) session.because = of_link(member.client, coordinator, api);
         if (session.because.empty() && node.incarnation == member.incarnation) return {};
         if (session.because.empty()) session.events.push_back(node.changed.event);
         const scenario::Settings& settings = consumer_settings(member.client);
@@ -388,7 +400,7 @@ private:
         Wait rebalance = wait(For::rebalance, subject_, stall_.name, {group.rebalancing, {}});
         constexpr std::string_view delay = "group.initial.rebalance.delay.ms";
         const bool is_first =
-            group.was_empty &&
+            group.was_empty && !group.is_syncing &&
             time_ - group.last_join <
                 core::milliseconds(2 * number_in(in_force(core::ConfigRole::broker,
                                                           scenario_.cluster.config, delay)));
@@ -407,7 +419,10 @@ private:
                 continue;
             }
             if (is_in(core::ApiKey::join_group)) {
-                if (group.was_empty) limit_by_brokers(rebalance, delay);
+                if (Waits cut = of_link(member.client, coordinator, core::ApiKey::join_group);
+                    !cut.empty())
+                    return cut;
+                if (is_first) limit_by_brokers(rebalance, delay);
                 continue;
             }
             // Each new member extends the first rebalance, which does not notice that one has died.
@@ -416,6 +431,13 @@ private:
                 continue;
             }
             if (Waits silent = of_session(member, coordinator); !silent.empty()) {
+                // The rebalance timeout removes it if that comes first.
+                const scenario::Settings& settings = consumer_settings(member.client);
+                if (Wait& one = silent.front();
+                    one.setting == "session.timeout.ms" &&
+                    number_in(in_force(core::ConfigRole::consumer, settings,
+                                       "max.poll.interval.ms")) < number_in(one.value))
+                    limit(one, core::ConfigRole::consumer, settings, "max.poll.interval.ms");
                 append(found, std::move(silent));
                 continue;
             }

@@ -166,6 +166,9 @@ bool Situation::on_node_event(const trace::Event& event) {
     } else if (const auto* stopped = std::get_if<trace::ApplicationStopped>(&fact)) {
         nodes_[event.node].stopped_by = stopped->error;
         nodes_[event.node].changed = {.event = event.id};
+    } else if (std::holds_alternative<trace::QuorumElected>(fact) ||
+               std::holds_alternative<trace::ControllerActivated>(fact)) {
+        nodes_[event.node].is_active = std::holds_alternative<trace::ControllerActivated>(fact);
     } else if (std::holds_alternative<trace::NodePaused>(fact)) {
         nodes_[event.node].paused = mark_of(event);
     } else if (std::holds_alternative<trace::NodeResumed>(fact)) {
@@ -240,6 +243,7 @@ bool Situation::on_group_event(const trace::Event& event) {
     } else if (const auto* started = std::get_if<trace::GroupRebalancing>(&event.payload)) {
         Group& group = groups_[started->group];
         group.rebalancing = event.id;
+        group.is_syncing = false;
         group.was_empty = group.stored.empty() && group.members.size() <= 1;
     } else if (const auto* done = std::get_if<trace::GroupRebalanced>(&event.payload)) {
         Group& group = groups_[done->group];
@@ -320,6 +324,8 @@ bool Situation::on_client_event(const trace::Event& event) {
             nodes_[event.node].committing = event.id;
     } else if (const auto* result = std::get_if<trace::CommitAnswered>(&event.payload)) {
         if (!core::is_retriable(result->error)) nodes_[event.node].committing = trace::no_event;
+    } else if (const auto* moved = std::get_if<trace::ReadReplicaChanged>(&event.payload)) {
+        nodes_[event.node].read_replicas[moved->partition] = broker(moved->replica.value);
     } else if (std::holds_alternative<trace::ProducerIdentified>(event.payload)) {
         nodes_[event.node].asked_for_id = {};
     } else if (const auto* poll = std::get_if<trace::RecordPolled>(&event.payload)) {
@@ -409,11 +415,18 @@ void Situation::on_touch(const trace::Event& event, const trace::FaultTouched& t
 
 bool Situation::on_request_event(const trace::Event& event) {
     if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
+        if (sent->kind == trace::Kind::request && sent->api == core::ApiKey::broker_registration)
+            return ++nodes_[sent->from].registrations > 1;
         if (sent->kind != trace::Kind::request || (!has_node(roles_.clients(), sent->from) &&
                                                    sent->api != core::ApiKey::write_txn_markers))
             return false;
         Node& client = nodes_[sent->from];
         if (sent->api == core::ApiKey::init_producer_id) client.asked_for_id = sent->to;
+        if (const scenario::Client* spec = sent->api == core::ApiKey::sync_group
+                                               ? scenario_.client(names_.text(sent->from))
+                                               : nullptr;
+            spec != nullptr && spec->consumer)
+            groups_[name(spec->consumer->group())].is_syncing = true;
         if (sent->api == core::ApiKey::join_group) client.committing = trace::no_event;
         if (sent->api == core::ApiKey::consumer_group_heartbeat) {
             const bool is_rapid = event.time - client.last_heartbeat < core::milliseconds(200);

@@ -40,8 +40,10 @@ public:
         std::optional<Mark> paused;
         std::optional<core::ErrorCode> stopped_by;
         trace::EventId disk_failure = trace::no_event;
-        bool is_fenced = true;  ///< a broker, in the controller's view
-        bool is_back = false;   ///< a broker, unfenced since it last started
+        bool is_fenced = true;           ///< a broker, in the controller's view
+        bool is_back = false;            ///< a broker, unfenced since it last started
+        bool is_active = false;          ///< a controller
+        std::int32_t registrations = 0;  ///< requests since it last started
         bool has_sent_batch = false;
         trace::Name
             asked_for_id;  ///< the broker of its last InitProducerId request, until it has one
@@ -52,7 +54,7 @@ public:
         std::vector<Request> unanswered;              ///< of a client, oldest first
         std::map<std::int32_t, Job> jobs;             ///< by worker
         std::map<trace::Partition, Job> failing;
-        std::map<trace::Partition, trace::Name> known_leaders;
+        std::map<trace::Partition, trace::Name> known_leaders, read_replicas;
         std::map<trace::Partition, std::pair<core::ErrorCode, trace::EventId>> retrying;
         core::Instant throttled_until;
         trace::Name throttled_by;
@@ -84,6 +86,7 @@ public:
         trace::EventId rebalancing = trace::no_event;
         bool was_empty = false;  ///< when that rebalance started
         core::Instant last_join;
+        bool is_syncing = false;               ///< a member has sent SyncGroup in this rebalance
         std::map<trace::Name, Member> stored;  ///< the members after the last complete rebalance
     };
     /// An active fault that affects traffic between two sets of nodes, or slows the nodes `a`.

@@ -88,6 +88,9 @@ struct Wait {
         producer_id,     ///< this idempotent producer has asked for a producer ID, and has none yet
         high_watermark,  ///< it does not advance in this partition, although the ISR is healthy
         deleted,         ///< this partition was deleted with its topic
+        election,        ///< the replicas of this partition run, but none has been elected
+        activation,      ///< a majority of the controllers is available, but none is active
+        read_replica,    ///< `who` fetches from this follower
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits

@@ -33,7 +33,8 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
             return may_continue(one, from, gap_max) && one.reason == wait.reason &&
                    one.who == wait.who && one.whom == wait.whom && one.request == wait.request &&
                    one.fault == wait.fault &&
-                   (one.reason != For::rebalance || one.setting == wait.setting) &&
+                   ((one.reason != For::rebalance && one.reason != For::session_timeout) ||
+                    one.setting == wait.setting) &&
                    (one.offset == wait.offset || one.reason == For::processing);
         });
         if (same != all.rend() &&
@@ -41,6 +42,8 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
             same->offset.reset();
             if (same->partition != wait.partition) same->partition.clear();
         }
+        if (same != all.rend() && wait.reason == For::registration && same->setting.empty())
+            std::tie(same->setting, same->value) = std::tie(wait.setting, wait.value);
         if (same != all.rend()) same->is_lost = same->is_lost || wait.is_lost;
         if (same != all.rend() && !is_unbroken(*same, from))
             same->gaps = same->gaps + (from - same->to);

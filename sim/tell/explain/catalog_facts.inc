@@ -41,9 +41,9 @@ MESSAGE(fact_sent_after_restart,
     "After its restart, {node} sent {record} again, which a broker cannot tell from a new record",
     "{node} 重启后再次发送了 {record}，Broker 无法把它与新消息区分开")
 MESSAGE(fact_sent_again,
-    "{node} called send() for {record} again, and idempotence covers only the producer's own "
-    "retries",
-    "{node} 再次为 {record} 调用了 send()，而幂等性只对生产者自己的重试有效")
+    "{node} called send() for {record} again, and even idempotence covers only the producer's own"
+    " retries",
+    "{node} 为 {record} 再次调用了 send()，而即使幂等也只覆盖生产者自己的重试")
 MESSAGE(fact_send_failed, "send() rejected {record} with {error}",
     "send() 拒绝了 {record}：{error}")
 MESSAGE(fact_send_too_large,
@@ -158,8 +158,9 @@ MESSAGE(fact_abandoned,
 MESSAGE(fact_abandoned_after_error,
     "{node} was told that {record} was rejected, and did not send it again",
     "{node} 得知 {record} 被拒绝，没有再发送")
-MESSAGE(fact_not_retriable, "{node} gave up on {record}, because it does not retry after {meaning}",
-    "{node} 遇到 {meaning} 不会重试，于是放弃了 {record}")
+MESSAGE(fact_not_retriable,
+    "{node} gave up on {record}, because it does not retry after {error}",
+    "{node} 放弃了 {record}，因为它遇到 {error} 不会重试")
 MESSAGE(fact_failed_with_transaction,
     "{record} was discarded, because its transaction had failed with {meaning}",
     "{record} 被丢弃，因为它的事务已因 {meaning} 而失败")
@@ -403,8 +404,13 @@ MESSAGE(fact_commit_reloaded,
     "committed",
     "已提交的偏移量本是 {before}，新的协调器 {node} 却加载了 {offset}")
 MESSAGE(fact_commit_unstored,
-    "{node} had sent a commit of offset {offset}, but it had not taken effect at the coordinator",
-    "{node} 已经发出偏移量 {offset} 的提交，但它没有在协调者处生效")
+    "{node} had started a commit of offset {offset}, but it had not taken effect at the "
+    "coordinator",
+    "{node} 已开始提交偏移量 {offset}，但提交没有在协调者处生效")
+MESSAGE(fact_commit_held_back,
+    "The offset of {record} could not be committed while offset {failing} waited for a retry "
+    "(on.error: park-key)",
+    "偏移量 {failing} 还在等待重试，{record} 的偏移量因此无法提交（on.error: park-key）")
 MESSAGE(fact_commit_failed, "The commit of offset {offset} by {member} failed with {meaning}",
     "{member} 提交偏移量 {offset} 失败了：{meaning}")
 MESSAGE(fact_offsets_expired,
@@ -502,8 +508,8 @@ MESSAGE(wait_follower,
 MESSAGE(wait_min_isr, "The ISR of {whom} was too small for {length}{details}",
     "{whom} 的 ISR 有 {length} 过小{details}")
 MESSAGE(wait_controller,
-    "{whom} was unavailable for {length}, so no leader or ISR could change{details}",
-    "{whom} 有 {length} 不可用，Leader 和 ISR 都无法变更{details}")
+    "{whom} was unavailable for {length}, so no metadata could change{details}",
+    "{whom} 有 {length} 不可用，元数据因此无法变更{details}")
 MESSAGE(wait_quorum,
     "The controller quorum had no majority for {length}, so no leader or ISR could "
     "change{details}",
@@ -550,12 +556,26 @@ MESSAGE(wait_connection,
     "{who} 有 {length} 在尝试连接 {whom}{details}")
 MESSAGE(wait_high_watermark,
     "The high watermark of {whom} did not advance for {length}: a leader also waits for a replica"
-    " that was caught up when it left the ISR, and checks again only on the next write or ISR "
-    "change",
-    "{whom} 的高水位有 {length} 没有前进：Leader 也会等待离开 ISR 时尚未落后的副本，并且只在下一次写入或 ISR 变更时才重新检查")
+    " that was caught up when it left the ISR",
+    "{whom} 的高水位有 {length} 没有前进：Leader 也会等待离开 ISR 时尚未落后的副本")
 MESSAGE(wait_deleted,
     "{whom} did not exist for {length}, because its topic had been deleted{details}",
     "{whom} 有 {length} 不存在，因为它的主题被删除了{details}")
+MESSAGE(wait_election,
+    "For {length}, the replicas of {whom} were running again, but none had been eligible when it "
+    "returned, and the controller retries elections only periodically",
+    "有 {length}，{whom} 的副本已重新运行，但它们回来时都没有资格当选，而控制器只会定期重试选举")
+MESSAGE(wait_activation,
+    "For {length}, the controllers had a majority but no active leader",
+    "有 {length}，控制器虽有多数派，却没有活跃的 Leader")
+MESSAGE(wait_old_session,
+    "After its restart, {whom} waited {length} to be registered and unfenced, which needs its "
+    "previous session to expire{details}",
+    "重启之后，{whom} 等了 {length} 才完成注册并解除隔离，这需要先等上一个会话过期{details}")
+MESSAGE(wait_read_replica,
+    "For {length}, {who} fetched {partition} from the follower {whom}, which serves only what it "
+    "knows to be committed{details}",
+    "{who} 有 {length} 从 Follower {whom} 拉取 {partition}，而它只提供自己确知已提交的消息{details}")
 MESSAGE(wait_retries, "{who} kept retrying a batch for {whom} for {length}{details}",
     "{who} 在 {length} 内不断重试发往 {whom} 的批次{details}")
 MESSAGE(wait_response,

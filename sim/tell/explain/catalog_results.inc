@@ -38,6 +38,9 @@ MESSAGE(head_dup_effect_emitted,
     "{who} 把 {source} 的处理结果处理了两次：先是 {record}，又是 {other}")
 MESSAGE(head_dup_log_resent, "{record} is in the log more than once, at {places}",
     "{record} 在日志中不止一份，位于{places}")
+MESSAGE(head_written_twice,
+    "{record} was written more than once, at {places}",
+    "{record} 被写入了不止一次，位于{places}")
 MESSAGE(head_dup_delivery, "{record} was delivered to {who} more than once",
     "{record} 不止一次投递给了{who}")
 MESSAGE(head_dup_effect, "{record} was processed more than once by {who}",
@@ -277,8 +280,9 @@ MESSAGE(why_fault_mitigates,
     "instead of {before}",
     "结果还取决于{fault}：去掉它重新运行，{measure} 从 {before} 变为 {after}")
 MESSAGE(why_excerpt,
-    "The run is long, so reruns cover only its first {length} and do not check for lost records",
-    "这次运行很长，所以重新运行只覆盖前 {length}，也不检查消息是否丢失")
+    "The run is long, so reruns cover only its first {length}, count only that part and can miss "
+    "lost records",
+    "这次运行很长，重新运行只覆盖前 {length}，只统计这一部分，可能漏掉丢失的消息")
 MESSAGE(why_fault_alone, "It also occurs in a rerun with only {fault}",
     "只保留{fault}重新运行，它也会出现")
 MESSAGE(why_fault_in_set, "It occurs with {fault}, which was not tested separately",
@@ -287,9 +291,9 @@ MESSAGE(why_alternative,
     "Harm of this kind also occurs with only {faults}",
     "只保留{faults} 时也会出现这类损害")
 MESSAGE(why_incidental,
-    "A rerun with --seed {seed} has such harm without {faults}, which may only have changed the "
-    "timing",
-    "用 --seed {seed} 重新运行，没有{faults}也有这类损害，它可能只是改变了时序")
+    "A rerun with seed {seed} and only {rest} has such harm too, so {faults} may only have "
+    "changed the timing",
+    "用种子 {seed} 并只保留{rest}重新运行也有这类损害，因此{faults}可能只是改变了时序")
 MESSAGE(why_acting,
     "The trace also shows waits for {faults}, but the other faults alone do similar harm",
     "轨迹还显示了对{faults}的等待，但仅凭其他故障也会造成类似的损害")
@@ -361,9 +365,9 @@ MESSAGE(tried_avoids_work,
 MESSAGE(tried_reduces, "Helps in part: with {change}, {measure} is {after} instead of {before}",
     "部分有效：改用 {change} 后，{measure} 从 {before} 变为 {after}")
 MESSAGE(tried_shifts,
-    "With {change}, {measure} is {after} instead of {before}, but that is no fix: other work is "
-    "then delayed or left undone",
-    "改用 {change} 后，{measure} 是 {after} 而不是 {before}，但这不算修复：其他工作会被延迟或没有完成")
+    "With {change}, {measure} is {after} instead of {before}, but that rerun still has long waits"
+    " or unfinished work",
+    "改用 {change} 后，{measure} 是 {after} 而不是 {before}，但这次重新运行仍有长时间的等待或未完成的工作")
 MESSAGE(tried_useless, "Tried without success: {changes}", "试过但无效：{changes}")
 MESSAGE(tried_out_of_budget,
     "Not tested, to keep the explanation fast: {changes}",
@@ -622,6 +626,15 @@ MESSAGE(word_by_timing,
 MESSAGE(word_no_partition,
     "no explicit partition",
     "不指定分区")
+MESSAGE(word_keeping,
+    "still with {faults}",
+    "仍保留{faults}")
+MESSAGE(word_about,
+    "about {length}",
+    "约 {length}")
+MESSAGE(word_failed_with,
+    "it had failed with {error}",
+    "它已因 {error} 而失败")
 MESSAGE(word_unset, "no {key}", "不设 {key}")
 MESSAGE(word_default, "the default {key}", "默认 {key}")
 MESSAGE(word_present, "the {key} setting", "{key} 设置")

@@ -48,6 +48,9 @@ MESSAGE(step_acknowledged_no_offset, "{node} reports {record} as sent, without a
     "{node} 报告 {record} 已发送，但没有偏移量")
 MESSAGE(step_failed, "{node} gives up on {record} with {error}. It was not written",
     "{node} 放弃 {record}（{error}），消息没有写入")
+MESSAGE(step_failed_wrongly,
+    "{node} gives up on {record} with {error}, and takes this send as not written",
+    "{node} 因 {error} 放弃 {record}，并认为这次发送没有写入")
 MESSAGE(step_failed_unknown,
     "{node} gives up on {record} with {error}, and cannot tell whether it was written",
     "{node} 放弃 {record}（{error}），无法确定是否已写入")

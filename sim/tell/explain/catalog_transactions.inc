@@ -57,8 +57,9 @@ MESSAGE(wait_markers,
     "which cannot start another until then",
     "协调者用了 {length} 才写完标记并完成 {whom} 的事务，在此之前它无法开始下一个事务")
 MESSAGE(wait_transaction_coordinator,
-    "For {length}, {whom} could not use its transaction coordinator",
-    "{whom} 有 {length} 无法使用它的事务协调者")
+    "For {length}, the transaction of {whom} needed a coordinator that could not be reached or "
+    "could not write",
+    "{whom} 的事务有 {length} 需要协调者，而它无法访问或无法写入")
 MESSAGE(wait_open_transaction,
     "For {length}, {who} could not read past an open transaction in {whom} "
     "(isolation.level=read_committed)",

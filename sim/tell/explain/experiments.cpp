@@ -56,7 +56,9 @@ bool precedes_its_faults(const cause::NeededFaults& needed, const Survey& survey
 
 Message message_for(const cause::FaultRole& one, bool is_main, const cause::NeededFaults& needed) {
     Message message = Message::why_fault_suffices;
-    if (one.role == FaultRole::needed) message = Message::why_fault_needed;
+    if (one.role == FaultRole::needed)
+        message =
+            needed.sufficient.empty() ? Message::why_fault_mitigates : Message::why_fault_needed;
     if (one.role == FaultRole::contributes) message = Message::why_fault_contributes;
     if ((!is_main && one.role == FaultRole::mitigates) ||
         (one.role == FaultRole::contributes && (!is_main || needed.example_differs)))
@@ -111,6 +113,9 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
         if (harm.name.starts_with("dup-") && precedes_its_faults(needed_, findings.survey)) {
             needed_.example_differs = true;
             needed_.example_needs.clear();
+            for (const cause::FaultRole& one : needed_.faults)
+                if (one.spares_example && !contains(needed_.sufficient, one.fault))
+                    needed_.example_needs.push_back(one.fault);
             needed_.example_faults.reset();
         }
         std::erase_if(needed_.faults,
@@ -149,14 +154,26 @@ bool Experiments::is_late(std::int32_t fault) const {
 
 /// Of two sets that each suffice, one may have come too late, or had no part in this run.
 bool Experiments::prefer_acting_set() {
+    // No fact cites the request for an election, so its absence from the story says nothing.
+    const auto is_election = [&](std::int32_t fault) {
+        const scenario::Fault* spec = words_.scenario.fault(fault);
+        return spec != nullptr && scenario::name_of(spec->action) == scenario::Elect::word;
+    };
     const auto fit = [&](const std::vector<std::int32_t>& faults,
                          const std::vector<std::int32_t>& others) {
         return std::pair(
             std::ranges::none_of(faults, [&](std::int32_t fault) { return is_late(fault); }),
             std::ranges::any_of(faults, [&](std::int32_t fault) {
-                return contains(involved_, fault) && !contains(others, fault);
+                return (contains(involved_, fault) || is_election(fault)) &&
+                       !contains(others, fault);
             }));
     };
+    for (const cause::FaultRole& one : needed_.faults)
+        if (one.spares_example && !needed_.alternative.empty() &&
+            contains(needed_.sufficient, one.fault) && !contains(needed_.alternative, one.fault)) {
+            is_alternative_idle_ = true;
+            return false;
+        }
     const auto first = fit(needed_.sufficient, needed_.alternative);
     const auto second = fit(needed_.alternative, needed_.sufficient);
     if (needed_.alternative.empty() || first == second) return false;
@@ -170,7 +187,9 @@ bool Experiments::prefer_involved(cause::Lab& lab) {
     std::vector<std::int32_t> acting;
     bool adds = false, drops = false;
     for (const cause::FaultRole& one : needed_.faults) {
-        const bool acts = contains(involved_, one.fault) || one.role == FaultRole::needed;
+        const bool acts = contains(involved_, one.fault) ||
+                          (one.spares_example && contains(needed_.sufficient, one.fault)) ||
+                          one.role == FaultRole::needed;
         if (acts) acting.push_back(one.fault);
         if (acts != contains(needed_.sufficient, one.fault)) (acts ? adds : drops) = true;
     }
@@ -182,11 +201,14 @@ bool Experiments::prefer_involved(cause::Lab& lab) {
     return is_alternative_idle_ = true;
 }
 
-/// A fault after the harm only matters to a rerun, which would end too early without it.
+/// A fault after the harm only keeps a rerun from ending early, or adds other cases.
 bool Experiments::drop_late_faults() {
     std::vector<std::int32_t> timely = needed_.sufficient;
     for (const cause::FaultRole& one : needed_.faults)
-        if (one.role == FaultRole::redundant && !one.spares_example && is_late(one.fault))
+        if (one.role != FaultRole::needed && one.without && !one.spares_example &&
+            (is_late(one.fault) ||
+             (one.role == FaultRole::contributes && harm_.kind == cause::Harm::Kind::failed_sends &&
+              !contains(awaited_, one.fault))))
             std::erase(timely, one.fault);
     if (timely.empty() || timely == needed_.sufficient) return false;
     needed_.sufficient = std::move(timely);
@@ -219,6 +241,12 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
     if (prefer_involved(lab)) return true;
     incidental_ = cause::find_incidental_faults(lab, excerpt_ ? excerpt_->harm : harm_,
                                                 needed_.sufficient, involved_);
+    // Their removal from this very run says more than a rerun that lacks other faults too.
+    if (incidental_.seed == words_.scenario.seed &&
+        std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
+            return one.role == FaultRole::needed && contains(incidental_.faults, one.fault);
+        }))
+        incidental_ = {};
     if (incidental_.faults.empty()) return !needed_.is_minimal;
     std::erase_if(needed_.sufficient,
                   [&](std::int32_t fault) { return contains(incidental_.faults, fault); });
@@ -287,6 +315,14 @@ std::vector<std::int32_t> Experiments::blamed() const {
     return known.empty() ? needed_.sufficient : known;
 }
 
+std::string Experiments::kept_repairs(const std::vector<std::int32_t>& faults) const {
+    std::vector<std::int32_t> kept;
+    for (const std::int32_t repair : needed_.repairs)
+        if (!contains(faults, repair)) kept.push_back(repair);
+    return words_.aside(
+        kept.empty() ? "" : words_.say(Message::word_keeping, {{"faults", fault_list(kept)}}));
+}
+
 std::string Experiments::main_faults() const {
     std::vector<std::int32_t> common, first, second = needed_.alternative;
     for (const std::int32_t fault : blamed())
@@ -312,8 +348,14 @@ std::string Experiments::own_faults() const { return described(own()); }
 
 std::string Experiments::acting_faults() const {
     const std::vector<std::int32_t> main = own().empty() ? blamed() : own();
+    if (!main.empty() && own().empty() && needed_.example_differs && !involved_.empty() &&
+        std::ranges::find_first_of(involved_, main) == involved_.end()) {
+        const std::set<std::int32_t> cited(involved_.begin(), involved_.end());
+        return described({cited.begin(), cited.end()});
+    }
     if (main.empty() || std::ranges::all_of(awaited_, [&](std::int32_t fault) {
-            return contains(main, fault) || (own().empty() && contains(needed_.alternative, fault));
+            return contains(main, fault) ||
+                   (own().empty() && !is_alternative_idle_ && contains(needed_.alternative, fault));
         }))
         return {};
     std::vector<std::int32_t> acting;
@@ -372,11 +414,12 @@ Arguments Experiments::measured(std::int64_t value) const {
 }
 
 std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::int32_t>& own) const {
-    Sentence first{.text =
-                       words_.sentence(words_.say(!needed_.example_faults ? Message::why_own_needs
-                                                  : harm_.stall           ? Message::why_own_stall
-                                                                          : Message::why_own_faults,
-                                                  {{"faults", described(own)}}))};
+    Sentence first{
+        .text = words_.sentence(words_.say(
+            !needed_.example_faults ? Message::why_own_needs
+            : harm_.stall           ? Message::why_own_stall
+                                    : Message::why_own_faults,
+            {{"faults", described(own) + (needed_.example_faults ? kept_repairs(own) : "")}}))};
     for (const auto& [fault, firings] : findings_.survey.firings)
         if (contains(own, fault)) first.events.push_back(firings.first);
     const std::string others =
@@ -384,6 +427,14 @@ std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::in
     std::vector<Sentence> sentences{first, {.text = words_.sentence(others)}};
     if (excerpt_) sentences.push_back({.text = extent()});
     return sentences;
+}
+
+Sentence Experiments::incidental_sentence() const {
+    const Arguments arguments{
+        {"rest", fault_list(needed_.sufficient) + kept_repairs(needed_.sufficient)},
+        {"faults", described(incidental_.faults)},
+        {"seed", std::to_string(incidental_.seed)}};
+    return {.text = words_.sentence(words_.say(Message::why_incidental, arguments))};
 }
 
 std::vector<Sentence> Experiments::fault_sentences() const {
@@ -434,15 +485,12 @@ std::vector<Sentence> Experiments::fault_sentences() const {
             fired != findings_.survey.firings.end())
             sentences.back().events = {fired->second.first};
     }
-    if (!incidental_.faults.empty())
-        add(incidental_.seed == words_.scenario.seed ? Message::why_similar_without
-                                                     : Message::why_incidental,
-            {{"faults", described(incidental_.faults)},
-             {"seed", std::to_string(incidental_.seed)}});
+    if (!incidental_.faults.empty()) sentences.push_back(incidental_sentence());
     if (!main.empty() && needed_.without_any > 0 && harm_.kind == cause::Harm::Kind::check)
         add(Message::why_others_without_faults, measured(needed_.without_any.value_or(0)));
     if (!needed_.alternative.empty())
-        add(Message::why_alternative, {{"faults", fault_list(needed_.alternative)}});
+        add(Message::why_alternative,
+            {{"faults", fault_list(needed_.alternative) + kept_repairs(needed_.alternative)}});
     if (!awaited.empty() && !needs_no_fault())
         add(Message::why_acting, {{"faults", fault_list(awaited)}});
     if (!shifting.empty() && !needs_no_fault())

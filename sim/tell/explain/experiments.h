@@ -59,6 +59,9 @@ private:
     std::string described(const std::vector<std::int32_t>& faults) const;
     std::string fault_list(const std::vector<std::int32_t>& faults) const;
     std::string side_effects(const cause::Attempt& attempt) const;
+    /// Names the starts and heals that a rerun with only `faults` also has.
+    std::string kept_repairs(const std::vector<std::int32_t>& faults) const;
+    Sentence incidental_sentence() const;
     bool drop_bystanders();
     bool is_late(std::int32_t fault) const;
     bool prefer_acting_set();

@@ -26,6 +26,10 @@ std::string placements_text(const std::vector<Placement>& placements, const Word
     return words.list(items);
 }
 
+bool is_partly_deleted(const cause::Harm& harm, const Fate& fate) {
+    return harm.name == Check::dup_log && fate.readable.size() < 2;
+}
+
 Message violation_message(const cause::Harm& harm, const Subject& subject, const Slice& slice,
                           const Words& words) {
     const Fate* fate = slice.trail.fates.empty() ? nullptr : &slice.trail.fates.front();
@@ -36,6 +40,7 @@ Message violation_message(const cause::Harm& harm, const Subject& subject, const
         return Message::head_dup_log_emitted;
     if (harm.name == Check::dup_effect && slice.trail.fates.size() > 1)
         return Message::head_dup_effect_emitted;
+    if (is_partly_deleted(harm, *fate)) return Message::head_written_twice;
     if (harm.name == Check::dup_log && fate->sends > 1) return Message::head_dup_log_resent;
     if (fate->is_aborted && fate->readable.empty() && !words.is_real(fate->id.client)) {
         if (harm.name == Check::ghost_effect) return Message::head_row_aborted;
@@ -72,7 +77,10 @@ std::string violation_text(const cause::Harm& harm, const Subject& subject, cons
         arguments.emplace_back("source", seen.records.empty() ? "" : seen.records.front());
         arguments.emplace_back("other", fates.back().label);
         arguments.emplace_back("sender", words.name(fates.front().id.client));
-        arguments.emplace_back("places", placements_text(fates.front().readable, words));
+        arguments.emplace_back("places", placements_text(is_partly_deleted(harm, fates.front())
+                                                             ? fates.front().writes
+                                                             : fates.front().readable,
+                                                         words));
     }
     std::string text = words.say(violation_message(harm, subject, slice, words), arguments);
     if (harm.amount > 1)

@@ -49,6 +49,9 @@ Slicer::Slicer(TraceReader& reader, const Words& words, const Focus& focus)
             ahead.polls.emplace_back(touch.place, event.node);
         if (const auto* response = std::get_if<trace::ProduceAnswered>(&event.payload))
             ahead.errors.insert(response->error);
+        if (const auto* write = std::get_if<trace::BatchAppended>(&event.payload);
+            write && write->role == trace::Role::leader)
+            ahead.last_write = touch.place;
     }
     aspects_ = focus.aspects & possible_aspects(fates);
     // A send has failed even if a later one of the same record succeeded.
@@ -141,6 +144,10 @@ void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
                   const Arguments& arguments) {
     if ((aspects & aspects_) == 0) return;
     if (place_ > focus_.failed_at && message != Message::fact_connection_timed_out) return;
+    // Nothing that a producer does after the last write explains a duplicate.
+    if ((aspects & aspects_) == aspect::rewritten && (aspects & aspect::reread) == 0 &&
+        record_ != no_record && place_ > progress().last_write && !members_.contains(event_->node))
+        return;
     // An aborted record is still in the log, whatever has happened to some of its replicas.
     if ((aspects & aspects_) == aspect::erased && (aspects & aspect::undecided) == 0 &&
         record_ != no_record && fate().is_aborted)

@@ -58,6 +58,7 @@ private:
         std::map<trace::BatchNumber, std::pair<trace::Name, std::int32_t>> awaited;
         Place kept_at = no_place;  ///< the write of the first copy in the final log
         std::int32_t kept_request = 0;
+        Place last_write = 0;                              ///< by a leader, in the whole run
         std::int64_t queued_behind = 0;                    ///< other records, at its last send
         std::set<core::ErrorCode> errors;                  ///< of all responses in the run
         std::vector<std::pair<Place, trace::Name>> polls;  ///< in the whole run
@@ -81,6 +82,7 @@ private:
         std::optional<Step> commit;  ///< the last one, if it has not been told
         trace::Name owner;
         core::Offset position{-1};
+        std::set<core::Offset> parked;  ///< records that have failed, and wait for a retry
     };
     struct Firing {
         trace::FaultFired fact;
@@ -99,8 +101,8 @@ private:
         bool has_ended = false;   ///< for its application
         bool is_decided = false;  ///< by its coordinator
         bool has_failed = false;
-        bool is_forced = false;  ///< by a timeout or a newer producer
-        bool is_orphan = false;  ///< the process that began it has ended
+        Place forced_at = no_place;  ///< by a timeout or a newer producer
+        bool is_orphan = false;      ///< the process that began it has ended
         /// Its first and last offset in each partition.
         std::map<trace::Partition, std::pair<core::Offset, core::Offset>> spans = {};
     };
@@ -318,9 +320,11 @@ private:
     std::map<trace::MessageId, std::pair<trace::Name, trace::Name>> fetches_;  ///< in flight
     std::map<std::pair<trace::Name, trace::Name>, std::int32_t>
         hindered_;  ///< Fetch traffic, by this fault
-    std::map<trace::Name, std::pair<std::int64_t, bool>>
-        aborts_;                     ///< since the last poll; scripted?
-    std::set<trace::Name> failing_;  ///< producers whose open transaction has failed
+    /// The transaction that each client aborted since its last poll, and why.
+    std::map<trace::Name, std::pair<std::int64_t, std::string>> aborts_;
+    std::map<trace::Name, Fact> forced_aborts_;  ///< of open transactions that are not followed yet
+    std::map<trace::Name, core::ErrorCode>
+        failing_;  ///< producers whose open transaction has failed
     const trace::Event* event_ = nullptr;
     static constexpr std::size_t no_record = SIZE_MAX;
     std::size_t record_ = no_record;

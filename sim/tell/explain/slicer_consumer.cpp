@@ -65,6 +65,10 @@ void Slicer::interrupt_reading(trace::Name node, const std::string& event,
         offset_ = state.offset;
         const Arguments arguments{
             {"event", event}, {"member", words_.name(node)}, {"committed", cursor.committed}};
+        if (holder->second && !cursor.parked.empty() && *cursor.parked.begin() < state.offset &&
+            cursor.committed <= *cursor.parked.begin())
+            note(aspect::reread, 3, Message::fact_commit_held_back,
+                 {{"failing", *cursor.parked.begin()}});
         const std::size_t facts = slice_.facts.size();
         const bool is_unfinished = !holder->second && processes(node);
         if (is_unfinished)
@@ -140,6 +144,15 @@ void Slicer::on(const trace::RecordTaken&) {
 }
 
 void Slicer::on(const trace::RecordProcessed& fact) {
+    if (const std::string* group = concerns(fact.partition) ? group_of(event_->node) : nullptr) {
+        const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
+        std::set<core::Offset>& parked = cursors_[{*group, fact.partition}].parked;
+        parked.erase(fact.offset);
+        if (fact.failed && client != nullptr && client->consumer &&
+            client->consumer->process.on_error == scenario::OnError::park_key &&
+            client->consumer->process.commit.when == scenario::Commit::When::after)
+            parked.insert(fact.offset);
+    }
     if (progress_.empty() && focus_.decisive.contains(event_->id))
         tell(fact.failed ? Message::step_failed_offset : Message::step_processed_offset);
 }
@@ -304,9 +317,7 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
     if (const auto last = aborts_.find(event_->node);
         how == Message::moved_by_seek && last != aborts_.end()) {
         how = Message::moved_after_abort;
-        abort = {{"number", last->second.first},
-                 {"how",
-                  words_.aside(last->second.second ? words_.say(Message::word_as_scripted) : "")}};
+        abort = {{"number", last->second.first}, {"how", words_.aside(last->second.second)}};
     }
     const unsigned aspects = goes_back ? aspect::reread : aspect::skipped;
     if (fact.from < core::Offset{0} && (is_automatic || policy == "committed") &&
@@ -314,8 +325,9 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
         note(aspects, 3, Message::fact_commit_missing, {{"committed", committed}});
     const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
     const core::Offset before = cursors_[{group, fact.partition}].position;
-    const bool forgets = how == Message::moved_without_commit && before >= core::Offset{0} &&
-                         committed < core::Offset{0};
+    // A stored offset would not have brought back a record that is deleted.
+    const bool forgets = !progress().was_removed && how == Message::moved_without_commit &&
+                         before >= core::Offset{0} && committed < core::Offset{0};
     if (forgets && goes_past && before <= offset_)
         note(aspects, 3, Message::fact_position_forgotten, {{"before", before}});
     if (forgets && client != nullptr && client->consumer &&

@@ -216,6 +216,10 @@ void Slicer::on(const trace::LeaderStarted& fact) {
         if (!writing.first_write || writing.first_write->partition != fact.partition ||
             writing.was_removed || contains(writing.replicas, event_->node, &Replica::node))
             return;
+        // It was already truncated everywhere, to match an earlier leader.
+        if (writing.replicas.empty() &&
+            noted_.contains({Message::fact_truncated, record_, writing.writer}))
+            return;
         if (!noted_.insert({Message::step_leader_lacks, record_, trace::Name{}}).second) return;
         tell(fact.log_end_offset > writing.first_write->base_offset ? Message::step_leader_diverges
                                                                     : Message::step_leader_lacks);

@@ -279,7 +279,9 @@ void Slicer::about(const trace::BatchFailed& fact) {
         return note(unwritten, 2,
                     is_certain ? Message::fact_abandoned_after_error : Message::fact_abandoned);
     }
-    tell(is_certain ? Message::step_failed : Message::step_failed_unknown);
+    tell(is_certain && !fate().writes.empty() && sending.first_write ? Message::step_failed_wrongly
+         : is_certain                                                ? Message::step_failed
+                      : Message::step_failed_unknown);
     const std::string sender = words_.name(event_->node);
     const scenario::ProducerSpec* producer = producer_called(words_, event_->node);
     const std::string retries = words_.setting(sender, "retries", "2147483647");
@@ -289,6 +291,11 @@ void Slicer::about(const trace::BatchFailed& fact) {
         event_->time - (start == batch_starts_.end() ? sending.sent : start->second);
     const bool has_expired = age.ns / 1'000'000 >= scenario::parse_integer(timeout).value_or(0);
     const Followed* own = latest_transaction();
+    // The batch would have expired whatever became of its transaction.
+    for (Fact& earlier : slice_.facts)
+        if (has_expired && aspects_ == unwritten && focus_.nodes.empty() && own != nullptr &&
+            earlier.place == own->forced_at)
+            earlier.weight = 1;
     Message why = Message::fact_not_retriable;
     if (producer != nullptr && producer->close_timeout &&
         fact.error == ErrorCode::unknown_server_error)

@@ -30,9 +30,18 @@ Arguments Slicer::arguments_of(const Followed& transaction, const Words& words) 
 }
 
 void Slicer::follow_transaction(bool is_output) {
+    // How a record got into the log does not explain why a consumer went back to it.
+    if (aspects_ == aspect::reread && !is_output && progress_.size() == 1) return;
     const auto open = begun_.find(event_->node);
     if (open == begun_.end()) return;
     transactions_.push_back({event_->node, open->second, record_, is_output});
+    // The client does not know yet that its coordinator has ended this transaction.
+    if (const auto forced = forced_aborts_.extract(event_->node);
+        forced && (aspects_ & of_outcome) != 0 && place_ <= focus_.failed_at &&
+        transactions_.size() == 1) {
+        slice_.facts.push_back(forced.mapped());
+        transactions_.back().forced_at = forced.mapped().place;
+    }
     tell(is_output ? Message::step_output_in_transaction : Message::step_in_transaction,
          arguments_of(transactions_.back(), words_));
 }
@@ -130,7 +139,8 @@ void Slicer::about(const trace::MarkerAppended& fact) {
     if (fact.commit && own->asked_commit != true)
         note(of_outcome, 3, Message::fact_wrong_commit_marker, arguments);
     else if (!fact.commit)
-        note(of_outcome, own->is_forced || (own->is_decided && own->asked_commit != true) ? 2 : 3,
+        note(of_outcome,
+             own->forced_at != no_place || (own->is_decided && own->asked_commit != true) ? 2 : 3,
              Message::fact_abort_marker, arguments);
 }
 
@@ -138,6 +148,7 @@ void Slicer::on(const trace::TxnBegun& fact) {
     begun_[event_->node] = fact;
     begun_at_[event_->node] = event_->time;
     failing_.erase(event_->node);
+    forced_aborts_.erase(event_->node);
 }
 
 void Slicer::note_timeout(trace::Name client) {
@@ -164,7 +175,10 @@ void Slicer::on(const trace::TxnEnding& fact) {
     const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
     const bool is_scripted = !failing_.contains(event_->node) && client != nullptr &&
                              is_told_to_abort(*client, fact.transaction);
-    if (!fact.commit) aborts_[event_->node] = {fact.transaction, is_scripted};
+    std::string why = is_scripted ? words_.say(Message::word_as_scripted) : "";
+    if (const auto failed = failing_.find(event_->node); failed != failing_.end())
+        why = words_.say(Message::word_failed_with, {{"error", core::to_string(failed->second)}});
+    if (!fact.commit) aborts_[event_->node] = {fact.transaction, why};
     for_own_transaction(fact.transaction, [&](Followed& own) {
         own.asked_commit = fact.commit;
         tell(fact.commit ? Message::step_asks_commit : Message::step_asks_abort,
@@ -176,8 +190,7 @@ void Slicer::on(const trace::TxnEnding& fact) {
         if (own.is_decided && !goes_on) return;
         Arguments arguments = arguments_of(own, words_);
 
-        arguments.emplace_back(
-            "how", words_.aside(is_scripted ? words_.say(Message::word_as_scripted) : ""));
+        arguments.emplace_back("how", words_.aside(why));
         note(of_outcome, goes_on ? Fact::weight_max : 2,
              goes_on ? Message::fact_aborts_without_rewind : Message::fact_aborts, arguments);
     });
@@ -202,7 +215,7 @@ void Slicer::on(const trace::TxnEnded& fact) {
 }
 
 void Slicer::on(const trace::TxnFailed& fact) {
-    failing_.insert(event_->node);
+    failing_.try_emplace(event_->node, fact.error);
     const Message message =
         fact.fatal ? Message::step_producer_unusable : Message::step_transaction_failed;
     const std::size_t told = steps_.size();
@@ -242,10 +255,13 @@ void Slicer::on(const trace::TxnChanged& fact) {
         fact.cause == trace::TxnCause::fenced || fact.cause == trace::TxnCause::timeout;
     // A client that stops is told why, whichever records it had.
     for (const auto& [client, open] : begun_) {
-        if (!is_forced || open.transactional_id != fact.transactional_id ||
-            !focus_.nodes.contains(client))
-            continue;
+        if (!is_forced || open.transactional_id != fact.transactional_id) continue;
         const Arguments arguments = arguments_of({client, open}, words_);
+        if (!focus_.nodes.contains(client)) {
+            forced_aborts_[client] = {
+                place_, Fact::weight_max, words_.state(forced, arguments, event_), {event_->id}};
+            continue;
+        }
         tell(forced, arguments);
         note(aspect::all, Fact::weight_max, forced, arguments);
         if (fact.cause == trace::TxnCause::timeout) note_timeout(client);
@@ -258,7 +274,7 @@ void Slicer::on(const trace::TxnChanged& fact) {
         },
         [&](Followed& own) {
             own.is_decided = true;
-            own.is_forced = is_forced;
+            if (is_forced) own.forced_at = place_;
             const Arguments arguments = arguments_of(own, words_);
             if (is_forced) {
                 tell(forced, arguments);

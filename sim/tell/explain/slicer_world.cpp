@@ -83,13 +83,18 @@ bool Slicer::tell_node(Message message, const Arguments& arguments) {
     // These faults take a node down later, at a disk operation.
     const bool is_armed =
         (message == Message::step_crashed || message == Message::step_halted) &&
-        firing == nullptr && std::ranges::any_of(firings_, [&](const auto& entry) {
+        firing_behind() == nullptr && is_server &&
+        std::ranges::any_of(firings_, [&](const auto& entry) {
             const std::string action = words_.name(entry.second.fact.action);
             return focus_.needed_faults.contains(entry.first) &&
                    (action == scenario::CrashAt::word || action == scenario::DiskError::word);
         });
     if (!follows(event_->node) && !((is_needed || is_armed) && is_server)) return false;
     tell(message, arguments);
+    if (is_armed) {
+        steps_.back().needed = true;
+        steps_.back().variety = words_.name(event_->node);
+    }
     if (firing == nullptr) return true;
     Step& told = steps_.back();
     told.sentence.text += words_.aside(words_.fault(firing->fact.fault));

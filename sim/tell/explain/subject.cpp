@@ -139,6 +139,7 @@ private:
     void follow_outputs(const cause::Harm& harm);
     void borrow_consumer();
     core::Instant end_of_process(trace::Name node, Place place);
+    cause::Stall wait_for_result(const Trail& trail);
     void find_wait();
     void invariant(const cause::Harm& harm);
     void unreadable();
@@ -272,6 +273,56 @@ core::Instant Locator::end_of_process(trace::Name node, Place place) {
     return findings_.survey.end;
 }
 
+/// From the send of a record until its result, or until its producer is gone.
+cause::Stall Locator::wait_for_result(const Trail& trail) {
+    using namespace aspect;
+    const Focus& about = subject_.focus;
+    const Fate& fate = trail.fates.front();
+    cause::Stall wait{.subject = Stalled::producer, .name = words_.name(fate.id.client)};
+    if (fate.partition.topic != trace::Name{}) wait.partition = words_.partition(fate.partition);
+    wait.from = wait.to = reader_.at(fate.first).time;
+    const bool is_duplicate = (about.aspects & rewritten) != 0;
+    std::optional<Place> pending;
+    bool was_sent = false, is_written = false;
+    for (const Touch& touch : trail.touches) {
+        const trace::Event& event = reader_.at(touch.place);
+        is_written |= std::holds_alternative<trace::BatchAppended>(event.payload);
+        if (event.node != fate.id.client ||
+            std::holds_alternative<trace::AlarmRaised>(event.payload))
+            continue;
+        wait.to = event.time;
+        // No event marks the start of a blocked send(), but it lasted max.block.ms.
+        if (const auto* refused = std::get_if<trace::RecordRefused>(&event.payload);
+            refused != nullptr && refused->error == core::ErrorCode::request_timed_out) {
+            const auto limit =
+                scenario::parse_integer(words_.setting(wait.name, "max.block.ms", "60000"));
+            const std::int64_t blocked = std::min(limit.value_or(0), event.time.ns / 1'000'000);
+            wait.from = std::min(wait.from, event.time - core::milliseconds(blocked));
+        }
+        // A duplicate is decided once a record that is already written has to be retried.
+        if (is_duplicate && is_written && fate.sends == 1 &&
+            std::holds_alternative<trace::BatchRetried>(event.payload)) {
+            pending.reset();
+            break;
+        }
+        if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
+            // Until then, the record was not in the producer.
+            if (!std::exchange(was_sent, true)) wait.from = event.time;
+            pending = touch.place;
+            if (is_duplicate) wait.partition = words_.partition(sent->partition);
+        }
+        if (std::holds_alternative<trace::BatchAcknowledged>(event.payload) ||
+            std::holds_alternative<trace::BatchFailed>(event.payload)) {
+            pending.reset();
+            // Only the first send can explain why there was a second one.
+            if (is_duplicate || about.aspects == unwritten) break;
+        }
+    }
+    if (pending && !words_.is_real(fate.id.client))
+        wait.to = std::max(wait.to, end_of_process(fate.id.client, *pending));
+    return wait;
+}
+
 /// The time for which the first record waited: for a consumer, or else for its acknowledgment.
 void Locator::find_wait() {
     const Focus& about = subject_.focus;
@@ -290,41 +341,7 @@ void Locator::find_wait() {
         subject_.focus.aspects = reread;
         return;
     }
-    cause::Stall wait{.subject = Stalled::producer, .name = words_.name(fate.id.client)};
-    if (fate.partition.topic != trace::Name{}) wait.partition = words_.partition(fate.partition);
-    wait.from = wait.to = reader_.at(fate.first).time;
-    const bool is_duplicate = (about.aspects & rewritten) != 0;
-    std::optional<Place> pending;
-    bool was_sent = false;
-    for (const Touch& touch : trail.touches) {
-        const trace::Event& event = reader_.at(touch.place);
-        if (event.node != fate.id.client ||
-            std::holds_alternative<trace::AlarmRaised>(event.payload))
-            continue;
-        wait.to = event.time;
-        // No event marks the start of a blocked send(), but it lasted max.block.ms.
-        if (const auto* refused = std::get_if<trace::RecordRefused>(&event.payload);
-            refused != nullptr && refused->error == core::ErrorCode::request_timed_out) {
-            const auto limit =
-                scenario::parse_integer(words_.setting(wait.name, "max.block.ms", "60000"));
-            const std::int64_t blocked = std::min(limit.value_or(0), event.time.ns / 1'000'000);
-            wait.from = std::min(wait.from, event.time - core::milliseconds(blocked));
-        }
-        if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
-            // Until then, the record was not in the producer.
-            if (!std::exchange(was_sent, true)) wait.from = event.time;
-            pending = touch.place;
-            if (is_duplicate) wait.partition = words_.partition(sent->partition);
-        }
-        if (std::holds_alternative<trace::BatchAcknowledged>(event.payload) ||
-            std::holds_alternative<trace::BatchFailed>(event.payload)) {
-            pending.reset();
-            // Only the first send can explain why there was a second one.
-            if (is_duplicate || about.aspects == unwritten) break;
-        }
-    }
-    if (pending && !words_.is_real(fate.id.client))
-        wait.to = std::max(wait.to, end_of_process(fate.id.client, *pending));
+    cause::Stall wait = wait_for_result(trail);
     if (about.aspects == delayed && !about.consumer.empty()) {
         const bool is_group = words_.consumer(about.consumer) != about.consumer;
         wait.subject = is_group ? Stalled::group : Stalled::consumer;

@@ -29,7 +29,8 @@ Message message_for(const cause::Wait& wait) {
         case For::producer_id: return Message::wait_producer_id;
         case For::quorum: return Message::wait_quorum;
         case For::fencing: return Message::wait_fencing;
-        case For::registration: return Message::wait_registration;
+        case For::registration:
+            return wait.setting.empty() ? Message::wait_registration : Message::wait_old_session;
         case For::down: return Message::wait_down;
         case For::stopped: return Message::wait_stopped;
         case For::paused: return Message::wait_paused;
@@ -53,6 +54,9 @@ Message message_for(const cause::Wait& wait) {
         case For::connection: return Message::wait_connection;
         case For::high_watermark: return Message::wait_high_watermark;
         case For::deleted: return Message::wait_deleted;
+        case For::election: return Message::wait_election;
+        case For::activation: return Message::wait_activation;
+        case For::read_replica: return Message::wait_read_replica;
         case For::retries: return Message::wait_retries;
     }
     return Message::wait_down;
@@ -116,6 +120,7 @@ struct WaitTeller {
     TraceReader& reader;
     const Words& words;
     const std::set<std::int32_t>& irrelevant_faults;
+    core::Instant start;
     core::Duration whole;
     std::vector<Fact> facts;
     std::set<std::tuple<cause::Wait::For, std::string, trace::EventId>> conditions = {};
@@ -178,6 +183,9 @@ struct WaitTeller {
         if (has_gaps || is_cut || wait.gaps.ns > 0)
             length = words.say(has_gaps ? Message::word_in_total : Message::word_at_least,
                                {{"length", length}});
+        if (wait.reason == cause::Wait::For::rebalance && !wait.setting.empty() &&
+            wait.from > start && !has_gaps)
+            length = words.say(Message::word_about, {{"length", duration_text(wait.length())}});
         if (const auto outage = outage_of(reader, wait)) length = duration_text(*outage);
         std::vector<std::string> details;
         if (!wait.value.empty())
@@ -208,7 +216,7 @@ struct WaitTeller {
 
 std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, const Words& words,
                              const std::set<std::int32_t>& irrelevant_faults) {
-    WaitTeller teller{reader, words, irrelevant_faults, stall.length(), {}};
+    WaitTeller teller{reader, words, irrelevant_faults, stall.from, stall.length(), {}};
     teller.add(cause::find_waits(reader, words.scenario, stall), stall.from, stall.to, true, 0);
     return std::move(teller.facts);
 }
