@@ -444,10 +444,13 @@ Report Run::report() {
     const scenario::Scenario whole = judged_scenario();
     const ClientHistory& history = observers_.history();
     const Invariants& invariants = observers_.invariants();
+    const Promise unsettled = invariants.unjudged(Invariant::conv).value_or(Promise{});
     const RunEnding ending{.settled = has_ended() && scenario_.settle != scenario::Settle::none,
                            .impairments = impairments_,
                            .writable = invariants.writable(),
-                           .losses = invariants.losses_without_leader()};
+                           .losses = invariants.losses_without_leader(),
+                           .unsettled_because = unsettled.because,
+                           .unsettled_topic = unsettled.subject};
     Judgement judgement = judgement_of(whole, world_.names(), history, invariants);
     if (has_ended()) judgement.stored = batches_on_disks(world_, whole, history);
     const Allowances allowances(whole, history, world_.names(), invariants.circumstances(), ending);

@@ -30,6 +30,19 @@ bool reads_damaged_follower(const RunRecord& run, trace::Partition partition,
     });
 }
 
+/// Did the record fail because a fault turned the response to its write into an error?
+Allowance was_misinformed(const RunRecord& run, RecordSlot record, PartitionIndex partition) {
+    const trace::Name answer = run.name_of(scenario::Answer::word);
+    if (!record || answer == trace::Name{}) return {};
+    const trace::Name producer = run.history.clients()[record.client].name;
+    const std::vector<RunRecord::Write> writes = run.writes_of(record, partition);
+    for (const auto& [action, client, log, event] : run.incidents.failed_by_fault)
+        if (action == answer && client == producer && log == run.history.partitions()[partition] &&
+            !writes.empty() && writes.front().batch->event < event)
+            return {because::response_replaced, std::string(run.names.text(producer))};
+    return {};
+}
+
 }  // namespace
 
 bool is_about_consumers(Check check) {
@@ -147,7 +160,9 @@ Allowance Allowances::by_record(Check check, const std::string& scope, const Cas
         case Check::dup_log: return written_twice(one);
         case Check::order_log: return written_late(one);
         case Check::inconsistent_offset: return inconsistent_offset(one);
-        case Check::failed_but_visible: return {};
+        case Check::failed_but_visible:
+            return one.is_hypothetical ? Allowance{}
+                                       : was_misinformed(run_, one.record, one.partition);
         case Check::divergent:
             if (!run_.incidents.damaged_replicas.contains(partition)) return {};
             return {because::disk_broke_contract, run_.partition_name(partition)};

@@ -149,6 +149,8 @@ inline constexpr std::string_view shared_client_id = "several producers share a 
 // Events during the run that void a guarantee.
 inline constexpr std::string_view disk_broke_contract =
     "a disk lost or corrupted data that it had acknowledged";
+inline constexpr std::string_view response_replaced =
+    "a fault replaced a successful response with an error";
 inline constexpr std::string_view committed_records_lost = "committed records were lost";
 inline constexpr std::string_view too_many_replicas_failed =
     "at least min.insync.replicas replicas failed together, and one lost data";

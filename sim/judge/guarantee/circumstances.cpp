@@ -81,6 +81,23 @@ void note_incident(const trace::Event& event, const trace::OffsetsExpired& fact,
 
 void note_incident(const trace::Event& event, const trace::FaultFired& fact, Incidents& all) {
     all.faults_fired[{fact.action, fact.target}].push_back(event.id);
+    all.fault_actions[fact.fault] = fact.action;
+}
+
+void note_touched_response(const trace::Event& event, Incidents& all) {
+    if (const auto* touch = std::get_if<trace::FaultTouched>(&event.payload)) {
+        if (touch->what == trace::Touched::message)
+            all.touched_messages.try_emplace(touch->message, all.fault_actions[touch->fault]);
+    } else if (const auto* lost = std::get_if<trace::MessageLost>(&event.payload)) {
+        all.touched_messages.erase(lost->message);
+    } else if (const auto* got = std::get_if<trace::MessageDelivered>(&event.payload)) {
+        if (const auto hit = all.touched_messages.extract(got->message))
+            all.touched_delivery = {event.id, hit.mapped()};
+    } else if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload)) {
+        if (event.cause == all.touched_delivery.first)
+            all.failed_by_fault.insert(
+                {all.touched_delivery.second, event.node, failed->partition, event.id});
+    }
 }
 
 void note_effect_time(const trace::Event& event, Incidents& all) {
@@ -221,6 +238,7 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
         request->api == core::ApiKey::produce && request->kind == trace::Kind::request)
         circumstances.incidents.busy_at_end.insert(event.node);
     Incidents& all = circumstances.incidents;
+    if (!all.fault_actions.empty()) note_touched_response(event, all);
     visit_handled(event.payload,
                   [&](const auto& fact) -> decltype(note_incident(event, fact, all)) {
                       note_incident(event, fact, all);

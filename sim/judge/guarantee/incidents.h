@@ -119,6 +119,13 @@ struct Incidents {
     std::map<std::pair<trace::Name, trace::Partition>, std::vector<trace::EventId>> offsets_expired;
     /// Group, topic and client of every stored commit. One that a coordinator loaded has no client.
     std::set<std::tuple<trace::Name, trace::Name, trace::Name>> committers;
+    /// The action of each fault that has fired, and of the one that hit a message in flight.
+    std::map<std::int32_t, trace::Name> fault_actions;
+    std::map<trace::MessageId, trace::Name> touched_messages;
+    std::pair<trace::EventId, trace::Name> touched_delivery;  ///< the last one
+    /// Batches that failed over a response that a fault had hit: action, producer, partition.
+    std::set<std::tuple<trace::Name, trace::Name, trace::Partition, trace::EventId>>
+        failed_by_fault;
     /// By action and target, as in `fault.fired`: when such a fault fired, in order.
     std::map<std::pair<trace::Name, trace::Name>, std::vector<trace::EventId>> faults_fired;
 

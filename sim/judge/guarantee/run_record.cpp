@@ -418,6 +418,15 @@ Allowance RunRecord::unfinished(std::span<const trace::Name> clients,
             losses_[i].event == trace::no_event &&
             std::ranges::count(needed, losses_[i].partition) > 0)
             return allowance_for(i);
+    // So can one that has no replica left that the controller may elect.
+    const bool needs_leaderless =
+        needed.empty() || std::ranges::any_of(needed, [&](trace::Partition one) {
+            return names.text(one.topic) == ending.unsettled_topic &&
+                   !ending.writable.contains(one);
+        });
+    for (const std::string_view why : {because::elr_cleared, because::last_leader_removed})
+        if (needs_leaderless && why == ending.unsettled_because)
+            return {why, ending.unsettled_topic};
     for (const trace::Name client : clients)
         if (incidents.busy_at_end.contains(client))
             return {because::still_busy_at_end, std::string(names.text(client))};

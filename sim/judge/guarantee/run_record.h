@@ -26,6 +26,8 @@ struct RunEnding {
     std::set<trace::Partition> writable;
     /// Partitions without a leader whose replicas have lost data.
     std::vector<LogLoss> losses;
+    /// Why Q-conv was not judged, and for which topic.
+    std::string unsettled_because = {}, unsettled_topic = {};
 };
 
 class RunRecord {

@@ -80,6 +80,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::tombstones_expire, "墓碑消息过了 delete.retention.ms 就清除"},
     {because::dead_letters, "死信还等着有人处理"},
     {because::emits_in_own_order, "处理程序按它处理输入的顺序输出结果"},
+    {because::response_replaced, "故障把成功的响应替换成了错误"},
     {because::emits_again, "没有事务的处理程序可能重复或乱序地输出消息"},
     {because::registered_late, "Broker 上一个进程的迟到请求替换了它的注册"},
     {because::elr_cleared, "设置 min.insync.replicas 清空了一个没有 Leader 的分区的 ELR"},
