@@ -232,5 +232,21 @@ TEST_F(Explain, a_consumer_waits_for_its_own_broker_and_its_own_timeout) {
                  {"no offset was stored"});
 }
 
+TEST_F(Explain, a_request_that_was_given_up_still_has_an_outcome) {
+    expect_facts(sample("rejected-after-the-timeout.yaml"), {"with MESSAGE_TOO_LARGE"});
+    expect_facts(sample("written-after-the-timeout.yaml"),
+                 {"commits a row only after an acknowledgment"});
+}
+
+TEST_F(Explain, a_fault_that_only_adds_other_cases_is_not_in_the_summary) {
+    expect_facts(sample("power-loss-moves-the-trigger.yaml"), {"cause is fault 1"},
+                 {"cause is fault 0"});
+}
+
+TEST_F(Explain, a_compacted_record_is_not_replicated) {
+    expect_facts(sample("empty-batch-replicated.yaml"), {"Compaction removes shop/75"},
+                 {"broker-2 replicates shop/75 (offset 83)"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

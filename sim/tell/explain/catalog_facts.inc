@@ -179,6 +179,10 @@ MESSAGE(fact_expired_in_buffer,
     "{record} 所在的批次在 {elapsed} 后过期，从未离开生产者的缓冲区（delivery.timeout.ms={timeout}）")
 MESSAGE(fact_row_alone, "{node} committed the row for {record} independently of the send",
     "{node} 提交 {record} 的数据库记录时，没有与发送绑定")
+MESSAGE(fact_written_without_row,
+    "{node} wrote {record} after {sender} had given it up, and {sender} commits a row only after "
+    "an acknowledgment (write: queue-first)",
+    "{sender} 放弃之后 {node} 才写入 {record}，而 {sender} 只在收到确认后才提交对应的行（write: queue-first）")
 MESSAGE(fact_row_undone,
     "{node} rolled back the row for {record}, and a rollback does not undo a send",
     "{node} 回滚了 {record} 的数据库记录，而回滚不能撤销发送")

@@ -382,7 +382,9 @@ MESSAGE(measure_polled,
 MESSAGE(measure_run_time,
     "the length of the run",
     "运行的时长")
-MESSAGE(measure_stall, "the stall", "停滞时间")
+MESSAGE(measure_stall,
+    "its longest stall",
+    "它最长的停滞时间")
 MESSAGE(measure_such, "the number of such {check} cases", "这类 {check} 的数量")
 MESSAGE(measure_such_stops, "the number of times that {client} stops with {check}",
     "{client} 因 {check} 停止的次数")
@@ -629,9 +631,6 @@ MESSAGE(word_no_partition,
 MESSAGE(word_keeping,
     "still with {faults}",
     "仍保留{faults}")
-MESSAGE(word_about,
-    "about {length}",
-    "约 {length}")
 MESSAGE(word_failed_with,
     "it had failed with {error}",
     "它已因 {error} 而失败")

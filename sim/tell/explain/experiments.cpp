@@ -206,9 +206,8 @@ bool Experiments::drop_late_faults() {
     std::vector<std::int32_t> timely = needed_.sufficient;
     for (const cause::FaultRole& one : needed_.faults)
         if (one.role != FaultRole::needed && one.without && !one.spares_example &&
-            (is_late(one.fault) ||
-             (one.role == FaultRole::contributes && harm_.kind == cause::Harm::Kind::failed_sends &&
-              !contains(awaited_, one.fault))))
+            (is_late(one.fault) || (one.role == FaultRole::contributes && needed_.example &&
+                                    !contains(involved_, one.fault))))
             std::erase(timely, one.fault);
     if (timely.empty() || timely == needed_.sufficient) return false;
     needed_.sufficient = std::move(timely);

@@ -378,13 +378,14 @@ void KafkaClientLog::on(const trace::BatchFailed& fact) {
     if (entry && (entry.mapped().is_answered || fact.error == core::ErrorCode::network_exception))
         return add_stale_metadata(fact.partition, fact.error,
                                   add_disconnect(entry.mapped(), fact.error));
-    const bool is_closing = client_->producer && client_->producer->close_timeout &&
-                            fact.error == core::ErrorCode::unknown_server_error;
-    if (is_closing && !std::exchange(process().is_force_closed, true))
+    const std::optional<core::Duration> timeout =
+        client_->producer ? client_->producer->close_timeout : std::nullopt;
+    if (timeout && fact.error == core::ErrorCode::unknown_server_error &&
+        !std::exchange(process().is_force_closed, true))
         add("INFO", kafka_producer,
             fmt::format("{}Proceeding to force close the producer since pending requests could not "
                         "be completed within timeout {} ms.",
-                        producer_prefix(), client_->producer->close_timeout->ns / 1'000'000));
+                        producer_prefix(), timeout.value_or(core::Duration{}).ns / 1'000'000));
 }
 
 void KafkaClientLog::on(const trace::BatchRetried& fact) {

@@ -60,7 +60,8 @@ void Slicer::about(const trace::BatchAppended& fact) {
                               });
     writing.replicas.push_back({event_->node, fact.partition, offset_, is_committed});
     if (fact.role == trace::Role::follower) {
-        if (!tells_log_) return;
+        // Compaction can leave the batch without the record.
+        if (!tells_log_ || writing.was_removed) return;
         Step next = step(Message::step_replicated);
         Step* last = steps_.empty() ? nullptr : &steps_.back();
         if (last == nullptr || last->message != next.message || last->record != record_ ||

@@ -163,6 +163,8 @@ void Slicer::about(const trace::ProduceHandled& fact) {
         progress().kept_request = fact.correlation_id;
     if (fact.error == ErrorCode::none && !fact.duplicate && is_abandoned(fact.correlation_id)) {
         tell(Message::step_from_abandoned_request);
+        if (aspects_ == unpaired && !progress().pending && !progress().restarted)
+            note(unpaired, Fact::weight_max, Message::fact_written_without_row);
         if (progress().kept_at == last_leader_write_) progress().kept_abandoned = true;
     }
     if (fact.duplicate) tell(Message::step_deduplicated);
@@ -216,7 +218,13 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
 void Slicer::about(const trace::ProduceAnswered& fact) {
     Progress& sending = progress();
     // The producer has closed that connection, so it never gets this response.
-    if (is_abandoned(fact.correlation_id)) return;
+    if (is_abandoned(fact.correlation_id)) {
+        if (fact.error == ErrorCode::none || core::is_retriable(fact.error)) return;
+        // This is why the request that it gave up wrote nothing either.
+        const Arguments arguments{{"meaning", words_.error(core::to_string(fact.error))}};
+        tell(Message::fact_rejected, arguments);
+        return note(unwritten, 2, Message::fact_rejected, arguments);
+    }
     sending.response = fact.error;
     if (fact.error != ErrorCode::none) {
         ++sending.rejections;

@@ -120,7 +120,7 @@ struct WaitTeller {
     TraceReader& reader;
     const Words& words;
     const std::set<std::int32_t>& irrelevant_faults;
-    core::Instant start;
+
     core::Duration whole;
     std::vector<Fact> facts;
     std::set<std::tuple<cause::Wait::For, std::string, trace::EventId>> conditions = {};
@@ -183,9 +183,6 @@ struct WaitTeller {
         if (has_gaps || is_cut || wait.gaps.ns > 0)
             length = words.say(has_gaps ? Message::word_in_total : Message::word_at_least,
                                {{"length", length}});
-        if (wait.reason == cause::Wait::For::rebalance && !wait.setting.empty() &&
-            wait.from > start && !has_gaps)
-            length = words.say(Message::word_about, {{"length", duration_text(wait.length())}});
         if (const auto outage = outage_of(reader, wait)) length = duration_text(*outage);
         std::vector<std::string> details;
         if (!wait.value.empty())
@@ -216,7 +213,7 @@ struct WaitTeller {
 
 std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, const Words& words,
                              const std::set<std::int32_t>& irrelevant_faults) {
-    WaitTeller teller{reader, words, irrelevant_faults, stall.from, stall.length(), {}};
+    WaitTeller teller{reader, words, irrelevant_faults, stall.length(), {}};
     teller.add(cause::find_waits(reader, words.scenario, stall), stall.from, stall.to, true, 0);
     return std::move(teller.facts);
 }
@@ -226,10 +223,14 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
     if (focus.records.empty()) return std::nullopt;
     if (focus.consumer.empty()) {
         Focus first = focus;
-        for (const scenario::Client& client : words.scenario.clients)
-            if (first.consumer.empty() && client.consumer && !focus.partitions.empty() &&
-                contains(client.consumer->subscribe, words.name(focus.partitions.begin()->topic)))
-                first.consumer = client.consumer->group();
+        const std::string topic =
+            focus.partitions.empty() ? "" : words.name(focus.partitions.begin()->topic);
+        for (const scenario::Client& client : words.scenario.clients) {
+            if (!client.consumer) continue;
+            const scenario::ConsumerSpec& consumer = *client.consumer;
+            if (first.consumer.empty() && contains(consumer.subscribe, topic))
+                first.consumer = consumer.group();
+        }
         return first.consumer.empty() ? std::nullopt : wait_until_skipped(reader, first, words);
     }
     const Trail trail = follow_records(reader, {focus.records.front()});
