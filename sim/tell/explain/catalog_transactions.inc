@@ -70,7 +70,7 @@ MESSAGE(fact_transaction_failed,
 MESSAGE(fact_not_isolated,
     "Transactions are not isolated from each other, and the one with {early} wrote to {early_in},"
     " while the one with {late} wrote to {late_in}",
-    "事务之间互不隔离：{early} 所在的事务写入了 {early_in}，{late} 所在的事务写入了 {late_in}")
+    "事务之间互不隔离：{early} 所在的事务写入了{early_in}，{late} 所在的事务写入了{late_in}")
 MESSAGE(word_offset_span,
     "{partition} (first at offset {first}, last at {last})",
     "{partition}（最早在偏移量 {first}，最晚在 {last}）")
