@@ -1,4 +1,3 @@
-# vacuous
 scenario: minimum-raised-without-the-leader
 title: The leader commits before it learns of a higher min.insync.replicas
 seed: 9338429

@@ -1,4 +1,3 @@
-# vacuous
 scenario: new-leader-has-not-compacted
 title: A consumer reads a compacted log, and the next leader still has the older records
 seed: 3080140

@@ -255,6 +255,19 @@ expect: {lost-delivery: 0}
     EXPECT_EQ(result.check("lost-delivery")["found"], 3);
 }
 
+TEST_F(OwnFacts, a_cut_that_only_delays_a_connection_has_an_effect) {
+    const JudgedRun result = run(R"(
+cluster: {brokers: 1, topics: {orders: {partitions: 1}}}
+clients:
+  shop: {start: 1s, send: {topic: orders, count: 1}}
+faults:
+  - {at: 500ms, do: {cut: [shop, broker-1]}, for: 2s}
+expect: {acked: 1}
+)");
+    EXPECT_EQ(result.json["verdict"], "as-expected");
+    EXPECT_EQ(result.json["faults"][0]["touched"]["connections"], 1);
+}
+
 TEST_F(OwnFacts, an_outbox_guarantees_that_each_row_has_its_record) {
     EXPECT_EQ(JudgedRun("loss-dual-write", "").check("ghost-effect")["promised"], false);
     EXPECT_EQ(JudgedRun("loss-dual-write", "--variant outbox").check("ghost-effect")["promised"],

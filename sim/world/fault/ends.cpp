@@ -65,6 +65,11 @@ void Injector::Impl::note_space(const trace::Event& event) {
 }
 
 void Injector::Impl::end(FaultEffect& effect) {
+    // A cut can do nothing but delay an attempt to connect, which no other event shows.
+    if (!effect.changes.empty() && row(effect.fault).vacuous())
+        for (const auto& [from, to] : world_.network().connecting())
+            if (effect.coverage.covers(from, to) || effect.coverage.covers(to, from))
+                touch(effect, trace::Touched::connection, 1);
     effect.active = false;
     const trace::EventId ended = world_.emit(trace::FaultEnded{effect.fault}, effect.fired);
     for (const NetworkChange change : effect.changes) world_.network().heal(change);

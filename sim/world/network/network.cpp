@@ -55,6 +55,14 @@ End SimNetwork::connect(NodeId from, const core::Endpoint& to, trace::EventId ca
     return End{2 * index};
 }
 
+std::vector<std::pair<trace::Name, trace::Name>> SimNetwork::connecting() const {
+    std::vector<std::pair<trace::Name, trace::Name>> found;
+    for (const std::shared_ptr<Connection>& one : connections_)
+        if (one->sides[0].attached && !one->sides[0].established)
+            found.emplace_back(one->sides[0].name, one->sides[1].name);
+    return found;
+}
+
 void SimNetwork::send(End from, core::Frame frame, trace::EventId cause) {
     const std::uint32_t index = from.value / 2;
     const std::uint32_t to = other(side_of(from));

@@ -123,6 +123,8 @@ public:
     /// Pre: `flying` knows it; one that is held is not to be delayed or held again.
     void interfere(core::trace::MessageId message, const Verdict& verdict);
     bool is_blocked(NodeId from, NodeId to) { return paths_.is_blocked(from, to); }
+    /// Who is waiting for a connection to whom to be established.
+    std::vector<std::pair<core::trace::Name, core::trace::Name>> connecting() const;
 
 private:
     struct Item {
