@@ -14,13 +14,16 @@ if(BROKERSCOPE_GATHER)
     write_gathered(mutated ${CMAKE_CURRENT_BINARY_DIR}/gathered 40 ${mutated})
 endif()
 
-add_executable(mutant_probe mutant_probe.cpp random_search.cpp stories.cpp ${mutated})
+add_executable(mutant_probe
+    later_faults.cpp mutant_probe.cpp random_search.cpp stories.cpp ${mutated})
 target_compile_definitions(mutant_probe PRIVATE BROKERSCOPE_MUTANTS)
 target_include_directories(mutant_probe PRIVATE ${PROJECT_BINARY_DIR}/include/tests)
 target_link_libraries(mutant_probe PRIVATE sim_search sim_session brokerscope_flags)
 use_precompiled(mutant_probe product)
 add_test(NAME mutants.score COMMAND mutant_probe)
 set_tests_properties(mutants.score PROPERTIES LABELS scenario TIMEOUT 900)
+add_test(NAME mutants.later_faults COMMAND mutant_probe --later)
+set_tests_properties(mutants.later_faults PROPERTIES LABELS scenario TIMEOUT 900)
 add_test(NAME mutants.recorded_seeds
          COMMAND mutant_probe --replay ${CMAKE_CURRENT_SOURCE_DIR}/first_seeds.md)
 set_tests_properties(mutants.recorded_seeds PROPERTIES LABELS scenario TIMEOUT 900)

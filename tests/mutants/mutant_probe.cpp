@@ -8,6 +8,7 @@
 //   mutant_probe [--only MUTANT]
 //   mutant_probe --story NAME            prints the story's file
 //   mutant_probe --play MUTANT FILE      what fires in a story that is still being written
+//   mutant_probe --later                 fails if a later fault excuses what a mutant did
 //
 // The other two modes use the scenarios and the verdict of `brokerscope sweep --random`, and exit
 // with 1 if a mutant survives:
@@ -19,6 +20,7 @@
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/search/crew.h"
+#include "tests/mutants/later_faults.h"
 #include "tests/mutants/random_search.h"
 #include "tests/mutants/stories.h"
 
@@ -291,6 +293,29 @@ int replay_seeds(const char* path) {
     return all_caught ? 0 : 1;
 }
 
+int try_later_faults() {
+    std::vector<Row> cases(rows.begin(), rows.end());
+    // These two lose their records only during the final read, after every fault.
+    std::erase_if(cases, [](const Row& row) {
+        return row.mutant == Mutant::index_off_by_one || row.mutant == Mutant::fetch_ignores_epochs;
+    });
+    // Only a group has offsets that can be reset.
+    cases.push_back({Mutant::consumer_skips_record, "consumer_skips_record", "second-member", ""});
+    cases.push_back({Mutant::consumer_goes_back, "consumer_goes_back", "second-member", ""});
+    int compared = 0;
+    std::size_t excused = 0;
+    for (const Row& row : cases) {
+        std::fflush(stdout);
+        const mutants::Excuses excuses = mutants::find_late_excuses(row.mutant, row.story);
+        for (const std::string& line : excuses.found)
+            fmt::print("{} in {}: {}\n", row.name, row.story, line);
+        compared += excuses.compared;
+        excused += excuses.found.size();
+    }
+    fmt::print("A later fault excused {} of {} failed checks\n", excused, compared);
+    return excused == 0 && compared > 0 ? 0 : 1;
+}
+
 }  // namespace
 }  // namespace brokerscope
 
@@ -301,6 +326,7 @@ int main(int count, char** arguments) {
         return sweep_mutants(arguments[2], {arguments + 3, arguments + count});
     if (count == 3 && std::string_view(arguments[1]) == "--replay")
         return replay_seeds(arguments[2]);
+    if (count == 2 && std::string_view(arguments[1]) == "--later") return try_later_faults();
     if (count == 3 && std::string_view(arguments[1]) == "--story") {
         fmt::print("{}", mutants::story(arguments[2]));
         return 0;

@@ -162,6 +162,8 @@ void Evidence::add(CheckResults& results, Check check, const std::string& scope,
             state.partition < history.partitions().size())
             witness.topic = history.partitions()[state.partition].topic;
     }
+    if (!completions_) completions_.emplace(*this);
+    witness.completed = completions_->of(check, witness);
     Allowance allowance = allow_ ? allow_(check, scope, witness) : Allowance{};
     results[check_name(check)].add(scope, std::move(witness), count, std::move(allowance));
 }
@@ -245,7 +247,8 @@ std::vector<std::vector<Reading>> Evidence::all_readings_of(
 
 std::int64_t Evidence::count_entries(PartitionIndex partition, core::Offset from,
                                      core::Offset to) const {
-    const std::vector<Reading>& batches = audited(partition);
+    const std::vector<Reading>& batches =
+        history.was_compacted(partition) ? audited(partition) : written(partition);
     const auto end = [](const Reading& batch) { return batch.offset + batch.count; };
     std::int64_t count = 0;
     for (auto batch = std::ranges::upper_bound(batches, from, {}, end);

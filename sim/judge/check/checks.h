@@ -46,6 +46,9 @@ struct Witness {
     trace::Name producer;  ///< of the last of `records`
     std::string scope;     ///< set by `CheckResult::add`
     TransactionIndex transaction = no_transaction;  ///< that it is about, or that holds it back
+    /// It was complete by this event, or by the last write of its records if that is later.
+    /// `no_event`: only the end of the run shows it.
+    trace::EventId completed = trace::no_event;
 };
 
 struct CheckResult {

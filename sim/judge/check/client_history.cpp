@@ -32,7 +32,8 @@ constexpr bool tells_of_logs =
     std::is_same_v<Fact, trace::AuditRead> || std::is_same_v<Fact, trace::AuditEnded> ||
     std::is_same_v<Fact, trace::LeaderElected> || std::is_same_v<Fact, trace::LeaderStarted> ||
     std::is_same_v<Fact, trace::TopicDeleted> || std::is_same_v<Fact, trace::ProduceHandled> ||
-    std::is_same_v<Fact, trace::RecordsCompacted> || std::is_same_v<Fact, trace::BatchRecompressed>;
+    std::is_same_v<Fact, trace::LogShrunk> || std::is_same_v<Fact, trace::RecordsCompacted> ||
+    std::is_same_v<Fact, trace::BatchRecompressed>;
 
 void ClientHistory::on_event(const trace::Event& event) {
     if (const auto* next = std::get_if<trace::RunPhase>(&event.payload))
@@ -207,7 +208,12 @@ void ClientHistory::on(const trace::Event&, const trace::BatchRecompressed& fact
 }
 
 /// What is left of a batch has other bytes, and still comes of it.
+void ClientHistory::on(const trace::Event&, const trace::LogShrunk& fact) {
+    if (fact.bytes_after > 0) compacted_logs_.insert(fact.partition);
+}
+
 void ClientHistory::on(const trace::Event&, const trace::RecordsCompacted& fact) {
+    compacted_logs_.insert(fact.partition);
     const auto sent = batch_at(partition(fact.partition), fact.batch_offset, fact.content);
     if (!sent || fact.left == trace::ContentHash{}) return;
     by_place_.set(place_key(partition(fact.partition), fact.batch_offset, fact.left), *sent);

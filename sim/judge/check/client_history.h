@@ -266,6 +266,10 @@ public:
     /// The business record that `record` was made of; `record` itself if it was made of none. A
     /// dead letter stands for what could not be processed.
     RecordSlot origin(RecordSlot record) const;
+    /// Has compaction removed a record from any of its replicas?
+    bool was_compacted(PartitionIndex partition) const {
+        return compacted_logs_.contains(partitions()[partition]);
+    }
 
 private:
     ClientIndex client(trace::Name node);
@@ -309,6 +313,7 @@ private:
     void on(const trace::Event&, const trace::LeaderStarted&);
     void on(const trace::Event&, const trace::BatchAppended&);
     void on(const trace::Event&, const trace::BatchRecompressed&);
+    void on(const trace::Event&, const trace::LogShrunk&);
     void on(const trace::Event&, const trace::RecordsCompacted&);
     void on(const trace::Event&, const trace::LogStartAdvanced&);
     void on(const trace::Event&, const trace::TombstoneMade&);
@@ -390,6 +395,7 @@ private:
         friend auto operator<=>(const Left&, const Left&) = default;
     };
     std::set<Left> compacted_;
+    std::set<trace::Partition> compacted_logs_;
     /// What a leader compressed anew and has not answered: by place, the content that it has there.
     std::map<std::uint64_t, trace::ContentHash> recompressed_;
     std::set<trace::Name> running_;

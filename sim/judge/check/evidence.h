@@ -8,6 +8,7 @@
 // A record of a transaction counts as being in a log only if a marker has committed it there.
 
 #include "sim/judge/check/checks.h"
+#include "sim/judge/check/completion.h"
 #include "sim/judge/check/transaction_fates.h"
 
 #include <map>
@@ -115,7 +116,7 @@ public:
     }
     /// Is this entry of the final log one that another replica may have compacted already?
     bool is_superseded(PartitionIndex partition, core::Offset offset) const;
-    /// How many entries of the final log lie in [from, to), without the superseded ones.
+    /// How many records the log had in [from, to), without those that compaction may have removed.
     std::int64_t count_entries(PartitionIndex partition, core::Offset from, core::Offset to) const;
     /// Is it in a log, whether it can be read already or not, or was there for as long as it had
     /// to?
@@ -175,6 +176,7 @@ private:
     std::set<RecordSlot> stored_;      ///< on a disk, in an unreadable partition
     std::vector<bool> hides_records_;  ///< by partition
     decltype(Judgement::allow) allow_;
+    mutable std::optional<Completions> completions_;  ///< built for the first violation
 };
 
 /// What a scope polled, by offset: the record to which an effect belongs.

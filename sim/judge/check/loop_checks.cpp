@@ -73,21 +73,26 @@ void judge_loop(const Evidence& evidence, const Scope& scope, CheckResults& resu
         subtract_input(evidence, scope, partition, progress.reader.committed, balance);
     }
     if (!is_readable) return;
-    for (const auto& [partition, progress] : scope.state->partitions)
+    for (const auto& [partition, progress] : scope.state->partitions) {
+        const Crossings commits(progress.commits);
         for (const Reading& reading : progress.polled)
             history.for_each_record(
                 partition, reading, [&, at = partition](core::Offset offset, RecordSlot input) {
                     const RecordSlot record = input ? history.origin(input) : input;
-                    if (!record || std::exchange(balance[record], 0) == 0 ||
-                        undecided.contains(record))
-                        return;
+                    const std::int32_t excess = record ? std::exchange(balance[record], 0) : 0;
+                    if (excess == 0 || undecided.contains(record)) return;
+                    // A result is also one too many if its input or its offset is lost later.
+                    const bool is_passed =
+                        excess < 0 && evidence.occurrences(input).count == 1 && input == record;
                     evidence.add(results, Check::eos_loop, scope.name,
                                  {.records = {record},
                                   .partition = at,
                                   .offsets = {offset},
                                   .event = reading.event,
-                                  .consumer = scope.name});
+                                  .consumer = scope.name,
+                                  .completed = is_passed ? commits.past(offset) : trace::no_event});
                 });
+    }
 }
 
 }  // namespace

@@ -117,6 +117,8 @@ public:
         }
         const auto* progress = progress_of(scope_, partition);
         partition_ = partition;
+        polls_ = progress == nullptr ? Crossings() : Crossings(progress->polled);
+        commits_ = progress == nullptr ? Crossings() : Crossings(progress->commits);
         position_ = progress == nullptr ? core::Offset{0} : progress->reader.position;
         settled_ =
             progress != nullptr && scope_.rule.is_group ? progress->reader.committed : position_;
@@ -137,7 +139,9 @@ public:
         if (progress != nullptr) judge_removed(*progress);
         if (evidence_.history.is_deleted(partition))
             evidence_.for_each_written(partition, [&](const LogEntry& entry) {
-                if (entry.offset < position_ && was_polled(entry.offset))
+                if (entry.offset < position_ &&
+                    (was_polled(entry.offset) ||
+                     (progress != nullptr && was_read_past(*progress, entry.offset))))
                     judge_passed(entry, Witness::Removed::no);
                 note_unconsumed(entry, Why::deleted_unconsumed);
             });
@@ -151,6 +155,19 @@ private:
 
     bool was_polled(core::Offset offset) const {
         return scope_.polled.times(partition_, offset) > 0;
+    }
+
+    /// Did a poll, and no reset of the position, take the consumer past this offset?
+    bool was_read_past(const ScopeState::PartitionProgress& progress, core::Offset offset) const {
+        return !evidence_.history.was_compacted(partition_) &&
+               polls_.past(offset) != trace::no_event &&
+               std::ranges::any_of(progress.resets,
+                                   [&](const PositionReset& reset) {
+                                       return reset.to >= core::Offset{0} && reset.to <= offset;
+                                   }) &&
+               std::ranges::none_of(progress.resets, [&](const PositionReset& reset) {
+                   return reset.event < polls_.past(offset) && reset.to > offset;
+               });
     }
 
     void add_gap(Check check, Why why) {
@@ -203,17 +220,17 @@ private:
         }
     }
 
-    void add(Check check, const std::string& scope, const LogEntry& entry,
-             Witness::Removed removed) {
-        evidence_.add(
-            results_, check, scope,
-            {.records = {entry.record},
-             .partition = partition_,
-             .offsets = {entry.offset},
-             .event = entry.event,
-             .consumer = scope_.name,
-             .removed = removed,
-             .transaction = check == Check::unseen ? holding_back(entry) : no_transaction});
+    void add(Check check, const std::string& scope, const LogEntry& entry, Witness::Removed removed,
+             trace::EventId completed = trace::no_event) {
+        evidence_.add(results_, check, scope,
+                      {.records = {entry.record},
+                       .partition = partition_,
+                       .offsets = {entry.offset},
+                       .event = entry.event,
+                       .consumer = scope_.name,
+                       .removed = removed,
+                       .transaction = check == Check::unseen ? holding_back(entry) : no_transaction,
+                       .completed = completed});
     }
 
     TransactionIndex holding_back(const LogEntry& entry) const {
@@ -251,8 +268,9 @@ private:
     void judge_passed(const LogEntry& entry, Witness::Removed removed) {
         const bool was_skipped =
             entry.record ? polled_.mark(entry.record) : !was_polled(entry.offset);
+        const trace::EventId passed = (was_skipped ? polls_ : commits_).past(entry.offset);
         if (was_skipped) {
-            add(Check::lost_delivery, scope_.name, entry, removed);
+            add(Check::lost_delivery, scope_.name, entry, removed, passed);
             if (entry.record) lost_.insert(entry.record);
         }
         if (!scope_.rule.processes) return;
@@ -260,7 +278,7 @@ private:
             return note_unconsumed(entry, Why::unconsumed);
         const RecordSlot record = evidence_.history.origin(entry.record);
         if (!record || !effects_.mark(record)) return;
-        add(Check::lost_effect, scope_.effect_name(), entry, removed);
+        add(Check::lost_effect, scope_.effect_name(), entry, removed, passed);
         lost_.insert(record);
     }
 
@@ -282,8 +300,9 @@ private:
         };
         evidence_.for_each_let_go(partition_, [&](const LogEntry& entry) {
             if (entry.offset >= position_) return;
-            if (was_polled(entry.offset) ? !was_reset_past(entry.offset)
-                                         : was_skipped_at_start(entry.offset))
+            if (was_polled(entry.offset)
+                    ? !was_reset_past(entry.offset)
+                    : was_skipped_at_start(entry.offset) || was_read_past(progress, entry.offset))
                 judge_passed(entry, Witness::Removed::no);
             else if (was_polled(entry.offset) || progress.passed_over(entry.offset))
                 judge_passed(entry, Witness::Removed::by_retention);
@@ -296,6 +315,7 @@ private:
         }
     }
 
+    Crossings polls_, commits_;  ///< of the partition that is being judged
     const Evidence& evidence_;
     const Scope& scope_;
     CheckResults& results_;

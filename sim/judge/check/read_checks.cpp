@@ -99,7 +99,7 @@ void judge_phantoms(const Evidence& evidence, const Scope& scope, CheckResults& 
 void judge_failed(const Evidence& evidence, CheckResults& results) {
     for (PartitionIndex partition = 0; partition < evidence.history.partitions().size();
          ++partition) {
-        for (const Reading& reading : evidence.audited(partition)) {
+        for (const Reading& reading : evidence.written(partition)) {
             const auto batch =
                 evidence.history.batch_at(partition, reading.batch_offset, reading.content);
             if (!batch || evidence.history.batches()[*batch].outcome != BatchOutcome::failed)

@@ -30,6 +30,7 @@ struct Remains {
     const Part* aborted = nullptr;
     bool has_open = false;
     bool has_offsets = false;  ///< visible or open
+    trace::EventId last_marker{0};
 };
 
 void add(const Evidence& evidence, Check check, Witness witness, const Part* part,
@@ -42,6 +43,11 @@ void add(const Evidence& evidence, Check check, Witness witness, const Part* par
     if (part != nullptr && part->marker != nullptr) witness.event = part->marker->event;
     const std::string producer(evidence.names.text(witness.producer));
     evidence.add(results, check, producer, std::move(witness));
+}
+
+/// The later of `event` and the moment at which the application learned the outcome, if it did.
+trace::EventId with_outcome(const Transaction& transaction, trace::EventId event) {
+    return transaction.ended == trace::no_event ? event : std::max(event, transaction.ended);
 }
 
 /// The first acknowledged batch of a transaction that no log keeps, or `none`.
@@ -70,6 +76,7 @@ void judge_atomicity(const Evidence& evidence, CheckResults& results) {
         Remains& of = remains[part.transaction];
         if (part.fate() == Fate::visible && of.visible == nullptr) of.visible = &part;
         if (part.fate() == Fate::aborted && of.aborted == nullptr) of.aborted = &part;
+        if (part.marker != nullptr) of.last_marker = std::max(of.last_marker, part.marker->event);
         of.has_open |= part.fate() == Fate::open;
         if (part.fate() == Fate::aborted) continue;
         if (part.batch == core::FlatMap::none)
@@ -82,6 +89,7 @@ void judge_atomicity(const Evidence& evidence, CheckResults& results) {
         const Remains& of = remains[index];
         if (of.visible == nullptr && !transaction.is_committed) continue;
         Witness witness = witness_of(history, index);
+        witness.completed = with_outcome(transaction, of.last_marker);
         const bool is_told_aborted =
             transaction.ended != trace::no_event && !transaction.is_committed;
         if (transaction.commit_asked == trace::no_event || is_told_aborted) {
@@ -95,6 +103,7 @@ void judge_atomicity(const Evidence& evidence, CheckResults& results) {
             witness.records = {history.record_in(missing, 0)};
             witness.partition = history.batches()[missing].partition;
         }
+        if (of.aborted == nullptr) witness.completed = trace::no_event;
         const bool has_rest = of.visible != nullptr || of.has_open;
         add(evidence, has_rest ? Check::torn_txn : Check::txn_lost, std::move(witness), of.aborted,
             results);
@@ -147,14 +156,15 @@ void judge_poll(const Evidence& evidence, const Scope& scope, PartitionIndex par
                 const Reading& reading, const std::map<core::Offset, const Part*>& decided,
                 CheckResults& results) {
     const ClientHistory& history = evidence.history;
-    const auto add = [&](Check check, TransactionIndex transaction) {
+    const auto add = [&](Check check, TransactionIndex transaction, trace::EventId decision) {
         evidence.add(results, check, scope.name,
                      {.records = {history.record_at(partition, reading, reading.offset)},
                       .partition = partition,
                       .offsets = {reading.offset},
                       .event = reading.event,
                       .consumer = scope.name,
-                      .transaction = transaction},
+                      .transaction = transaction,
+                      .completed = std::max(reading.event, decision)},
                      reading.count);
     };
     const Part* own = evidence.fates().part(partition, reading);
@@ -168,7 +178,7 @@ void judge_poll(const Evidence& evidence, const Scope& scope, PartitionIndex par
         undecided != nullptr && (undecided->batch == core::FlatMap::none ||
                                  history.batches()[undecided->batch].first_sent < reading.event);
     if (was_sent && decided_at(*undecided) > reading.event)
-        add(Check::dirty_read, undecided->transaction);
+        add(Check::dirty_read, undecided->transaction, decided_at(*undecided));
     const auto batch = history.batch_at(partition, reading.batch_offset, reading.content);
     const TransactionIndex index = batch ? history.batches()[*batch].transaction : no_transaction;
     if (index == no_transaction) return;
@@ -177,7 +187,8 @@ void judge_poll(const Evidence& evidence, const Scope& scope, PartitionIndex par
     const bool is_told_aborted = transaction.ended != trace::no_event && !transaction.is_committed;
     if (fate == Fate::aborted || is_told_aborted ||
         (fate == Fate::visible && transaction.commit_asked == trace::no_event))
-        add(Check::aborted_read, index);
+        add(Check::aborted_read, index,
+            own == nullptr ? trace::no_event : with_outcome(transaction, decided_at(*own)));
 }
 
 }  // namespace

@@ -32,15 +32,27 @@ bool reads_damaged_follower(const RunRecord& run, trace::Partition partition,
 
 /// Did the record fail because a fault turned the response to its write into an error?
 Allowance was_misinformed(const RunRecord& run, RecordSlot record, PartitionIndex partition) {
-    const trace::Name answer = run.name_of(scenario::Answer::word);
-    if (!record || answer == trace::Name{}) return {};
-    const trace::Name producer = run.history.clients()[record.client].name;
-    const std::vector<RunRecord::Write> writes = run.writes_of(record, partition);
-    for (const auto& [action, client, log, event] : run.incidents.failed_by_fault)
-        if (action == answer && client == producer && log == run.history.partitions()[partition] &&
-            !writes.empty() && writes.front().batch->event < event)
-            return {because::response_replaced, std::string(run.names.text(producer))};
+    const auto failures = run.incidents.failed_by_fault.find(run.name_of(scenario::Answer::word));
+    if (!record || failures == run.incidents.failed_by_fault.end()) return {};
+    for (const RunRecord::Write& write : run.writes_of(record, partition))
+        if (const auto batch =
+                run.history.batch_at(partition, write.batch->base_offset, write.batch->content);
+            batch && failures->second.contains(run.history.batches()[*batch].ended))
+            return {because::response_replaced,
+                    std::string(run.names.text(run.history.clients()[record.client].name))};
     return {};
+}
+
+/// The last event that can have contributed to a violation.
+trace::EventId completed_at(const RunRecord& run, Check check, const Witness& witness) {
+    trace::EventId completed = witness.completed;
+    for (const RecordSlot record : witness.records)
+        for (const PartitionIndex partition : {witness.partition, witness.earlier_partition})
+            if (record && partition != core::FlatMap::none && completed != trace::no_event)
+                for (const RunRecord::Write& write : run.writes_of(record, partition))
+                    completed = std::max(completed, write.batch->event);
+    if (check != Check::lost_acked) return completed;
+    return std::min(completed, run.dropped_at(witness.records.back(), witness.partition));
 }
 
 }  // namespace
@@ -100,7 +112,7 @@ Allowance Allowances::topic_deleted(const Case& one) const {
         const bool is_acked = run_.history.state(one.record).acked != trace::no_event;
         event = writes.empty() || !is_acked ? trace::no_event : writes.back().batch->event;
     }
-    return run_.deleted(one.partition, clients, event);
+    return run_.deleted(one.partition, clients, std::min(event, one.until));
 }
 
 Allowance Allowances::of(Check check, const std::string& scope, const Witness& witness) const {
@@ -109,7 +121,8 @@ Allowance Allowances::of(Check check, const std::string& scope, const Witness& w
              .group = terms_.group(witness.consumer),
              .record = record,
              .producer = producer_of(record),
-             .partition = witness.partition};
+             .partition = witness.partition,
+             .until = completed_at(run_, check, witness)};
     if (one.partition == core::FlatMap::none && record) {
         const RecordState& state = run_.history.state(record);
         if (state.sends > 0 && !state.called && state.partition < run_.history.partitions().size())
@@ -120,7 +133,8 @@ Allowance Allowances::of(Check check, const std::string& scope, const Witness& w
                                check == Check::unseen || check == Check::phantom ||
                                (check == Check::inconsistent_offset && !record);
     if (is_unreadable && one.partition != core::FlatMap::none &&
-        reads_damaged_follower(run_, name_of(one.partition), witness))
+        reads_damaged_follower(run_, name_of(one.partition), witness) &&
+        run_.incidents.damaged_replicas.at(name_of(one.partition)).event < one.until)
         return {because::disk_broke_contract, run_.partition_name(name_of(one.partition))};
     return {};
 }
@@ -164,10 +178,15 @@ Allowance Allowances::by_record(Check check, const std::string& scope, const Cas
             return one.is_hypothetical ? Allowance{}
                                        : was_misinformed(run_, one.record, one.partition);
         case Check::divergent:
-            if (!run_.incidents.damaged_replicas.contains(partition)) return {};
+            // A controller that has lost metadata can give two leaders the same epoch.
+            if (!run_.incidents.damaged_replicas.contains(partition) &&
+                !run_.incidents.damaged_controller)
+                return {};
             return {because::disk_broke_contract, run_.partition_name(partition)};
         case Check::phantom:
-            if (run_.incidents.damaged_leaders.contains(partition))
+            if (const auto damaged = run_.incidents.damaged_leaders.find(partition);
+                damaged != run_.incidents.damaged_leaders.end() &&
+                damaged->second.event < one.until)
                 return {because::disk_broke_contract, run_.partition_name(partition)};
             return terms_.obstacle(check, "", Terms::Of::clients);
         default: break;

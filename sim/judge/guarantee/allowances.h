@@ -43,6 +43,7 @@ private:
         const ProducerTerms* producer = nullptr;  ///< of `record`; null if unknown
         PartitionIndex partition = core::FlatMap::none;
         bool is_hypothetical = false;
+        trace::EventId until = trace::no_event;  ///< nothing later can have caused it
 
         std::optional<core::Offset> offset() const;
     };
@@ -81,10 +82,10 @@ private:
     // allowances_transactions.cpp
     Allowance by_transactions(Check check, const Case& one) const;
     Allowance by_transactions_of_record(Check check, const Case& one) const;
-    Allowance broken(TransactionIndex index) const;
-    Allowance logs_damaged(const Transaction& transaction) const;
+    Allowance broken(TransactionIndex index, trace::EventId until) const;
+    Allowance logs_damaged(const Transaction& transaction, trace::EventId until) const;
     Allowance late_request(const Transaction& transaction) const;
-    Allowance any_broken(trace::Name client) const;
+    Allowance any_broken(trace::Name client, trace::EventId until) const;
     Allowance hanging(const Case& one) const;
     Allowance loop_broken(const GroupTerms& group, const Case& one) const;
     Allowance input_gone(const Case& one) const;
@@ -95,8 +96,9 @@ private:
     RunRecord run_;
     Terms terms_;
     std::vector<const ProducerTerms*> producers_;  ///< by client index
-    mutable std::map<TransactionIndex, Allowance> broken_;
-    mutable std::map<trace::Name, Allowance> any_broken_;
+    /// Both also by the first incident that does not count.
+    mutable std::map<std::pair<TransactionIndex, trace::EventId>, Allowance> broken_;
+    mutable std::map<std::pair<trace::Name, trace::EventId>, Allowance> any_broken_;
 };
 
 }  // namespace brokerscope::sim

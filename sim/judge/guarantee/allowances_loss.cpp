@@ -84,7 +84,7 @@ std::set<PartitionIndex> partitions_of(const RunRecord& run, trace::Name produce
 Allowance Allowances::lost_acked(const Case& one) const {
     if (one.producer != nullptr && !one.producer->durable.empty())
         return {one.producer->durable, one.producer->name};
-    if (Allowance lost = run_.destroyed(one.record, one.partition)) return lost;
+    if (Allowance lost = run_.destroyed(one.record, one.partition, one.until)) return lost;
     return run_.written_to_deleted_log(one.record, one.partition);
 }
 
@@ -94,7 +94,7 @@ Allowance Allowances::inconsistent_offset(const Case& one) const {
             if (!producer->durable.empty()) return {producer->durable, producer->name};
     for (const RecordSlot record : one.witness.records)
         if (Allowance deleted = run_.written_to_deleted_log(record, one.partition)) return deleted;
-    return run_.rewritten(name_of(one.partition), one.offset(), trace::no_event);
+    return run_.rewritten(name_of(one.partition), one.offset(), one.until);
 }
 
 /// A record that its producer had not gotten into a log when the run ended.
@@ -160,10 +160,11 @@ Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
     if (!group.starts_at_earliest.empty() &&
         (!offset || started_after(run_, group, one.partition, *offset)))
         return {group.starts_at_earliest, group.name};
-    if (Allowance reset = run_.offsets_reset(group, one.partition, true, trace::no_event))
+    if (Allowance reset = run_.offsets_reset(group, one.partition, true, one.until);
+        reset && offset < run_.reset_reach(group, one.partition))
         return reset;
     if (Allowance deleted = topic_deleted(one)) return deleted;
-    return run_.rewritten(partition, offset, trace::no_event);
+    return run_.rewritten(partition, offset, one.until);
 }
 
 Allowance Allowances::commits_unprocessed(const GroupTerms& group, const Case& one) const {

@@ -1,5 +1,6 @@
 // When a record may be duplicated or come out of order. See allowances.h.
 
+#include "core/base/hash.h"
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/scenario/clock_forward.h"
@@ -45,13 +46,17 @@ bool is_recreated_between(const RunRecord& run, PartitionIndex partition, Record
            });
 }
 
-/// It chooses partitions, but not for all of its keyed records in this topic.
-bool hashes_some_keys(const RunRecord& run, const ProducerTerms& producer, std::string_view topic) {
+/// It chooses partitions, but not this one for this record.
+bool hashed_to(const RunRecord& run, const ProducerTerms& producer, RecordSlot record,
+               trace::Partition partition) {
     const scenario::Client* client = run.scenario.client(producer.name);
     return producer.keeps_keys_together == because::partitions_chosen_manually &&
            client != nullptr && client->producer &&
-           std::ranges::any_of(client->producer->send, [&](const scenario::Send& send) {
-               return send.topic == topic && send.key && !send.partition;
+           std::ranges::none_of(client->producer->send, [&](const scenario::Send& send) {
+               return send.topic == run.names.text(partition.topic) && send.key &&
+                      send.partition == partition.index &&
+                      (send.key->text().contains('{') ||
+                       core::hash64(send.key->text()) == run.history.made_as(record).key);
            });
 }
 
@@ -97,7 +102,7 @@ Allowance Allowances::written_twice(const Case& one) const {
     in_log.group = nullptr;
     if (Allowance deleted = topic_deleted(in_log)) return deleted;
     // The producer's state is lost with its records.
-    return run_.destroyed(one.record, one.partition);
+    return run_.destroyed(one.record, one.partition, one.until);
 }
 
 /// The group's position went back to records that it had committed.
@@ -111,7 +116,7 @@ Allowance Allowances::moved_back(const GroupTerms& group, const Case& one) const
         return reset;
     if (!one.record) return run_.rewritten(name_of(one.partition), std::nullopt, event);
     // A loss moves a consumer back only over records that existed by then, or were part of it.
-    if (Allowance lost = run_.destroyed(one.record, one.partition)) return lost;
+    if (Allowance lost = run_.destroyed(one.record, one.partition, one.until)) return lost;
     return run_.rewritten(name_of(one.partition), std::nullopt, event, sent);
 }
 
@@ -167,7 +172,7 @@ Allowance Allowances::commit_regress(const GroupTerms& group, const Case& one) c
             return {because::commits_reordered, member->id};
     // A late TxnOffsetCommit becomes part of a later transaction.
     for (const trace::Name node : nodes_of(group))
-        if (Allowance torn = any_broken(node)) return torn;
+        if (Allowance torn = any_broken(node, one.until)) return torn;
     if (run_.scenario.came.outside)
         if (Allowance real = terms_.obstacle(Check::commit_regress, group.name, Terms::Of::clients))
             return real;
@@ -204,7 +209,7 @@ Allowance Allowances::written_late(const Case& one) const {
     Case in_log = one;
     in_log.group = nullptr;
     if (Allowance deleted = topic_deleted(in_log)) return deleted;
-    return run_.destroyed(one.record, one.partition);
+    return run_.destroyed(one.record, one.partition, one.until);
 }
 
 /// Two records in different partitions.
@@ -223,7 +228,10 @@ Allowance Allowances::spread_over_partitions(Check check, const GroupTerms& grou
         one.producer != nullptr && other != nullptr && one.producer->key_hash != other->key_hash;
     for (const ProducerTerms* producer : {one.producer, other})
         if (producer != nullptr && !producer->keeps_keys_together.empty() &&
-            !(hashes_differ && hashes_some_keys(run_, *producer, topic)))
+            !(hashes_differ &&
+              hashed_to(run_, *producer,
+                        producer == other ? one.witness.records.front() : one.record,
+                        producer == other ? early : late)))
             return {producer->keeps_keys_together, producer->name};
     if (hashes_differ) return {because::key_hashes_differ, topic};
     const scenario::Topic* declared = run_.scenario.topic(topic);

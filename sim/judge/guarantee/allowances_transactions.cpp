@@ -69,9 +69,8 @@ trace::Partition Allowances::state_partition(const Transaction& transaction) con
 }
 
 /// A coordinator that lost part of its log can mistake any later transaction too.
-Allowance Allowances::logs_damaged(const Transaction& transaction) const {
-    if (Allowance lost =
-            run_.rewritten(state_partition(transaction), std::nullopt, trace::no_event))
+Allowance Allowances::logs_damaged(const Transaction& transaction, trace::EventId until) const {
+    if (Allowance lost = run_.rewritten(state_partition(transaction), std::nullopt, until))
         return lost;
     std::set<trace::Partition> logs;
     for (const BatchIndex batch : transaction.batches)
@@ -79,9 +78,10 @@ Allowance Allowances::logs_damaged(const Transaction& transaction) const {
     for (const trace::TxnOffsetSent& sent : transaction.offsets)
         logs.insert(run_.offsets_partition({.name = std::string(run_.names.text(sent.group))}));
     for (const trace::Partition log : logs) {
-        if (run_.incidents.topic_deletions.contains(log.topic))
+        if (const auto deletions = run_.incidents.topic_deletions.find(log.topic);
+            deletions != run_.incidents.topic_deletions.end() && deletions->second.front() < until)
             return {because::topic_deleted, std::string(run_.names.text(log.topic))};
-        if (Allowance lost = run_.rewritten(log, std::nullopt, trace::no_event, transaction.begun))
+        if (Allowance lost = run_.rewritten(log, std::nullopt, until, transaction.begun))
             return lost;
     }
     return {};
@@ -109,23 +109,25 @@ Allowance Allowances::late_request(const Transaction& transaction) const {
 }
 
 /// Why Kafka does not guarantee that this very transaction is atomic.
-Allowance Allowances::broken(TransactionIndex index) const {
-    const auto [known, is_new] = broken_.try_emplace(index);
+Allowance Allowances::broken(TransactionIndex index, trace::EventId until) const {
+    until = run_.next_incident(until);
+    const auto [known, is_new] = broken_.try_emplace({index, until});
     if (!is_new) return known->second;
     const Transaction& transaction = run_.history.transactions().all()[index];
     const ProducerTerms* producer = terms_.producer(run_.names.text(transaction.client));
     if (producer != nullptr && !producer->has_transaction_fixes.empty())
         return known->second = {producer->has_transaction_fixes, producer->name};
-    known->second = logs_damaged(transaction);
+    known->second = logs_damaged(transaction, until);
     if (!known->second) known->second = late_request(transaction);
     return known->second;
 }
 
-Allowance Allowances::any_broken(trace::Name client) const {
-    const auto [known, is_new] = any_broken_.try_emplace(client);
+Allowance Allowances::any_broken(trace::Name client, trace::EventId until) const {
+    until = run_.next_incident(until);
+    const auto [known, is_new] = any_broken_.try_emplace({client, until});
     const std::vector<Transaction>& all = run_.history.transactions().all();
     for (TransactionIndex index = 0; is_new && index < all.size() && !known->second; ++index)
-        if (all[index].client == client) known->second = broken(index);
+        if (all[index].client == client) known->second = broken(index, until);
     return known->second;
 }
 
@@ -135,7 +137,7 @@ Allowance Allowances::hanging(const Case& one) const {
     const ProducerTerms* producer = terms_.producer(run_.names.text(transaction.client));
     if (producer != nullptr && !producer->ends_transactions.empty())
         return {producer->ends_transactions, producer->name};
-    if (Allowance lost = logs_damaged(transaction)) return lost;
+    if (Allowance lost = logs_damaged(transaction, one.until)) return lost;
     // The coordinator can still be busy with an earlier transaction, in any partition.
     std::vector<trace::Partition> needed;
     if (one.witness.partition != core::FlatMap::none &&
@@ -157,17 +159,17 @@ Allowance Allowances::read_twice(const GroupTerms& group, const Case& one, int d
                          .group = &group,
                          .record = record,
                          .producer = producer_of(record),
-                         .partition = partition};
+                         .partition = partition,
+                         .until = one.until};
         if (!group.reads_committed.empty() && has_uncommitted(run_, topic))
             return {group.reads_committed, group.name};
-        if (Allowance reset = run_.offsets_reset(group, partition, false, trace::no_event))
-            return reset;
+        if (Allowance reset = run_.offsets_reset(group, partition, false, one.until)) return reset;
         if (Allowance deleted = topic_deleted(input)) return deleted;
-        if (Allowance lost = run_.offsets_lost(group, partition, trace::no_event)) return lost;
+        if (Allowance lost = run_.offsets_lost(group, partition, one.until)) return lost;
         if (Allowance back =
-                run_.reset_by_former_leader(group, partition, trace::no_event, trace::EventId{0}))
+                run_.reset_by_former_leader(group, partition, one.until, trace::EventId{0}))
             return back;
-        if (Allowance lost = run_.rewritten(name_of(partition), std::nullopt, trace::no_event))
+        if (Allowance lost = run_.rewritten(name_of(partition), std::nullopt, one.until))
             return lost;
         if (Allowance torn = by_transactions_of_record(Check::dup_log, input)) return torn;
         const std::size_t writes = run_.writes_of(record, partition).size();
@@ -191,7 +193,7 @@ Allowance Allowances::emitted_twice(std::string_view topic, const Case& one, int
         if (++groups > 1 || std::cmp_greater(depth, terms_.groups().size()))
             return {because::emits_again, name};
         for (const trace::Name node : nodes_of(group))
-            if (Allowance torn = any_broken(node)) return torn;
+            if (Allowance torn = any_broken(node, one.until)) return torn;
         if (Allowance twice = read_twice(group, one, depth)) return twice;
     }
     return {};
@@ -216,22 +218,22 @@ Allowance Allowances::loop_broken(const GroupTerms& group, const Case& one) cons
     if (!group.reads_committed.empty() && has_uncommitted(run_, run_.topic_of(one.partition)))
         return {group.reads_committed, group.name};
     for (const bool forward : {false, true})
-        if (Allowance reset = run_.offsets_reset(group, one.partition, forward, trace::no_event))
+        if (Allowance reset = run_.offsets_reset(group, one.partition, forward, one.until))
             return reset;
     for (const trace::Name node : nodes)
-        if (Allowance torn = any_broken(node)) return torn;
+        if (Allowance torn = any_broken(node, one.until)) return torn;
     if (Allowance torn = by_transactions_of_record(Check::dup_log, one)) return torn;
     // A deletion also removes the offsets of a transaction that is still open.
-    if (Allowance deleted = run_.deleted(one.partition, nodes, trace::no_event)) return deleted;
+    if (Allowance deleted = run_.deleted(one.partition, nodes, one.until)) return deleted;
     if (was_passed_over(run_, group, one.partition, one.witness))
         return {because::deleted_before_read, group.name};
-    if (Allowance lost = run_.offsets_lost(group, one.partition, trace::no_event)) return lost;
+    if (Allowance lost = run_.offsets_lost(group, one.partition, one.until)) return lost;
     if (Allowance back =
-            run_.reset_by_former_leader(group, one.partition, trace::no_event, trace::EventId{0}))
+            run_.reset_by_former_leader(group, one.partition, one.until, trace::EventId{0}))
         return back;
-    if (Allowance lost = run_.rewritten(name_of(one.partition), std::nullopt, trace::no_event))
+    if (Allowance lost = run_.rewritten(name_of(one.partition), std::nullopt, one.until))
         return lost;
-    return run_.unfinished(nodes, {});
+    return one.until == trace::no_event ? run_.unfinished(nodes, {}) : Allowance{};
 }
 
 /// Why a processor did not get the input of an aborted result again.
@@ -272,12 +274,13 @@ Allowance Allowances::by_transactions(Check check, const Case& one) const {
     if (check == Check::read_cycle)
         if (Allowance dirty = terms_.obstacle(Check::dirty_read, "", Terms::Of::clients))
             return dirty;
-    if (one.is_hypothetical) return any_broken(run_.history.clients()[one.record.client].name);
+    if (one.is_hypothetical)
+        return any_broken(run_.history.clients()[one.record.client].name, one.until);
     if (one.group != nullptr && !one.group->reads_committed.empty())
         return {one.group->reads_committed, one.group->name};
     if (check == Check::dirty_read)
-        return logs_damaged(run_.history.transactions().all()[one.witness.transaction]);
-    return broken(one.witness.transaction);
+        return logs_damaged(run_.history.transactions().all()[one.witness.transaction], one.until);
+    return broken(one.witness.transaction, one.until);
 }
 
 /// For the checks about records: what their own transactions explain.
@@ -300,7 +303,7 @@ Allowance Allowances::by_transactions_of_record(Check check, const Case& one) co
                     : std::set<TransactionIndex>{}) {
             if (reads_aborted && !all[index].is_committed)
                 return {one.group->reads_committed, one.group->name};
-            if (Allowance torn = broken(index)) return torn;
+            if (Allowance torn = broken(index, one.until)) return torn;
         }
     if (one.group == nullptr) return {};
     // A record that a processor emitted stands for its origin here, and a skip for many records.
@@ -313,7 +316,7 @@ Allowance Allowances::by_transactions_of_record(Check check, const Case& one) co
         if (is_source && reads_aborted && has_uncommitted(run_, topic))
             return {one.group->reads_committed, one.group->name};
         if (is_source || std::ranges::count(one.group->members, &client) > 0)
-            if (Allowance torn = any_broken(run_.name_of(client.id))) return torn;
+            if (Allowance torn = any_broken(run_.name_of(client.id), one.until)) return torn;
     }
     return {};
 }

@@ -81,23 +81,6 @@ void note_incident(const trace::Event& event, const trace::OffsetsExpired& fact,
 
 void note_incident(const trace::Event& event, const trace::FaultFired& fact, Incidents& all) {
     all.faults_fired[{fact.action, fact.target}].push_back(event.id);
-    all.fault_actions[fact.fault] = fact.action;
-}
-
-void note_touched_response(const trace::Event& event, Incidents& all) {
-    if (const auto* touch = std::get_if<trace::FaultTouched>(&event.payload)) {
-        if (touch->what == trace::Touched::message)
-            all.touched_messages.try_emplace(touch->message, all.fault_actions[touch->fault]);
-    } else if (const auto* lost = std::get_if<trace::MessageLost>(&event.payload)) {
-        all.touched_messages.erase(lost->message);
-    } else if (const auto* got = std::get_if<trace::MessageDelivered>(&event.payload)) {
-        if (const auto hit = all.touched_messages.extract(got->message))
-            all.touched_delivery = {event.id, hit.mapped()};
-    } else if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload)) {
-        if (event.cause == all.touched_delivery.first)
-            all.failed_by_fault.insert(
-                {all.touched_delivery.second, event.node, failed->partition, event.id});
-    }
 }
 
 void note_effect_time(const trace::Event& event, Incidents& all) {
@@ -212,8 +195,7 @@ void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& c
     } else if (const auto* parked = std::get_if<trace::RequestParked>(&event.payload)) {
         if (parked->api == commit) on_handled(parked->client, parked->correlation_id);
     } else if (const auto* stored = std::get_if<trace::OffsetsCommitted>(&event.payload)) {
-        circumstances.incidents.committers.insert(
-            {stored->group, stored->partition.topic, stored->client});
+        note_stored(*stored, circumstances.incidents);
         const auto oldest = queued_commits_.lower_bound({event.node, stored->client, INT32_MIN});
         if (oldest != queued_commits_.end() && std::get<0>(oldest->first) == event.node &&
             std::get<1>(oldest->first) == stored->client)
@@ -222,6 +204,31 @@ void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& c
         std::erase_if(queued_commits_,
                       [&](const auto& queued) { return std::get<0>(queued.first) == event.node; });
     }
+}
+
+void CircumstanceFinder::note_touched_response(const trace::Event& event, Incidents& all) {
+    if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload)) {
+        fault_actions_[fired->fault] = fired->action;
+    } else if (const auto* touch = std::get_if<trace::FaultTouched>(&event.payload)) {
+        if (touch->what == trace::Touched::message)
+            touched_messages_.try_emplace(touch->message, fault_actions_[touch->fault]);
+    } else if (const auto* lost = std::get_if<trace::MessageLost>(&event.payload)) {
+        touched_messages_.erase(lost->message);
+    } else if (const auto* got = std::get_if<trace::MessageDelivered>(&event.payload)) {
+        if (const auto hit = touched_messages_.extract(got->message))
+            touched_delivery_ = {event.id, hit.mapped()};
+    } else if (std::holds_alternative<trace::BatchFailed>(event.payload)) {
+        if (event.cause == touched_delivery_.first)
+            all.failed_by_fault[touched_delivery_.second].insert(event.id);
+    }
+}
+
+void CircumstanceFinder::note_stored(const trace::OffsetsCommitted& commit, Incidents& all) {
+    const auto [last, is_first] = committed_.try_emplace({commit.group, commit.partition});
+    const bool is_known = std::exchange(last->second, commit.offset) == commit.offset && !is_first;
+    if (is_known && commit.client == trace::Name{}) return;
+    core::Offset& highest = all.highest_commits[{commit.group, commit.partition, commit.client}];
+    highest = std::max(highest, commit.offset);
 }
 
 void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circumstances) {
@@ -238,7 +245,7 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
         request->api == core::ApiKey::produce && request->kind == trace::Kind::request)
         circumstances.incidents.busy_at_end.insert(event.node);
     Incidents& all = circumstances.incidents;
-    if (!all.fault_actions.empty()) note_touched_response(event, all);
+    note_touched_response(event, all);
     visit_handled(event.payload,
                   [&](const auto& fact) -> decltype(note_incident(event, fact, all)) {
                       note_incident(event, fact, all);

@@ -72,6 +72,8 @@ private:
 
     void note_work(const trace::Event& event, Circumstances& circumstances);
     void note_waiting(const trace::Event& event);
+    void note_touched_response(const trace::Event& event, Incidents& all);
+    void note_stored(const trace::OffsetsCommitted& commit, Incidents& all);
     void note_commit(const trace::Event& event, Circumstances& circumstances);
 
     /// Disks that hold something else than they have confirmed: it shows when the power fails.
@@ -84,6 +86,11 @@ private:
     std::map<trace::Name, core::Instant> throttled_until_;
     std::set<trace::Name> overdue_;                        ///< who has not gone on since
     std::vector<std::optional<core::Instant>> last_work_;  ///< by the node's name
+    std::map<std::pair<trace::Name, trace::Partition>, core::Offset> committed_;  ///< by group
+    /// The action of each fault that has fired, and of the one that hit a message in flight.
+    std::map<std::int32_t, trace::Name> fault_actions_;
+    std::map<trace::MessageId, trace::Name> touched_messages_;
+    std::pair<trace::EventId, trace::Name> touched_delivery_;  ///< the last one
     core::Instant phase_since_;
     trace::Phase phase_ = trace::Phase::boot;
 };

@@ -80,6 +80,12 @@ struct Leadership {
     trace::EventId to = trace::no_event;
 };
 
+/// The start of the leader that the controller has chosen.
+struct LeaderStart {
+    trace::EventId event = trace::no_event;
+    core::Offset log_end;
+};
+
 /// A file that reads differently from what its disk acknowledged, from `hit.event` on.
 struct DamagedFile {
     trace::Name file;
@@ -94,6 +100,7 @@ struct ProcessEnd {
 struct Incidents {
     std::vector<LeaderWrite> writes;
     std::vector<LogLoss> losses;
+    std::map<trace::Partition, std::vector<LeaderStart>> leader_starts;
     std::map<trace::Partition, std::vector<Leadership>> leaderships;
     std::map<trace::Partition, std::vector<SequenceBreak>> sequence_breaks;
 
@@ -117,15 +124,11 @@ struct Incidents {
     std::set<trace::Name> busy_at_end;        ///< when the time to settle ran out
     /// By group and partition: when its committed offset expired, in order.
     std::map<std::pair<trace::Name, trace::Partition>, std::vector<trace::EventId>> offsets_expired;
-    /// Group, topic and client of every stored commit. One that a coordinator loaded has no client.
-    std::set<std::tuple<trace::Name, trace::Name, trace::Name>> committers;
-    /// The action of each fault that has fired, and of the one that hit a message in flight.
-    std::map<std::int32_t, trace::Name> fault_actions;
-    std::map<trace::MessageId, trace::Name> touched_messages;
-    std::pair<trace::EventId, trace::Name> touched_delivery;  ///< the last one
-    /// Batches that failed over a response that a fault had hit: action, producer, partition.
-    std::set<std::tuple<trace::Name, trace::Name, trace::Partition, trace::EventId>>
-        failed_by_fault;
+    /// By group, partition and client: the highest offset that it committed. A commit that a new
+    /// coordinator found in its log has no client, and counts only if it changed the offset.
+    std::map<std::tuple<trace::Name, trace::Partition, trace::Name>, core::Offset> highest_commits;
+    /// By fault action: the `batch.failed` events over a response that such a fault had hit.
+    std::map<trace::Name, std::set<trace::EventId>> failed_by_fault;
     /// By action and target, as in `fault.fired`: when such a fault fired, in order.
     std::map<std::pair<trace::Name, trace::Name>, std::vector<trace::EventId>> faults_fired;
 

@@ -64,6 +64,12 @@ RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory
     for (const scenario::Controller& controller : scenario.cluster.controllers)
         servers_.insert(name_of(controller.id));
     for (const scenario::Service& service : scenario.services) servers_.insert(name_of(service.id));
+    for (const LogLoss& loss : losses_) incident_events_.insert(loss.event);
+    for (const auto& [partition, hit] : incidents.damaged_leaders)
+        incident_events_.insert(hit.event);
+    if (incidents.damaged_controller) incident_events_.insert(incidents.damaged_controller->event);
+    for (const auto& [topic, events] : incidents.topic_deletions)
+        incident_events_.insert(events.begin(), events.end());
     if (incidents.topic_deletions.empty()) return;
     for (const LeaderWrite& write : incidents.writes)
         first_writes_.try_emplace(write.partition.topic, write.event);
@@ -193,7 +199,23 @@ Allowance RunRecord::written_to_deleted_log(RecordSlot record, PartitionIndex pa
     return {because::topic_deleted, std::string(topic_of(partition))};
 }
 
-Allowance RunRecord::destroyed(RecordSlot record, PartitionIndex partition) const {
+trace::EventId RunRecord::next_incident(trace::EventId event) const {
+    return *incident_events_.lower_bound(event);
+}
+
+trace::EventId RunRecord::dropped_at(RecordSlot record, PartitionIndex partition) const {
+    const std::vector<Write> writes = writes_of(record, partition);
+    const auto leader_starts = incidents.leader_starts.find(history.partitions()[partition]);
+    if (writes.empty() || leader_starts == incidents.leader_starts.end()) return trace::no_event;
+    const trace::EventId since = std::max(history.state(record).acked, writes.back().batch->event);
+    const core::Offset lowest = std::ranges::min(writes, {}, &Write::offset).offset;
+    for (const LeaderStart& one : leader_starts->second)
+        if (one.event > since && one.log_end <= lowest) return one.event;
+    return trace::no_event;
+}
+
+Allowance RunRecord::destroyed(RecordSlot record, PartitionIndex partition,
+                               trace::EventId until) const {
     const trace::Partition name = history.partitions()[partition];
     if (!record) return rewritten(name, std::nullopt, trace::no_event);
     const std::vector<Write> writes = writes_of(record, partition);
@@ -205,9 +227,10 @@ Allowance RunRecord::destroyed(RecordSlot record, PartitionIndex partition) cons
                 return write.offset >= loss.from &&
                        (write.batch->event < loss.event || write.batch->epoch < loss.epoch);
             };
-            if (std::ranges::any_of(writes, is_hit)) return allowance_for(index);
+            if (loss.event <= until && std::ranges::any_of(writes, is_hit))
+                return allowance_for(index);
         }
-    return corrupted(name, trace::no_event);
+    return corrupted(name, until);
 }
 
 /// The last event that a loss takes with it: a deposed leader may continue to write for a while.
@@ -245,6 +268,17 @@ Allowance RunRecord::offsets_lost(const GroupTerms& group, PartitionIndex partit
     return rewritten(offsets_partition(group), std::nullopt, event, since);
 }
 
+std::optional<core::Offset> RunRecord::reset_reach(const GroupTerms& group,
+                                                   PartitionIndex partition) const {
+    std::optional<core::Offset> reach;
+    for (const trace::Name client : {name_of("admin"), trace::Name{}})
+        if (const auto commit = incidents.highest_commits.find(
+                {name_of(group.name), history.partitions()[partition], client});
+            commit != incidents.highest_commits.end())
+            reach = std::max(reach.value_or(commit->second), commit->second);
+    return reach;
+}
+
 Allowance RunRecord::offsets_reset(const GroupTerms& group, PartitionIndex partition, bool forward,
                                    trace::EventId event, trace::EventId since) const {
     using To = scenario::ResetOffsets::To;
@@ -257,10 +291,7 @@ Allowance RunRecord::offsets_reset(const GroupTerms& group, PartitionIndex parti
     const auto next = std::ranges::upper_bound(fired->second, event);
     if (next == fired->second.begin()) return {};
     // A coordinator rejects the reset while the group has members.
-    const auto has_committed = [&](trace::Name client) {
-        return incidents.committers.contains({name_of(group.name), name_of(topic), client});
-    };
-    if (!has_committed(name_of("admin")) && !has_committed({})) return {};
+    if (!reset_reach(group, partition)) return {};
     // The admin client may need several attempts, and exits when it is done.
     const ProcessEnd* done = end_after(name_of("admin"), *std::prev(next));
     if (done != nullptr && done->event < since) return {};

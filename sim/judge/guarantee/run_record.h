@@ -60,12 +60,20 @@ public:
     /// Every time that a leader of this partition appended the record, in order.
     std::vector<Write> writes_of(RecordSlot record, PartitionIndex partition) const;
 
+    /// When a new leader first lacked the acknowledged record. `no_event` if none did.
+    trace::EventId dropped_at(RecordSlot record, PartitionIndex partition) const;
+    /// The first loss, corruption or topic deletion at or after `event`, in any partition.
+    trace::EventId next_incident(trace::EventId event) const;
+    /// The highest offset to which a reset may have moved the group. Nothing if none was stored.
+    std::optional<core::Offset> reset_reach(const GroupTerms& group,
+                                            PartitionIndex partition) const;
+
     // Each of these gives the reason if what it describes happened, and otherwise nothing.
 
     /// The record was last written by a leader that had not learned of its topic's deletion yet.
     Allowance written_to_deleted_log(RecordSlot record, PartitionIndex partition) const;
-    /// The record was written to the partition, and then lost with its replicas or corrupted.
-    Allowance destroyed(RecordSlot record, PartitionIndex partition) const;
+    /// The record was written to the partition, and lost or corrupted by `until`.
+    Allowance destroyed(RecordSlot record, PartitionIndex partition, trace::EventId until) const;
     /// Before `event`, the partition lost committed records at or below `offset`, or a corrupted
     /// replica led it. Without an offset, any loss counts; one before `since` does not.
     Allowance rewritten(trace::Partition partition, std::optional<core::Offset> offset,
@@ -126,6 +134,7 @@ private:
     std::vector<LogLoss> losses_;
     std::map<trace::Partition, std::vector<std::size_t>> losses_of_;
     std::set<trace::Name> servers_;
+    std::set<trace::EventId> incident_events_{trace::no_event};
     std::map<trace::Name, trace::EventId> first_writes_;  ///< of topics that were deleted
     /// Built on demand: most runs have no violation.
     mutable std::map<PartitionIndex, WriteIndex> writes_;

@@ -158,7 +158,10 @@ void Terms::search_order_check(Check check, const GroupTerms& group, Search& sea
     for (const ProducerTerms* producer : producers) {
         search.add(producer->in_order, producer->name);
         search.add(producer->resends_in_order, producer->name);
-        if (producer->emits) search.add(because::emits_again, producer->name);
+        if (producer->emits)
+            search.add(
+                producer->is_transactional ? because::emits_in_own_order : because::emits_again,
+                producer->name);
         if (!group.starts_at_earliest.empty()) search.add(producer->sends_once, producer->name);
         if (by_key || producer->is_real) search.add(producer->uses_send_order, producer->name);
         if (by_key) search.add(producer->keeps_keys_together, producer->name);

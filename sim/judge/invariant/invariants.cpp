@@ -408,6 +408,8 @@ void Invariants::on(const trace::Event& event, const trace::LeaderStarted& fact)
     replica.hw = fact.hw;
     model.next_sequence.clear();
     if (!is_legitimate(model, replica)) return;
+    circumstances_.incidents.leader_starts[fact.partition].push_back(
+        {event.id, fact.log_end_offset});
     for (const auto& [first, appended] : model.overtaken_on_deposed) {
         const auto kept = replica.producers.find(first.first);
         if (kept != replica.producers.end() && kept->second == first.second)
