@@ -248,5 +248,50 @@ TEST_F(Explain, a_compacted_record_is_not_replicated) {
                  {"broker-2 replicates shop/75 (offset 83)"});
 }
 
+TEST_F(Explain, NamesOnlyTheFaultsThatItsStoryShows) {
+    expect_facts(sample("scaling-changes-which-pages-survive.yaml"), {"The main cause is fault 4"},
+                 {"The cause is fault 0"});
+    expect_facts(sample("controller-is-down-during-a-wait.yaml"), {"The cause is fault 0"},
+                 {"it came from"});
+    expect_facts(sample("two-followers-miss-an-election.yaml"), {"at T): shop/11 was retried"});
+}
+
+TEST_F(Explain, DescribesThisCaseAndNoOther) {
+    expect_facts(sample("pair-is-in-order-without-faults.yaml"),
+                 {"Other cases of this kind occur without any fault"}, {"No fault was needed"});
+    expect_facts(sample("database-blocks-the-producer.yaml"),
+                 {"rows to its database", "write: queue-first"});
+    expect_facts(sample("key-in-an-explicit-partition.yaml"),
+                 {"both partitions because a producer chooses partitions explicitly"});
+    expect_facts(sample("stall-with-two-phases.yaml"), {"; the ISR of orders/2 was too small"});
+}
+
+TEST_F(Explain, FollowsATransactionToTheRequestThatHeldItUp) {
+    expect_facts(sample("commit-goes-to-a-former-coordinator.yaml"),
+                 {"waiting for EndTxn responses from broker-3"});
+    expect_facts(sample("isolated-producer-needs-no-coordinator.yaml"), {"the isolation of shop"},
+                 {"needed a coordinator"});
+    expect_facts(sample("id-expires-after-an-aborted-read.yaml"), {"read_uncommitted"},
+                 {"had forgotten"});
+}
+
+TEST_F(Explain, LeavesOutWhatDidNotDecide) {
+    expect_facts(sample("shutdown-among-four-other-faults.yaml"), {"The main cause is fault 0"},
+                 {"This case comes from"});
+    expect_facts(sample("faults-add-unread-records.yaml"),
+                 {"More records are affected because of fault 0"});
+    expect_facts(sample("workers-reorder-a-retried-batch.yaml"), {"different workers"},
+                 {"rejected shop/26"});
+}
+
+TEST_F(Explain, JudgesAFixByAllThatItConcerns) {
+    expect_facts(sample("upstream-commits-outside-its-transaction.yaml"),
+                 {"no guarantee for other runs: the offsets are not committed in the transaction"});
+    expect_facts(sample("another-instance-does-the-work.yaml"),
+                 {"max.poll.interval.ms=300000 for pipeline prevents it"});
+    expect_facts(sample("producer-stalls-in-two-topics.yaml"),
+                 {"replication.factor=3 for topic mails"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

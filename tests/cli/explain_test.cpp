@@ -188,7 +188,7 @@ faults:
 )",
                                      "--check stall");
     expect_facts(text,
-                 {"The cause is fault 0", "group.initial.rebalance.delay.ms=3000",
+                 {"The main cause is fault 0", "group.initial.rebalance.delay.ms=3000",
                   "ListOffsets traffic between"},
                  {"No fault was needed", "slow network"});
 }

@@ -48,7 +48,7 @@ void expect_finished_text(const Explanation& explanation) {
     for (const std::string_view phrase :
          {"No cause that a sentence could name", "no cause that a sentence could name",
           "Nothing is to be explained", "the event named above", "found something",
-          "error of the system", "  ", " .", " ,", " ()", "（）"})
+          "error of the system", "  ", " .", " ,", " :", " ()", "（）"})
         EXPECT_FALSE(text.contains(phrase)) << '"' << phrase << "\" in\n" << text;
     // A placeholder is a bare name in braces. YAML in braces has a colon.
     for (std::size_t at = text.find('{'); at != std::string::npos; at = text.find('{', at + 1))

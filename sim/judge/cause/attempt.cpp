@@ -3,9 +3,10 @@
 #include "sim/judge/cause/draft.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
+#include "sim/judge/guarantee/terms.h"
+#include "sim/scenario/transactions.h"
 
 #include <algorithm>
-#include "sim/scenario/transactions.h"
 
 namespace brokerscope::sim::cause {
 
@@ -41,6 +42,8 @@ Promise promise_for(const Harm& harm, const scenario::Scenario& changed, const O
                   [&](const scenario::Topic& one) { return is_other(one.name); });
     for (scenario::Client& client : narrow.clients) {
         const auto is_client = [&](const auto& one) { return one.client->family == client.family; };
+        // A processor is the producer of its output topic.
+        if (client.consumer && !is_other(client.consumer->process.emit)) continue;
         if (std::ranges::none_of(concerned.producers, is_client)) client.producer.reset();
         if (std::ranges::none_of(concerned.consumers, is_client)) client.consumer.reset();
         if (client.producer)
@@ -51,7 +54,16 @@ Promise promise_for(const Harm& harm, const scenario::Scenario& changed, const O
         std::erase_if(client.consumer->assign,
                       [&](const auto& one) { return is_other(one.topic); });
     }
-    return promises_of(narrow).at(harm.name);
+    Promise promise = promises_of(narrow).at(harm.name);
+    // What goes wrong only for such a processor's own group is another harm.
+    const auto check =
+        static_cast<Check>(std::ranges::find(check_names, harm.name) - std::begin(check_names));
+    const Terms terms(narrow);
+    if (promise.given || terms.group(harm.who) == nullptr || terms.groups().size() < 2)
+        return promise;
+    const Allowance obstacle = terms.obstacle(check, harm.who, Terms::Of::clients_and_topics);
+    return {.given = !obstacle,
+            .because = std::string(obstacle ? obstacle.because : terms.basis(check))};
 }
 
 /// Guarantees assume that records and inbox entries are kept long enough, and that no producer
@@ -118,6 +130,8 @@ bool sends_less(const Attempt& attempt, const scenario::Scenario& changed, const
     for (const ClientRow& was : before.clients) {
         const auto is = std::ranges::find(after.clients, was.name, &ClientRow::name);
         const scenario::Client* client = changed.client(was.name);
+        // A processor sends only what it is assigned, and its side effects show what is missing.
+        if (client != nullptr && !client->producer && client->family != client->id) continue;
         const Counts now = is == after.clients.end() ? Counts{} : is->counts;
         const bool has_fewer_failures = now.acked >= was.counts.acked && now.acked == now.sent;
         if (client == nullptr || now.acked == 0 || (!resends(*client) && !has_fewer_failures))

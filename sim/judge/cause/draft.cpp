@@ -46,7 +46,9 @@ Topics topics_concerned(const scenario::Scenario& scenario, const Harm& harm) {
                 upstream.merge(topics_read(client));
         return upstream;
     }
-    if (harm.stall && !harm.stall->partition.empty())
+    // A rerun measures the longest stall of a producer in any of its topics.
+    if (harm.stall && !harm.stall->partition.empty() &&
+        harm.stall->subject != Stall::Subject::producer)
         return {std::string(topic_of(harm.stall->partition))};
     Topics topics;
     for (const scenario::Client& client : scenario.clients) {
@@ -54,6 +56,8 @@ Topics topics_concerned(const scenario::Scenario& scenario, const Harm& harm) {
         topics.merge(topics_written(client));
         topics.merge(topics_read(client));
     }
+    if (harm.stall && !harm.stall->partition.empty())
+        topics.emplace(topic_of(harm.stall->partition));
     if (topics.empty())
         for (const scenario::Topic& topic : scenario.cluster.topics) topics.insert(topic.name);
     return topics;

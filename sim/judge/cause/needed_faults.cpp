@@ -330,6 +330,15 @@ private:
         return found_.example && has_case(harm_, *found_.example, *outcome);
     }
 
+    bool has_same_pair(const Outcome* outcome) const {
+        return outcome != nullptr &&
+               std::ranges::any_of(outcome->report.checks, [&](const CheckRow& row) {
+                   return row.name == harm_.name && found_.example &&
+                          std::ranges::count(row.witnesses, found_.example->records,
+                                             &CheckRow::Seen::records) > 0;
+               });
+    }
+
     /// The best example occurs with `faults`, and needs each of them.
     void choose_example(const Faults& faults) {
         const Outcome* reduced = with_only(faults);
@@ -360,6 +369,9 @@ private:
         const Faults faults = minus(found_.sufficient, repairs_);
         if (harm_.kind == Harm::Kind::check) choose_example(faults);
         found_.example_differs = has_example(faults) == false;
+        // A rerun shows that the same record is late, but not which one overtook it.
+        found_.example_differs |= faults.empty() && !suspects_.empty() &&
+                                  harm_.name.starts_with("order-") && !has_same_pair(with_only({}));
         found_.example_needs_no_fault = !faults.empty() && !harm_.stall && has_example({}) == true;
         for (const std::int32_t fault : suspects_)
             role_of(fault).spares_example =

@@ -82,9 +82,13 @@ private:
             in_force(core::ConfigRole::producer, spec->producer->config, "acks") == "0";
         return std::ranges::any_of(now_.node(client).unanswered, [&](const auto& one) {
             return one.message.to == broker &&
-
                    (!forgets || one.message.api != core::ApiKey::produce);
         });
+    }
+
+    bool awaits(trace::Name client, core::ApiKey api) {
+        return std::ranges::any_of(now_.node(client).unanswered,
+                                   [&](const auto& one) { return one.message.api == api; });
     }
 
     /// What keeps a client's requests for the partition from succeeding.
@@ -194,7 +198,16 @@ private:
         Wait made = wait(is_decided ? For::markers : For::transaction_coordinator, producer,
                          client.id, {open.decided, {}});
         Waits& why = made.because;
-        if (!is_decided) why = of_link(producer, coordinator, core::ApiKey::add_partitions_to_txn);
+        // With transaction version 2, a producer sends its records without asking the coordinator.
+        const bool only_produces =
+            stall_.subject == Stall::Subject::producer &&
+            (awaits(producer, core::ApiKey::produce) ||
+             now_.node(producer).retrying.contains(partition_) ||
+             !of_link(producer, now_.log(partition_).leader, core::ApiKey::produce).empty()) &&
+            !awaits(producer, core::ApiKey::end_txn) &&
+            !awaits(producer, core::ApiKey::add_partitions_to_txn);
+        if (!is_decided && !only_produces)
+            why = of_link(producer, coordinator, core::ApiKey::add_partitions_to_txn);
         // A leader asks the coordinator before the first append of each transaction.
         if (!is_decided && why.empty() && stall_.subject == Stall::Subject::producer &&
             now_.log(partition_).leader != coordinator)
@@ -281,10 +294,10 @@ private:
         if (!transaction.empty() && transaction.front().reason == For::markers &&
             of_partition(producer, partition_, false).empty())
             return transaction;
+        if (transaction.empty() && awaits(producer, core::ApiKey::end_txn))
+            return of_response(producer, core::ConfigRole::producer, settings);
         // Nothing is appended, or replicated, until the coordinator has added the partition.
-        const bool is_adding = std::ranges::any_of(
-            now_.node(producer).unanswered,
-            [](const auto& one) { return one.message.api == core::ApiKey::add_partitions_to_txn; });
+        const bool is_adding = awaits(producer, core::ApiKey::add_partitions_to_txn);
         const bool can_append =
             client == nullptr || transaction.empty() ||
             (!is_adding && now_.transaction(scenario::transactional_id_of(*client))

@@ -36,6 +36,14 @@ const scenario::NodeRefs* hindered_by(const scenario::Action& action) {
     return nullptr;
 }
 
+/// The nodes whose process a fault ends only after a while; null for other faults.
+const scenario::NodeRefs* doomed_by(const scenario::Action& action) {
+    if (const auto* one = std::get_if<scenario::Shutdown>(&action.what)) return &one->node;
+    if (const auto* one = std::get_if<scenario::CrashAt>(&action.what)) return &one->node;
+    if (const auto* one = std::get_if<scenario::DiskError>(&action.what)) return &one->node;
+    return nullptr;
+}
+
 /// Nothing if the action is not one on messages; otherwise whether it has a filter.
 std::optional<bool> filters_messages(const scenario::Action& action) {
     if (const auto* one = std::get_if<scenario::Lose>(&action.what)) return one->filter.has_value();
@@ -143,8 +151,15 @@ trace::Name Situation::broker(std::int32_t id) {
 void Situation::end_process(const trace::Event& event) {
     Node& node = nodes_[event.node];
     const bool was_told_why = node.stopped_by.has_value();
+    Mark mark = mark_of(event);
+    std::string_view action = scenario::Shutdown::word;
+    if (node.disk_failure != trace::no_event) action = scenario::DiskError::word;
+    if (std::holds_alternative<trace::NodeCrashed>(event.payload)) action = scenario::CrashAt::word;
+    if (const auto doom = doomed_.find({event.node, action}); doom != doomed_.end() && !mark.fault)
+        mark.fault = doom->second;
+    doomed_.erase({event.node, scenario::Shutdown::word});
     node = {.incarnation = node.incarnation,
-            .changed = was_told_why ? node.changed : mark_of(event),
+            .changed = was_told_why ? node.changed : mark,
             .stopped_by = node.stopped_by,
             .disk_failure = node.disk_failure,
             .is_fenced = node.is_fenced};
@@ -371,7 +386,11 @@ void Situation::on_fault(const trace::Event& event, const trace::FaultFired& fir
         fault == nullptr ? nullptr : action_called(fault->action, names_.text(fired.action));
     if (action == nullptr) return;
     const Mark mark{event.id, fired.fault};
-    if (const auto filters = filters_messages(*action)) {
+    if (const scenario::NodeRefs* victims = doomed_by(*action)) {
+        for (const trace::Name victim :
+             is_drawn(*victims) ? std::vector{fired.target} : roles_.resolve(*victims, nullptr))
+            if (node(victim).runs) doomed_[{victim, scenario::name_of(*action)}] = fired.fault;
+    } else if (const auto filters = filters_messages(*action)) {
         obstacles_.push_back(
             {.kind = Obstacle::Kind::messages, .mark = mark, .is_single = !*filters});
     } else if (const scenario::NodeRefs* refs = hindered_by(*action)) {

@@ -161,6 +161,8 @@ private:
     std::vector<Obstacle> obstacles_;
     std::optional<std::int32_t> last_deletion_;  ///< the fault
     std::map<trace::EventId, std::int32_t> firings_;
+    /// By node and action: the fault that will end its process later.
+    std::map<std::pair<trace::Name, std::string_view>, std::int32_t> doomed_;
     std::map<trace::MessageId, trace::Message> in_flight_;
 };
 

@@ -63,6 +63,12 @@ void start_at_requests(Waits& waits, TraceReader& reader, core::Instant earliest
                 sent < reader.size() && reader.at(sent).id == wait.events.front() &&
                 (wait.from - std::max(reader.at(sent).time, earliest)) / 4 < wait.length())
                 wait.from = std::clamp(reader.at(sent).time, earliest, wait.from);
+        // A restart cannot lose a request that a fault had already dropped.
+        for (const Wait& earlier : waits)
+            if (wait.reason == For::response && wait.is_lost && wait.because.empty() &&
+                earlier.events == wait.events && !earlier.because.empty() &&
+                earlier.because.front().is_lost)
+                wait.because = {earlier.because.front()};
         start_at_requests(wait.because, reader, wait.from);
     }
     std::ranges::stable_sort(waits, std::greater{}, &Wait::length);

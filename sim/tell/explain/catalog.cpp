@@ -54,7 +54,10 @@ std::string say(Message message, std::string_view language, const Arguments& arg
         text += pattern.substr(0, open);
         if (const auto given = std::ranges::find(arguments, name, &Argument::name);
             given != arguments.end())
-            text += given->value;
+            // Chinese phrases that start with a Latin name bring their own space.
+            text.append(
+                given->value,
+                language == "zh" && text.ends_with(' ') && given->value.starts_with(' ') ? 1 : 0);
         else if (const auto found = more ? more(name) : std::nullopt)
             text += *found;
         else

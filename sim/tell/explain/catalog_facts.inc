@@ -177,6 +177,14 @@ MESSAGE(fact_expired_in_buffer,
     "The batch with {record} expired after {elapsed} without ever leaving the producer's buffer "
     "(delivery.timeout.ms={timeout})",
     "{record} 所在的批次在 {elapsed} 后过期，从未离开生产者的缓冲区（delivery.timeout.ms={timeout}）")
+MESSAGE(fact_blocked_by_rows,
+    "While {record} was pending, {node} wrote {rows} rows to its database, and the whole process "
+    "waited for the disk each time",
+    "{record} 等待结果期间，{node} 向数据库写了 {rows} 行，每次整个进程都要等待磁盘")
+MESSAGE(fact_row_needs_success,
+    "{record} was in the log, but {node} commits a row only after an acknowledgment (write: "
+    "queue-first)",
+    "{record} 已在日志中，但 {node} 只在收到确认后才提交数据库记录（write: queue-first）")
 MESSAGE(fact_row_alone, "{node} committed the row for {record} independently of the send",
     "{node} 提交 {record} 的数据库记录时，没有与发送绑定")
 MESSAGE(fact_written_without_row,
@@ -478,6 +486,10 @@ MESSAGE(wait_fenced_rejoin,
     "For {length}, the coordinator rejected every attempt of {whom} to rejoin, because it still "
     "had that member with a newer epoch{details}",
     "协调器有 {length} 一直拒绝 {whom} 重新加入，因为它还保留着这个成员更新的 epoch{details}")
+MESSAGE(wait_initial_delays,
+    "Group {whom} spent {length} in the initial rebalance delay, waiting for more "
+    "members{details}",
+    "组 {whom} 在初始再均衡延迟中花了 {length} 等待更多成员{details}")
 MESSAGE(wait_first_rebalance,
     "The first rebalance of group {whom} waited {length} for more members to join{details}",
     "组 {whom} 的第一次再均衡花了 {length} 等待更多成员加入{details}")

@@ -184,6 +184,9 @@ MESSAGE(summary_indirect,
 MESSAGE(summary_longer_with_faults,
     "{facts}. Without faults, the longest such stall is {length}, and {faults} made it longer",
     "{facts}。没有故障时，这类停滞最长为 {length}，{faults}使它更长")
+MESSAGE(summary_more_records,
+    "{facts}. More records are affected because of {faults}",
+    "{facts}。{faults}使更多消息受到影响")
 MESSAGE(summary_mainly,
     "The main cause is {faults}: {facts}",
     "主要原因是{faults}：{facts}")
@@ -303,6 +306,16 @@ MESSAGE(why_untested, "Not tested, to keep the explanation fast: {faults}",
 MESSAGE(why_not_minimal,
     "The reruns were cut short to keep the explanation fast, so fewer faults may be enough",
     "为了尽快给出解释，重新运行提前结束，所以也许更少的故障就够了")
+MESSAGE(why_too_long_to_rerun,
+    "The faults were not tested: the run is too large to repeat quickly",
+    "没有测试故障：这次运行太大，无法快速重复")
+MESSAGE(why_more_with_faults,
+    "With {faults}, there is more harm of this kind",
+    "有{faults}时，这类损害更多")
+MESSAGE(why_fault_can,
+    "Such harm can come from {fault}, but also from other faults: in a rerun without that fault, "
+    "{measure} is {after}",
+    "{fault}可以造成这类损害，但其他故障也可以：去掉它重新运行，{measure} 为 {after}")
 MESSAGE(why_not_rerun,
     "The faults were not tested: the run is too large to repeat quickly, or this version does "
     "not reproduce it",

@@ -54,8 +54,10 @@ bool precedes_its_faults(const cause::NeededFaults& needed, const Survey& survey
     });
 }
 
-Message message_for(const cause::FaultRole& one, bool is_main, const cause::NeededFaults& needed) {
-    Message message = Message::why_fault_suffices;
+Message message_for(const cause::FaultRole& one, bool is_main, bool is_cited,
+                    const cause::NeededFaults& needed) {
+    Message message =
+        is_cited || one.spares_example ? Message::why_fault_suffices : Message::why_fault_can;
     if (one.role == FaultRole::needed)
         message =
             needed.sufficient.empty() ? Message::why_fault_mitigates : Message::why_fault_needed;
@@ -67,19 +69,6 @@ Message message_for(const cause::FaultRole& one, bool is_main, const cause::Need
         message = needed.sufficient.size() == 1 && needed.is_minimal ? Message::why_fault_alone
                                                                      : Message::why_fault_in_set;
     return message;
-}
-
-/// The fault that an event belongs to, or that directly caused it.
-std::optional<std::int32_t> fault_behind(TraceReader& reader, trace::EventId id) {
-    for (int depth = 0; depth < 2; ++depth) {
-        const std::size_t place = reader.lower_bound(id);
-        if (place >= reader.size() || reader.at(place).id != id) break;
-        const trace::Event& event = reader.at(place);
-        if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload)) return fired->fault;
-        if (const auto* hit = std::get_if<trace::FaultTouched>(&event.payload)) return hit->fault;
-        id = event.cause;
-    }
-    return std::nullopt;
 }
 
 }  // namespace
@@ -126,142 +115,15 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
     }
 }
 
-/// Faults that the case needs in addition, but that are not in its story, only chose the record.
-bool Experiments::drop_bystanders() {
-    // Which leader loses a record can depend on elections that no fact cites.
-    if (harm_.name == Check::lost_acked) return false;
-    std::vector<std::int32_t> extra = own();
-    if (std::erase_if(extra,
-                      [&](std::int32_t fault) { return contains(needed_.sufficient, fault); }) <
-            needed_.sufficient.size() ||
-        std::ranges::find_first_of(extra, involved_) != extra.end() ||
-        std::ranges::find_first_of(needed_.sufficient, involved_) == needed_.sufficient.end())
-        return false;
-    for (const cause::FaultRole& one : needed_.faults)
-        if (contains(extra, one.fault) &&
-            (one.role == FaultRole::contributes || one.role == FaultRole::needed))
-            return false;
-    needed_.example_faults.reset();
-    needed_.example_needs.clear();
-    needed_.example_differs = false;
-    return true;
-}
-
-bool Experiments::is_late(std::int32_t fault) const {
-    const auto fired = findings_.survey.firings.find(fault);
-    return fired != findings_.survey.firings.end() && fired->second.time > harm_done_;
-}
-
-/// Of two sets that each suffice, one may have come too late, or had no part in this run.
-bool Experiments::prefer_acting_set() {
-    // No fact cites the request for an election, so its absence from the story says nothing.
-    const auto is_election = [&](std::int32_t fault) {
-        const scenario::Fault* spec = words_.scenario.fault(fault);
-        return spec != nullptr && scenario::name_of(spec->action) == scenario::Elect::word;
-    };
-    const auto fit = [&](const std::vector<std::int32_t>& faults,
-                         const std::vector<std::int32_t>& others) {
-        return std::pair(
-            std::ranges::none_of(faults, [&](std::int32_t fault) { return is_late(fault); }),
-            std::ranges::any_of(faults, [&](std::int32_t fault) {
-                return (contains(involved_, fault) || is_election(fault)) &&
-                       !contains(others, fault);
-            }));
-    };
-    for (const cause::FaultRole& one : needed_.faults)
-        if (one.spares_example && !needed_.alternative.empty() &&
-            contains(needed_.sufficient, one.fault) && !contains(needed_.alternative, one.fault)) {
-            is_alternative_idle_ = true;
-            return false;
-        }
-    const auto first = fit(needed_.sufficient, needed_.alternative);
-    const auto second = fit(needed_.alternative, needed_.sufficient);
-    if (needed_.alternative.empty() || first == second) return false;
-    if (first < second) std::swap(needed_.sufficient, needed_.alternative);
-    is_alternative_idle_ = true;
-    return true;
-}
-
-/// The smallest set that suffices need not be the one that acted. Tries that of the story.
-bool Experiments::prefer_involved(cause::Lab& lab) {
-    std::vector<std::int32_t> acting;
-    bool adds = false, drops = false;
-    for (const cause::FaultRole& one : needed_.faults) {
-        const bool acts = contains(involved_, one.fault) ||
-                          (one.spares_example && contains(needed_.sufficient, one.fault)) ||
-                          one.role == FaultRole::needed;
-        if (acts) acting.push_back(one.fault);
-        if (acts != contains(needed_.sufficient, one.fault)) (acts ? adds : drops) = true;
-    }
-    cause::Harm harm = excerpt_ ? excerpt_->harm : harm_;
-    harm.example = needed_.example;
-    if (!adds || !drops || !cause::faults_suffice(lab, harm, acting)) return false;
-    needed_.alternative = std::exchange(needed_.sufficient, acting);
-    needed_.example_differs = false;
-    return is_alternative_idle_ = true;
-}
-
-/// A fault after the harm only keeps a rerun from ending early, or adds other cases.
-bool Experiments::drop_late_faults() {
-    std::vector<std::int32_t> timely = needed_.sufficient;
-    for (const cause::FaultRole& one : needed_.faults)
-        if (one.role != FaultRole::needed && one.without && !one.spares_example &&
-            (is_late(one.fault) || (one.role == FaultRole::contributes && needed_.example &&
-                                    !contains(involved_, one.fault))))
-            std::erase(timely, one.fault);
-    if (timely.empty() || timely == needed_.sufficient) return false;
-    needed_.sufficient = std::move(timely);
-    needed_.alternative.clear();
-    return true;
-}
-
-bool Experiments::weigh(const std::vector<Fact>& facts) {
-    for (const Fact& fact : facts) {
-        facts_text_ += fact.statement.text;
-        if (fact.awaited_fault) {
-            awaited_.push_back(*fact.awaited_fault);
-            involved_.push_back(*fact.awaited_fault);
-        }
-        for (const trace::EventId event : fact.events)
-            if (const auto fault = fault_behind(findings_.what.reader, event))
-                involved_.push_back(*fault);
-    }
-    TraceReader& reader = findings_.what.reader;
-    if (!facts.empty() && !harm_.stall)
-        if (const Place last = std::ranges::max(facts, {}, &Fact::place).place;
-            last < reader.size())
-            harm_done_ = reader.at(last).time;
-    if (!needed_.tested || is_unread(harm_)) return false;
-    if (!own().empty()) return drop_bystanders();
-    if (prefer_acting_set() || drop_late_faults()) return true;
-    cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
-                   excerpt_ ? excerpt_->outcome : findings_.outcome,
-                   cause::Lab::default_budget / 3);
-    if (prefer_involved(lab)) return true;
-    incidental_ = cause::find_incidental_faults(lab, excerpt_ ? excerpt_->harm : harm_,
-                                                needed_.sufficient, involved_);
-    // Their removal from this very run says more than a rerun that lacks other faults too.
-    if (incidental_.seed == words_.scenario.seed &&
-        std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
-            return one.role == FaultRole::needed && contains(incidental_.faults, one.fault);
-        }))
-        incidental_ = {};
-    if (incidental_.faults.empty()) return !needed_.is_minimal;
-    std::erase_if(needed_.sufficient,
-                  [&](std::int32_t fault) { return contains(incidental_.faults, fault); });
-    needed_.is_minimal |= needed_.sufficient.size() == 1;
-    needed_.alternative.clear();
-    return true;
-}
-
 void Experiments::try_changes() {
     if (!lab_) return;
-    preventions_ =
-        cause::find_preventions(*lab_, excerpt_ ? excerpt_->harm : harm_, needed_,
-                                findings_.what.variants, [this](const cause::Change& change) {
-                                    return harm_.kind != cause::Harm::Kind::check &&
-                                           change.rows.size() == 1 && is_in_facts(change);
-                                });
+    // For a check, the table has the better order, unless there is room for only a few reruns.
+    const bool follows_facts = harm_.kind != cause::Harm::Kind::check || !lab_->can_afford(3);
+    preventions_ = cause::find_preventions(
+        *lab_, excerpt_ ? excerpt_->harm : harm_, needed_, findings_.what.variants,
+        [&](const cause::Change& change) {
+            return follows_facts && change.rows.size() == 1 && is_in_facts(change);
+        });
 }
 
 bool Experiments::needs_no_fault() const {
@@ -357,15 +219,32 @@ std::string Experiments::acting_faults() const {
                    (own().empty() && !is_alternative_idle_ && contains(needed_.alternative, fault));
         }))
         return {};
+    const bool is_cause_awaited =
+        std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
+            return contains(awaited_, one.fault) && contains(main, one.fault) &&
+                   (one.role == FaultRole::needed || one.role == FaultRole::contributes);
+        });
     std::vector<std::int32_t> acting;
     for (const cause::FaultRole& one : needed_.faults) {
+        // It lasted during the wait, but a rerun without it has the same case.
+        if (is_cause_awaited && one.role == FaultRole::irrelevant && one.without &&
+            !one.spares_example && !contains(main, one.fault))
+            continue;
         const bool matters = harm_.kind == cause::Harm::Kind::check ||
                              one.role == FaultRole::needed || one.role == FaultRole::contributes ||
                              one.spares_example || contains(involved_, one.fault);
         if (contains(awaited_, one.fault) || (contains(main, one.fault) && matters))
             acting.push_back(one.fault);
     }
-    return described(acting);
+    return acting == main ? std::string() : described(acting);
+}
+
+bool Experiments::is_partial() const {
+    return has_amplifiers_ || (harm_.stall && needed_.without_any > harm_.amount / 3);
+}
+
+bool Experiments::names(std::int32_t fault) const {
+    return contains(blamed(), fault) || contains(own(), fault) || contains(awaited_, fault);
 }
 
 bool Experiments::is_indirect() const {
@@ -422,7 +301,10 @@ std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::in
     for (const auto& [fault, firings] : findings_.survey.firings)
         if (contains(own, fault)) first.events.push_back(firings.first);
     const std::string others =
-        words_.say(Message::why_others_with_faults, {{"faults", main_faults()}});
+        words_.say(needed_.example_faults && std::ranges::includes(blamed(), own)
+                       ? Message::why_more_with_faults
+                       : Message::why_others_with_faults,
+                   {{"faults", main_faults()}});
     std::vector<Sentence> sentences{first, {.text = words_.sentence(others)}};
     if (excerpt_) sentences.push_back({.text = extent()});
     return sentences;
@@ -451,7 +333,8 @@ std::vector<Sentence> Experiments::fault_sentences() const {
             measured(needed_.without_any.value_or(0)));
     if (!needed_.tested) {
         if (is_testable_ && findings_.what.reruns != nullptr && !needs_no_fault())
-            add(Message::why_not_rerun, {});
+            add(reruns_.needs_control ? Message::why_not_rerun : Message::why_too_long_to_rerun,
+                {});
         return sentences;
     }
     const std::vector<std::int32_t> main = blamed();
@@ -475,7 +358,7 @@ std::vector<Sentence> Experiments::fault_sentences() const {
         if (!is_main && !mitigates && one.role != FaultRole::contributes &&
             one.role != FaultRole::needed)
             continue;
-        const Message message = message_for(one, is_main, needed_);
+        const Message message = message_for(one, is_main, contains(involved_, one.fault), needed_);
         Arguments arguments = measured(one.without.value_or(0));
         arguments.emplace_back("fault",
                                words_.fault(one.fault) + words_.aside(describe(one.fault)));

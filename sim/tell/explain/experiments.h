@@ -37,6 +37,10 @@ public:
     std::string acting_faults() const;
     /// Whether a consumer's harm needed faults that appear nowhere in its story.
     bool is_indirect() const;
+    /// Whether a good part of the harm is not due to the main faults.
+    bool is_partial() const;
+    /// Whether the summary may name this fault.
+    bool names(std::int32_t fault) const;
     /// The sentence that says how much of the run the reruns cover; empty if they cover all of it.
     std::string extent() const;
     /// What the reruns showed about the faults.
@@ -67,6 +71,7 @@ private:
     bool prefer_acting_set();
     bool prefer_involved(cause::Lab& lab);
     bool drop_late_faults();
+    bool drop_amplifiers(cause::Lab& lab);
     bool is_in_facts(const cause::Change& change) const;
     std::string best_fix() const;
     Sentence tell_fix(const cause::Attempt& attempt) const;
@@ -79,6 +84,7 @@ private:
     const cause::Harm& harm_;
     bool is_testable_ = false;
     bool is_alternative_idle_ = false;
+    bool has_amplifiers_ = false;
     cause::Reruns reruns_;
     std::optional<cause::Excerpt> excerpt_;
     std::optional<cause::Lab> lab_;

@@ -3,16 +3,16 @@
 #include "sim/tell/explain/explanation.h"
 
 #include "core/base/printable.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/scenario/check_table.h"
 #include "sim/tell/explain/contains.h"
 #include "sim/tell/explain/experiments.h"
+#include "sim/tell/explain/kafka_facts.h"
 #include "sim/tell/explain/kafka_view.h"
 #include "sim/tell/explain/vacuous_faults.h"
 #include "sim/tell/explain/waits.h"
 
 #include <algorithm>
-#include "sim/judge/guarantee/because.h"
-#include "sim/tell/explain/kafka_facts.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -44,6 +44,21 @@ bool is_mechanism(std::string_view reason) {
         because::key_hashes_differ, because::partitioner_ignores_keys,
         because::partitions_chosen_manually, because::partitions_added};
     return contains(reasons, reason);
+}
+
+/// A summary must not name one fault, and then describe the wait for another.
+std::vector<Fact> of_named_faults(const std::vector<Fact>& facts, const Experiments& experiments) {
+    std::vector<Fact> kept = facts;
+    std::erase_if(kept, [&](const Fact& fact) {
+        return !fact.roots.empty() && std::ranges::none_of(fact.roots, [&](std::int32_t fault) {
+            return experiments.names(fault);
+        });
+    });
+    const bool keeps_a_decisive =
+        std::ranges::any_of(kept, [](const Fact& fact) { return fact.weight >= 3; });
+    return keeps_a_decisive && experiments.needed().tested && experiments.needed().is_minimal
+               ? kept
+               : facts;
 }
 
 class Explainer {
@@ -111,8 +126,15 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
                                              subject.focus.aspects != aspect::delayed)
                                ? subject.focus.irrelevant_faults
                                : std::set<std::int32_t>{});
-    for (const Fact& wait : waits)
+    for (Fact& wait : waits) {
+        // Other records have no place in the story of one.
+        if (!subject.focus.records.empty())
+            std::erase_if(wait.events, [&](trace::EventId id) {
+                return std::holds_alternative<trace::RecordTaken>(
+                    what_.reader.at(what_.reader.lower_bound(id)).payload);
+            });
         subject.focus.decisive.insert(wait.events.begin(), wait.events.end());
+    }
     slice_ = make_slice(what_.reader, words_, subject.focus);
     made_.story = slice_.steps;
     made_.records.clear();
@@ -127,7 +149,9 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
         waits, [](const Fact& wait) { return wait.awaited_fault.has_value(); });
     for (Fact& wait : waits) {
         if (is_background || is_of_transaction) wait.awaited_fault.reset();
-        if (is_of_transaction ? is_minor : is_background) --wait.weight;
+        if (is_of_transaction ? is_minor || (made_.records.empty() && &wait != &waits.front())
+                              : is_background)
+            --wait.weight;
     }
     const Place start = waits.empty() ? 0 : waits.front().place;
     const auto before =
@@ -303,6 +327,13 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
         add_to_summary(
             experiments.is_indirect() ? Message::summary_more_with_faults : Message::summary_mainly,
             cause);
+    else if (is_unread(harm) && !faults.empty() && !facts.empty() &&
+             !contains(needed.faults, cause::FaultRole::Role::needed, &cause::FaultRole::role) &&
+             contains(needed.faults, cause::FaultRole::Role::contributes, &cause::FaultRole::role))
+        add_to_summary(Message::summary_more_records,
+                       {{"faults", faults}, {"facts", in_one_sentence(facts, false)}});
+    else if (experiments.is_partial() && !faults.empty() && !facts.empty())
+        add_to_summary(Message::summary_mainly, cause);
     else if (!faults.empty() && !facts.empty() && experiments.is_indirect())
         add_to_summary(Message::summary_indirect,
                        {{"faults", faults}, {"facts", in_one_sentence(facts, false)}});
@@ -347,7 +378,7 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     if (const std::optional<Fact> warning = shared_client_id(subject)) facts = {*warning};
     made_.summary = made_.headline = headline_of(findings_, harm, subject, slice_);
 
-    tell_cause(harm, experiments, facts);
+    tell_cause(harm, experiments, of_named_faults(facts, experiments));
     const std::string fix = experiments.fix();
     for (const std::string& sentence : {fix, fix.empty() ? fix : experiments.extent()})
         if (!sentence.empty())

@@ -6,12 +6,12 @@
 // happen to the record, the rule also states a fact. No rule knows a cause or a check: a harm only
 // selects the facts by their aspects.
 
+#include "sim/judge/cause/stalls.h"
 #include "sim/tell/explain/explanation.h"
 #include "sim/tell/explain/trail.h"
 #include "sim/tell/explain/words.h"
 
 #include <set>
-#include "sim/judge/cause/stalls.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -60,6 +60,7 @@ struct Fact {
     Statement statement;
     std::vector<trace::EventId> events;
     std::optional<std::int32_t> awaited_fault = std::nullopt;  ///< behind one of the main waits
+    std::vector<std::int32_t> roots = {};                      ///< of a wait: all faults behind it
 };
 
 struct Slice {

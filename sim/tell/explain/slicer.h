@@ -60,6 +60,7 @@ private:
         std::int32_t kept_request = 0;
         Place last_write = 0;                              ///< by a leader, in the whole run
         std::int64_t queued_behind = 0;                    ///< other records, at its last send
+        std::int64_t rows_meanwhile = 0;                   ///< that its sender wrote
         std::set<core::ErrorCode> errors;                  ///< of all responses in the run
         std::vector<std::pair<Place, trace::Name>> polls;  ///< in the whole run
         bool kept_abandoned = false;  ///< it came from a request that had been given up
@@ -181,6 +182,9 @@ private:
     void about(const trace::BatchFailed&);
     void about(const trace::AlarmRaised&);
     void about(const trace::RowWritten&);
+    void on(const trace::RowWritten&);
+    void note_database();
+    bool is_mere_reader() const;
     void about(const trace::RowUndone&);
     void about(const trace::CallMade&);
     void about(const trace::CallAnswered&);
@@ -343,6 +347,7 @@ private:
     std::map<trace::Name, trace::TxnBegun> begun_;  ///< the open transaction of each client
     std::vector<Followed> transactions_;
     std::map<trace::Name, core::Instant> begun_at_;
+    std::set<trace::Name> ongoing_;  ///< whose coordinator knows of their transaction
     std::set<std::string, std::less<>> expired_ids_;  ///< transactional IDs
     std::map<std::int32_t, Firing> firings_;          ///< the last of each fault
     std::map<trace::MessageId, Watched> watched_;

@@ -2,8 +2,9 @@
 
 #include "sim/tell/explain/slicer.h"
 
-#include <algorithm>
 #include "sim/scenario/client_config.h"
+
+#include <algorithm>
 
 namespace brokerscope::sim::narrative {
 

@@ -1,12 +1,12 @@
 // The rules for logs and their leadership: writes, replication, truncation, retention, elections.
 
+#include "sim/judge/cause/settings_in_force.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/scenario/forms.h"
+#include "sim/scenario/transactions.h"
 #include "sim/tell/explain/slicer.h"
 
 #include <algorithm>
-#include "sim/judge/cause/settings_in_force.h"
-#include "sim/scenario/transactions.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -185,8 +185,13 @@ void Slicer::note_lost_state(const trace::LeaderStarted& fact) {
         if (id.empty() || (aspects & aspects_) == 0 ||
             partition_for_id(id, static_cast<std::int32_t>(count)) != fact.partition.index)
             return;
-        tell(Message::fact_state_lost, {{"id", id}});
+        const std::size_t known = slice_.facts.size();
         note(aspects, 3, Message::fact_state_lost, {{"id", id}});
+        // The slice has the events of a group's log, but none of a transaction coordinator's.
+        if (words_.name(fact.partition.topic) == "__consumer_offsets")
+            tell(Message::fact_state_lost, {{"id", id}});
+        else if (slice_.facts.size() > known)
+            slice_.facts.back().events.clear();
     };
     const std::string topic = words_.name(fact.partition.topic);
     for (const trace::Name node : slice_.nodes) {

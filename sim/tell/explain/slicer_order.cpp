@@ -48,6 +48,11 @@ void Slicer::note_order() {
     const Reading& a = progress_[0].readings.begin()->second;
     const Reading& b = progress_[1].readings.begin()->second;
     if (!a.finished || !b.finished) return;
+    if (early.writes.size() == 1 && late.writes.size() == 1)
+        std::erase_if(slice_.facts, [&](const Fact& fact) {
+            return fact.place <= progress_[0].last_write &&
+                   !members_.contains(reader_.at(fact.place).node);
+        });
     arguments.emplace_back("early_by", words_.name(a.finished->node));
     arguments.emplace_back("late_by", words_.name(b.finished->node));
     arguments.emplace_back("took",

@@ -1,12 +1,12 @@
 // The rules for a record's way from send() to its result, and for direct calls and database rows.
 
+#include "sim/judge/cause/settings_in_force.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/scenario/forms.h"
 #include "sim/tell/explain/slicer.h"
 
 #include <algorithm>
 #include <ranges>
-#include "sim/judge/cause/settings_in_force.h"
 
 namespace brokerscope::sim::narrative {
 
@@ -316,6 +316,7 @@ void Slicer::about(const trace::BatchFailed& fact) {
         why = sending.attempts == 0 ? Message::fact_expired_in_buffer : Message::fact_expired;
     if (has_expired && sending.queued_behind >= 20)
         note(unwritten, 1, Message::fact_backlog, {{"ahead", sending.queued_behind}});
+    note_database();
     const core::Duration close =
         producer != nullptr ? producer->close_timeout.value_or(core::Duration{}) : core::Duration{};
     note(unwritten | unpaired | rewritten | reordered, (aspects_ & unwritten) != 0 ? 3 : 2, why,
@@ -394,6 +395,26 @@ void Slicer::about(const trace::RowWritten&) {
     progress().has_row = true;
     tell(Message::step_row_written);
     if (fate().readable.empty()) note(unpaired, 2, Message::fact_row_alone);
+}
+
+void Slicer::on(const trace::RowWritten&) {
+    for_each_record([&] {
+        if (fate().id.client == event_->node && progress().pending) ++progress().rows_meanwhile;
+    });
+}
+
+/// What the application's own database has to do with a failed send.
+void Slicer::note_database() {
+    const scenario::ProducerSpec* producer = producer_called(words_, event_->node);
+    if (producer == nullptr) return;
+    if (progress().rows_meanwhile >= 20 && focus_.needed_faults.empty())
+        note(unwritten | unpaired, 2, Message::fact_blocked_by_rows,
+             {{"rows", progress().rows_meanwhile}});
+    for (const scenario::DatabaseSpec& table : producer->database)
+        if (table.write == scenario::DatabaseSpec::Write::queue_first &&
+            table.topic == words_.name(fate().partition.topic) && !progress().replicas.empty() &&
+            !progress().has_row)
+            note(unpaired, 3, Message::fact_row_needs_success);
 }
 
 void Slicer::about(const trace::RowUndone&) {

@@ -148,13 +148,15 @@ void Slicer::on(const trace::TxnBegun& fact) {
     begun_[event_->node] = fact;
     begun_at_[event_->node] = event_->time;
     failing_.erase(event_->node);
+    ongoing_.erase(event_->node);
     forced_aborts_.erase(event_->node);
 }
 
 void Slicer::note_timeout(trace::Name client) {
-    if (slice_.timed_out || slice_.partitions.empty() || members_.contains(client)) return;
+    if (slice_.timed_out || buffered_[client].empty() || members_.contains(client)) return;
     // A commit waits for the sends to all partitions.
-    trace::Partition awaited = *slice_.partitions.begin();
+    trace::Partition awaited =
+        slice_.partitions.empty() ? buffered_[client].begin()->first : *slice_.partitions.begin();
     for (const auto& [partition, count] : buffered_[client])
         if (count > 0) awaited = partition;
     slice_.timed_out = {.subject = cause::Stall::Subject::producer,
@@ -214,6 +216,11 @@ void Slicer::on(const trace::TxnEnded& fact) {
         begun_.erase(open);
 }
 
+/// What becomes of a consumer does not explain why it could read another client's transaction.
+bool Slicer::is_mere_reader() const {
+    return aspects_ == aspect::undecided && members_.contains(event_->node);
+}
+
 void Slicer::on(const trace::TxnFailed& fact) {
     failing_.try_emplace(event_->node, fact.error);
     const Message message =
@@ -230,7 +237,7 @@ void Slicer::on(const trace::TxnFailed& fact) {
     if (steps_.size() == told && focus_.nodes.contains(event_->node)) tell(message);
     const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
     if (fact.error == core::ErrorCode::invalid_producer_id_mapping && client != nullptr &&
-        follows(event_->node) &&
+        follows(event_->node) && !is_mere_reader() &&
         (steps_.size() > told || !members_.contains(event_->node) || progress_.empty() ||
          contains(slice_.trail.fates.front().polled_by, event_->node)) &&
         expired_ids_.contains(scenario::transactional_id_of(*client)))
@@ -239,6 +246,11 @@ void Slicer::on(const trace::TxnFailed& fact) {
 }
 
 void Slicer::on(const trace::TxnChanged& fact) {
+    // transaction.timeout.ms counts from when the coordinator learns of the transaction.
+    for (const auto& [client, open] : begun_)
+        if (fact.state == trace::TxnState::ongoing &&
+            open.transactional_id == fact.transactional_id && ongoing_.insert(client).second)
+            begun_at_[client] = event_->time;
     if (fact.state == trace::TxnState::dead)
         expired_ids_.emplace(words_.names.text(fact.transactional_id));
     // The ID is initialized again. A transaction that its coordinator never heard of is over too.

@@ -373,7 +373,8 @@ void Slicer::on(const trace::ApplicationStopped& fact) {
     if (aspects_ == aspect::reread && !progress_.empty() &&
         !contains(slice_.trail.fates.front().polled_by, event_->node))
         return;
-    note(aspect::all & ~aspect::erased, 3,
+    if (is_mere_reader()) return;
+    note(aspect::all & ~aspect::erased, slice_.timed_out && progress_.empty() ? 2 : 3,
          has_error ? Message::fact_stopped : Message::fact_stopped_over_record, arguments);
 }
 

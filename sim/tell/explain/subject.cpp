@@ -335,6 +335,14 @@ void Locator::find_wait() {
         follow_records(reader_, {is_order ? about.records.back() : about.records.front()});
     const Fate& fate = trail.fates.front();
     if (trail.touches.empty() || (is_order && fate.attempts < 2)) return;
+    // If the log has the pair in order, their way into it is no reason.
+    if (const std::vector<Placement> other =
+            is_order ? follow_records(reader_, {about.records.front()}).fates.front().writes
+                     : std::vector<Placement>{};
+        other.size() == 1 && fate.writes.size() == 1 &&
+        other.front().partition == fate.writes.front().partition &&
+        other.front().offset > fate.writes.front().offset)
+        return;
     // A second write explains no redelivery if consumers only ever got one of the copies.
     if (about.aspects == (reread | rewritten) && about.records.size() == 1 &&
         fate.polled_copies.size() == 1) {

@@ -12,7 +12,8 @@ Message message_for(const cause::Wait& wait) {
         case For::member_to_rejoin: return Message::wait_member_to_rejoin;
         case For::session_timeout: return Message::wait_session_timeout;
         case For::rebalance:
-            return wait.setting.empty() ? Message::wait_rebalance : Message::wait_first_rebalance;
+            if (wait.setting.empty()) return Message::wait_rebalance;
+            return wait.gaps.ns > 0 ? Message::wait_initial_delays : Message::wait_first_rebalance;
         case For::no_member: return Message::wait_no_member;
         case For::coordinator:
             return wait.whom.empty() ? Message::wait_no_coordinator : Message::wait_coordinator;
@@ -116,6 +117,11 @@ std::optional<core::Duration> outage_of(TraceReader& reader, const cause::Wait& 
     return std::nullopt;
 }
 
+void collect_faults(const cause::Wait& wait, std::vector<std::int32_t>& faults) {
+    if (wait.fault) faults.push_back(*wait.fault);
+    for (const cause::Wait& reason : wait.because) collect_faults(reason, faults);
+}
+
 struct WaitTeller {
     TraceReader& reader;
     const Words& words;
@@ -156,15 +162,18 @@ struct WaitTeller {
             // That a node was down adds little to the wait that it explains.
             const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down;
             const std::size_t first_fact = facts.size();
+            const cause::Wait& longest = waits.front();
+            const bool is_second_phase = depth == 0 && wait.length().ns * 10 >= whole.ns * 3 &&
+                                         (wait.from >= longest.to || wait.to <= longest.from);
+            const bool is_decisive = is_second_phase || (is_first && (depth < 2 || !wait.fault));
             // A wait is cut to the time that it explains, and may have lasted longer.
             tell(wait,
-                 is_obvious || is_repeat                  ? 1
-                 : is_first && (depth < 2 || !wait.fault) ? 3
-                                                          : 2,
+                 is_obvious || is_repeat ? 1
+                 : is_decisive           ? 3
+                                         : 2,
                  wait.from <= from || wait.to >= to || !has_own_limits(wait));
             add(wait.because, wait.from, wait.to, is_first, depth + 1);
             // It added no time if a much longer wait held throughout.
-            const cause::Wait& longest = waits.front();
             if (longest.from <= wait.from && wait.to <= longest.to &&
                 longest.gaps < wait.length() / 2 && wait.length().ns * 3 < longest.length().ns * 2)
                 for (std::size_t i = first_fact; i < facts.size(); ++i)
@@ -205,6 +214,9 @@ struct WaitTeller {
             return;
         facts.push_back(
             {static_cast<Place>(reader.lower_bound(wait.from)), weight, statement, wait.events});
+        // The slice has no events of a transaction coordinator's own log.
+        if (wait.partition.starts_with("__transaction_state/")) facts.back().events.clear();
+        collect_faults(wait, facts.back().roots);
         if (wait.length() >= whole / 4) facts.back().awaited_fault = wait.fault;
     }
 };
@@ -264,6 +276,11 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
             batch && batch->role == trace::Role::leader && batch->partition == at.partition &&
             batch->base_offset <= at.offset)
             wait.from = event.time;
+        // After an offset reset, it no longer matters when the group starts.
+        if (const auto* commit = std::get_if<trace::OffsetsCommitted>(&event.payload);
+            commit && commit->partition == at.partition && commit->offset > at.offset &&
+            words.name(commit->group) == focus.consumer)
+            return is_long ? std::optional(wait) : std::nullopt;
         const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
         if (reset && reset->partition == at.partition && is_ours(event.node)) {
             if (reset->to > at.offset) {

@@ -1,13 +1,13 @@
 #include "sim/tell/explain/words.h"
 
 #include "core/base/api_key.h"
+#include "sim/judge/cause/settings_in_force.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/scenario/forms.h"
 #include "sim/tell/report/figure_text.h"
 
 #include <algorithm>
-#include "sim/judge/cause/settings_in_force.h"
 
 namespace brokerscope::sim::narrative {
 

@@ -1,0 +1,190 @@
+// Compares the results of the reruns with the story, to blame the faults that acted in this run.
+
+#include "sim/scenario/check_table.h"
+#include "sim/tell/explain/contains.h"
+#include "sim/tell/explain/experiments.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+
+using FaultRole = cause::FaultRole::Role;
+
+/// The fault that an event belongs to, or that directly caused it.
+std::optional<std::int32_t> fault_behind(TraceReader& reader, trace::EventId id) {
+    for (int depth = 0; depth < 2; ++depth) {
+        const std::size_t place = reader.lower_bound(id);
+        if (place >= reader.size() || reader.at(place).id != id) break;
+        const trace::Event& event = reader.at(place);
+        if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload)) return fired->fault;
+        if (const auto* hit = std::get_if<trace::FaultTouched>(&event.payload)) return hit->fault;
+        id = event.cause;
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+/// Faults that the case needs in addition, but that are not in its story, only chose the record.
+bool Experiments::drop_bystanders() {
+    // Which leader loses a record can depend on elections that no fact cites.
+    if (harm_.name == Check::lost_acked) return false;
+    std::vector<std::int32_t> extra = own();
+    if (std::erase_if(extra,
+                      [&](std::int32_t fault) { return contains(needed_.sufficient, fault); }) <
+            needed_.sufficient.size() ||
+        std::ranges::find_first_of(extra, involved_) != extra.end() ||
+        std::ranges::find_first_of(needed_.sufficient, involved_) == needed_.sufficient.end())
+        return false;
+    for (const cause::FaultRole& one : needed_.faults)
+        if (contains(extra, one.fault) &&
+            (one.role == FaultRole::contributes || one.role == FaultRole::needed))
+            return false;
+    needed_.example_faults.reset();
+    needed_.example_needs.clear();
+    needed_.example_differs = false;
+    return true;
+}
+
+bool Experiments::is_late(std::int32_t fault) const {
+    const auto fired = findings_.survey.firings.find(fault);
+    return fired != findings_.survey.firings.end() && fired->second.time > harm_done_;
+}
+
+/// Of two sets that each suffice, one may have come too late, or had no part in this run.
+bool Experiments::prefer_acting_set() {
+    // No fact cites the request for an election, so its absence from the story says nothing.
+    const auto is_election = [&](std::int32_t fault) {
+        const scenario::Fault* spec = words_.scenario.fault(fault);
+        return spec != nullptr && scenario::name_of(spec->action) == scenario::Elect::word;
+    };
+    const auto fit = [&](const std::vector<std::int32_t>& faults,
+                         const std::vector<std::int32_t>& others) {
+        return std::pair(
+            std::ranges::none_of(faults, [&](std::int32_t fault) { return is_late(fault); }),
+            std::ranges::any_of(faults, [&](std::int32_t fault) {
+                return (contains(involved_, fault) || is_election(fault)) &&
+                       !contains(others, fault);
+            }));
+    };
+    for (const cause::FaultRole& one : needed_.faults)
+        if (one.spares_example && !needed_.alternative.empty() &&
+            contains(needed_.sufficient, one.fault) && !contains(needed_.alternative, one.fault)) {
+            is_alternative_idle_ = true;
+            return false;
+        }
+    const auto first = fit(needed_.sufficient, needed_.alternative);
+    const auto second = fit(needed_.alternative, needed_.sufficient);
+    if (needed_.alternative.empty() || first == second) return false;
+    if (first < second) std::swap(needed_.sufficient, needed_.alternative);
+    is_alternative_idle_ = true;
+    return true;
+}
+
+/// The smallest set that suffices need not be the one that acted. Tries that of the story.
+bool Experiments::prefer_involved(cause::Lab& lab) {
+    std::vector<std::int32_t> acting;
+    bool adds = false, drops = false;
+    for (const cause::FaultRole& one : needed_.faults) {
+        const bool acts = contains(involved_, one.fault) ||
+                          (one.spares_example && contains(needed_.sufficient, one.fault)) ||
+                          one.role == FaultRole::needed;
+        if (acts) acting.push_back(one.fault);
+        if (acts != contains(needed_.sufficient, one.fault)) (acts ? adds : drops) = true;
+    }
+    cause::Harm harm = excerpt_ ? excerpt_->harm : harm_;
+    harm.example = needed_.example;
+    if (!adds || !drops || !cause::faults_suffice(lab, harm, acting)) return false;
+    needed_.alternative = std::exchange(needed_.sufficient, acting);
+    needed_.example_differs = false;
+    return is_alternative_idle_ = true;
+}
+
+/// A fault after the harm only keeps a rerun from ending early, or adds other cases.
+bool Experiments::drop_late_faults() {
+    std::vector<std::int32_t> timely = needed_.sufficient;
+    for (const cause::FaultRole& one : needed_.faults)
+        if (one.role != FaultRole::needed && one.without && !one.spares_example &&
+            (is_late(one.fault) || (one.role == FaultRole::contributes && needed_.example &&
+                                    !contains(involved_, one.fault))))
+            std::erase(timely, one.fault);
+    if (timely.empty() || timely == needed_.sufficient) return false;
+    needed_.sufficient = std::move(timely);
+    needed_.alternative.clear();
+    return true;
+}
+
+/// Next to a needed fault that the story shows, the others may only change the number of cases.
+bool Experiments::drop_amplifiers(cause::Lab& lab) {
+    // Which leader loses a record can depend on elections that no fact cites.
+    if (harm_.name == Check::lost_acked && !own().empty()) return false;
+    const std::vector<std::int32_t> all = own().empty() ? needed_.sufficient : own();
+    std::vector<std::int32_t> core;
+    bool has_evident_cause = false;
+    for (const cause::FaultRole& one : needed_.faults) {
+        const bool is_needed = one.role == FaultRole::needed,
+                   is_cited = contains(involved_, one.fault);
+        if (contains(all, one.fault) && (is_needed || is_cited)) core.push_back(one.fault);
+        has_evident_cause |= is_needed && is_cited;
+    }
+    cause::Harm any = excerpt_ ? excerpt_->harm : harm_;
+    any.example.reset();
+    any.amount = 1;
+    if (harm_.stall || harm_.kind == cause::Harm::Kind::figure || !has_evident_cause ||
+        core.empty() || core == all || !cause::faults_suffice(lab, any, core))
+        return false;
+    needed_.sufficient = std::move(core);
+    needed_.alternative.clear();
+    needed_.example_faults.reset();
+    needed_.example_needs.clear();
+    needed_.example_differs = false;
+    return has_amplifiers_ = true;
+}
+
+bool Experiments::weigh(const std::vector<Fact>& facts) {
+    for (const Fact& fact : facts) {
+        facts_text_ += fact.statement.text;
+        if (fact.awaited_fault) {
+            awaited_.push_back(*fact.awaited_fault);
+            involved_.push_back(*fact.awaited_fault);
+        }
+        for (const trace::EventId event : fact.events)
+            if (const auto fault = fault_behind(findings_.what.reader, event))
+                involved_.push_back(*fault);
+    }
+    TraceReader& reader = findings_.what.reader;
+    if (!facts.empty() && !harm_.stall)
+        if (const Place last = std::ranges::max(facts, {}, &Fact::place).place;
+            last < reader.size())
+            harm_done_ = reader.at(last).time;
+    if (!needed_.tested || is_unread(harm_)) return false;
+
+    cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
+                   excerpt_ ? excerpt_->outcome : findings_.outcome,
+                   cause::Lab::default_budget / 3);
+    if (!own().empty()) return drop_bystanders() || drop_amplifiers(lab);
+    if (prefer_acting_set() || drop_late_faults() || prefer_involved(lab)) {
+        drop_amplifiers(lab);
+        return true;
+    }
+    if (drop_amplifiers(lab)) return true;
+    incidental_ = cause::find_incidental_faults(lab, excerpt_ ? excerpt_->harm : harm_,
+                                                needed_.sufficient, involved_);
+    // Their removal from this very run says more than a rerun that lacks other faults too.
+    if (incidental_.seed == words_.scenario.seed &&
+        std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
+            return one.role == FaultRole::needed && contains(incidental_.faults, one.fault);
+        }))
+        incidental_ = {};
+    if (incidental_.faults.empty()) return !needed_.is_minimal;
+    std::erase_if(needed_.sufficient,
+                  [&](std::int32_t fault) { return contains(incidental_.faults, fault); });
+    needed_.is_minimal |= needed_.sufficient.size() == 1;
+    needed_.alternative.clear();
+    return true;
+}
+
+}  // namespace brokerscope::sim::narrative
