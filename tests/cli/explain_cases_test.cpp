@@ -293,5 +293,10 @@ TEST_F(Explain, JudgesAFixByAllThatItConcerns) {
                  {"replication.factor=3 for topic mails"});
 }
 
+TEST_F(Explain, ARestartDoesNotLoseADroppedResponse) {
+    expect_facts(sample("crash-after-a-dropped-response.yaml"),
+                 {"waiting for ListOffsets responses"}, {"did not see its connection close"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

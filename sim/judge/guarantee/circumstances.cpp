@@ -83,6 +83,11 @@ void note_incident(const trace::Event& event, const trace::FaultFired& fact, Inc
     all.faults_fired[{fact.action, fact.target}].push_back(event.id);
 }
 
+void note_incident(const trace::Event& event, const trace::MessageDelivered& fact, Incidents& all) {
+    if (fact.api == core::ApiKey::offset_for_leader_epoch && fact.kind == trace::Kind::response)
+        all.validations[{fact.to, fact.from}].push_back(event.id);
+}
+
 void note_effect_time(const trace::Event& event, Incidents& all) {
     if (all.effect_times.empty() ||
         event.time - all.effect_times.back().second >= Incidents::effect_time_step)

@@ -129,6 +129,8 @@ struct Incidents {
     std::map<std::tuple<trace::Name, trace::Partition, trace::Name>, core::Offset> highest_commits;
     /// By fault action: the `batch.failed` events over a response that such a fault had hit.
     std::map<trace::Name, std::set<trace::EventId>> failed_by_fault;
+    /// By client and broker: when an OffsetForLeaderEpoch response arrived, in order.
+    std::map<std::pair<trace::Name, trace::Name>, std::vector<trace::EventId>> validations;
     /// By action and target, as in `fault.fired`: when such a fault fired, in order.
     std::map<std::pair<trace::Name, trace::Name>, std::vector<trace::EventId>> faults_fired;
 

@@ -41,6 +41,24 @@ bool has_between(std::span<const trace::EventId> events, trace::EventId since,
     return first != events.end() && *first <= until;
 }
 
+/// Did the consumer validate its position with a leader that had been replaced, since `since`?
+/// After a rebootstrap it has no topic IDs, and so accepts older epochs
+/// (Metadata.updateLatestMetadata).
+bool validated_with_former_leader(const RunRecord& run, std::span<const Leadership> leaderships,
+                                  const PositionReset& reset, trace::EventId since) {
+    return std::ranges::any_of(leaderships, [&](const Leadership& former) {
+        const auto responses = run.incidents.validations.find({reset.node, former.node});
+        const auto successor = std::ranges::find_if(
+            leaderships, [&](const Leadership& one) { return one.epoch > former.epoch; });
+        if (responses == run.incidents.validations.end() || successor == leaderships.end())
+            return false;
+        const ProcessEnd* end = run.end_after(former.node, former.from);
+        return has_between(
+            responses->second, std::max({since, former.from, successor->from}),
+            std::min({reset.event, former.to, end == nullptr ? trace::no_event : end->event}));
+    });
+}
+
 }  // namespace
 
 RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory& run_history,
@@ -348,6 +366,9 @@ Allowance RunRecord::reset_by_former_leader(const GroupTerms& group, PartitionIn
         if (reset.event < since || reset.event > event || reset.to < core::Offset{0} ||
             reset.to >= reset.from)
             continue;
+        if (resumed != nullptr &&
+            validated_with_former_leader(*this, leaderships->second, reset, resumed->event))
+            return {because::offset_beyond_former_leader, group.name};
         // Sarama compares its committed offset with the leader's latest before it resumes there.
         const scenario::Client* client = scenario.client(names.text(reset.node));
         if (client != nullptr && client->profile == "sarama") {
