@@ -253,12 +253,13 @@ TEST_F(Explain, NamesOnlyTheFaultsThatItsStoryShows) {
                  {"The cause is fault 0"});
     expect_facts(sample("controller-is-down-during-a-wait.yaml"), {"The cause is fault 0"},
                  {"it came from"});
-    expect_facts(sample("two-followers-miss-an-election.yaml"), {"at T): shop/11 was retried"});
+    expect_facts(sample("two-followers-miss-an-election.yaml"),
+                 {"at T): the leader waited at least T for broker-2"});
 }
 
 TEST_F(Explain, DescribesThisCaseAndNoOther) {
     expect_facts(sample("pair-is-in-order-without-faults.yaml"),
-                 {"Other cases of this kind occur without any fault"}, {"No fault was needed"});
+                 {"Such cases also occur without any fault"}, {"No fault was needed"});
     expect_facts(sample("database-blocks-the-producer.yaml"),
                  {"rows to its database", "write: queue-first"});
     expect_facts(sample("key-in-an-explicit-partition.yaml"),
@@ -296,6 +297,32 @@ TEST_F(Explain, JudgesAFixByAllThatItConcerns) {
 TEST_F(Explain, ARestartDoesNotLoseADroppedResponse) {
     expect_facts(sample("crash-after-a-dropped-response.yaml"),
                  {"waiting for ListOffsets responses"}, {"did not see its connection close"});
+}
+
+TEST_F(Explain, FollowsAReplicaThroughItsEpochs) {
+    expect_facts(sample("follower-misses-two-elections.yaml"),
+                 {"for broker-4, which was still in the ISR"});
+    expect_facts(sample("removed-replica-is-no-obstacle.yaml"), {"was too small"},
+                 {"broker-1 had not learned"});
+    expect_facts(sample("idle-fetch-delays-the-high-watermark.yaml"), {"was retried"},
+                 {"did not advance"});
+    expect_facts(sample("majority-is-lost-in-two-ways.yaml"),
+                 {"; the controller quorum had no majority"});
+}
+
+TEST_F(Explain, FollowsASendToItsRealEnd) {
+    expect_facts(sample("fsync-fails-after-the-append.yaml"), {"writes shop/1"},
+                 {"shop/1 cannot be read"});
+    expect_facts(sample("send-blocks-during-a-registration.yaml"),
+                 {"to be registered and unfenced"});
+    expect_facts(sample("send-fails-after-a-restart.yaml"),
+                 {"retries=2147483647 for shop prevents it"}, {"shop was down"});
+    expect_facts(sample("another-batch-fails-the-transaction.yaml"),
+                 {"Another batch of the same transaction"});
+    expect_facts(sample("extra-records-only-renumber.yaml"), {"became the leader without"},
+                 {"This case comes from"});
+    expect_facts(sample("skip-before-the-blamed-crash.yaml"), {"It also happens without faults"},
+                 {"it came from"});
 }
 
 }  // namespace

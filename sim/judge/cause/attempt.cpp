@@ -63,7 +63,8 @@ Promise promise_for(const Harm& harm, const scenario::Scenario& changed, const O
         return promise;
     const Allowance obstacle = terms.obstacle(check, harm.who, Terms::Of::clients_and_topics);
     return {.given = !obstacle,
-            .because = std::string(obstacle ? obstacle.because : terms.basis(check))};
+            .because = std::string(obstacle ? obstacle.because : terms.basis(check)),
+            .subject = obstacle.subject};
 }
 
 /// Guarantees assume that records and inbox entries are kept long enough, and that no producer
@@ -112,10 +113,15 @@ bool postpones_failures(const Harm& harm, std::int64_t left, const scenario::Sce
     if (harm.kind != Harm::Kind::failed_sends || was == before.clients.end() ||
         is == after.clients.end() || client == nullptr)
         return false;
+    const auto unfinished = [](const Counts& one) {
+        return one.sent - one.acked - one.failed - one.unknown;
+    };
     const std::int64_t saved = is->counts.acked - was->counts.acked;
     if (resends(*client) || !scenario::transactional_id_of(*client).empty())
-        return saved <= 0 &&
-               is->counts.sent > is->counts.acked + is->counts.failed + is->counts.unknown;
+        return saved <= 0 && unfinished(is->counts) >
+                                 (after.reached_duration || after.verdict == RunVerdict::incomplete
+                                      ? 0
+                                      : unfinished(was->counts));
     return saved * 2 < harm.amount - left;
 }
 
@@ -252,6 +258,7 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
             row->configured.given ? row->configured : promise_for(harm, changed, after);
         attempt.guaranteed = left == 0 && !is_blind && promise.given;
         attempt.reason = promise.because;
+        attempt.subject = promise.subject;
         const scenario::Topic* topic = changed.topic(harm.topic);
         const bool is_deleted =
             topic != nullptr && topic->deleted && harm.name.starts_with("lost-");

@@ -120,9 +120,13 @@ Waits ClusterObstacles::of_failover(trace::Name who, trace::Name broker) {
 Waits ClusterObstacles::of_metadata(trace::Name who, trace::Partition partition) {
     const auto& leaders = now_.node(who).known_leaders;
     const auto known = leaders.find(partition);
-    if (known == leaders.end() || known->second == trace::Name{} ||
-        known->second == now_.log(partition).leader)
-        return {};
+    if (known == leaders.end() || known->second == trace::Name{}) return {};
+    // The leadership may have moved away and back. A follower is then fenced by its old epoch.
+    const auto& own = now_.node(who).epochs;
+    const auto& current = now_.node(known->second).epochs;
+    const bool has_old_epoch = own.contains(partition) && current.contains(partition) &&
+                               own.at(partition) < current.at(partition);
+    if (known->second == now_.log(partition).leader && !has_old_epoch) return {};
     Wait stale = wait(For::stale_metadata, who, text(known->second));
     stale.partition = text(partition);
     stale.because = of_link(who, now_.controller());

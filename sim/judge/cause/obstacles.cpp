@@ -209,8 +209,7 @@ private:
         if (!is_decided && !only_produces)
             why = of_link(producer, coordinator, core::ApiKey::add_partitions_to_txn);
         // A leader asks the coordinator before the first append of each transaction.
-        if (!is_decided && why.empty() && stall_.subject == Stall::Subject::producer &&
-            now_.log(partition_).leader != coordinator)
+        if (!is_decided && why.empty() && stall_.subject == Stall::Subject::producer)
             why = of_link(now_.log(partition_).leader, coordinator,
                           core::ApiKey::add_partitions_to_txn);
         if (why.empty() || coordinator == trace::Name{}) why = of_partition(producer, state, true);
@@ -284,8 +283,11 @@ private:
             return in_force(core::ConfigRole::producer, settings, key);
         };
         if (stall_.partition.empty()) {
-            for (const scenario::Broker& broker : scenario_.cluster.brokers)
-                append(found, of_peer(producer, now_.name(broker.id)));
+            for (const scenario::Broker& broker : scenario_.cluster.brokers) {
+                const Waits trouble = of_peer(producer, now_.name(broker.id));
+                append(found,
+                       trouble.empty() ? of_broker(producer, now_.name(broker.id)) : trouble);
+            }
             append(found, of_controller(producer));
             return found;
         }

@@ -50,6 +50,7 @@ struct Attempt {
     std::vector<std::int32_t> missed_faults;
     std::vector<Cost> costs;
     std::vector<SideEffect> side_effects;
+    std::string subject = {};  ///< the client or topic that `reason` is about
 };
 
 struct Preventions {

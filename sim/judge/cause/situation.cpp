@@ -212,6 +212,12 @@ void Situation::set_isr(const trace::Event& event, trace::Partition partition,
     log.isr = std::move(members);
 }
 
+void Situation::start_replica(trace::Name node, trace::Partition partition,
+                              core::LeaderEpoch epoch) {
+    nodes_[node].epochs[partition] = epoch;
+    if (Log& log = logs_[partition]; !log.replicas.empty()) log.replicas.insert(node);
+}
+
 bool Situation::on_log_event(const trace::Event& event) {
     if (const auto* elected = std::get_if<trace::LeaderElected>(&event.payload)) {
         set_isr(event, elected->partition, elected->isr);
@@ -221,6 +227,7 @@ bool Situation::on_log_event(const trace::Event& event) {
         nodes_[event.node].known_leaders[leads->partition] = event.node;
         logs_[leads->partition].end = leads->log_end_offset;
         logs_[leads->partition].hw = leads->hw;
+        start_replica(event.node, leads->partition, leads->epoch);
     } else if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload)) {
         if (Log& log = logs_[batch->partition]; log.leader == event.node)
             log.end = batch->base_offset + batch->count;
@@ -228,6 +235,12 @@ bool Situation::on_log_event(const trace::Event& event) {
         if (Log& log = logs_[commit->partition]; log.leader == event.node) log.hw = commit->hw;
     } else if (const auto* follows = std::get_if<trace::FollowerStarted>(&event.payload)) {
         nodes_[event.node].known_leaders[follows->partition] = broker(follows->leader.value);
+        start_replica(event.node, follows->partition, follows->epoch);
+    } else if (const auto* gone = std::get_if<trace::LogDeleted>(&event.payload)) {
+        nodes_[event.node].known_leaders.erase(gone->partition);
+        nodes_[event.node].epochs.erase(gone->partition);
+        if (Log& log = logs_[gone->partition]; !has_node(log.isr, event.node))
+            log.replicas.erase(event.node);
     } else if (const auto* shrunk = std::get_if<trace::IsrShrunk>(&event.payload)) {
         set_isr(event, shrunk->partition, shrunk->isr);
     } else if (const auto* expanded = std::get_if<trace::IsrExpanded>(&event.payload)) {

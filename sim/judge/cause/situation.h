@@ -55,6 +55,7 @@ public:
         std::map<std::int32_t, Job> jobs;             ///< by worker
         std::map<trace::Partition, Job> failing;
         std::map<trace::Partition, trace::Name> known_leaders, read_replicas;
+        std::map<trace::Partition, core::LeaderEpoch> epochs;  ///< of a broker's replicas
         std::map<trace::Partition, std::pair<core::ErrorCode, trace::EventId>> retrying;
         core::Instant throttled_until;
         trace::Name throttled_by;
@@ -145,6 +146,7 @@ private:
     void on_fault(const trace::Event& event, const trace::FaultFired& fired);
     void on_touch(const trace::Event& event, const trace::FaultTouched& touched);
     bool on_request_event(const trace::Event& event);
+    void start_replica(trace::Name node, trace::Partition partition, core::LeaderEpoch epoch);
     void end_process(const trace::Event& event);
     Mark mark_of(const trace::Event& event) const;
     trace::Name broker(std::int32_t id);

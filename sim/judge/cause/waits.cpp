@@ -30,6 +30,9 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
     for (Wait& wait : current) {
         Waits because = std::exchange(wait.because, {});
         const auto same = std::find_if(all.rbegin(), all.rend(), [&](const Wait& one) {
+            // It does not matter which voters are missing from a majority.
+            if (one.reason == For::quorum && wait.reason == For::quorum)
+                return may_continue(one, from, gap_max);
             return may_continue(one, from, gap_max) && one.reason == wait.reason &&
                    one.who == wait.who && one.whom == wait.whom && one.request == wait.request &&
                    one.fault == wait.fault &&
@@ -44,6 +47,7 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
         }
         if (same != all.rend() && wait.reason == For::registration && same->setting.empty())
             std::tie(same->setting, same->value) = std::tie(wait.setting, wait.value);
+        if (same != all.rend() && same->fault != wait.fault) same->fault.reset();
         if (same != all.rend()) same->is_lost = same->is_lost || wait.is_lost;
         if (same != all.rend() && !is_unbroken(*same, from))
             same->gaps = same->gaps + (from - same->to);

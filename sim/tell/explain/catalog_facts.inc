@@ -414,7 +414,7 @@ MESSAGE(fact_commit_lower,
 MESSAGE(fact_commit_reloaded,
     "The new coordinator, {node}, loaded offset {offset}, although offset {before} had been "
     "committed",
-    "已提交的偏移量本是 {before}，新的协调器 {node} 却加载了 {offset}")
+    "已提交的偏移量本是 {before}，新的协调者 {node} 却加载了 {offset}")
 MESSAGE(fact_commit_unstored,
     "{node} had started a commit of offset {offset}, but it had not taken effect at the "
     "coordinator",
@@ -485,7 +485,7 @@ MESSAGE(wait_rebalance, "Group {whom} was rebalancing for {length}{details}",
 MESSAGE(wait_fenced_rejoin,
     "For {length}, the coordinator rejected every attempt of {whom} to rejoin, because it still "
     "had that member with a newer epoch{details}",
-    "协调器有 {length} 一直拒绝 {whom} 重新加入，因为它还保留着这个成员更新的 epoch{details}")
+    "协调者有 {length} 一直拒绝 {whom} 重新加入，因为它还保留着这个成员更新的 epoch{details}")
 MESSAGE(wait_initial_delays,
     "Group {whom} spent {length} in the initial rebalance delay, waiting for more "
     "members{details}",
@@ -496,9 +496,9 @@ MESSAGE(wait_first_rebalance,
 MESSAGE(wait_no_member, "Group {whom} had no running member for {length}{details}",
     "组 {whom} 有 {length} 没有运行中的成员{details}")
 MESSAGE(wait_coordinator, "The group's coordinator, {whom}, was unavailable for {length}{details}",
-    "组的协调器 {whom} 有 {length} 不可用{details}")
+    "组的协调者 {whom} 有 {length} 不可用{details}")
 MESSAGE(wait_no_coordinator, "The group had no coordinator for {length}{details}",
-    "组有 {length} 没有协调器{details}")
+    "组有 {length} 没有协调者{details}")
 MESSAGE(wait_processing, "{whom} spent {length} processing offset {offset} of {partition}{details}",
     "{whom} 处理 {partition} 的偏移量 {offset} 用了 {length}{details}")
 MESSAGE(wait_busy,
@@ -550,9 +550,9 @@ MESSAGE(wait_network_for_api,
     "{request} traffic between {who} and {whom} was dropped or delayed for {length}{details}",
     "{who} 与 {whom} 之间的 {request} 报文有 {length} 被丢弃或延迟{details}")
 MESSAGE(wait_network_to_itself,
-    "{request} traffic from the coordinator to the leader, both on {whom}, was dropped or delayed"
-    " for {length}{details}",
-    "协调者与 Leader（都在 {whom} 上）之间的 {request} 通信有 {length} 被丢弃或延迟{details}")
+    "{request} traffic between the coordinator and the leader, both on {whom}, was dropped or "
+    "delayed for {length}{details}",
+    "协调者与 leader（都在 {whom} 上）之间的 {request} 流量有 {length} 被丢弃或延迟{details}")
 MESSAGE(wait_one_message,
     "One lost or delayed {request} message held up the connection between {who} and {whom} for "
     "{length}{details}",
@@ -632,7 +632,7 @@ MESSAGE(error_unknown_member_id, "the consumer is no longer a member of the grou
     "消费者已不是组的成员")
 MESSAGE(error_rebalance_in_progress, "the group is rebalancing", "组正在再均衡")
 MESSAGE(error_not_coordinator, "the broker is no longer the group's coordinator",
-    "这个 Broker 已不是组的协调器")
+    "这个 Broker 已不是组的协调者")
 MESSAGE(error_fenced_instance_id, "another process has the same group.instance.id",
     "另一个进程使用了相同的 group.instance.id")
 MESSAGE(error_inconsistent_group_protocol,

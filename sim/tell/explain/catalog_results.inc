@@ -207,8 +207,8 @@ MESSAGE(summary_similar_with_faults,
     "In this case, {facts}. For harm of this kind, {faults} would be enough",
     "这一次，{facts}。只要有{faults}，就会出现这类问题")
 MESSAGE(summary_similar_without_faults,
-    "In this case, {facts}. Other cases of this kind occur without any fault",
-    "这一次，{facts}。同类的其他问题不需要故障也会发生")
+    "In this case, {facts}. Such cases also occur without any fault",
+    "这一次，{facts}。这类问题没有故障也会发生")
 MESSAGE(summary_own_faults,
     "This case comes from {faults}: {facts}",
     "这一例来自{faults}：{facts}")
@@ -225,8 +225,8 @@ MESSAGE(why_others_with_faults,
     "For harm of this kind, {faults} would be enough",
     "对于这类损害，只有{faults}就够了")
 MESSAGE(why_others_without_faults,
-    "Other cases of this kind need no fault: in a rerun without any, {measure} is {after}",
-    "同类的其他问题不需要故障：在没有任何故障的重跑中，{measure} 为 {after}")
+    "Such cases also occur without faults: in a rerun without any, {measure} is {after}",
+    "这类问题没有故障也会发生：在没有任何故障的重跑中，{measure} 为 {after}")
 MESSAGE(why_similar_without,
     "Harm of this kind also occurs without {faults}, but perhaps not this very case",
     "没有{faults}也会出现这类问题，但未必是这一例")

@@ -273,7 +273,7 @@ MESSAGE(step_commit_failed,
     "{member} 提交 {partition} 的偏移量 {offset} 失败：{error}")
 MESSAGE(step_offsets_expired,
     "The coordinator removes the committed offset {offset} of {partition} for group {group}",
-    "协调器删除组 {group} 在 {partition} 上已提交的偏移量 {offset}")
+    "协调者删除组 {group} 在 {partition} 上已提交的偏移量 {offset}")
 MESSAGE(step_poll_overdue,
     "{node} leaves group {group}: it has not called poll() for {interval_ms} ms "
     "(max.poll.interval.ms)",
@@ -282,7 +282,7 @@ MESSAGE(step_joined, "{client} joins group {group}", "{client} 加入组 {group}
 MESSAGE(step_member_left, "{client} leaves group {group}", "{client} 离开组 {group}")
 MESSAGE(step_member_expired,
     "The coordinator removes {client} from group {group}: its session timed out",
-    "{client} 的会话超时，协调器把它移出组 {group}")
+    "{client} 的会话超时，协调者把它移出组 {group}")
 MESSAGE(step_former_member_expired,
     "The coordinator stops waiting for the previous process of {client}, and removes it from "
     "group {group}",

@@ -89,6 +89,15 @@ MESSAGE(fact_producer_fenced,
     "{owner} (epoch {own_epoch}) and aborted its transaction {number}",
     "{client} 上的新生产者初始化了 transactional.id {id}，从而隔离了 {owner} 上的生产者（epoch "
     "{own_epoch}）并中止了它的事务 {number}")
+MESSAGE(fact_young_at_end,
+    "Transaction {number} of {owner} had been open for only about {length} when the run ended",
+    "运行结束时，{owner} 的事务 {number} 才开始了约 {length}")
+MESSAGE(fact_other_batch_expired,
+    "Another batch of the same transaction, for {partition}, timed out{limit}",
+    "同一事务中发往 {partition} 的另一个批次超时了{limit}")
+MESSAGE(fact_input_uncommitted,
+    "Before the offset of the input was committed, {event}",
+    "输入的偏移量提交之前，{event}")
 MESSAGE(fact_not_ended, "{owner} had not asked to commit or abort transaction {number}",
     "{owner} 一直没有请求提交或中止事务 {number}")
 MESSAGE(fact_transaction_timed_out,

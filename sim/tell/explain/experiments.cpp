@@ -166,7 +166,12 @@ std::vector<std::int32_t> Experiments::blamed() const {
             (one.role == FaultRole::needed || one.role == FaultRole::contributes ||
              contains(involved_, one.fault)))
             known.push_back(one.fault);
-    if (needed_.is_minimal) return needed_.sufficient;
+    const bool has_result =
+        contains(needed_.faults, FaultRole::needed, &cause::FaultRole::role) ||
+        contains(needed_.faults, FaultRole::contributes, &cause::FaultRole::role);
+    // To choose one of two untested faults would be a guess.
+    if (needed_.is_minimal || (!has_result && !known.empty() && needed_.sufficient.size() == 2))
+        return needed_.sufficient;
     if (!known.empty()) return known;
     for (const cause::FaultRole& one : needed_.faults)
         if (const auto fired = findings_.survey.firings.find(one.fault);
@@ -208,6 +213,7 @@ std::vector<std::int32_t> Experiments::own() const {
 std::string Experiments::own_faults() const { return described(own()); }
 
 std::string Experiments::acting_faults() const {
+    if (needed_.example_needs_no_fault) return {};
     const std::vector<std::int32_t> main = own().empty() ? blamed() : own();
     if (!main.empty() && own().empty() && needed_.example_differs && !involved_.empty() &&
         std::ranges::find_first_of(involved_, main) == involved_.end()) {
@@ -227,13 +233,14 @@ std::string Experiments::acting_faults() const {
     std::vector<std::int32_t> acting;
     for (const cause::FaultRole& one : needed_.faults) {
         // It lasted during the wait, but a rerun without it has the same case.
-        if (is_cause_awaited && one.role == FaultRole::irrelevant && one.without &&
+        if (is_cause_awaited && !harm_.stall && one.role == FaultRole::irrelevant && one.without &&
             !one.spares_example && !contains(main, one.fault))
             continue;
         const bool matters = harm_.kind == cause::Harm::Kind::check ||
                              one.role == FaultRole::needed || one.role == FaultRole::contributes ||
                              one.spares_example || contains(involved_, one.fault);
-        if (contains(awaited_, one.fault) || (contains(main, one.fault) && matters))
+        if (contains(awaited_, one.fault) ||
+            (contains(main, one.fault) && matters && !is_late(one.fault)))
             acting.push_back(one.fault);
     }
     return acting == main ? std::string() : described(acting);
@@ -244,7 +251,8 @@ bool Experiments::is_partial() const {
 }
 
 bool Experiments::names(std::int32_t fault) const {
-    return contains(blamed(), fault) || contains(own(), fault) || contains(awaited_, fault);
+    return contains(blamed(), fault) || contains(own(), fault) ||
+           (contains(awaited_, fault) && !needed_.example_needs_no_fault);
 }
 
 bool Experiments::is_indirect() const {

@@ -229,7 +229,8 @@ Sentence Experiments::tell_fix(const cause::Attempt& attempt) const {
         words_.append(text, Message::tried_guaranteed);
     else if (!attempt.reason.empty())
         words_.append(text, Message::tried_not_guaranteed,
-                      {{"reason", in_words({.because = attempt.reason}, words_.language)}});
+                      {{"reason", in_words({.because = attempt.reason, .subject = attempt.subject},
+                                           words_.language)}});
     for (const std::string_view row : attempt.change.rows)
         if (const auto effect = find_message("change", row)) words_.append(text, *effect);
     std::vector<std::string> costs;

@@ -30,14 +30,20 @@ std::optional<std::int32_t> fault_behind(TraceReader& reader, trace::EventId id)
 
 /// Faults that the case needs in addition, but that are not in its story, only chose the record.
 bool Experiments::drop_bystanders() {
-    // Which leader loses a record can depend on elections that no fact cites.
-    if (harm_.name == Check::lost_acked) return false;
     std::vector<std::int32_t> extra = own();
-    if (std::erase_if(extra,
-                      [&](std::int32_t fault) { return contains(needed_.sufficient, fault); }) <
-            needed_.sufficient.size() ||
-        std::ranges::find_first_of(extra, involved_) != extra.end() ||
-        std::ranges::find_first_of(needed_.sufficient, involved_) == needed_.sufficient.end())
+    if (std::erase_if(extra, [&](std::int32_t fault) {
+            return contains(needed_.sufficient, fault);
+        }) < needed_.sufficient.size())
+        return false;
+    const bool only_renumbers = std::ranges::all_of(extra, [&](std::int32_t fault) {
+        const scenario::Fault* spec = words_.scenario.fault(fault);
+        return spec != nullptr && scenario::name_of(spec->action) == scenario::SendMore::word;
+    });
+    // Which leader loses a record can depend on elections that no fact cites.
+    if ((extra.empty() || !only_renumbers) &&
+        (harm_.name == Check::lost_acked ||
+         std::ranges::find_first_of(extra, involved_) != extra.end() ||
+         std::ranges::find_first_of(needed_.sufficient, involved_) == needed_.sufficient.end()))
         return false;
     for (const cause::FaultRole& one : needed_.faults)
         if (contains(extra, one.fault) &&

@@ -121,7 +121,7 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     std::vector<Fact> waits;
     if (subject.waiting)
         // A fault that is not needed, because another would do, may still be what was waited for.
-        waits = wait_facts(what_.reader, *subject.waiting, words_,
+        waits = wait_facts(what_.reader, *subject.waiting, words_, subject.focus.needed_faults,
                            is_background || (subject.focus.needed_faults.empty() &&
                                              subject.focus.aspects != aspect::delayed)
                                ? subject.focus.irrelevant_faults
@@ -143,8 +143,8 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     const bool is_of_transaction =
         waits.empty() && slice_.timed_out && !subject.focus.needed_faults.empty();
     if (is_of_transaction)
-        waits =
-            wait_facts(what_.reader, *slice_.timed_out, words_, subject.focus.irrelevant_faults);
+        waits = wait_facts(what_.reader, *slice_.timed_out, words_, subject.focus.needed_faults,
+                           subject.focus.irrelevant_faults);
     const bool is_minor = std::ranges::none_of(
         waits, [](const Fact& wait) { return wait.awaited_fault.has_value(); });
     for (Fact& wait : waits) {

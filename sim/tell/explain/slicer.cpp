@@ -205,7 +205,7 @@ Slice Slicer::run() && {
         // A transaction that is still open has been waiting until now.
         if (in_audit && aspects_ == aspect::undecided && members_.empty() &&
             !transactions_.empty() && !transactions_.back().has_ended)
-            note_timeout(transactions_.back().client);
+            note_open_at_end();
         if (const auto* audit = std::get_if<trace::AuditEnded>(&event.payload)) on(*audit);
         // A transaction can still time out during the final read.
         const bool ends_transaction = std::holds_alternative<trace::TxnChanged>(event.payload) ||

@@ -184,6 +184,9 @@ private:
     void about(const trace::RowWritten&);
     void on(const trace::RowWritten&);
     void note_database();
+    void note_open_at_end();
+    void note_other_batch(const trace::BatchFailed& fact);
+    void interrupt_input(const std::string& event);
     bool is_mere_reader() const;
     void about(const trace::RowUndone&);
     void about(const trace::CallMade&);

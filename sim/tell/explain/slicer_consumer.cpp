@@ -518,6 +518,7 @@ void Slicer::on(const trace::OffsetsExpired& fact) {
 }
 
 void Slicer::on(const trace::PollOverdue&) {
+    interrupt_input(words_.state(Message::past_poll_overdue, {}, event_).clause);
     if (group_of(event_->node) == nullptr || !follows(event_->node)) return;
     tell(Message::step_poll_overdue);
     interrupt_reading(event_->node, words_.state(Message::past_poll_overdue, {}, event_).clause);

@@ -387,6 +387,7 @@ void Slicer::on(const trace::BatchAcknowledged& fact) {
 
 void Slicer::on(const trace::BatchFailed& fact) {
     buffered_[event_->node][fact.partition] -= fact.count;
+    note_other_batch(fact);
     if (is_stalled_producer(fact.partition)) tell(Message::step_batch_failed);
 }
 

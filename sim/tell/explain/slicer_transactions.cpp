@@ -166,6 +166,52 @@ void Slicer::note_timeout(trace::Name client) {
                         .to = event_->time};
 }
 
+void Slicer::note_open_at_end() {
+    const Followed& open = transactions_.back();
+    note_timeout(open.client);
+    if (!noted_.insert({Message::fact_young_at_end, no_record, trace::Name{}}).second) return;
+    const core::Duration age = event_->time - begun_at_[open.client];
+    if (open.is_orphan || age > core::seconds(10)) return;
+    Arguments arguments = arguments_of(open, words_);
+    arguments.emplace_back("length", duration_text(age));
+    slice_.facts.push_back({place_, 3, words_.state(Message::fact_young_at_end, arguments), {}});
+}
+
+/// One batch that expires fails the whole transaction.
+void Slicer::note_other_batch(const trace::BatchFailed& fact) {
+    const auto open = begun_.find(event_->node);
+    const std::string sender = words_.name(event_->node);
+    if (open == begun_.end() || fact.error != core::ErrorCode::request_timed_out ||
+        words_.is_real(event_->node) ||
+        !noted_
+             .insert({Message::step_batch_failed,
+                      static_cast<std::size_t>(open->second.transaction), event_->node})
+             .second ||
+        (!steps_.empty() && steps_.back().place == place_))
+        return;
+    for_own_transaction(open->second.transaction, [&](const Followed& own) {
+        const std::size_t known = slice_.facts.size();
+        if (!own.is_decided)
+            note(
+                of_outcome, 2, Message::fact_other_batch_expired,
+                {{"limit", words_.setting(sender, "retries", "").empty()
+                               ? words_.setting_aside(event_->node, "delivery.timeout.ms", "120000")
+                               : ""}});
+        if (slice_.facts.size() > known && !concerns(fact.partition))
+            slice_.facts.back().events.clear();
+    });
+}
+
+/// The processor of the first of two results is interrupted before it has committed the input.
+void Slicer::interrupt_input(const std::string& event) {
+    if (progress_.size() != 2 || first_input_.first.topic == trace::Name{} ||
+        progress_[1].sends > 0 || slice_.trail.fates.front().id.client != event_->node ||
+        input_committed_ > first_input_.second)
+        return;
+    note(aspect::reread, slice_.trail.fates.front().is_aborted ? 2 : 3,
+         Message::fact_input_uncommitted, {{"event", event}});
+}
+
 void Slicer::on(const trace::TxnOffsetSent& fact) {
     for_own_transaction(fact.transaction, [&](const Followed& own) {
         if (own.is_output && concerns(fact.partition))

@@ -319,6 +319,7 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
     });
     interrupt_sends(event, ends_process);
     interrupt_reading(node, event);
+    interrupt_input(event);
     if (!ends_process) return;
     for (Followed& one : transactions_) one.is_orphan |= one.client == node;
     begun_.erase(node);

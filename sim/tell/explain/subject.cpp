@@ -307,7 +307,9 @@ cause::Stall Locator::wait_for_result(const Trail& trail) {
         }
         if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
             // Until then, the record was not in the producer.
-            if (!std::exchange(was_sent, true)) wait.from = event.time;
+            // Nor can a send fail over what happened before a restart.
+            if (!std::exchange(was_sent, true) || (pending && about.aspects == unwritten))
+                wait.from = event.time;
             pending = touch.place;
             if (is_duplicate) wait.partition = words_.partition(sent->partition);
         }

@@ -135,6 +135,7 @@ private:
         touch();
     }
     void on(const trace::MessageDelivered& fact) {
+        unclaimed_.reset();
         if (fact.api != core::ApiKey::produce || fact.from != fate().id.client) return;
         // A restarted producer uses the same correlation IDs again.
         if (const auto ours = in_flight_.find(fact.message); ours != in_flight_.end())
@@ -146,6 +147,7 @@ private:
     void on(const trace::BatchAppended& fact) {
         if (fact.role == trace::Role::leader) {
             appended_ = {place_, fact.epoch, fact.producer_id};
+            unclaimed_ = {fact.partition, fact.base_offset, fact.epoch};
             // A later leader has lost the record, so its markers are about other records.
             std::erase_if(written_by_, [&](const auto& write) {
                 const Placement& at = write.first;
@@ -173,10 +175,16 @@ private:
         }
     }
     void on(const trace::ProduceHandled& fact) {
+        const std::optional<Placement> last = std::exchange(unclaimed_, std::nullopt);
         const Slot* in = request_of(fact);
         if (in == nullptr) return;
-        if (fact.error != core::ErrorCode::none) return touch();
-        const core::Offset offset = fact.base_offset + in->index;
+        core::Offset offset = fact.base_offset + in->index;
+        // A batch stays in the log if only the fsync after its append fails.
+        if (fact.error == core::ErrorCode::kafka_storage_error && last &&
+            last->partition == fact.partition)
+            offset = last->offset + in->index;
+        else if (fact.error != core::ErrorCode::none)
+            return touch();
         if (!fact.duplicate) {
             // The append directly precedes the event that says whose batch it was.
             placements_.push_back({fact.partition, offset, appended_.epoch});
@@ -254,7 +262,8 @@ private:
         Place place{};
         core::LeaderEpoch epoch;
         core::ProducerId producer;
-    } appended_;  // the last one by any leader
+    } appended_;                          // the last one by any leader
+    std::optional<Placement> unclaimed_;  // its start, until an event says whose batch it was
     std::vector<Placement> placements_;
     std::vector<std::pair<Placement, core::ProducerId>> written_by_;
     std::map<std::tuple<trace::Partition, core::Offset, core::LeaderEpoch>, bool> aborted_;

@@ -85,6 +85,7 @@ bool is_condition(const cause::Wait& wait) {
                                   For::open_transaction,
                                   For::commit,
                                   For::session_timeout,
+                                  For::registration,
                                   For::failing_record};
     return contains(conditions, wait.reason);
 }
@@ -95,10 +96,14 @@ bool has_own_limits(const cause::Wait& wait) {
     return wait.reason == For::member_to_rejoin || (wait.reason == For::processing && wait.offset);
 }
 
-/// The whole time for which a node was down or paused, if that was one outage and it ended.
-std::optional<core::Duration> outage_of(TraceReader& reader, const cause::Wait& wait) {
+/// The whole time for which a node was down, paused or unregistered, if that was one outage and it
+/// ended.
+std::optional<core::Duration> outage_of(TraceReader& reader, const Words& words,
+                                        const cause::Wait& wait) {
     using For = cause::Wait::For;
-    if ((wait.reason != For::down && wait.reason != For::paused) || wait.events.empty())
+    if ((wait.reason != For::down && wait.reason != For::paused &&
+         wait.reason != For::registration) ||
+        wait.events.empty())
         return std::nullopt;
     std::size_t place = reader.lower_bound(wait.events.front());
     if (place >= reader.size()) return std::nullopt;
@@ -107,7 +112,15 @@ std::optional<core::Duration> outage_of(TraceReader& reader, const cause::Wait& 
         const trace::Event& event = reader.at(place);
         const auto* phase = std::get_if<trace::RunPhase>(&event.payload);
         if (phase != nullptr && phase->phase >= trace::Phase::audit) break;
+        if (const auto* back = std::get_if<trace::BrokerUnfenced>(&event.payload);
+            back != nullptr && wait.reason == For::registration &&
+            words.broker(back->broker) == wait.whom)
+            return event.time >= wait.to ? std::optional(event.time - start.time) : std::nullopt;
         if (event.node != start.node) continue;
+        if (wait.reason == For::registration) {
+            if (std::holds_alternative<trace::NodeStarted>(event.payload)) break;
+            continue;
+        }
         if (std::holds_alternative<trace::NodeStarted>(event.payload) ||
             std::holds_alternative<trace::NodeResumed>(event.payload) ||
             (wait.reason == For::paused &&
@@ -125,6 +138,7 @@ void collect_faults(const cause::Wait& wait, std::vector<std::int32_t>& faults) 
 struct WaitTeller {
     TraceReader& reader;
     const Words& words;
+    const std::set<std::int32_t>& needed_faults;
     const std::set<std::int32_t>& irrelevant_faults;
 
     core::Duration whole;
@@ -140,19 +154,33 @@ struct WaitTeller {
         return !wait.because.empty() && is_irrelevant(wait.because.front());
     }
 
+    /// Of two waits of similar length, the one for a needed fault comes first.
+    std::int64_t rank_of(const cause::Wait& wait) const {
+        std::vector<std::int32_t> roots;
+        collect_faults(wait, roots);
+        const bool is_foreign = !roots.empty() && !needed_faults.empty() &&
+                                std::ranges::find_first_of(roots, needed_faults) == roots.end();
+        return is_foreign ? wait.length().ns / 3 * 2 : wait.length().ns;
+    }
+
     /// `waits` explain the time from `from` to `to`. `is_main`: that is the stall, its longest
     /// wait, or the longest reason for that.
-    void add(const std::vector<cause::Wait>& waits, core::Instant from, core::Instant to,
-             bool is_main, int depth) {
+    void add(std::vector<cause::Wait> waits, core::Instant from, core::Instant to, bool is_main,
+             int depth) {
         constexpr std::size_t waits_max = 3;
         constexpr int depth_max = 3;
+        std::ranges::stable_sort(waits, std::greater{},
+                                 [&](const cause::Wait& one) { return rank_of(one); });
         std::vector<Message> told;
         for (const cause::Wait& wait : waits) {
             // An ordinary round trip is no wait.
             const bool is_quick =
                 wait.reason == cause::Wait::For::response && wait.because.empty() &&
                 wait.length() < std::min(core::milliseconds(500), (to - from) / 4);
-            if (is_irrelevant(wait) || is_quick) continue;
+            // Nor is a follower's idle fetch (replica.fetch.wait.max.ms).
+            const bool is_idle_fetch =
+                wait.reason == cause::Wait::For::high_watermark && wait.length() < core::seconds(1);
+            if (is_irrelevant(wait) || is_quick || is_idle_fetch) continue;
             if (depth > depth_max || told.size() == waits_max ||
                 (!told.empty() && wait.length().ns < (to - from).ns / 10))
                 break;
@@ -183,6 +211,9 @@ struct WaitTeller {
 
     void tell(const cause::Wait& wait, std::int32_t weight, bool is_cut) {
         // One outage can be behind several waits.
+        if (wait.reason == cause::Wait::For::stale_metadata &&
+            !conditions.emplace(wait.reason, wait.who + wait.partition, trace::no_event).second)
+            return;
         if (is_condition(wait) && !wait.events.empty() &&
             !conditions.emplace(wait.reason, wait.whom, wait.events.front()).second)
             return;
@@ -192,7 +223,7 @@ struct WaitTeller {
         if (has_gaps || is_cut || wait.gaps.ns > 0)
             length = words.say(has_gaps ? Message::word_in_total : Message::word_at_least,
                                {{"length", length}});
-        if (const auto outage = outage_of(reader, wait)) length = duration_text(*outage);
+        if (const auto outage = outage_of(reader, words, wait)) length = duration_text(*outage);
         std::vector<std::string> details;
         if (!wait.value.empty())
             details.push_back(wait.setting.empty() ? wait.value : wait.setting + '=' + wait.value);
@@ -224,8 +255,9 @@ struct WaitTeller {
 }  // namespace
 
 std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, const Words& words,
+                             const std::set<std::int32_t>& needed_faults,
                              const std::set<std::int32_t>& irrelevant_faults) {
-    WaitTeller teller{reader, words, irrelevant_faults, stall.length(), {}};
+    WaitTeller teller{reader, words, needed_faults, irrelevant_faults, stall.length(), {}};
     teller.add(cause::find_waits(reader, words.scenario, stall), stall.from, stall.to, true, 0);
     return std::move(teller.facts);
 }

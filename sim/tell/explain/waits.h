@@ -8,6 +8,7 @@ namespace brokerscope::sim::narrative {
 
 /// The waits that account for a noticeable part of `stall`. Each is followed by its reasons.
 std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, const Words& words,
+                             const std::set<std::int32_t>& needed_faults,
                              const std::set<std::int32_t>& irrelevant_faults);
 
 /// The time in which the consumer of `focus` could have read its record before retention deleted
