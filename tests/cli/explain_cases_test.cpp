@@ -325,5 +325,27 @@ TEST_F(Explain, FollowsASendToItsRealEnd) {
                  {"it came from"});
 }
 
+TEST_F(Explain, NamesWhatHeldUpAConsumer) {
+    expect_facts(sample("member-pauses-before-it-syncs.yaml"), {"billing was paused for"});
+    expect_facts(sample("retries-block-another-partition.yaml"), {"kept failing on offset"});
+    expect_facts(sample("shutdown-behind-a-held-response.yaml"), {"ListOffsets traffic"},
+                 {"it came from"});
+    expect_facts(sample("heartbeats-go-to-a-former-coordinator.yaml"),
+                 {"had become the group's coordinator"});
+    expect_facts(sample("two-instances-assign-one-partition.yaml"), {"assigned manually"});
+}
+
+TEST_F(Explain, SaysWhyATransactionFailed) {
+    expect_facts(sample("commit-waits-for-a-crashed-coordinator.yaml"), {"needed a coordinator"},
+                 {"had not learned that orders/3"});
+    expect_facts(sample("last-retry-fails-the-transaction.yaml"), {"had no retries left"},
+                 {"was discarded"});
+    expect_facts(sample("poll-outlasts-the-transaction.yaml"), {"still adding records"},
+                 {"did not advance"});
+    expect_facts(sample("input-expires-before-the-retry.yaml"), {"input was deleted from its log"});
+    expect_facts(sample("unreadable-rerun-hides-a-duplicate.yaml"), {"dup-log"},
+                 {"It needed fault 4"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

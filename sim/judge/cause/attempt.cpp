@@ -212,7 +212,8 @@ std::vector<SideEffect> side_effects_of(const Harm& cured, const Outcome& before
             harm = {.name = harm.name, .fails_run = harm.fails_run, .example = harm.example};
             harm.amount = measure(harm, after);
         }
-        const bool is_cured = harm.kind == cured.kind && harm.name == cured.name;
+        const bool is_cured = harm.kind == cured.kind && harm.name == cured.name &&
+                              (harm.kind != Harm::Kind::stopped || harm.who == cured.who);
         const std::int64_t was = measure(harm, before);
         if (!is_cured && harm.amount > was + was / 4) effects.push_back({std::move(harm), was});
     }

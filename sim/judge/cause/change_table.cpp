@@ -131,7 +131,7 @@ void request_timeout(Draft& d) {
 void consumer_request_timeout(Draft& d) {
     if (!d.had({"cut", "one-way", "partition", "isolate", "pause", "power-loss", "lose", "hold"}))
         return;
-    for (const auto& consumer : d.consumers) d.lower(consumer, "request.timeout.ms", 2000);
+    for (const auto& consumer : d.consumers) d.lower_request_timeouts(consumer, 2000);
 }
 void buffer_memory(Draft& d) {
     for (const auto& producer : d.producers) d.raise(producer, "buffer.memory", 33'554'432);

@@ -205,7 +205,9 @@ Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition
                    trouble.empty() ? of_link(now_.controller(), replica) : std::move(trouble));
         }
         append(none.because, of_controller(waiting));
-        if (none.because.empty() && !log.replicas.empty())
+        if (none.because.empty() && std::ranges::any_of(log.replicas, [&](trace::Name replica) {
+                return !now_.node(replica).is_fenced;
+            }))
             none.because = {wait(For::election, waiting, text(partition))};
         return {none};
     }

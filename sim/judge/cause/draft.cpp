@@ -2,6 +2,7 @@
 
 #include "sim/judge/cause/set_syntax.h"
 #include "sim/judge/cause/settings_in_force.h"
+#include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
 
@@ -171,6 +172,17 @@ void Draft::set(const scenario::Topic& topic, std::string_view key, std::string_
     set_key(Setting::Owner::topic, topic.name,
             fmt::format("cluster.topics.{}.config.", path_part(topic.name)), key, value,
             get(topic, key));
+}
+
+void Draft::lower_request_timeouts(const Consumer& consumer, std::int64_t value) {
+    constexpr std::string_view key = "request.timeout.ms";
+    lower(consumer, key, value);
+    const scenario::Settings* own = scenario::producer_settings_of(*consumer.client);
+    if (own == nullptr || consumer.process().emit.empty()) return;
+    if (const std::string was = in_force(core::ConfigRole::producer, *own, key);
+        number_in(was) > value)
+        set_key(Setting::Owner::producer, consumer.client->family,
+                client_path(*consumer.client) + "producer.", key, std::to_string(value), was);
 }
 
 void Draft::set_brokers(std::string_view key, std::string_view value) {

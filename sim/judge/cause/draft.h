@@ -50,6 +50,8 @@ public:
     void set(const Consumer& consumer, std::string_view key, std::string_view value);
     void set(const scenario::Topic& topic, std::string_view key, std::string_view value);
     void set_brokers(std::string_view key, std::string_view value);
+    /// Of the consumer and, if it is a processor, of its producer.
+    void lower_request_timeouts(const Consumer& consumer, std::int64_t value);
     /// A key of the scenario format; `path` leads to it and ends with a dot.
     void set_key(Setting::Owner owner, std::string_view target, std::string_view path,
                  std::string_view key, std::string_view value, std::string_view was);

@@ -1,6 +1,7 @@
 #include "sim/judge/cause/needed_faults.h"
 
 #include "sim/judge/cause/settings_in_force.h"
+#include "sim/scenario/check_table.h"
 
 #include <algorithm>
 #include <ranges>
@@ -195,6 +196,17 @@ private:
         return harm_.stall && measure(stop, outcome) > measure(stop, lab_.original());
     }
 
+    /// A partition that can no longer be read shows no violation, whatever it holds.
+    bool hides_harm(const Outcome& outcome) const {
+        const auto is_unreadable = [&](const Outcome& one) {
+            return std::ranges::count(one.report.unreadable,
+                                      harm_.example.value_or(CheckRow::Seen{}).partition) > 0;
+        };
+        return harm_.kind == Harm::Kind::check && amount_in(outcome) == 0 &&
+               is_unreadable(outcome) && !is_unreadable(lab_.original()) &&
+               (harm_.name == Check::dup_log || harm_.name == Check::order_log);
+    }
+
     void test_singly(const Faults& faults) {
         std::vector<scenario::Scenario> scenarios;
         scenarios.reserve(faults.size());
@@ -202,7 +214,7 @@ private:
         const std::vector<const Rerun*> reruns = lab_.run(scenarios, left_for_fixes);
         for (std::size_t i = 0; i < faults.size(); ++i) {
             const Outcome* outcome = outcome_of(reruns[i]);
-            if (outcome == nullptr || stops_instead(*outcome)) continue;
+            if (outcome == nullptr || stops_instead(*outcome) || hides_harm(*outcome)) continue;
             const std::int64_t amount = amount_in(*outcome);
             FaultRole& role = role_of(faults[i]);
             role.without = value_in(*outcome);
@@ -389,7 +401,9 @@ private:
             std::ranges::stable_partition(
                 before, [&](std::int32_t fault) { return std::ranges::count(faults, fault) == 0; });
             for (const std::int32_t fault : before) {
-                if (role_of(fault).role == Role::needed) continue;
+                if (role_of(fault).role == Role::needed ||
+                    (role_of(fault).role == Role::contributes && role_of(fault).spares_example))
+                    continue;
                 const std::optional<bool> occurs = has_example(minus(own, {fault}));
                 if (!occurs) return;
                 if (*occurs) std::erase(own, fault);

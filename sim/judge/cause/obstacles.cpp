@@ -1,6 +1,6 @@
 #include "sim/judge/cause/obstacles.h"
 
-#include "sim/judge/cause/cluster_obstacles.h"
+#include "sim/judge/cause/request_obstacles.h"
 #include "sim/scenario/transactions.h"
 
 #include <algorithm>
@@ -9,21 +9,10 @@ namespace brokerscope::sim::cause {
 
 namespace {
 
-/// Reads from a situation what the subject of a stall is waiting for.
-class Obstacles : ClusterObstacles {
+/// Reads from a situation what the subject of a stall is waiting for. Adds consumers and groups.
+class Obstacles : RequestObstacles {
 public:
-    Obstacles(Situation& now, const scenario::Scenario& scenario, const Stall& stall)
-        : ClusterObstacles(now, scenario),
-          now_(now),
-          scenario_(scenario),
-          stall_(stall),
-          subject_(now.name(stall.name)) {
-        const std::string_view topic = topic_of(stall.partition);
-        if (!topic.empty())
-            partition_ = {now.name(topic),
-                          static_cast<std::int32_t>(
-                              number_in(stall.partition.substr(stall.partition.rfind('/') + 1)))};
-    }
+    using RequestObstacles::RequestObstacles;
 
     Waits at(core::Instant time) {
         time_ = time;
@@ -49,275 +38,6 @@ private:
             case Stall::Subject::partition: return of_writes();
         }
         return {};
-    }
-
-    const scenario::Settings& consumer_settings(trace::Name node) const {
-        const scenario::Client* client = scenario_.client(now_.names().text(node));
-        return client != nullptr && client->consumer ? client->consumer->config : no_settings_;
-    }
-    Waits of_connection(trace::Name client) {
-        const auto& attempts = now_.failed_attempts[client];
-        const auto next = std::ranges::upper_bound(attempts, time_, {}, &Situation::Connecting::to);
-        if (next == attempts.end() || next->from > time_ || !now_.node(client).runs ||
-            awaits(client, next->broker))
-            return {};
-        Wait connection = wait(For::connection, client, text(next->broker), {next->event, {}});
-        connection.setting = "socket.connection.setup.timeout.ms";
-        connection.because = of_peer(client, next->broker);
-        return {connection};
-    }
-
-    /// The last resort: a fault that hits any request of a client, such as Metadata or ListOffsets.
-    Waits of_any_link(trace::Name client) {
-        const trace::Name leader = now_.log(partition_).leader;
-        Waits found = leader == trace::Name{} ? Waits{} : of_link(client, leader);
-        for (const scenario::Broker& broker : scenario_.cluster.brokers)
-            if (found.empty()) found = of_link(client, now_.name(broker.id));
-        return found;
-    }
-    bool awaits(trace::Name client, trace::Name broker) {
-        const scenario::Client* spec = scenario_.client(now_.names().text(client));
-        const bool forgets =
-            spec != nullptr && spec->producer &&
-            in_force(core::ConfigRole::producer, spec->producer->config, "acks") == "0";
-        return std::ranges::any_of(now_.node(client).unanswered, [&](const auto& one) {
-            return one.message.to == broker &&
-                   (!forgets || one.message.api != core::ApiKey::produce);
-        });
-    }
-
-    bool awaits(trace::Name client, core::ApiKey api) {
-        return std::ranges::any_of(now_.node(client).unanswered,
-                                   [&](const auto& one) { return one.message.api == api; });
-    }
-
-    /// What keeps a client's requests for the partition from succeeding.
-    Waits of_requests(trace::Name client, core::ApiKey api, bool needs_commit) {
-        const trace::Name leader = now_.log(partition_).leader;
-        const Situation::Node& node = now_.node(client);
-        Waits found, stale = of_metadata(client, partition_);
-        const bool is_starting = api == core::ApiKey::produce && !node.has_sent_batch &&
-                                 !node.unanswered.empty() && !awaits(client, leader);
-        if (leader != trace::Name{} && stale.empty() && !is_starting)
-            found = of_link(client, leader, api);
-        // While a former leader holds the request, the state of the new one does not matter.
-        const bool is_held = leader != trace::Name{} && !stale.empty() &&
-                             awaits(client, now_.name(stale.front().whom));
-        if (!is_held && (found.empty() || !of_broker(client, leader).empty()))
-            append(found, of_partition(client, partition_, needs_commit));
-        // A leader that does not know of its successor keeps serving its old log.
-        if (api == core::ApiKey::fetch && !stale.empty()) {
-            const trace::Name former = now_.name(stale.front().whom);
-            stale.front().because = of_metadata(former, partition_);
-            if (!stale.front().because.empty() && of_peer(client, former, api).empty())
-                return stale;
-        }
-        // An unanswered request to the previous leader says more, and `of_response` reports it.
-        if (found.empty() && !stale.empty() && !awaits(client, now_.name(stale.front().whom))) {
-            Waits& why = stale.front().because;
-            why = of_connection(client);
-            if (why.empty() || why.front().whom != stale.front().whom)
-                why = of_peer(client, now_.name(stale.front().whom), api);
-            if (!stale.front().because.empty()) found = std::move(stale);
-        }
-        if (node.throttled_until > time_)
-            found.push_back(
-                wait(For::throttled, client, text(node.throttled_by), {node.throttled, {}}));
-        return found;
-    }
-
-    /// A coordinator responds to these requests once it has replicated what they changed.
-    Waits of_group_write(const trace::Message& request) {
-        constexpr core::ApiKey writes[] = {core::ApiKey::sync_group, core::ApiKey::offset_commit,
-                                           core::ApiKey::consumer_group_heartbeat};
-        const trace::Partition offsets = now_.offsets_partition(
-            in_force(core::ConfigRole::consumer, consumer_settings(request.from), "group.id"));
-        if (std::ranges::count(writes, request.api) == 0 || now_.log(offsets).leader != request.to)
-            return {};
-        return of_followers(offsets);
-    }
-    /// The client's oldest unanswered request, except those that a healthy broker also holds.
-    Waits of_response(trace::Name client, core::ConfigRole role,
-                      const scenario::Settings& settings) {
-        for (const Situation::Request& request : now_.node(client).unanswered) {
-            const trace::Message& message = request.message;
-            // Other brokers do not delay a consumer that is fetching from the leader.
-            if (const trace::Name leader = now_.log(partition_).leader;
-                message.api == core::ApiKey::fetch && message.to != leader &&
-                of_metadata(client, partition_).empty() && !settings.contains("client.rack"))
-                continue;
-            if (const trace::Name leader = now_.log(partition_).leader;
-                message.to != leader && awaits(client, leader) &&
-                (message.api == core::ApiKey::metadata ||
-                 message.api == core::ApiKey::list_offsets))
-                continue;
-            Wait response = wait(For::response, client, text(message.to), {request.event, {}});
-            // Once a restart has lost the request, nothing else is a reason.
-            if (request.incarnation == now_.node(message.to).incarnation)
-                response.because = of_peer(client, message.to, message.api);
-            if (response.because.empty() && message.api == core::ApiKey::produce)
-                response.because = of_metadata(message.to, partition_);
-            if (response.because.empty() && message.api != core::ApiKey::fetch)
-                response.because = of_link(message.to, now_.controller());
-            if (response.because.empty()) response.because = of_group_write(message);
-            if (response.because.empty() && message.api == core::ApiKey::produce)
-                response.because = of_high_watermark(message.to, partition_);
-            const bool is_held =
-                (message.api == core::ApiKey::fetch || message.api == core::ApiKey::join_group) &&
-                request.incarnation == now_.node(message.to).incarnation;
-            if ((is_held && response.because.empty()) ||
-                (message.api == core::ApiKey::produce && in_force(role, settings, "acks") == "0"))
-                continue;
-            response.request = core::to_string(message.api);
-            response.is_lost = request.incarnation != now_.node(message.to).incarnation;
-            // AbstractCoordinator.sendJoinGroupRequest waits for the longer of the two.
-            if (message.api == core::ApiKey::join_group &&
-                number_in(in_force(role, settings, "max.poll.interval.ms")) + 5000 >
-                    number_in(in_force(role, settings, "request.timeout.ms")))
-                limit(response, role, settings, "max.poll.interval.ms");
-            else
-                limit(response, role, settings, "request.timeout.ms");
-            return {response};
-        }
-        return {};
-    }
-    Waits of_consumer_response(trace::Name consumer) {
-        return of_response(consumer, core::ConfigRole::consumer, consumer_settings(consumer));
-    }
-
-    /// What keeps a producer's coordinator from completing its transaction, or from serving it.
-    Waits of_transaction(const scenario::Client& client) {
-        const std::string id(scenario::transactional_id_of(client));
-        if (id.empty()) return {};
-        const trace::Name producer = now_.name(client.id);
-        const trace::Partition state = now_.state_partition(id);
-        const trace::Name coordinator = now_.log(state).leader;
-        if (now_.log(state).replicas.empty()) return {};
-        const Situation::Transaction& open = now_.transaction(id);
-        const bool is_decided = open.decided != trace::no_event;
-        Wait made = wait(is_decided ? For::markers : For::transaction_coordinator, producer,
-                         client.id, {open.decided, {}});
-        Waits& why = made.because;
-        // With transaction version 2, a producer sends its records without asking the coordinator.
-        const bool only_produces =
-            stall_.subject == Stall::Subject::producer &&
-            (awaits(producer, core::ApiKey::produce) ||
-             now_.node(producer).retrying.contains(partition_) ||
-             !of_link(producer, now_.log(partition_).leader, core::ApiKey::produce).empty()) &&
-            !awaits(producer, core::ApiKey::end_txn) &&
-            !awaits(producer, core::ApiKey::add_partitions_to_txn);
-        if (!is_decided && !only_produces)
-            why = of_link(producer, coordinator, core::ApiKey::add_partitions_to_txn);
-        // A leader asks the coordinator before the first append of each transaction.
-        if (!is_decided && why.empty() && stall_.subject == Stall::Subject::producer)
-            why = of_link(now_.log(partition_).leader, coordinator,
-                          core::ApiKey::add_partitions_to_txn);
-        if (why.empty() || coordinator == trace::Name{}) why = of_partition(producer, state, true);
-        // A slow disk delays each write a little, but keeps no transaction open.
-        if (!is_decided && !awaits(producer, coordinator) &&
-            stall_.subject != Stall::Subject::producer)
-            std::erase_if(why, [](const Wait& one) { return one.reason == For::slow_node; });
-        if (!is_decided) return why.empty() ? Waits{} : Waits{made};
-        for (const trace::Partition partition : open.partitions) {
-            if (why.empty()) why = of_partition(coordinator, partition, true);
-            if (why.empty())
-                why = of_link(coordinator, now_.log(partition).leader,
-                              core::ApiKey::write_txn_markers);
-        }
-        if (why.empty() || why.front().reason != For::network)
-            append(why, of_response(coordinator, core::ConfigRole::broker, no_settings_));
-        return {made};
-    }
-    /// Empty unless an open transaction limits what the consumer can read.
-    Waits of_stable_offset(trace::Name consumer) {
-        const Situation::Log& log = now_.log(partition_);
-        const scenario::Client* reader = scenario_.client(text(consumer));
-        if (log.held_back == trace::no_event || reader == nullptr ||
-            !scenario::reads_committed(*reader))
-            return {};
-        Wait held = wait(For::open_transaction, consumer, stall_.partition, {log.held_back, {}});
-        for (const scenario::Client& client : scenario_.clients) {
-            const auto& open = now_.transaction(scenario::transactional_id_of(client));
-            if (!open.partitions.contains(partition_)) continue;
-            append(held.because, of_process(consumer, now_.name(client.id)));
-            append(held.because, of_transaction(client));
-            if (client.producer)
-                append(held.because, of_response(now_.name(client.id), core::ConfigRole::producer,
-                                                 client.producer->config));
-        }
-        return {held};
-    }
-
-    /// A partition without trouble of its own waits for its producers.
-    Waits of_writes() {
-        Waits found = of_partition(subject_, partition_, true);
-        for (const scenario::Client& client : scenario_.clients)
-            if (found.empty() && client.producer && now_.node(now_.name(client.id)).runs &&
-                std::ranges::count(client.producer->send, topic_of(stall_.partition),
-                                   &scenario::Send::topic) > 0)
-                found = of_producer(now_.name(client.id));
-        return found;
-    }
-
-    Waits of_producer_id(trace::Name producer, const scenario::Settings& settings) {
-        const trace::Name broker = now_.node(producer).asked_for_id;
-        if (broker == trace::Name{} || now_.node(producer).has_sent_batch) return {};
-        Wait id = wait(For::producer_id, producer, text(producer));
-        id.because = of_link(producer, broker, core::ApiKey::init_producer_id);
-        if (id.because.empty()) id.because = of_controller(producer);
-        if (id.because.empty())
-            id.because = of_link(broker, now_.controller(), core::ApiKey::allocate_producer_ids);
-        if (id.because.empty())
-            id.because = of_response(producer, core::ConfigRole::producer, settings);
-        if (id.because.empty()) id.because = of_peer(producer, broker);
-        return {id};
-    }
-
-    Waits of_producer(trace::Name producer) {
-        Waits found = of_process(producer, producer);
-        if (!found.empty()) return found;
-        const scenario::Client* client = scenario_.client(text(producer));
-        const scenario::Settings& settings =
-            client != nullptr && client->producer ? client->producer->config : no_settings_;
-        const auto setting = [&](std::string_view key) {
-            return in_force(core::ConfigRole::producer, settings, key);
-        };
-        if (stall_.partition.empty()) {
-            for (const scenario::Broker& broker : scenario_.cluster.brokers) {
-                const Waits trouble = of_peer(producer, now_.name(broker.id));
-                append(found,
-                       trouble.empty() ? of_broker(producer, now_.name(broker.id)) : trouble);
-            }
-            append(found, of_controller(producer));
-            return found;
-        }
-        const bool needs_all = setting("acks") == "all" || setting("acks") == "-1";
-        Waits transaction = client != nullptr ? of_transaction(*client) : Waits{};
-        if (!transaction.empty() && transaction.front().reason == For::markers &&
-            of_partition(producer, partition_, false).empty())
-            return transaction;
-        if (transaction.empty() && awaits(producer, core::ApiKey::end_txn))
-            return of_response(producer, core::ConfigRole::producer, settings);
-        // Nothing is appended, or replicated, until the coordinator has added the partition.
-        const bool is_adding = awaits(producer, core::ApiKey::add_partitions_to_txn);
-        const bool can_append =
-            client == nullptr || transaction.empty() ||
-            (!is_adding && now_.transaction(scenario::transactional_id_of(*client))
-                               .partitions.contains(partition_));
-        found = of_requests(producer, core::ApiKey::produce, needs_all && can_append);
-        // These hold at the same time as the trouble of a leader. The longest one is the reason.
-        if (found.empty() || (!can_append && transaction.front().reason != For::markers))
-            append(found, std::move(transaction));
-        if (client != nullptr && scenario::transactional_id_of(*client).empty())
-            append(found, of_producer_id(producer, settings));
-        if (found.empty()) found = of_response(producer, core::ConfigRole::producer, settings);
-        const auto& retrying = now_.node(producer).retrying;
-        if (const auto last = retrying.find(partition_); found.empty() && last != retrying.end()) {
-            found = {wait(For::retries, producer, stall_.partition, {last->second.second, {}})};
-            found.front().partition = stall_.partition;
-            found.front().value = core::to_string(last->second.first);
-        }
-        return found;
     }
 
     /// What a consumer is doing instead of polling.
@@ -359,12 +79,19 @@ private:
         for (const trace::Partition output : node.written)
             if (commit.because.empty()) commit.because = of_partition(consumer, output, true);
         if (commit.because.empty()) commit.because = of_consumer_response(consumer);
-        return node.ending == trace::no_event || commit.because.empty() ? Waits{} : Waits{commit};
+        return (node.ending == trace::no_event && !node.jobs.empty()) || commit.because.empty()
+                   ? Waits{}
+                   : Waits{commit};
     }
     Waits of_consumer(trace::Name consumer) {
         Waits found = of_process(subject_, consumer);
         if (found.empty()) found = of_commit(consumer);
         if (found.empty()) found = of_output(consumer);
+        // Retries of one record block the thread for all partitions.
+        if (const scenario::Client* client = scenario_.client(text(consumer));
+            found.empty() && !now_.node(consumer).failing.empty() && client != nullptr &&
+            client->consumer && client->consumer->process.on_error == scenario::OnError::retry)
+            return of_work(subject_, consumer);
         const auto& cursors = now_.node(consumer).cursors;
         const auto cursor = cursors.find(partition_);
         // It needs no broker for records that it has already polled.
@@ -372,6 +99,12 @@ private:
             cursor->second.taken < cursor->second.polled)
             found = of_work(subject_, consumer);
         if (!found.empty()) return found;
+        if (cursor == cursors.end() && awaits(consumer, core::ApiKey::list_offsets))
+            for (const Situation::Request& request : now_.node(consumer).unanswered)
+                if (Waits held = of_link(consumer, request.message.to, core::ApiKey::list_offsets);
+                    !held.empty() && !held.front().request.empty() && !held.front().is_lost &&
+                    request.message.api == core::ApiKey::list_offsets)
+                    return held;
         found = of_requests(consumer, core::ApiKey::fetch, false);
         if (const auto replica = now_.node(consumer).read_replicas.find(partition_);
             replica != now_.node(consumer).read_replicas.end() &&
@@ -434,6 +167,7 @@ private:
                 continue;
             }
             if (is_in(core::ApiKey::join_group)) {
+                if (node.paused && group.is_syncing) return of_process(subject_, member.client);
                 if (Waits cut = of_link(member.client, coordinator, core::ApiKey::join_group);
                     !cut.empty())
                     return cut;
@@ -565,14 +299,6 @@ private:
                 return now_.name(client.id);
         return {};
     }
-
-    Situation& now_;
-    const scenario::Scenario& scenario_;
-    const Stall& stall_;
-    trace::Name subject_;
-    trace::Partition partition_;
-    core::Instant time_;
-    scenario::Settings no_settings_;
 };
 
 }  // namespace

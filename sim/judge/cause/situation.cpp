@@ -310,11 +310,18 @@ bool Situation::on_transaction_event(const trace::Event& event) {
             changed->state == State::prepare_commit || changed->state == State::prepare_abort;
         transaction.decided = is_decided ? event.id : trace::no_event;
         if (!is_decided && changed->state != State::ongoing) transaction.partitions.clear();
-    } else if (std::holds_alternative<trace::TxnEnding>(event.payload)) {
+    } else if (std::holds_alternative<trace::TxnEnding>(event.payload) ||
+               std::holds_alternative<trace::TxnOffsetSent>(event.payload)) {
         nodes_[event.node].ending = event.id;
     } else if (std::holds_alternative<trace::TxnEnded>(event.payload)) {
         nodes_[event.node].ending = trace::no_event;
         nodes_[event.node].written.clear();
+    } else if (const auto* result = std::get_if<trace::RecordDerived>(&event.payload)) {
+        // The work is done, although the record counts as processed only after the commit.
+        std::erase_if(nodes_[event.node].jobs, [&](const auto& job) {
+            return job.second.partition == result->partition &&
+                   job.second.offset == result->offset.value;
+        });
     } else if (const auto* added = std::get_if<trace::TxnPartitionAdded>(&event.payload)) {
         transactions_[added->transactional_id].partitions.insert(added->partition);
     } else if (const auto* stable = std::get_if<trace::LsoChanged>(&event.payload)) {
@@ -363,6 +370,7 @@ bool Situation::on_client_event(const trace::Event& event) {
         nodes_[event.node].known_leaders[learned->partition] = broker(learned->leader.value);
     } else if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
         nodes_[event.node].written.insert(sent->partition);
+        nodes_[event.node].pending += sent->count;
         // The first leader that a client learns of has no event.
         nodes_[event.node].known_leaders.try_emplace(sent->partition,
                                                      logs_[sent->partition].leader);
@@ -378,8 +386,10 @@ bool Situation::on_client_event(const trace::Event& event) {
             nodes_[event.node].retrying[retried->partition] = {retried->error, event.id};
     } else if (const auto* acked = std::get_if<trace::BatchAcknowledged>(&event.payload)) {
         nodes_[event.node].retrying.erase(acked->partition);
+        nodes_[event.node].pending -= acked->count;
     } else if (const auto* failed = std::get_if<trace::BatchFailed>(&event.payload)) {
         nodes_[event.node].retrying.erase(failed->partition);
+        nodes_[event.node].pending -= failed->count;
     } else if (const auto* throttled = std::get_if<trace::ClientThrottled>(&event.payload)) {
         Node& node = nodes_[throttled->client];
         node.throttled_until = event.time + core::milliseconds(throttled->throttle_time_ms);
@@ -445,8 +455,21 @@ void Situation::on_touch(const trace::Event& event, const trace::FaultTouched& t
     obstacles_.push_back(std::move(learned));
 }
 
+void Situation::end_join_phase(trace::Name client) {
+    const scenario::Client* spec = scenario_.client(names_.text(client));
+    if (spec == nullptr || !spec->consumer) return;
+    Group& group = groups_[name(spec->consumer->group())];
+    for (const auto& [id, member] : group.members)
+        group.is_syncing |=
+            member.client == client && member.incarnation == nodes_[client].incarnation;
+}
+
 bool Situation::on_request_event(const trace::Event& event) {
     if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
+        if (sent->kind == trace::Kind::response && sent->api == core::ApiKey::join_group) {
+            end_join_phase(sent->to);
+            return true;
+        }
         if (sent->kind == trace::Kind::request && sent->api == core::ApiKey::broker_registration)
             return ++nodes_[sent->from].registrations > 1;
         if (sent->kind != trace::Kind::request || (!has_node(roles_.clients(), sent->from) &&
@@ -454,11 +477,7 @@ bool Situation::on_request_event(const trace::Event& event) {
             return false;
         Node& client = nodes_[sent->from];
         if (sent->api == core::ApiKey::init_producer_id) client.asked_for_id = sent->to;
-        if (const scenario::Client* spec = sent->api == core::ApiKey::sync_group
-                                               ? scenario_.client(names_.text(sent->from))
-                                               : nullptr;
-            spec != nullptr && spec->consumer)
-            groups_[name(spec->consumer->group())].is_syncing = true;
+        if (sent->api == core::ApiKey::sync_group) end_join_phase(sent->from);
         if (sent->api == core::ApiKey::join_group) client.committing = trace::no_event;
         if (sent->api == core::ApiKey::consumer_group_heartbeat) {
             const bool is_rapid = event.time - client.last_heartbeat < core::milliseconds(200);

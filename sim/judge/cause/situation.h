@@ -45,6 +45,7 @@ public:
         bool is_active = false;          ///< a controller
         std::int32_t registrations = 0;  ///< requests since it last started
         bool has_sent_batch = false;
+        std::int64_t pending = 0;  ///< records without a result
         trace::Name
             asked_for_id;  ///< the broker of its last InitProducerId request, until it has one
         std::map<trace::Partition, Cursor> cursors;
@@ -87,7 +88,7 @@ public:
         trace::EventId rebalancing = trace::no_event;
         bool was_empty = false;  ///< when that rebalance started
         core::Instant last_join;
-        bool is_syncing = false;               ///< a member has sent SyncGroup in this rebalance
+        bool is_syncing = false;               ///< the join phase of this rebalance is over
         std::map<trace::Name, Member> stored;  ///< the members after the last complete rebalance
     };
     /// An active fault that affects traffic between two sets of nodes, or slows the nodes `a`.
@@ -147,6 +148,7 @@ private:
     void on_touch(const trace::Event& event, const trace::FaultTouched& touched);
     bool on_request_event(const trace::Event& event);
     void start_replica(trace::Name node, trace::Partition partition, core::LeaderEpoch epoch);
+    void end_join_phase(trace::Name client);
     void end_process(const trace::Event& event);
     Mark mark_of(const trace::Event& event) const;
     trace::Name broker(std::int32_t id);

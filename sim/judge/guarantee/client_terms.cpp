@@ -59,7 +59,7 @@ void weigh_send(const scenario::Scenario& scenario, const scenario::ProducerSpec
     unless(terms.uses_send_order, !send.number, because::order_across_producers);
     const scenario::Topic* topic = scenario.topic(send.topic);
     unless(terms.keeps_keys_together,
-           !send.partition || topic == nullptr || topic->partitions_max() == 1,
+           !send.partition || !send.key || topic == nullptr || topic->partitions_max() == 1,
            because::partitions_chosen_manually);
 }
 

@@ -185,6 +185,14 @@ MESSAGE(fact_row_needs_success,
     "{record} was in the log, but {node} commits a row only after an acknowledgment (write: "
     "queue-first)",
     "{record} 已在日志中，但 {node} 只在收到确认后才提交数据库记录（write: queue-first）")
+MESSAGE(fact_old_coordinator,
+    "{client} had sent its last heartbeat to {former}, but {node} had become the group's "
+    "coordinator",
+    "{client} 的最后一次心跳发给了 {former}，但组的协调者已变为 {node}")
+MESSAGE(fact_both_assigned,
+    "{first} and {node} both read {partition}, because no group divides partitions that are "
+    "assigned manually",
+    "{first} 和 {node} 都在读取 {partition}，因为手动分配的分区不由组来划分")
 MESSAGE(fact_row_alone, "{node} committed the row for {record} independently of the send",
     "{node} 提交 {record} 的数据库记录时，没有与发送绑定")
 MESSAGE(fact_written_without_row,

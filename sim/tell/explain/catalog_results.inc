@@ -309,9 +309,6 @@ MESSAGE(why_not_minimal,
 MESSAGE(why_too_long_to_rerun,
     "The faults were not tested: the run is too large to repeat quickly",
     "没有测试故障：这次运行太大，无法快速重复")
-MESSAGE(why_more_with_faults,
-    "With {faults}, there is more harm of this kind",
-    "有{faults}时，这类损害更多")
 MESSAGE(why_fault_can,
     "Such harm can come from {fault}, but also from other faults: in a rerun without that fault, "
     "{measure} is {after}",
@@ -381,6 +378,9 @@ MESSAGE(tried_shifts,
     "With {change}, {measure} is {after} instead of {before}, but that rerun still has long waits"
     " or unfinished work",
     "改用 {change} 后，{measure} 是 {after} 而不是 {before}，但这次重新运行仍有长时间的等待或未完成的工作")
+MESSAGE(tried_on_deleted_topic,
+    "A fault deletes topic {topic}, and its own settings apply only until then",
+    "有故障会删除主题 {topic}，它自己的配置只在此之前有效")
 MESSAGE(tried_useless, "Tried without success: {changes}", "试过但无效：{changes}")
 MESSAGE(tried_out_of_budget,
     "Not tested, to keep the explanation fast: {changes}",

@@ -131,6 +131,9 @@ MESSAGE(step_replica_offline, "The replica of {partition} on {node} goes offline
     "{node} 上 {partition} 的副本下线")
 MESSAGE(step_no_leader, "{partition} has no leader: no eligible replica is available",
     "{partition} 没有 Leader：没有可当选的副本")
+MESSAGE(word_from_elr,
+    ", as an eligible leader replica (KIP-966)",
+    "，它是合格的 Leader 副本（KIP-966）")
 MESSAGE(step_elected,
     "The controller elects {broker} leader of {partition} (epoch {epoch}, ISR: {isr})",
     "控制器选举 {broker} 为 {partition} 的 Leader（epoch {epoch}，ISR：{isr}）")

@@ -98,6 +98,15 @@ MESSAGE(fact_other_batch_expired,
 MESSAGE(fact_input_uncommitted,
     "Before the offset of the input was committed, {event}",
     "输入的偏移量提交之前，{event}")
+MESSAGE(fact_still_filling,
+    "{owner} was still adding records to its transaction, {records} in {length}{limit}",
+    "{owner} 仍在向事务添加消息，{length} 内共 {records} 条{limit}")
+MESSAGE(fact_input_deleted,
+    "The input was deleted from its log before {node} could read it again",
+    "{node} 还没来得及重新读取，输入就已从日志中删除")
+MESSAGE(fact_input_skipped,
+    "{node} never read the input again, because auto.offset.reset=latest moved it to offset {to}",
+    "auto.offset.reset=latest 把 {node} 移到了偏移量 {to}，所以它没有重新读取输入")
 MESSAGE(fact_not_ended, "{owner} had not asked to commit or abort transaction {number}",
     "{owner} 一直没有请求提交或中止事务 {number}")
 MESSAGE(fact_transaction_timed_out,

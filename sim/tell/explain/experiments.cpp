@@ -283,7 +283,7 @@ Arguments Experiments::measured(std::int64_t value) const {
     const bool is_part = harm_.kind == cause::Harm::Kind::check &&
                          std::ranges::count(findings_.harms, harm_.name, &cause::Harm::name) > 1;
     std::string name = measure_name(harm_, words_);
-    if (is_part || needed_.counts_a_part) {
+    if (is_part || needed_.counts_a_part || harm_.kind == cause::Harm::Kind::stopped) {
         Message such = Message::measure_such;
         if (harm_.kind == cause::Harm::Kind::stopped) such = Message::measure_such_stops;
         name = words_.say(such, {{"check", harm_.name}, {"client", harm_.who}});
@@ -309,11 +309,10 @@ std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::in
     for (const auto& [fault, firings] : findings_.survey.firings)
         if (contains(own, fault)) first.events.push_back(firings.first);
     const std::string others =
-        words_.say(needed_.example_faults && std::ranges::includes(blamed(), own)
-                       ? Message::why_more_with_faults
-                       : Message::why_others_with_faults,
-                   {{"faults", main_faults()}});
-    std::vector<Sentence> sentences{first, {.text = words_.sentence(others)}};
+        words_.say(Message::why_others_with_faults, {{"faults", main_faults()}});
+    std::vector<Sentence> sentences{first};
+    if (!needed_.example_faults || !std::ranges::includes(blamed(), own))
+        sentences.push_back({.text = words_.sentence(others)});
     if (excerpt_) sentences.push_back({.text = extent()});
     return sentences;
 }

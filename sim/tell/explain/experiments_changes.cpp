@@ -286,6 +286,12 @@ std::vector<Sentence> Experiments::change_sentences() const {
             add(message, {{"changes", words_.join(changes, Message::word_semicolon)}});
     };
     add_list(Message::tried_useless, std::move(useless), 6);
+    if (const scenario::Topic* topic = words_.scenario.topic(harm_.topic);
+        topic != nullptr && topic->deleted && !sentences.empty() && !harm_.topic.empty() &&
+        std::ranges::any_of(preventions_.others, [&](const cause::Attempt& one) {
+            return contains(one.change.settings, harm_.topic, &cause::Setting::target);
+        }))
+        add(Message::tried_on_deleted_topic, {{"topic", harm_.topic}});
     std::vector<std::string> untried;
     untried.reserve(preventions_.untried.size());
     for (const cause::Change& change : preventions_.untried) untried.push_back(describe(change));

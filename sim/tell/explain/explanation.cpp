@@ -149,6 +149,10 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
         waits, [](const Fact& wait) { return wait.awaited_fault.has_value(); });
     for (Fact& wait : waits) {
         if (is_background || is_of_transaction) wait.awaited_fault.reset();
+        // A processor waits for its output topic, which is not in the slice of its group.
+        if (is_of_transaction && slice_.partitions.empty() && !wait.roots.empty() &&
+            words_.consumer(subject.focus.consumer) != subject.focus.consumer)
+            wait.events.clear();
         if (is_of_transaction ? is_minor || (made_.records.empty() && &wait != &waits.front())
                               : is_background)
             --wait.weight;

@@ -184,6 +184,8 @@ private:
     void about(const trace::RowWritten&);
     void on(const trace::RowWritten&);
     void note_database();
+    void note_input_reset(const trace::PositionReset& fact);
+    bool note_slow_filling(trace::Name client);
     void note_open_at_end();
     void note_other_batch(const trace::BatchFailed& fact);
     void interrupt_input(const std::string& event);
@@ -350,6 +352,9 @@ private:
     std::map<trace::Name, trace::TxnBegun> begun_;  ///< the open transaction of each client
     std::vector<Followed> transactions_;
     std::map<trace::Name, core::Instant> begun_at_;
+    /// By client: the records of its current transaction, and when it sent the last.
+    std::map<trace::Name, std::pair<std::int64_t, core::Instant>> filling_;
+    std::map<trace::Name, trace::Name> heartbeats_;  ///< where each client sent its last
     std::set<trace::Name> ongoing_;  ///< whose coordinator knows of their transaction
     std::set<std::string, std::less<>> expired_ids_;  ///< transactional IDs
     std::map<std::int32_t, Firing> firings_;          ///< the last of each fault

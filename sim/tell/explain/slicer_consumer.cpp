@@ -106,6 +106,12 @@ void Slicer::about(const trace::RecordPolled& fact) {
                                 commit->sentence.events});
     if (expelled_.contains(event_->node) && !is_again)
         note(aspect::reread, 3, Message::fact_polled_after_removal);
+    if (const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
+        is_again && !is_other_copy && client != nullptr && client->consumer &&
+        !client->consumer->assign.empty() && !state->holders.empty() &&
+        !state->holders.contains(event_->node))
+        note(aspect::reread, Fact::weight_max, Message::fact_both_assigned,
+             {{"first", words_.name(state->holders.begin()->first)}});
     if (is_other_copy)
         note(aspect::rewritten, 2, Message::fact_copies_look_different, {{"first", state->offset}});
     else if (is_again && !state->holders.empty() && !state->holders.contains(event_->node))
@@ -352,6 +358,7 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
 }
 
 void Slicer::on(const trace::PositionReset& fact) {
+    note_input_reset(fact);
     const std::string* group = concerns(fact.partition) ? group_of(event_->node) : nullptr;
     if (group == nullptr) return;
     readers_.insert(event_->node);
@@ -553,6 +560,12 @@ void Slicer::on(const trace::MemberLeft& fact) {
     if (past == Message::past_member_left &&
         contains(steps_, Message::step_poll_overdue, &Step::message))
         return;
+    if (const auto last = heartbeats_.find(fact.client);
+        last != heartbeats_.end() && last->second != event_->node &&
+        fact.departure == trace::Departure::expired && !progress_.empty() &&
+        contains(slice_.trail.fates.front().polled_by, fact.client))
+        note(aspect::reread, 2, Message::fact_old_coordinator,
+             {{"former", words_.name(last->second)}});
     interrupt_reading(fact.client, words_.state(past, {}, event_).clause);
     if (fact.departure == trace::Departure::expired) expelled_.insert(fact.client);
 }

@@ -409,12 +409,14 @@ void Slicer::on(const trace::LeaderElected& fact) {
                               {"isr", words_.brokers(fact.isr)},
                               {"reason", words_.say(unclean_reason(fact))}};
     Leadership& leadership = leadership_[fact.partition];
+    const bool is_from_elr = !fact.unclean && leadership.isr.count == 0;
     leadership.isr = fact.isr;
     if (fact.leader == core::no_broker) return tell(Message::step_no_leader);
     leadership.last_leader = fact.leader;
     if (fact.first) return;
     tell(fact.unclean ? Message::step_elected_unclean : Message::step_elected, arguments,
          words_.broker(fact.leader));
+    if (is_from_elr) steps_.back().sentence.text += words_.say(Message::word_from_elr);
     const bool is_written = progress_.empty() || progress_.front().first_write.has_value();
     if (fact.unclean && is_written && slice_.trail.replicas[fact.partition].size() > 1)
         note(aspect::erased, 3, Message::fact_elected_unclean, arguments);

@@ -290,6 +290,11 @@ void Slicer::about(const trace::BatchFailed& fact) {
     tell(is_certain && !fate().writes.empty() && sending.first_write ? Message::step_failed_wrongly
          : is_certain                                                ? Message::step_failed
                       : Message::step_failed_unknown);
+    // An earlier send of the same record has failed for reasons of its own.
+    if (focus_.failed_at != no_place && place_ < focus_.failed_at) {
+        slice_.facts.clear();
+        return noted_.clear();
+    }
     const std::string sender = words_.name(event_->node);
     const scenario::ProducerSpec* producer = producer_called(words_, event_->node);
     const std::string retries = words_.setting(sender, "retries", "2147483647");
@@ -308,7 +313,8 @@ void Slicer::about(const trace::BatchFailed& fact) {
     if (producer != nullptr && producer->close_timeout &&
         fact.error == ErrorCode::unknown_server_error)
         why = Message::fact_closed;
-    else if (own != nullptr && own->has_failed && !has_expired && sending.response != fact.error)
+    else if (own != nullptr && own->has_failed && !has_expired && sending.response != fact.error &&
+             retries != std::to_string(sending.attempts - 1))
         why = Message::fact_failed_with_transaction;
     else if (retries == std::to_string(sending.attempts - 1))
         why = Message::fact_no_retries_left;
@@ -358,6 +364,7 @@ void Slicer::on(const trace::BatchAppended& fact) {
 /// A batch expires as a whole, by the time of its first record.
 void Slicer::on(const trace::RecordSent& fact) {
     buffered_[event_->node][fact.partition] += fact.count;
+    filling_[event_->node] = {filling_[event_->node].first + fact.count, event_->time};
     if (fact.index == 0 && concerns(fact.partition))
         batch_starts_[{event_->node, fact.batch}] = event_->time;
 }

@@ -90,6 +90,7 @@ void Slicer::note_isolation() {
     if (own == nullptr || words_.setting(words_.name(event_->node), "isolation.level",
                                          "read_uncommitted") != "read_uncommitted")
         return;
+    if (record_ > 0 && noted_.contains({Message::fact_read_uncommitted, 0, trace::Name{}})) return;
     // If its only transaction commits, a read_committed consumer gets the record too.
     if (fate().readable.empty() || fate().is_aborted || aspects_ == aspect::undecided)
         note(of_outcome | aspect::reordered, aspects_ == aspect::undecided ? Fact::weight_max : 3,
@@ -149,11 +150,14 @@ void Slicer::on(const trace::TxnBegun& fact) {
     begun_at_[event_->node] = event_->time;
     failing_.erase(event_->node);
     ongoing_.erase(event_->node);
+    filling_.erase(event_->node);
     forced_aborts_.erase(event_->node);
 }
 
 void Slicer::note_timeout(trace::Name client) {
-    if (slice_.timed_out || buffered_[client].empty() || members_.contains(client)) return;
+    if (slice_.timed_out || buffered_[client].empty() ||
+        (members_.contains(client) && !slice_.partitions.empty()))
+        return;
     // A commit waits for the sends to all partitions.
     trace::Partition awaited =
         slice_.partitions.empty() ? buffered_[client].begin()->first : *slice_.partitions.begin();
@@ -164,6 +168,22 @@ void Slicer::note_timeout(trace::Name client) {
                         .partition = words_.partition(awaited),
                         .from = begun_at_[client],
                         .to = event_->time};
+}
+
+/// Was the application itself too slow for the timeout, with nothing left to wait for?
+bool Slicer::note_slow_filling(trace::Name client) {
+    const auto [count, last] = filling_[client];
+    std::int64_t pending = 0;
+    for (const auto& [partition, records] : buffered_[client]) pending += records;
+    if (count < 3 || pending * 3 > count || event_->time - last > core::milliseconds(1100) ||
+        down_.contains(client))
+        return false;
+    note(aspect::all, 3, Message::fact_still_filling,
+         {{"owner", words_.name(client)},
+          {"records", count},
+          {"length", duration_text(event_->time - begun_at_[client])},
+          {"limit", words_.setting_aside(client, "transaction.timeout.ms", "60000")}});
+    return true;
 }
 
 void Slicer::note_open_at_end() {
@@ -202,6 +222,24 @@ void Slicer::note_other_batch(const trace::BatchFailed& fact) {
     });
 }
 
+/// A lost result would be emitted again, unless its processor skips the input.
+void Slicer::note_input_reset(const trace::PositionReset& fact) {
+    const std::string policy = words_.name(fact.policy);
+    if (progress_.size() != 1 || fact.partition != first_input_.first ||
+        fact.from > first_input_.second || fact.to <= first_input_.second ||
+        (policy != "earliest" && policy != "latest") ||
+        focus_.aspects != (aspect::unwritten | aspect::erased) ||
+        words_.group_of(event_->node) != words_.group_of(slice_.trail.fates.front().id.client))
+        return;
+    if (noted_.insert({Message::fact_input_deleted, no_record, trace::Name{}}).second)
+        slice_.facts.push_back({place_,
+                                Fact::weight_max,
+                                words_.state(policy == "earliest" ? Message::fact_input_deleted
+                                                                  : Message::fact_input_skipped,
+                                             {}, event_),
+                                {}});
+}
+
 /// The processor of the first of two results is interrupted before it has committed the input.
 void Slicer::interrupt_input(const std::string& event) {
     if (progress_.size() != 2 || first_input_.first.topic == trace::Name{} ||
@@ -226,6 +264,7 @@ void Slicer::on(const trace::TxnEnding& fact) {
     std::string why = is_scripted ? words_.say(Message::word_as_scripted) : "";
     if (const auto failed = failing_.find(event_->node); failed != failing_.end())
         why = words_.say(Message::word_failed_with, {{"error", core::to_string(failed->second)}});
+    filling_.erase(event_->node);
     if (!fact.commit) aborts_[event_->node] = {fact.transaction, why};
     for_own_transaction(fact.transaction, [&](Followed& own) {
         own.asked_commit = fact.commit;
@@ -321,6 +360,7 @@ void Slicer::on(const trace::TxnChanged& fact) {
             continue;
         }
         tell(forced, arguments);
+        if (fact.cause == trace::TxnCause::timeout) note_slow_filling(client);
         note(aspect::all, Fact::weight_max, forced, arguments);
         if (fact.cause == trace::TxnCause::timeout) note_timeout(client);
         return;
@@ -336,7 +376,8 @@ void Slicer::on(const trace::TxnChanged& fact) {
             const Arguments arguments = arguments_of(own, words_);
             if (is_forced) {
                 tell(forced, arguments);
-                if (fact.cause == trace::TxnCause::timeout && !own.asked_commit)
+                if (fact.cause == trace::TxnCause::timeout && !own.asked_commit &&
+                    !note_slow_filling(own.client))
                     note(of_outcome | aspect::delayed, own.is_output ? 2 : 3,
                          Message::fact_not_ended, arguments);
                 if (fact.cause == trace::TxnCause::timeout) note_timeout(own.client);

@@ -230,6 +230,9 @@ void Slicer::on(const trace::MessageSent& fact) {
     const bool is_request = fact.kind == trace::Kind::request;
     if (is_request && focus_.decisive.contains(event_->id) && !watched_.contains(fact.message))
         tell(Message::step_request_sent);
+    if (is_request &&
+        (fact.api == core::ApiKey::heartbeat || fact.api == core::ApiKey::consumer_group_heartbeat))
+        heartbeats_[fact.from] = fact.to;
     if (fact.api == core::ApiKey::leave_group) in_group_.erase(fact.from);
     if (fact.api == core::ApiKey::offset_commit) {
         const trace::Name client = is_request ? fact.from : fact.to;
@@ -303,6 +306,7 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
     const std::string event = words_.state(fact, {}, event_).clause;
     tell_node(step);
     if (ends_process) down_[node] = event;
+    heartbeats_.erase(node);
     harmlessly_down_.erase(node);
     if (const Firing* firing = firing_behind();
         firing != nullptr && focus_.irrelevant_faults.contains(firing->fact.fault))
@@ -415,8 +419,14 @@ void Slicer::on(const trace::DiskDamaged& fact) {
     ever_damaged_.insert(event_->node);
     if (is_irrelevant_disk_trouble()) return;
     damaged_.insert(event_->node);
+    const std::size_t known = slice_.facts.size();
     note(aspect::erased | aspect::skipped | aspect::delayed, 3, Message::fact_disk_damaged,
          {{"damage", damage}});
+    // No event links the damage to its fault.
+    for (const auto& [number, firing] : firings_)
+        if (slice_.facts.size() > known && contains(firing.disks, event_->node) &&
+            focus_.needed_faults.contains(number))
+            slice_.facts.back().awaited_fault = number;
 }
 
 void Slicer::on(const trace::DiskFailed& fact) {

@@ -317,7 +317,10 @@ cause::Stall Locator::wait_for_result(const Trail& trail) {
             std::holds_alternative<trace::BatchFailed>(event.payload)) {
             pending.reset();
             // Only the first send can explain why there was a second one.
-            if (is_duplicate || about.aspects == unwritten) break;
+            if (about.failed_at != no_place && touch.place < about.failed_at)
+                was_sent = false;
+            else if (is_duplicate || about.aspects == unwritten)
+                break;
         }
     }
     if (pending && !words_.is_real(fate.id.client))

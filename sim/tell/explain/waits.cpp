@@ -179,7 +179,8 @@ struct WaitTeller {
                 wait.length() < std::min(core::milliseconds(500), (to - from) / 4);
             // Nor is a follower's idle fetch (replica.fetch.wait.max.ms).
             const bool is_idle_fetch =
-                wait.reason == cause::Wait::For::high_watermark && wait.length() < core::seconds(1);
+                wait.reason == cause::Wait::For::high_watermark &&
+                (wait.length() < core::seconds(1) || wait.gaps > wait.length() / 10);
             if (is_irrelevant(wait) || is_quick || is_idle_fetch) continue;
             if (depth > depth_max || told.size() == waits_max ||
                 (!told.empty() && wait.length().ns < (to - from).ns / 10))

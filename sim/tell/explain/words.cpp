@@ -5,6 +5,7 @@
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/trace/event_text.h"
 #include "sim/scenario/forms.h"
+#include "sim/scenario/transactions.h"
 #include "sim/tell/report/figure_text.h"
 
 #include <algorithm>
@@ -241,9 +242,8 @@ std::string Words::setting(std::string_view client, std::string_view key,
                            std::string_view otherwise) const {
     const scenario::Client* known = scenario.client(client);
     if (known == nullptr) return std::string(otherwise);
-    if (known->producer)
-        if (const auto at = known->producer->config.find(key); at != known->producer->config.end())
-            return at->second;
+    if (const scenario::Settings* own = scenario::producer_settings_of(*known))
+        if (const auto at = own->find(key); at != own->end()) return at->second;
     if (known->consumer)
         if (const auto at = known->consumer->config.find(key); at != known->consumer->config.end())
             return at->second;
