@@ -161,6 +161,10 @@ void Readers::on(const trace::Event& event, const trace::PartitionRevoked& fact)
 void Readers::leave(trace::Name node) {
     const auto known = consumer_of_node_.find(node);
     if (known == consumer_of_node_.end()) return;
+    // Its next process has no position yet, and may read everything again.
+    if (Scope& own = scopes_[consumers_.at(known->second).reading_scope]; !own.is_group)
+        for (const auto& [partition, progress] : own.partitions)
+            change(own, partition).reader.position = core::Offset{-1};
     Scope& scope = scopes_[consumers_.at(known->second).scope];
     if (!scope.is_group) return;
     scope.was_met = true;

@@ -268,6 +268,20 @@ expect: {acked: 1}
     EXPECT_EQ(result.json["faults"][0]["touched"]["connections"], 1);
 }
 
+TEST_F(OwnFacts, a_run_waits_for_a_restarted_consumer_without_a_group) {
+    const JudgedRun result = run(R"(
+cluster: {brokers: 1, network: {latency: 40ms}, topics: {orders: {partitions: 1}}}
+clients:
+  shop: {send: {topic: orders, count: 5}}
+  billing: {consumer: {auto.offset.reset: earliest}, assign: [orders/0], process: {effect: charge}}
+faults:
+  - {at: 3s, do: {crash: billing}, for: 1s}
+expect: {dup-effect: 0}
+)");
+    EXPECT_EQ(result.json["verdict"], "not-as-expected");
+    EXPECT_EQ(result.check("dup-effect")["found"], 5);
+}
+
 TEST_F(OwnFacts, an_outbox_guarantees_that_each_row_has_its_record) {
     EXPECT_EQ(JudgedRun("loss-dual-write", "").check("ghost-effect")["promised"], false);
     EXPECT_EQ(JudgedRun("loss-dual-write", "--variant outbox").check("ghost-effect")["promised"],
