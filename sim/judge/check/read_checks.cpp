@@ -4,6 +4,7 @@
 #include "sim/judge/check/evidence.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope::sim {
 
@@ -150,8 +151,12 @@ void judge_session(const Evidence& evidence, const Scope& scope, PartitionIndex 
 /// What a group's coordinator stored: never less than before, never beyond what is unprocessed.
 void judge_commits(const Evidence& evidence, const Scope& scope, CheckResults& results) {
     for (const auto& [partition, progress] : scope.state->partitions) {
-        core::Offset highest{-1};
+        core::Offset highest{-1}, last{-1};
         for (const GroupCommit& commit : progress.commits) {
+            // A new coordinator reports the last commit of its predecessor again.
+            if (std::exchange(last, commit.offset) == commit.offset &&
+                commit.client == trace::Name{})
+                continue;
             const auto add = [&](Check check, core::Offset than) {
                 evidence.add(results, check, scope.name,
                              {.records = {},

@@ -69,6 +69,15 @@ bool crashed_before_result(const RunRecord& run, trace::Name producer, RecordSlo
            end->crashed;
 }
 
+bool is_told_to_fail(const RunRecord& run, const GroupTerms& group, RecordSlot record) {
+    const scenario::RecordName name{
+        std::string(run.names.text(run.history.clients()[record.client].name)), record.n};
+    return std::ranges::any_of(group.members, [&](const scenario::Client* member) {
+        return member->consumer && std::ranges::count(member->consumer->process.fails, name,
+                                                      &scenario::Fails::record) > 0;
+    });
+}
+
 /// The partitions that a producer's transactions have written to.
 std::set<PartitionIndex> partitions_of(const RunRecord& run, trace::Name producer) {
     std::set<PartitionIndex> partitions;
@@ -182,6 +191,11 @@ Allowance Allowances::commits_unprocessed(const GroupTerms& group, const Case& o
 
 Allowance Allowances::lost_effect(const GroupTerms& group, const Case& one) const {
     if (!group.processes) return {};
+    // Such a record is given up whenever its offset is committed.
+    if (!group.retries_failures.empty() && one.record &&
+        one.witness.removed == Witness::Removed::no && is_told_to_fail(run_, group, one.record) &&
+        !started_after(run_, group, one.partition, one.offset().value_or(core::Offset{0})))
+        return {group.retries_failures, group.name};
     if (Allowance never_polled = skipped(group, one)) return never_polled;
     Allowance early = commits_unprocessed(group, one);
     if (early && (early.because != because::no_group || group.retries_failures.empty()))
