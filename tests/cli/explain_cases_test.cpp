@@ -347,5 +347,18 @@ TEST_F(Explain, SaysWhyATransactionFailed) {
                  {"It needed fault 4"});
 }
 
+TEST_F(Explain, TestsTheFaultsOfTheCaseThatItTells) {
+    expect_facts(sample("other-records-are-skipped-without-faults.yaml"),
+                 {"coordinator, broker-2, was unavailable", "(fault 4)"});
+    expect_facts(sample("other-faults-lose-other-records.yaml"), {"fault 1 (a leader election"});
+    expect_facts(sample("faults-only-trigger-the-crash.yaml"), {"The main cause is fault 4"});
+    expect_facts(sample("outage-after-the-last-write.yaml"), {"OffsetFetch"},
+                 {"had no leader for"});
+    expect_facts(sample("connection-hangs-past-the-election.yaml"), {"which expired only at"});
+    expect_facts(sample("new-coordinator-repeats-a-commit.yaml"), {"1 of 87 such cases"});
+    expect_facts(sample("skipped-record-with-an-early-commit.yaml"),
+                 {"a consumer skips records that fail"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

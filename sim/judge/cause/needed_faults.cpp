@@ -218,6 +218,11 @@ private:
             const std::int64_t amount = amount_in(*outcome);
             FaultRole& role = role_of(faults[i]);
             role.without = value_in(*outcome);
+            role.triggers_another =
+                std::ranges::any_of(outcome->report.faults, [&](const FaultRow& row) {
+                    return row.fired == 0 && row.fault != faults[i] &&
+                           std::ranges::count(suspects_, row.fault) > 0;
+                });
             role.role = amount == 0             ? Role::needed
                         : !differs(amount)      ? Role::irrelevant
                         : amount < harm_.amount ? Role::contributes
@@ -442,6 +447,20 @@ bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults
     return measure(harm, rerun->outcome) >= enough_of(harm) &&
            (!harm.stall || has_stall(rerun->outcome, *harm.stall)) &&
            (!harm.example || has_case(harm, *harm.example, rerun->outcome));
+}
+
+std::vector<std::int32_t> faults_of_case(Lab& lab, const Harm& harm, const CheckRow::Seen& example,
+                                         const std::vector<std::int32_t>& candidates) {
+    Faults found;
+    for (const std::int32_t fault : candidates) {
+        if (is_repair_or_setup(lab.scenario().faults[static_cast<std::size_t>(fault)].action))
+            continue;
+        const Rerun* rerun = lab.run(without_faults(lab.scenario(), Faults{fault}));
+        if (rerun != nullptr && rerun->end == Rerun::End::finished &&
+            !has_case(harm, example, rerun->outcome))
+            found.push_back(fault);
+    }
+    return found;
 }
 
 Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::int32_t> blamed,

@@ -24,6 +24,7 @@ struct FaultRole {
     Role role = Role::untested;
     std::optional<std::int64_t> without;  ///< `value_of` the harm in the rerun without this fault
     bool spares_example = false;          ///< in that rerun, the case that is told does not occur
+    bool triggers_another = false;        ///< without it, another fault never fires
 };
 
 struct NeededFaults {
@@ -73,5 +74,9 @@ Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::i
 /// and their random draws.
 scenario::Scenario without_faults(scenario::Scenario scenario,
                                   std::span<const std::int32_t> faults);
+
+/// Those of `candidates` without which the run lacks `example`, as far as the budget shows.
+std::vector<std::int32_t> faults_of_case(Lab& lab, const Harm& harm, const CheckRow::Seen& example,
+                                         const std::vector<std::int32_t>& candidates);
 
 }  // namespace brokerscope::sim::cause

@@ -106,6 +106,11 @@ Waits RequestObstacles::of_requests(trace::Name client, core::ApiKey api, bool n
             why = of_peer(client, now_.name(stale.front().whom), api);
         if (!stale.front().because.empty()) found = std::move(stale);
     }
+    // A hanging attempt to connect can outlast the leader's outage and its replacement.
+    if (Waits hanging = api == core::ApiKey::produce ? of_connection(client) : Waits{};
+        !hanging.empty() && !found.empty() && node.known_leaders.contains(partition_) &&
+        hanging.front().whom == text(node.known_leaders.at(partition_)))
+        append(found, std::move(hanging));
     if (node.throttled_until > time_)
         found.push_back(
             wait(For::throttled, client, text(node.throttled_by), {node.throttled, {}}));

@@ -297,6 +297,7 @@ private:
             log.epoch = core::no_leader_epoch;
             log.leader = {};
             log.start = log.hw = log.end = 0;
+            for (Reading& reading : log.readers) reading.next = 0;
             update(log, false);
         }
     }

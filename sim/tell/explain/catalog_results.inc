@@ -313,6 +313,12 @@ MESSAGE(why_fault_can,
     "Such harm can come from {fault}, but also from other faults: in a rerun without that fault, "
     "{measure} is {after}",
     "{fault}可以造成这类损害，但其他故障也可以：去掉它重新运行，{measure} 为 {after}")
+MESSAGE(why_kind_alone,
+    "A rerun with only {fault} has harm of this kind, but not this case",
+    "只保留{fault}重新运行，会出现这类损害，但不是这一例")
+MESSAGE(word_timed_out_at,
+    "which expired only at {time}",
+    "到 {time} 才超时")
 MESSAGE(why_not_rerun,
     "The faults were not tested: the run is too large to repeat quickly, or this version does "
     "not reproduce it",

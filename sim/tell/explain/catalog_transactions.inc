@@ -99,8 +99,8 @@ MESSAGE(fact_input_uncommitted,
     "Before the offset of the input was committed, {event}",
     "输入的偏移量提交之前，{event}")
 MESSAGE(fact_still_filling,
-    "{owner} was still adding records to its transaction, {records} in {length}{limit}",
-    "{owner} 仍在向事务添加消息，{length} 内共 {records} 条{limit}")
+    "{owner} was still adding records to its transaction, {records} so far{limit}",
+    "{owner} 仍在向事务添加消息，已有 {records} 条{limit}")
 MESSAGE(fact_input_deleted,
     "The input was deleted from its log before {node} could read it again",
     "{node} 还没来得及重新读取，输入就已从日志中删除")

@@ -68,6 +68,8 @@ Message message_for(const cause::FaultRole& one, bool is_main, bool is_cited,
     if (one.role == FaultRole::untested || !one.without)
         message = needed.sufficient.size() == 1 && needed.is_minimal ? Message::why_fault_alone
                                                                      : Message::why_fault_in_set;
+    if (message == Message::why_fault_alone && needed.example_differs)
+        message = Message::why_kind_alone;
     return message;
 }
 
@@ -109,6 +111,7 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
         }
         std::erase_if(needed_.faults,
                       [&](const cause::FaultRole& one) { return contains(setup, one.fault); });
+        test_own_case();
 
     } else if (what.try_out) {
         preventions_ = try_changes_by_callback(findings, harm);
@@ -236,9 +239,9 @@ std::string Experiments::acting_faults() const {
         if (is_cause_awaited && !harm_.stall && one.role == FaultRole::irrelevant && one.without &&
             !one.spares_example && !contains(main, one.fault))
             continue;
-        const bool matters = harm_.kind == cause::Harm::Kind::check ||
-                             one.role == FaultRole::needed || one.role == FaultRole::contributes ||
-                             one.spares_example || contains(involved_, one.fault);
+        const bool matters = !harm_.stall || one.role == FaultRole::needed ||
+                             one.role == FaultRole::contributes || one.spares_example ||
+                             contains(involved_, one.fault);
         if (contains(awaited_, one.fault) ||
             (contains(main, one.fault) && matters && !is_late(one.fault)))
             acting.push_back(one.fault);
@@ -311,7 +314,11 @@ std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::in
     const std::string others =
         words_.say(Message::why_others_with_faults, {{"faults", main_faults()}});
     std::vector<Sentence> sentences{first};
-    if (!needed_.example_faults || !std::ranges::includes(blamed(), own))
+    if (needs_no_fault())
+        sentences.push_back(
+            {.text = words_.sentence(words_.say(Message::why_others_without_faults,
+                                                measured(needed_.without_any.value_or(0))))});
+    else if (!needed_.example_faults || !std::ranges::includes(blamed(), own))
         sentences.push_back({.text = words_.sentence(others)});
     if (excerpt_) sentences.push_back({.text = extent()});
     return sentences;

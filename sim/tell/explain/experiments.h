@@ -66,6 +66,7 @@ private:
     /// Names the starts and heals that a rerun with only `faults` also has.
     std::string kept_repairs(const std::vector<std::int32_t>& faults) const;
     Sentence incidental_sentence() const;
+    void test_own_case();
     bool drop_bystanders();
     bool is_late(std::int32_t fault) const;
     bool prefer_acting_set();

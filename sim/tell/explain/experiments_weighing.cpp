@@ -28,6 +28,23 @@ std::optional<std::int32_t> fault_behind(TraceReader& reader, trace::EventId id)
 
 }  // namespace
 
+/// The search has found another loss than the one that is told. Removes one fault at a time
+/// instead.
+void Experiments::test_own_case() {
+    if (!needed_.example_differs || !needed_.example || !own().empty() ||
+        !harm_.name.starts_with("lost-"))
+        return;
+    std::vector<std::int32_t> untested;
+    for (const cause::FaultRole& one : needed_.faults)
+        if (one.role != FaultRole::idle && !one.without) untested.push_back(one.fault);
+    cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
+                   excerpt_ ? excerpt_->outcome : findings_.outcome,
+                   cause::budget_after(findings_.what.report) / 4 * 3);
+    needed_.example_needs = cause::faults_of_case(lab, harm_, *needed_.example, untested);
+    for (cause::FaultRole& one : needed_.faults)
+        one.spares_example |= contains(needed_.example_needs, one.fault);
+}
+
 /// Faults that the case needs in addition, but that are not in its story, only chose the record.
 bool Experiments::drop_bystanders() {
     std::vector<std::int32_t> extra = own();
@@ -35,12 +52,17 @@ bool Experiments::drop_bystanders() {
             return contains(needed_.sufficient, fault);
         }) < needed_.sufficient.size())
         return false;
-    const bool only_renumbers = std::ranges::all_of(extra, [&](std::int32_t fault) {
+    const bool are_idle = std::ranges::all_of(extra, [&](std::int32_t fault) {
+        // This very run has the same case without it.
+        if (const auto one = std::ranges::find(needed_.faults, fault, &cause::FaultRole::fault);
+            harm_.name != Check::lost_acked && one != needed_.faults.end() && one->without &&
+            !one->spares_example && !contains(involved_, fault))
+            return true;
         const scenario::Fault* spec = words_.scenario.fault(fault);
         return spec != nullptr && scenario::name_of(spec->action) == scenario::SendMore::word;
     });
     // Which leader loses a record can depend on elections that no fact cites.
-    if ((extra.empty() || !only_renumbers) &&
+    if ((extra.empty() || !are_idle) &&
         (harm_.name == Check::lost_acked ||
          std::ranges::find_first_of(extra, involved_) != extra.end() ||
          std::ranges::find_first_of(needed_.sufficient, involved_) == needed_.sufficient.end()))
@@ -133,7 +155,8 @@ bool Experiments::drop_amplifiers(cause::Lab& lab) {
     for (const cause::FaultRole& one : needed_.faults) {
         const bool is_needed = one.role == FaultRole::needed,
                    is_cited = contains(involved_, one.fault);
-        if (contains(all, one.fault) && (is_needed || is_cited)) core.push_back(one.fault);
+        if (contains(all, one.fault) && ((is_needed && !one.triggers_another) || is_cited))
+            core.push_back(one.fault);
         has_evident_cause |= is_needed && is_cited;
     }
     cause::Harm any = excerpt_ ? excerpt_->harm : harm_;

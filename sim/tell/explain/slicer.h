@@ -58,10 +58,11 @@ private:
         std::map<trace::BatchNumber, std::pair<trace::Name, std::int32_t>> awaited;
         Place kept_at = no_place;  ///< the write of the first copy in the final log
         std::int32_t kept_request = 0;
-        Place last_write = 0;                              ///< by a leader, in the whole run
-        std::int64_t queued_behind = 0;                    ///< other records, at its last send
-        std::int64_t rows_meanwhile = 0;                   ///< that its sender wrote
-        std::set<core::ErrorCode> errors;                  ///< of all responses in the run
+        Place last_write = 0;              ///< by a leader, in the whole run
+        std::int64_t queued_behind = 0;    ///< other records, at its last send
+        std::int64_t rows_meanwhile = 0;   ///< that its sender wrote
+        bool is_last_write_cut = false;    ///< its duplicates come from other writes
+        std::set<core::ErrorCode> errors;  ///< of all responses in the run
         std::vector<std::pair<Place, trace::Name>> polls;  ///< in the whole run
         bool kept_abandoned = false;  ///< it came from a request that had been given up
         std::optional<trace::BatchAppended> first_write;

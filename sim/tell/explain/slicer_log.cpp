@@ -83,7 +83,10 @@ void Slicer::about(const trace::BatchAppended& fact) {
     } else {
         tell(writing.first_write ? Message::step_written_again : Message::step_written);
     }
-    if (has_it && latest_transaction() == nullptr) note_rewrite(fact);
+    writing.is_last_write_cut = fate().readable.size() > 1 &&
+                                fate().polled_copies.size() <= fate().readable.size() &&
+                                !contains(fate().readable, fact.epoch, &Placement::epoch);
+    if (has_it && latest_transaction() == nullptr && !writing.is_last_write_cut) note_rewrite(fact);
     note_late_write();
     if (const auto& kept = fate().readable;
         !kept.empty() && kept.front().offset == offset_ && !has_it) {

@@ -211,7 +211,7 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     const bool is_detour = (error == ErrorCode::not_leader_or_follower ||
                             error == ErrorCode::concurrent_transactions) &&
                            (aspects_ & unwritten) != 0;
-    note(aspects | (is_written ? rewritten : 0), is_detour ? 2 : 3,
+    note(aspects | (is_written && !progress().is_last_write_cut ? rewritten : 0), is_detour ? 2 : 3,
          is_written ? Message::fact_error_after_write : Message::fact_rejected, arguments);
 }
 

@@ -181,7 +181,7 @@ bool Slicer::note_slow_filling(trace::Name client) {
     note(aspect::all, 3, Message::fact_still_filling,
          {{"owner", words_.name(client)},
           {"records", count},
-          {"length", duration_text(event_->time - begun_at_[client])},
+
           {"limit", words_.setting_aside(client, "transaction.timeout.ms", "60000")}});
     return true;
 }

@@ -135,6 +135,10 @@ void collect_faults(const cause::Wait& wait, std::vector<std::int32_t>& faults) 
     for (const cause::Wait& reason : wait.because) collect_faults(reason, faults);
 }
 
+bool waits_mostly_for_others(const cause::Wait& wait) {
+    return !wait.because.empty() && wait.because.front().length() > wait.length() / 2;
+}
+
 struct WaitTeller {
     TraceReader& reader;
     const Words& words;
@@ -160,7 +164,10 @@ struct WaitTeller {
         collect_faults(wait, roots);
         const bool is_foreign = !roots.empty() && !needed_faults.empty() &&
                                 std::ranges::find_first_of(roots, needed_faults) == roots.end();
-        return is_foreign ? wait.length().ns / 3 * 2 : wait.length().ns;
+        // A registration that waits for the controller says less than that wait.
+        const bool is_secondary =
+            wait.reason == cause::Wait::For::registration && waits_mostly_for_others(wait);
+        return is_foreign || is_secondary ? wait.length().ns / 3 * 2 : wait.length().ns;
     }
 
     /// `waits` explain the time from `from` to `to`. `is_main`: that is the stall, its longest
@@ -171,6 +178,9 @@ struct WaitTeller {
         constexpr int depth_max = 3;
         std::ranges::stable_sort(waits, std::greater{},
                                  [&](const cause::Wait& one) { return rank_of(one); });
+        for (cause::Wait& wait : waits)
+            if (wait.reason == cause::Wait::For::registration && waits_mostly_for_others(wait))
+                wait.setting = wait.value = "";
         std::vector<Message> told;
         for (const cause::Wait& wait : waits) {
             // An ordinary round trip is no wait.
@@ -232,6 +242,11 @@ struct WaitTeller {
             details.push_back(words.say(Message::word_with_database));
         else if (!wait.setting.empty())
             details.push_back(wait.setting);
+        if (wait.reason == cause::Wait::For::connection && !wait.events.empty())
+            if (const core::Instant end = reader.at(reader.lower_bound(wait.events.front())).time;
+                end > wait.to)
+                details.push_back(words.say(Message::word_timed_out_at,
+                                            {{"time", duration_text(end - core::Instant{})}}));
         if (wait.fault) details.push_back(words.fault(*wait.fault));
         const Statement statement =
             words.state(message_for(wait),
@@ -283,7 +298,10 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
     const auto is_ours = [&](trace::Name node) {
         return words.name(node) == focus.consumer || words.group_of(node) == focus.consumer;
     };
-    if ((!fate.readable.empty() && focus.needed_faults.empty()) || fate.writes.empty() ||
+    const bool may_need_faults = !focus.needed_faults.empty() ||
+                                 (focus.irrelevant_faults.empty() &&
+                                  !words.scenario.faults.empty() && !words.scenario.came.outside);
+    if ((!fate.readable.empty() && !may_need_faults) || fate.writes.empty() ||
         std::ranges::any_of(fate.polled_by, is_ours))
         return std::nullopt;
     using Of = cause::Stall::Subject;
@@ -295,8 +313,9 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
         .from = reader.at(fate.first).time};
     // A consumer that starts again without a committed offset skips records however soon it is
     // back.
-    bool is_late_start = !focus.needed_faults.empty();
+    bool is_late_start = may_need_faults;
     std::optional<core::Instant> started;
+    core::Instant last_write;
     for (Place place = 0; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         wait.to = event.time;
@@ -306,9 +325,10 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
         const bool is_long = wait.length() >= core::seconds(1);
         // A consumer is not late for a record that is not in the log yet.
         if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload);
-            batch && batch->role == trace::Role::leader && batch->partition == at.partition &&
-            batch->base_offset <= at.offset)
-            wait.from = event.time;
+            batch && batch->role == trace::Role::leader && batch->partition == at.partition) {
+            last_write = event.time;
+            if (batch->base_offset <= at.offset) wait.from = event.time;
+        }
         // After an offset reset, it no longer matters when the group starts.
         if (const auto* commit = std::get_if<trace::OffsetsCommitted>(&event.payload);
             commit && commit->partition == at.partition && commit->offset > at.offset &&
@@ -319,6 +339,8 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
             if (reset->to > at.offset) {
                 // It has been late since it started, also before this record was written.
                 wait.from = started.value_or(wait.from);
+                // Being later than the last write skips no more.
+                wait.to = std::min(wait.to, std::max(last_write, wait.from + core::seconds(1)));
                 return is_late_start && wait.length() >= core::seconds(1) ? std::optional(wait)
                                                                           : std::nullopt;
             }

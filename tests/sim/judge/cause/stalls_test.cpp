@@ -191,9 +191,11 @@ faults: [{at: 1s, do: {power-loss: broker-2}, for: 60s}]
 expect: {}
 )",
                  "shop");
-    EXPECT_EQ(shop.chain({For::stale_metadata, For::connection, For::down}).whom, "broker-2");
-    EXPECT_GT(shop.chain({For::stale_metadata, For::connection, For::down}).length(),
-              core::seconds(5));
+    // The attempt starts before the election, so it is longer than the wait with stale metadata.
+    EXPECT_EQ(shop.chain({For::connection, For::down}).whom, "broker-2");
+    EXPECT_GT(shop.chain({For::connection, For::down}).length(), core::seconds(5));
+    EXPECT_EQ(shop.waits.at(1).reason, For::stale_metadata);
+    EXPECT_GT(shop.waits.at(1).length(), core::seconds(5));
 }
 
 TEST(Stalls, IdleTimeIsNoStall) {
