@@ -360,5 +360,23 @@ TEST_F(Explain, TestsTheFaultsOfTheCaseThatItTells) {
                  {"a consumer skips records that fail"});
 }
 
+TEST_F(Explain, LooksPastWhatOnlyHappenedMeanwhile) {
+    expect_facts(sample("retention-hides-a-skip-in-reruns.yaml"), {"auto.offset.reset=latest"},
+                 {"This case comes from"});
+    expect_facts(sample("crash-of-a-broker-that-is-down.yaml"), {"its session had timed out"},
+                 {"fault 3 (a crash"});
+    expect_facts(sample("isolation-only-prolongs-the-run.yaml"), {"The cause is fault 2"},
+                 {"the isolation of shop"});
+    expect_facts(sample("unregistered-follower-replicates.yaml"), {"for broker-2"},
+                 {"for broker-3, which"});
+    expect_facts(sample("no-leader-during-a-shutdown.yaml"), {"broker-3"}, {"retries elections"});
+    expect_facts(sample("sink-blocks-the-consumer.yaml"), {"fsyncs of its own database"});
+    expect_facts(sample("commit-looks-for-a-coordinator.yaml"), {"synchronous offset commit"});
+    expect_facts(sample("paused-member-never-reads-its-assignment.yaml"), {"was paused"},
+                 {"waiting for SyncGroup"});
+    expect_facts(sample("application-never-ends-its-transaction.yaml"), {"had not asked to commit"},
+                 {"still adding"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

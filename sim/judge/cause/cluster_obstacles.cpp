@@ -162,6 +162,12 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
         if (member == log.leader || log.end <= log.hw) continue;
         Wait follower = wait(For::follower, log.leader, text(member));
         follower.because = trouble_of(member);
+        // A restarted broker replicates as soon as it has the metadata, even before it registers.
+        if (now_.node(member).epochs.contains(partition) && !follower.because.empty() &&
+            follower.because.front().reason == For::registration) {
+            follower.because = of_peer(log.leader, member, core::ApiKey::fetch);
+            if (follower.because.empty()) follower.because = of_metadata(member, partition);
+        }
         if (follower.because.empty()) continue;
         follower.partition = text(partition);
         Waits failover = of_failover(log.leader, member);
@@ -206,7 +212,8 @@ Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition
         }
         append(none.because, of_controller(waiting));
         if (none.because.empty() && std::ranges::any_of(log.replicas, [&](trace::Name replica) {
-                return !now_.node(replica).is_fenced;
+                return !now_.node(replica).is_fenced &&
+                       now_.node(replica).changed.event > log.elected;
             }))
             none.because = {wait(For::election, waiting, text(partition))};
         return {none};

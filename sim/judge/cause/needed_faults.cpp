@@ -65,15 +65,29 @@ void note_topic_changes(const scenario::Action& action, std::vector<scenario::To
     }
 }
 
+/// A consumer's stall that lasts until the end is the same stall in a shorter run.
+bool is_endless_too(const Outcome& outcome, const Stall& stall) {
+    const bool reads =
+        stall.subject == Stall::Subject::group || stall.subject == Stall::Subject::consumer;
+    return reads && !stall.recovered &&
+           std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
+               return other.name == stall.name && !other.recovered &&
+                      std::abs((other.from - stall.from).ns) < stall.length().ns / 4 &&
+                      other.length() > stall.length() / 4;
+           });
+}
+
 /// Does the run have this very stall: of the same partition, for most of the same time?
 bool has_stall(const Outcome& outcome, const Stall& stall) {
-    return std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
-        // A run reports one stall per group, although all its partitions may stall together.
-        return other.name == stall.name &&
-               (other.partition == stall.partition || stall.subject == Stall::Subject::group) &&
-               std::min(other.to, stall.to) - std::max(other.from, stall.from) >=
-                   stall.length() / 2;
-    });
+    return is_endless_too(outcome, stall) ||
+           std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
+               // A run reports one stall per group, although all its partitions may stall together.
+               return other.name == stall.name &&
+                      (other.partition == stall.partition ||
+                       stall.subject == Stall::Subject::group) &&
+                      std::min(other.to, stall.to) - std::max(other.from, stall.from) >=
+                          stall.length() / 2;
+           });
 }
 
 /// Half of the violations are still violations, but half of a stall may be an ordinary pause, such
@@ -136,6 +150,11 @@ public:
         if (needs_faults || suspects_.empty()) add_repairs();
         found_.tested = calm != nullptr || has_role(Role::needed);
         if (!found_.tested) found_.sufficient.clear();
+        // A fault without effect is no cause, even if no rerun was left to show that.
+        std::erase_if(found_.sufficient, [&](std::int32_t fault) {
+            return !found_.is_minimal && role_of(fault).role == Role::untested &&
+                   lab_.original().report.faults.at(static_cast<std::size_t>(fault)).vacuous();
+        });
         if (found_.tested) mark_the_rest();
         follow_example();
         return std::move(found_);
@@ -149,6 +168,7 @@ private:
         return harm_.kind == Harm::Kind::check && remains ? similar_ : harm_;
     }
     std::int64_t amount_in(const Outcome& outcome) const {
+        if (harm_.stall && is_endless_too(outcome, *harm_.stall)) return harm_.amount;
         return measure(counted_in(outcome), outcome);
     }
     std::int64_t value_in(const Outcome& outcome) {

@@ -85,6 +85,7 @@ private:
     }
     Waits of_consumer(trace::Name consumer) {
         Waits found = of_process(subject_, consumer);
+        if (found.empty()) found = of_own_disk(consumer);
         if (found.empty()) found = of_commit(consumer);
         if (found.empty()) found = of_output(consumer);
         // Retries of one record block the thread for all partitions.
@@ -99,6 +100,9 @@ private:
             cursor->second.taken < cursor->second.polled)
             found = of_work(subject_, consumer);
         if (!found.empty()) return found;
+        // Until it has reached a broker, the state of the leader does not matter.
+        if (cursors.empty() && now_.node(consumer).unanswered.empty())
+            if (found = of_connection(consumer); !found.empty()) return found;
         if (cursor == cursors.end() && awaits(consumer, core::ApiKey::list_offsets))
             for (const Situation::Request& request : now_.node(consumer).unanswered)
                 if (Waits held = of_link(consumer, request.message.to, core::ApiKey::list_offsets);
@@ -161,7 +165,7 @@ private:
                                   one.incarnation == now_.node(coordinator).incarnation;
                        });
             };
-            if (is_in(core::ApiKey::sync_group)) {
+            if (is_in(core::ApiKey::sync_group) && !node.paused) {
                 if (rebalance.because.empty())
                     rebalance.because = of_consumer_response(member.client);
                 continue;

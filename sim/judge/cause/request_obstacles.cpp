@@ -44,6 +44,13 @@ const scenario::Settings& RequestObstacles::producer_settings(trace::Name node) 
     return own == nullptr ? no_settings_ : *own;
 }
 
+Waits RequestObstacles::of_own_disk(trace::Name client) {
+    const auto& spans = now_.syncing[client];
+    const auto next = spans.upper_bound(time_);
+    if (next == spans.end() || next->second > time_) return {};
+    return {wait(For::slow_node, client, text(client))};
+}
+
 Waits RequestObstacles::of_connection(trace::Name client) {
     const auto& attempts = now_.failed_attempts[client];
     const auto next = std::ranges::upper_bound(attempts, time_, {}, &Situation::Connecting::to);
@@ -264,6 +271,7 @@ Waits RequestObstacles::of_producer_id(trace::Name producer, const scenario::Set
 
 Waits RequestObstacles::of_producer(trace::Name producer) {
     Waits found = of_process(producer, producer);
+    if (found.empty()) found = of_own_disk(producer);
     if (!found.empty()) return found;
     const scenario::Client* client = scenario_.client(text(producer));
     const scenario::Settings& settings = producer_settings(producer);

@@ -14,6 +14,8 @@ protected:
     const scenario::Settings& consumer_settings(trace::Name node) const;
     const scenario::Settings& producer_settings(trace::Name node) const;
     Waits of_connection(trace::Name client);
+    /// An application does nothing else while it waits for the fsyncs of its database.
+    Waits of_own_disk(trace::Name client);
     /// The last resort: a fault that hits any request of a client, such as Metadata or ListOffsets.
     Waits of_any_link(trace::Name client);
     bool awaits(trace::Name client, trace::Name broker);

@@ -53,6 +53,12 @@ std::optional<bool> filters_messages(const scenario::Action& action) {
     return std::nullopt;
 }
 
+/// Does the application commit what it has processed before it polls again?
+bool commits_in_turn(const scenario::Process& process) {
+    return process.commit.when == scenario::Commit::When::after && !process.commit.async &&
+           process.emit.empty() && !process.hands_over;
+}
+
 bool is_drawn(const scenario::NodeRefs& refs) {
     return std::ranges::count(refs, scenario::NodeRef::Kind::any, &scenario::NodeRef::kind) > 0;
 }
@@ -342,6 +348,8 @@ bool Situation::on_client_event(const trace::Event& event) {
         node.jobs.erase(done->worker);
         const auto failing = node.failing.find(done->partition);
         const scenario::Client* client = scenario_.client(names_.text(event.node));
+        node.owes_commit =
+            client != nullptr && client->consumer && commits_in_turn(client->consumer->process);
         const bool retries =
             client != nullptr && client->consumer &&
             (!client->consumer->process.fails.empty() || client->consumer->process.emit.empty()) &&
@@ -354,6 +362,7 @@ bool Situation::on_client_event(const trace::Event& event) {
             node.failing.erase(failing);
     } else if (const auto* commit = std::get_if<trace::CommitSent>(&event.payload)) {
         const scenario::Client* client = scenario_.client(names_.text(event.node));
+        nodes_[event.node].owes_commit = false;
         if (!commit->automatic && client != nullptr && !client->is_real() && client->consumer &&
             !client->consumer->process.commit.async)
             nodes_[event.node].committing = event.id;
@@ -477,6 +486,10 @@ bool Situation::on_request_event(const trace::Event& event) {
             return false;
         Node& client = nodes_[sent->from];
         if (sent->api == core::ApiKey::init_producer_id) client.asked_for_id = sent->to;
+        // A commit has no event until the consumer has found a coordinator to send it to.
+        if (sent->api == core::ApiKey::find_coordinator && client.owes_commit &&
+            client.jobs.empty() && client.failing.empty() && client.committing == trace::no_event)
+            client.committing = event.id;
         if (sent->api == core::ApiKey::sync_group) end_join_phase(sent->from);
         if (sent->api == core::ApiKey::join_group) client.committing = trace::no_event;
         if (sent->api == core::ApiKey::consumer_group_heartbeat) {

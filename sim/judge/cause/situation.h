@@ -45,6 +45,7 @@ public:
         bool is_active = false;          ///< a controller
         std::int32_t registrations = 0;  ///< requests since it last started
         bool has_sent_batch = false;
+        bool owes_commit = false;  ///< synchronously, for records that it has processed
         std::int64_t pending = 0;  ///< records without a result
         trace::Name
             asked_for_id;  ///< the broker of its last InitProducerId request, until it has one
@@ -109,6 +110,8 @@ public:
     };
     /// By client, in order. Only a pass over the whole trace can fill this.
     std::map<trace::Name, std::vector<Connecting>> failed_attempts;
+    /// Likewise, when each client waited for its own disk: the start of each time, by its end.
+    std::map<trace::Name, std::map<core::Instant, core::Instant>> syncing;
 
     /// `scenario` outlives the situation.
     Situation(const scenario::Scenario& scenario, const trace::NameTable& names);

@@ -105,12 +105,32 @@ void find_failed_attempts(TraceReader& reader, const Stall& stall, Situation& si
     }
 }
 
+/// The events of one input all have its time, except for messages, which leave after its fsyncs.
+void find_syncs(TraceReader& reader, const Stall& stall, Situation& situation) {
+    std::map<trace::Name, std::pair<trace::EventId, core::Instant>> last_rows;
+    for (std::size_t place = reader.lower_bound(stall.from - core::seconds(30));
+         place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        if (event.time > stall.to + core::seconds(30)) break;
+        if (std::holds_alternative<trace::RowWritten>(event.payload))
+            last_rows[event.node] = {event.cause, event.time};
+        const auto row = last_rows.find(event.node);
+        if (row == last_rows.end() || event.time == row->second.second) continue;
+        if (event.cause == row->second.first &&
+            std::holds_alternative<trace::MessageSent>(event.payload) &&
+            event.time - row->second.second >= core::seconds(1))
+            situation.syncing[event.node][event.time] = row->second.second;
+        last_rows.erase(row);
+    }
+}
+
 }  // namespace
 
 std::vector<Wait> find_waits(TraceReader& reader, const scenario::Scenario& scenario,
                              const Stall& stall) {
     Situation situation(scenario, reader.names());
     find_failed_attempts(reader, stall, situation);
+    find_syncs(reader, stall, situation);
     const auto obstacles_at = obstacles_of(stall, situation, scenario);
     const core::Duration shortest = stall.length() / 50;
     const core::Duration gap_max = stall.length() / 2;

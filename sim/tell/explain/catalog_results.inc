@@ -319,6 +319,9 @@ MESSAGE(why_kind_alone,
 MESSAGE(word_timed_out_at,
     "which expired only at {time}",
     "到 {time} 才超时")
+MESSAGE(wait_own_disk,
+    "{whom} was blocked for {length} by the fsyncs of its own database",
+    "{whom} 被自己数据库的 fsync 阻塞了 {length}")
 MESSAGE(why_not_rerun,
     "The faults were not tested: the run is too large to repeat quickly, or this version does "
     "not reproduce it",

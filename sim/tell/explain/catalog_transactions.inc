@@ -175,8 +175,8 @@ MESSAGE(head_hung_txn,
     "The transaction of {sender} that holds {record} was never finished",
     "{sender} 包含 {record} 的事务始终没有结束")
 MESSAGE(head_eos_loop,
-    "{who} did not write exactly one committed result for {record}",
-    "{who} 没有为 {record} 恰好写出一条已提交的结果")
+    "For {record}, the results that {who} committed do not match its committed offset",
+    "对于 {record}，{who} 已提交的结果与它已提交的偏移量不符")
 MESSAGE(head_result_for_aborted,
     "{who} committed a result for {record}, which is in an aborted transaction",
     "{record} 所在的事务已中止，{who} 却为它提交了结果")

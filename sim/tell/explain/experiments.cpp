@@ -314,11 +314,7 @@ std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::in
     const std::string others =
         words_.say(Message::why_others_with_faults, {{"faults", main_faults()}});
     std::vector<Sentence> sentences{first};
-    if (needs_no_fault())
-        sentences.push_back(
-            {.text = words_.sentence(words_.say(Message::why_others_without_faults,
-                                                measured(needed_.without_any.value_or(0))))});
-    else if (!needed_.example_faults || !std::ranges::includes(blamed(), own))
+    if (!needed_.example_faults || !std::ranges::includes(blamed(), own))
         sentences.push_back({.text = words_.sentence(others)});
     if (excerpt_) sentences.push_back({.text = extent()});
     return sentences;

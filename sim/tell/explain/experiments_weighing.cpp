@@ -32,7 +32,7 @@ std::optional<std::int32_t> fault_behind(TraceReader& reader, trace::EventId id)
 /// instead.
 void Experiments::test_own_case() {
     if (!needed_.example_differs || !needed_.example || !own().empty() ||
-        !harm_.name.starts_with("lost-"))
+        needed_.sufficient.empty() || !harm_.name.starts_with("lost-"))
         return;
     std::vector<std::int32_t> untested;
     for (const cause::FaultRole& one : needed_.faults)

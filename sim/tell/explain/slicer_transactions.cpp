@@ -175,8 +175,8 @@ bool Slicer::note_slow_filling(trace::Name client) {
     const auto [count, last] = filling_[client];
     std::int64_t pending = 0;
     for (const auto& [partition, records] : buffered_[client]) pending += records;
-    if (count < 3 || pending * 3 > count || event_->time - last > core::milliseconds(1100) ||
-        down_.contains(client))
+    if (count < 3 || pending * 3 > count ||
+        event_->time - last > (last - begun_at_[client]) / count * 2 || down_.contains(client))
         return false;
     note(aspect::all, 3, Message::fact_still_filling,
          {{"owner", words_.name(client)},

@@ -39,7 +39,7 @@ Message message_for(const cause::Wait& wait) {
             if (wait.who == wait.whom) return Message::wait_network_to_itself;
             if (wait.is_lost) return Message::wait_one_message;
             return wait.request.empty() ? Message::wait_network : Message::wait_network_for_api;
-        case For::slow_node: return Message::wait_slow_node;
+        case For::slow_node: return wait.fault ? Message::wait_slow_node : Message::wait_own_disk;
         case For::throttled: return Message::wait_throttled;
         case For::response:
             return wait.is_lost && !contains(wait.because, For::network, &cause::Wait::reason)
@@ -139,6 +139,16 @@ bool waits_mostly_for_others(const cause::Wait& wait) {
     return !wait.because.empty() && wait.because.front().length() > wait.length() / 2;
 }
 
+/// The first group that subscribes to the topic in focus; empty if there is none.
+std::string first_subscriber(const Focus& focus, const Words& words) {
+    if (focus.partitions.empty()) return {};
+    const std::string topic = words.name(focus.partitions.begin()->topic);
+    for (const scenario::Client& client : words.scenario.clients)
+        if (client.consumer && contains(client.consumer->subscribe, topic))
+            return client.consumer->group();
+    return {};
+}
+
 struct WaitTeller {
     TraceReader& reader;
     const Words& words;
@@ -222,6 +232,9 @@ struct WaitTeller {
 
     void tell(const cause::Wait& wait, std::int32_t weight, bool is_cut) {
         // One outage can be behind several waits.
+        if (wait.reason == cause::Wait::For::quorum &&
+            !conditions.emplace(wait.reason, "", trace::no_event).second)
+            return;
         if (wait.reason == cause::Wait::For::stale_metadata &&
             !conditions.emplace(wait.reason, wait.who + wait.partition, trace::no_event).second)
             return;
@@ -248,15 +261,18 @@ struct WaitTeller {
                 details.push_back(words.say(Message::word_timed_out_at,
                                             {{"time", duration_text(end - core::Instant{})}}));
         if (wait.fault) details.push_back(words.fault(*wait.fault));
-        const Statement statement =
-            words.state(message_for(wait),
-                        {{"who", wait.who},
-                         {"whom", wait.whom},
-                         {"request", wait.request},
-                         {"partition", wait.partition},
-                         {"offset", wait.offset.value_or(-1)},
-                         {"length", length},
-                         {"details", words.aside(words.join(details, Message::word_comma))}});
+        Message message = message_for(wait);
+        if (message == Message::wait_first_rebalance &&
+            !conditions.emplace(wait.reason, wait.whom, trace::no_event).second)
+            message = Message::wait_initial_delays;
+        const Statement statement = words.state(
+            message, {{"who", wait.who},
+                      {"whom", wait.whom},
+                      {"request", wait.request},
+                      {"partition", wait.partition},
+                      {"offset", wait.offset.value_or(-1)},
+                      {"length", length},
+                      {"details", words.aside(words.join(details, Message::word_comma))}});
         if (contains(facts, statement.text, [](const Fact& fact) { return fact.statement.text; }))
             return;
         facts.push_back(
@@ -283,14 +299,7 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
     if (focus.records.empty()) return std::nullopt;
     if (focus.consumer.empty()) {
         Focus first = focus;
-        const std::string topic =
-            focus.partitions.empty() ? "" : words.name(focus.partitions.begin()->topic);
-        for (const scenario::Client& client : words.scenario.clients) {
-            if (!client.consumer) continue;
-            const scenario::ConsumerSpec& consumer = *client.consumer;
-            if (first.consumer.empty() && contains(consumer.subscribe, topic))
-                first.consumer = consumer.group();
-        }
+        first.consumer = first_subscriber(focus, words);
         return first.consumer.empty() ? std::nullopt : wait_until_skipped(reader, first, words);
     }
     const Trail trail = follow_records(reader, {focus.records.front()});
