@@ -2,6 +2,8 @@
 
 #include "sim/judge/cause/change_table.h"
 
+#include "sim/judge/cause/set_syntax.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
