@@ -74,7 +74,8 @@ void VerdictModel::reset() {
             row.name =
                 toQt(figure.scope.empty() ? figure.name : figure.name + " (" + figure.scope + ")");
             row.expected = toQt(scenario::to_string(figure.expected));
-            row.found = numberOf(figure.found, figure.expected.unit);
+            row.found = figure.is_judged ? numberOf(figure.found, figure.expected.unit)
+                                         : workspace_.say({"not measured", "未测到"});
             row.holds = figure.holds;
             rows_.push_back(std::move(row));
         }

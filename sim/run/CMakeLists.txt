@@ -1,5 +1,5 @@
 brokerscope_library(sim/run
-    SOURCES acts_from_outside.cpp boot.cpp builder.cpp committed_audit.cpp controllers.cpp
+    SOURCES acts_from_outside.cpp boot.cpp builder.cpp consumer_rules.cpp committed_audit.cpp controllers.cpp
             convergence.cpp
             disk_audit.cpp disk_figures.cpp edits.cpp guest_recording.cpp guest_topics.cpp
             guests.cpp lagging_sink.cpp observers.cpp operator.cpp readers.cpp rest.cpp run.cpp

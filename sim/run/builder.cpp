@@ -5,6 +5,7 @@
 #include "core/metadata/client_quotas.h"
 #include "core/protocol/coordinator_partition.h"
 #include "sim/judge/guarantee/promises.h"
+#include "sim/run/consumer_rules.h"
 #include "sim/run/controllers.h"
 #include "sim/run/guests.h"
 #include "sim/scenario/bootstrap.h"
@@ -391,55 +392,8 @@ std::vector<core::Endpoint> broker_endpoints(const scenario::Scenario& scenario)
     return endpoints;
 }
 
-namespace {
-bool is_ever_started(const scenario::Scenario& scenario, const scenario::Client& client) {
-    return std::ranges::any_of(scenario.faults, [&](const scenario::Fault& fault) {
-        const auto* scale = std::get_if<scenario::Scale>(&fault.action.what);
-        return scale != nullptr && scale->client == client.family && scale->instances > 0;
-    });
-}
-}  // namespace
-
 std::vector<ScopeRule> scope_rules(const scenario::Scenario& scenario, trace::NameTable& names) {
-    std::vector<ScopeRule> rules;
-    // By place in `rules`: a group may have a thousand members, and its topics as many partitions.
-    std::set<std::pair<std::ptrdiff_t, trace::Partition>> assigned;
-    std::set<std::pair<std::ptrdiff_t, trace::Name>> subscribed;
-    for (const scenario::Client& client : scenario.clients) {
-        if (!client.consumer ||
-            (client.dormant && !client.is_real() && !is_ever_started(scenario, client)))
-            continue;
-        const std::string group = client.consumer->group();
-        const auto known =
-            group.empty() ? rules.end() : std::ranges::find(rules, group, &ScopeRule::name);
-        if (known != rules.end()) {
-            ++known->members;
-            known->nodes.push_back(names.intern(client.id));
-            known->processes &= client.consumer->process.given;
-        }
-        ScopeRule fresh{.name = group.empty() ? client.id : group,
-                        .nodes = {names.intern(client.id)},
-                        .is_group = !group.empty(),
-                        .processes = client.consumer->process.given,
-                        .begins_at_start = resets_to_earliest(client),
-                        .effect = client.consumer->process.effect};
-        ScopeRule& rule = known != rules.end() ? *known : rules.emplace_back(std::move(fresh));
-        const std::ptrdiff_t place = &rule - rules.data();
-        if (scenario::reads_committed(client)) rule.read_committed.insert(names.intern(client.id));
-        if (!client.consumer->process.emit.empty()) rule.emits = true;
-        const auto add = [&](trace::Partition partition) {
-            if (assigned.emplace(place, partition).second) rule.assigned.push_back(partition);
-        };
-        for (const core::TopicPartition& partition : client.consumer->assign)
-            add({names.intern(partition.topic), partition.partition});
-        for (const std::string& topic : client.consumer->subscribe) {
-            const trace::Name name = names.intern(topic);
-            if (!subscribed.emplace(place, name).second) continue;
-            for (std::int32_t i = 0; i < scenario.topic(topic)->partitions_max(); ++i)
-                add({name, i});
-        }
-    }
-    return rules;
+    return rules_of_consumers(scenario, names, {});
 }
 
 namespace {
@@ -459,17 +413,29 @@ std::vector<TableRule> table_rules(const scenario::Scenario& scenario, trace::Na
 
 Judgement judgement_of(const scenario::Scenario& scenario, trace::NameTable& names,
                        const ClientHistory& history, const Invariants& invariants) {
-    return {.history = history,
-            .names = names,
-            .scopes = scope_rules(scenario, names),
-            .tables = table_rules(scenario, names),
-            .divergences = invariants.divergences(),
-            .held_back = invariants.held_back(),
-            .let_go = invariants.let_go(),
-            .compacted = invariants.compacted(),
-            .deleted = invariants.deleted(),
-            .logs = history.transactions().is_used() ? invariants.logs() : std::vector<Unread>{},
-            .expects_transactions = scenario::expects_transactions(scenario)};
+    std::set<trace::Name> started;
+    for (const auto& start : invariants.circumstances().incidents.first_starts)
+        started.insert(start.first);
+    Judgement judgement{
+        .history = history,
+        .names = names,
+        .scopes = rules_of_consumers(scenario, names, started),
+        .tables = table_rules(scenario, names),
+        .divergences = invariants.divergences(),
+        .held_back = invariants.held_back(),
+        .let_go = invariants.let_go(),
+        .compacted = invariants.compacted(),
+        .deleted = invariants.deleted(),
+        .logs = history.transactions().is_used() ? invariants.logs() : std::vector<Unread>{},
+        .expects_transactions = scenario::expects_transactions(scenario)};
+    for (const scenario::Expectation& check : scenario.expect.checks)
+        judgement.expected.insert(check.name);
+    for (const scenario::Client& client : scenario.clients)
+        if (client.producer && !client.producer->send.empty() &&
+            std::ranges::all_of(client.producer->send,
+                                [](const scenario::Send& send) { return send.number.has_value(); }))
+            judgement.numbering.insert(names.intern(client.id));
+    return judgement;
 }
 
 void set_groups(const scenario::Scenario& scenario, trace::NameTable& names,

@@ -182,6 +182,8 @@ std::string Guests::possible_retries(const Program& who) const {
             pairs +=
                 fmt::format("{}{} {}", pairs.empty() ? "" : " ", number, record.possible_retry);
     }
+    for (const auto& [first, again] : who.memory.batches.repeated())
+        pairs += fmt::format("{}{} {}", pairs.empty() ? "" : " ", first, again);
     return pairs;
 }
 

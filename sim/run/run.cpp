@@ -166,6 +166,10 @@ void Run::do_edit(const scenario::Fault& edit) {
 }
 
 void Run::on_event(const trace::Event& event) {
+    // Every cluster has elections and recoveries while it starts. `reaches` is about later ones.
+    if (const auto* start = std::get_if<trace::RunPhase>(&event.payload);
+        start != nullptr && start->phase == trace::Phase::story)
+        kinds_seen_.assign(kinds_seen_.size(), false);
     kinds_seen_[event.payload.index()] = true;
     records_.on_event(event);
     rest_->on_event(event);

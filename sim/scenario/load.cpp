@@ -336,11 +336,11 @@ private:
     }
 
     void change(Node& document, const Node& variant) {
+        if (const Node* own = variant.find("expect")) document.put("expect", own->place, *own);
         if (const Node* set = variant.find("set"); set && set->kind == Node::Kind::map)
             for (const Entry& entry : set->entries)
                 put(document, entry.key, entry.place, entry.value);
-        for (const std::string_view key : {"faults", "expect"})
-            if (const Node* own = variant.find(key)) document.put(key, own->place, *own);
+        if (const Node* own = variant.find("faults")) document.put("faults", own->place, *own);
     }
 
     static constexpr std::size_t judged_nodes_max = 4'000'000;

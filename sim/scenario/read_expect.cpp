@@ -1,4 +1,4 @@
-#include "sim/scenario/check_table.h"
+#include "sim/scenario/guarantee_checks.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/readers.h"
 
@@ -8,20 +8,6 @@
 
 namespace brokerscope::sim::scenario {
 namespace {
-
-/// The checks that a guarantee stands for (SCENARIO_FORMAT, expect).
-std::vector<Check> checks_of(std::string_view guarantee) {
-    if (guarantee == "at-most-once") return {Check::dup_effect};
-    if (guarantee == "at-least-once") return {Check::lost_acked, Check::lost_effect};
-    if (guarantee == "effectively-once")
-        return {Check::lost_acked, Check::lost_effect, Check::dup_effect};
-    if (guarantee == "exactly-once")
-        return {Check::lost_acked, Check::lost_effect, Check::dup_effect, Check::aborted_read,
-                Check::torn_txn,   Check::txn_lost,    Check::eos_loop};
-    if (guarantee == "key-order") return {Check::order_log, Check::order_key};
-    if (guarantee == "total-order") return {Check::order_global};
-    return {};
-}
 
 class ExpectReader {
 public:
@@ -122,6 +108,9 @@ private:
         if (const auto fault = find_metric_fault(compared.metric);
             fault && view["metric"].in_file())
             diagnostics_.add(view["metric"].place(), *fault);
+        if (const auto partition = metric_partition(compared.metric))
+            DeclaredNames(scenario_, diagnostics_)
+                .check_partition(*partition, view["metric"].place());
         if (view["at.least"].in_file()) compared.at_least = parse_factor(view["at.least"].text());
         if (view["at.most"].in_file()) compared.at_most = parse_factor(view["at.most"].text());
         if (!view["at.least"].in_file() && !view["at.most"].in_file())

@@ -144,6 +144,10 @@ private:
 };
 
 void Judge::on_event(const trace::Event& event) {
+    // Every cluster has elections and recoveries while it starts. `reaches` is about later ones.
+    if (const auto* start = std::get_if<trace::RunPhase>(&event.payload);
+        start != nullptr && start->phase == trace::Phase::story)
+        kinds_seen_.assign(kinds_seen_.size(), false);
     kinds_seen_[event.payload.index()] = true;
     if (std::holds_alternative<trace::Idle>(event.payload)) {  // stands for what it folds
         kinds_seen_[*trace::kind_index(trace::MessageSent::kind_name)] = true;

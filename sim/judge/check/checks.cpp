@@ -9,6 +9,54 @@
 
 namespace brokerscope::sim {
 
+namespace {
+
+void add_others(const ClientHistory& history, Check check, Witness& witness) {
+    std::vector<trace::Name>& others = witness.others;
+    const auto add = [&](trace::Name name) {
+        const auto place = std::ranges::lower_bound(others, name);
+        if (name != witness.topic && name != witness.producer &&
+            (place == others.end() || *place != name))
+            others.insert(place, name);
+    };
+    for (const RecordSlot record : witness.records) {
+        if (!record) continue;
+        add(history.clients()[record.client].name);
+        if (!witness.consumer.empty()) add(history.clients()[history.origin(record).client].name);
+    }
+    if (witness.earlier_partition != core::FlatMap::none)
+        add(history.partitions()[witness.earlier_partition].topic);
+    if (check == Check::torn_txn || check == Check::txn_lost || check == Check::hung_txn)
+        for (const BatchIndex batch : history.transactions().all()[witness.transaction].batches)
+            add(history.partitions()[history.batches()[batch].partition].topic);
+}
+
+Scope scope_of(const Judgement& judgement, const ScopeRule& rule, const ScopeState* state,
+               const ScopeRule* whole) {
+    Scope scope{rule, state, rule.name, PolledRecords(judgement.history, state), whole};
+    const std::set<trace::Partition> assigned(rule.assigned.begin(), rule.assigned.end());
+    const std::vector<trace::Partition>& partitions = judgement.history.partitions();
+    for (PartitionIndex partition = 0; partition < partitions.size(); ++partition)
+        if (assigned.contains(partitions[partition])) scope.partitions.insert(partition);
+    if (const trace::Name* effect = judgement.names.find(rule.effect);
+        effect != nullptr && !rule.effect.empty())
+        scope.own_effect = *effect;
+    return scope;
+}
+
+/// Ordering all polls is costly, so it is done only if the scenario asks.
+void judge_mere_polls(const Judgement& judgement, const Evidence& evidence, const Scope& scope,
+                      CheckResults& results) {
+    if (scope.rule.processes || !scope.rule.parts.empty()) return;
+    if (judgement.expected.contains(check_name(Check::dup_effect)))
+        judge_polled_duplicates(evidence, scope, results);
+    for (const Check check : {Check::order_key, Check::order_global})
+        if (judgement.expected.contains(check_name(check)))
+            judge_polled_order(evidence, scope, check, results);
+}
+
+}  // namespace
+
 void CheckResult::add(const std::string& scope, Witness witness, std::int64_t count) {
     add(scope, std::move(witness), count, {});
 }
@@ -19,7 +67,7 @@ void CheckResult::add(const std::string& scope, Witness witness, std::int64_t co
     if (!scope.empty()) by_scope[scope] += count;
     witness.scope = scope;
     Tally& tally = kinds[{scope, witness.consumer, witness.partition, witness.topic,
-                          witness.producer, std::move(allowance)}];
+                          witness.producer, std::move(allowance), witness.others}];
     if (tally.count == 0) tally.first = witness;
     tally.count += count;
     if (!witness.records.empty()) {
@@ -41,7 +89,11 @@ void Evidence::for_each_in(const std::vector<std::vector<Reading>>& readings, au
 }
 
 Evidence::Evidence(const Judgement& judgement)
-    : history(judgement.history), names(judgement.names), fates_(history), allow_(judgement.allow) {
+    : history(judgement.history),
+      names(judgement.names),
+      fates_(history),
+      allow_(judgement.allow),
+      numbering_(judgement.numbering) {
     if (history.transactions().is_used()) note_transactions(judgement);
     copies_ = count_copies(false);
     let_go_ = readings_of(judgement.let_go);
@@ -54,6 +106,22 @@ Evidence::Evidence(const Judgement& judgement)
     note_hidden(judgement.stored);
     for_each_in(readings_of(judgement.deleted), note);
     note_written(judgement);
+    note_late_writes();
+}
+
+void Evidence::note_late_writes() {
+    for (const BatchState& batch : history.batches()) {
+        if (!history.is_deleted(batch.partition) ||
+            (!batch.appended && batch.base_offset < core::Offset{0}))
+            continue;
+        for (const RecordRun& run : batch.records.runs())
+            for (RecordSlot record{batch.client, run.first}; record.n < run.first + run.count;
+                 ++record.n)
+                if (const RecordState& state = history.state(record);
+                    state.acked != trace::no_event &&
+                    state.acked > history.deleted_at(state.partition))
+                    in_deleted_logs_.insert(record);
+    }
 }
 
 void Evidence::note_transactions(const Judgement& judgement) {
@@ -158,10 +226,10 @@ void Evidence::add(CheckResults& results, Check check, const std::string& scope,
     if (const RecordSlot record = witness.records.empty() ? RecordSlot{} : witness.records.back()) {
         witness.producer = history.clients()[record.client].name;
         const RecordState& state = history.state(record);
-        if (witness.topic == trace::Name{} && !state.called &&
-            state.partition < history.partitions().size())
+        if (witness.topic == trace::Name{} && state.batched)
             witness.topic = history.partitions()[state.partition].topic;
     }
+    add_others(history, check, witness);
     if (!completions_) completions_.emplace(*this);
     witness.completed = completions_->of(check, witness);
     Allowance allowance = allow_ ? allow_(check, scope, witness) : Allowance{};
@@ -271,7 +339,7 @@ std::vector<Scope> scopes_of(const Judgement& judgement) {
         const ScopeState* state = nullptr;
         for (const ScopeState& candidate : judgement.history.scopes())
             if (name != nullptr && candidate.name == *name) state = &candidate;
-        scopes.push_back({rule, state, rule.name, PolledRecords(judgement.history, state)});
+        scopes.push_back(scope_of(judgement, rule, state, nullptr));
     }
     return scopes;
 }
@@ -363,6 +431,18 @@ bool PolledRecords::returned(PartitionIndex partition, core::Offset offset, Reco
     return false;
 }
 
+bool PolledRecords::reached_last_reader(PartitionIndex partition, core::Offset offset,
+                                        const std::vector<PositionReset>& resets) const {
+    const Place& place = find(partition, offset);
+    if (place.begin == place.end) return false;
+    const auto last = std::find_if(resets.rbegin(), resets.rend(), [&](const PositionReset& reset) {
+        return reset.to >= core::Offset{0} && reset.to <= offset;
+    });
+    return last != resets.rend() && std::any_of(place.begin, place.end, [&](const Stretch& poll) {
+               return poll.node == last->node && poll.event > last->event;
+           });
+}
+
 bool has_overtaken_reader(const ClientHistory& history, const std::vector<Unread>& let_go) {
     return std::ranges::any_of(let_go, [&](const Unread& batch) {
         return std::ranges::any_of(history.scopes(), [&](const ScopeState& scope) {
@@ -378,10 +458,16 @@ CheckResults judge(const Judgement& judgement) {
     CheckResults results;
     for (const std::string_view name : check_names) results[name];
     const Evidence evidence(judgement);
-    const std::vector<Scope> scopes = scopes_of(judgement);
+    std::vector<Scope> scopes = scopes_of(judgement);
+    const std::size_t groups = scopes.size();
+    for (std::size_t i = 0; i < groups; ++i)
+        for (const ScopeRule& part : judgement.scopes[i].parts)
+            scopes.push_back(scope_of(judgement, part, scopes[i].state, &judgement.scopes[i]));
     judge_loss(evidence, scopes, results);
     judge_duplicates(evidence, scopes, results);
     judge_order(evidence, scopes, results);
+    for (const Scope& scope : scopes) judge_mere_polls(judgement, evidence, scope, results);
+    while (scopes.size() > groups) scopes.pop_back();  // the other checks are about whole groups
     judge_rows(evidence, judgement.tables, results);
     judge_reads(evidence, scopes, judgement.divergences, results);
     if (judgement.history.transactions().is_used() || judgement.expects_transactions) {

@@ -49,6 +49,8 @@ struct Witness {
     /// It was complete by this event, or by the last write of its records if that is later.
     /// `no_event`: only the end of the run shows it.
     trace::EventId completed = trace::no_event;
+    /// The other topics and clients that it involves, in order.
+    std::vector<trace::Name> others = {};
 };
 
 struct CheckResult {
@@ -62,6 +64,7 @@ struct CheckResult {
         trace::Name topic;
         trace::Name producer;
         Allowance allowance;
+        std::vector<trace::Name> others = {};
         friend auto operator<=>(const Kind&, const Kind&) = default;
     };
     struct Tally {
@@ -77,6 +80,10 @@ struct CheckResult {
             no_consumer,
             unconsumed,          ///< records were still waiting when the run ended
             deleted_unconsumed,  ///< or were deleted before the consumer got to them
+            deleted_ahead,       ///< likewise, and it has not come back to skip them
+            unassigned,          ///< records are in a partition that no consumer reads
+            only_polls,          ///< it would be a violation if every poll had a side effect
+            open_transaction,
         };
         Why why = Why::unreadable_partition;
         std::string scope;     ///< as a violation there would have it
@@ -113,6 +120,9 @@ struct ScopeRule {
     std::string effect;                         ///< empty: processing itself counts as the effect
     std::set<trace::Name> read_committed = {};  ///< the nodes with this isolation level
     bool emits = false;
+    /// If the members of a group do different work: a rule for each kind, which replace this one in
+    /// the checks of side effects.
+    std::vector<ScopeRule> parts = {};
 };
 
 /// A stretch of offsets at which two replicas differ below both high watermarks, at the end.
@@ -162,6 +172,8 @@ struct Judgement {
     std::optional<std::vector<Unread>> stored;
     /// Decides each violation, given its check and scope. If empty, none is allowed.
     std::function<Allowance(Check, const std::string&, const Witness&)> allow;
+    std::set<std::string, std::less<>> expected = {};  ///< the checks that the scenario names
+    std::set<trace::Name> numbering = {};  ///< clients that give every record a number, even 0
 };
 
 CheckResults judge(const Judgement& judgement);

@@ -234,6 +234,7 @@ void ClientHistory::on(const trace::Event& event, const trace::ProduceHandled& f
     const BatchIndex sent =
         by_request_.find(request_key(fact.client, fact.correlation_id, fact.partition));
     if (sent == core::FlatMap::none) return;
+    batches_[sent].appended = true;
     if (batches_[sent].partition != at) move(batches_[sent], at);
     const std::uint64_t place = place_key(at, fact.base_offset, batches_[sent].content);
     // Two leaders can put different clients' equal bytes at the same offset. The latest leader's
@@ -272,6 +273,7 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordSent& fact)
         // A loss is judged where the record was acknowledged, not where it is sent next.
         if (sent.acked == trace::no_event) sent.partition = at;
         ++sent.sends;
+        sent.batched = true;
     }
     if (ClientState& state = clients_[sender]; state.is_stopping)
         state.sent_before_stop = std::ssize(state.records);
@@ -523,6 +525,7 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordDerived& fa
     if (reading == polled.rend()) return;
     const RecordSlot source = origin(record_at(at, *reading, fact.offset));
     if (!source || !derived) return;
+    scope(event.node).outputs.emplace_back(derived, Effect{fact.offset, at, {}, event.id});
     std::vector<RecordSlot>& origins = clients_[derived.client].origins;
     origins.resize(std::max(origins.size(), static_cast<std::size_t>(derived.n)));
     origins[static_cast<std::size_t>(derived.n - 1)] = source;

@@ -55,6 +55,7 @@ struct RecordState {
     // Of a record that went by direct calls and lies in no log.
     bool called = false;
     bool call_failed = false;
+    bool batched = false;  ///< otherwise `partition` means nothing
 };
 
 /// What a record was given when it was made.
@@ -88,6 +89,7 @@ struct BatchState {
     trace::ContentHash content;
     std::int32_t attempts = 0;
     BatchOutcome outcome = BatchOutcome::open;
+    bool appended = false;         ///< by any leader
     core::Offset base_offset{-1};  ///< as acknowledged; -1: nobody knows
     trace::EventId first_sent = trace::no_event;
     trace::EventId ended = trace::no_event;
@@ -179,6 +181,8 @@ struct ScopeState {
     EffectLog processed;               ///< successes
     /// Duplicates that an inbox filtered out. They are not in `processed`.
     EffectLog filtered;
+    /// The records that it emitted or sent to a dead-letter topic, each with its input, in order.
+    std::vector<std::pair<RecordSlot, Effect>> outputs;
     /// For entries of `effects` and `processed` that wrote a row: the record that the row names. In
     /// event order. An offset alone is ambiguous once a log has been truncated.
     std::vector<std::pair<trace::EventId, RecordSlot>> rows;

@@ -1,9 +1,10 @@
 // Duplicates: dup-log, dup-delivery, dup-effect.
 
-#include "sim/judge/check/emitted_records.h"
+#include "sim/judge/check/effect_sources.h"
 #include "sim/judge/check/evidence.h"
 
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -55,6 +56,27 @@ void judge_emitted(const Evidence& evidence, CheckResults& results) {
         });
 }
 
+/// Dead letters for a record that the same scope has already written there from the same offset.
+void judge_dead_letters(const Evidence& evidence, const Scope& scope, CheckResults& results) {
+    if (scope.state == nullptr) return;
+    const ClientHistory& history = evidence.history;
+    std::map<std::tuple<EmittedResult, PartitionIndex, core::Offset>, RecordSlot> firsts;
+    for (const auto& [letter, input] : scope.state->outputs) {
+        const Copies& copies = evidence.occurrences(letter);
+        if (is_emitted(history, letter) || copies.count == 0) continue;
+        const auto [first, is_new] =
+            firsts.try_emplace({result_of(history, letter), input.partition, input.offset}, letter);
+        if (is_new) continue;
+        const Copies& earlier = evidence.occurrences(first->second);
+        evidence.add(results, Check::dup_log, evidence.partition_name(copies.first_partition),
+                     {.records = {first->second, letter},
+                      .partition = copies.first_partition,
+                      .offsets = {earlier.first, copies.first},
+                      .event = input.event,
+                      .earlier_partition = earlier.first_partition});
+    }
+}
+
 /// Records that a scope polled again at the same offset; each further time is one witness. An
 /// offset that holds another record after a truncation does not count.
 void judge_polls(const Evidence& evidence, const Scope& scope, CheckResults& results) {
@@ -79,13 +101,19 @@ void judge_polls(const Evidence& evidence, const Scope& scope, CheckResults& res
 
 /// A record whose effect happened again in the same scope.
 void judge_effects(const Evidence& evidence, const Scope& scope, CheckResults& results) {
+    const auto for_each = [&](auto&& visit) {
+        if (scope.rule.emits && scope.rule.effect.empty())
+            for_each_output(evidence, scope, visit);
+        else
+            scope.for_each_effect(visit);
+    };
     RecordMarks done(evidence.history);
     std::map<RecordSlot, std::pair<Effect, Effect>> seen;  // the first and the latest effect
-    scope.for_each_effect([&](RecordSlot record, const Effect&) {
+    for_each([&](RecordSlot record, const Effect&) {
         if (!done.mark(record)) seen.try_emplace(record);
     });
     if (seen.empty()) return;
-    scope.for_each_effect([&](RecordSlot record, const Effect& effect) {
+    for_each([&](RecordSlot record, const Effect& effect) {
         const auto at = seen.find(record);
         if (at == seen.end()) return;
         auto& [first, latest] = at->second;
@@ -127,9 +155,20 @@ void judge_duplicates(const Evidence& evidence, const std::vector<Scope>& scopes
     judge_emitted(evidence, results);
     judge_calls(evidence, results);
     for (const Scope& scope : scopes) {
-        judge_polls(evidence, scope, results);
         judge_effects(evidence, scope, results);
+        if (scope.whole != nullptr) continue;
+        judge_polls(evidence, scope, results);
+        judge_dead_letters(evidence, scope, results);
     }
+}
+
+void judge_polled_duplicates(const Evidence& evidence, const Scope& scope, CheckResults& results) {
+    RecordMarks polled(evidence.history);
+    for_each_poll(evidence, scope, [&](RecordSlot record, const Effect& poll) {
+        if (!polled.mark(record))
+            results[check_name(Check::dup_effect)].gaps.insert(
+                {CheckResult::Gap::Why::only_polls, scope.name, scope.name, poll.partition});
+    });
 }
 
 }  // namespace brokerscope::sim

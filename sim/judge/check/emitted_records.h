@@ -23,8 +23,7 @@ inline bool is_emitted(const ClientHistory& history, RecordSlot record) {
 inline void for_each_emitted(const ClientHistory& history, auto&& visit) {
     for (ClientIndex client = 0; client < history.clients().size(); ++client) {
         const std::int64_t made = std::ssize(history.clients()[client].made);
-        // A client either sends or emits.
-        if (made == 0 || !is_emitted(history, {client, made})) continue;
+        if (history.clients()[client].origins.empty()) continue;
         for (RecordSlot record{client, 1}; record.n <= made; ++record.n)
             if (is_emitted(history, record)) visit(record, history.state(record));
     }

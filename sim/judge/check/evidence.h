@@ -123,6 +123,8 @@ public:
     bool is_kept(RecordSlot record) const {
         return copies(record).count > 0 || unread_.contains(record);
     }
+    /// A leader that has not heard of its topic's deletion still writes and acknowledges records.
+    bool is_in_deleted_log(RecordSlot record) const { return in_deleted_logs_.contains(record); }
     const Copies& copies(RecordSlot record) const {
         return copies_[record.client][static_cast<std::size_t>(record.n - 1)];
     }
@@ -130,6 +132,13 @@ public:
         return partition < history.audit().size() && history.audit()[partition].readable;
     }
     std::string partition_name(PartitionIndex partition) const;
+    /// Its position in the business order, if it has one.
+    std::optional<std::int64_t> number_of(RecordSlot record) const {
+        const std::int64_t number = history.made_as(record).number;
+        const bool has_one =
+            number != 0 || numbering_.contains(history.clients()[record.client].name);
+        return has_one ? std::optional(number) : std::nullopt;
+    }
     /// Could this partition still hold records, although the audit could not read it?
     bool may_hide_records(PartitionIndex partition) const;
     /// Could this record still be in a partition that the audit could not read?
@@ -155,6 +164,7 @@ public:
 private:
     void note_superseded(const std::vector<Unread>& committed);
     void note_written(const Judgement& judgement);
+    void note_late_writes();
     std::vector<std::vector<Copies>> count_copies(bool with_removed) const;
     void note_hidden(const std::optional<std::vector<Unread>>& stored);
     std::vector<std::vector<Reading>> readings_of(const std::vector<Unread>& batches) const;
@@ -172,10 +182,12 @@ private:
     std::vector<std::vector<Reading>> written_;     ///< by partition; empty if nothing was removed
     std::vector<std::vector<Copies>> occurrences_;  ///< likewise
     std::set<RecordSlot> unread_;                   ///< held back, or let go
+    std::set<RecordSlot> in_deleted_logs_;
     bool disks_examined_ = false;
     std::set<RecordSlot> stored_;      ///< on a disk, in an unreadable partition
     std::vector<bool> hides_records_;  ///< by partition
     decltype(Judgement::allow) allow_;
+    std::set<trace::Name> numbering_;
     mutable std::optional<Completions> completions_;  ///< built for the first violation
 };
 
@@ -194,6 +206,10 @@ public:
     /// Did one of the scope's polls before `event` return this very record at this offset?
     bool returned(PartitionIndex partition, core::Offset offset, RecordSlot record,
                   trace::EventId event) const;
+    /// Did the last member that was positioned at or before this offset get it in a poll? If not,
+    /// the record may have been compacted before its turn.
+    bool reached_last_reader(PartitionIndex partition, core::Offset offset,
+                             const std::vector<PositionReset>& resets) const;
 
 private:
     /// Offsets that came in one poll. Two stretches have either the same offsets or none in common.
@@ -227,15 +243,24 @@ struct Scope {
     const ScopeState* state;  ///< nothing if it never did anything
     std::string name;
     PolledRecords polled;
+    /// Not null for one of `ScopeRule::parts`: the rule of the whole group.
+    const ScopeRule* whole = nullptr;
+    std::set<PartitionIndex> partitions = {};  ///< those of `rule.assigned`
+    trace::Name own_effect = {};
 
     /// Calls `visit(record, effect)` for each effect that counts, in order: the named ones, or,
     /// without a name, every processed record. Not for those of unknown records.
     void for_each_effect(auto&& visit) const {
-        if (state == nullptr) return;
+        if (state == nullptr || !rule.parts.empty()) return;
         const EffectLog& effects = rule.effect.empty() ? state->processed : state->effects;
         effects.for_each([&](const Effect& effect) {
+            if (whole != nullptr && !is_own(effect)) return;
             if (const RecordSlot record = record_of(effect)) visit(record, effect);
         });
+    }
+    bool is_own(const Effect& effect) const {
+        return rule.processes && partitions.contains(effect.partition) &&
+               effect.effect == own_effect;
     }
     /// The record that the effect's row names, or else the one last polled at its offset.
     RecordSlot record_of(const Effect& effect) const;
@@ -248,6 +273,9 @@ std::vector<Scope> scopes_of(const Judgement& judgement);
 void judge_loss(const Evidence&, const std::vector<Scope>&, CheckResults&);
 void judge_duplicates(const Evidence&, const std::vector<Scope>&, CheckResults&);
 void judge_order(const Evidence&, const std::vector<Scope>&, CheckResults&);
+/// For a consumer without `process`: leaves open the checks of side effects that its polls violate.
+void judge_polled_order(const Evidence&, const Scope&, Check, CheckResults&);
+void judge_polled_duplicates(const Evidence&, const Scope&, CheckResults&);
 void judge_rows(const Evidence&, const std::vector<TableRule>&, CheckResults&);
 void judge_transactions(const Evidence&, const std::vector<Scope>&, CheckResults&);
 void judge_loops(const Evidence&, const std::vector<Scope>&, CheckResults&);

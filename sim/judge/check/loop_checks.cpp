@@ -30,13 +30,13 @@ private:
 
 /// A record that the group never polled counts under lost-delivery.
 void subtract_input(const Evidence& evidence, const Scope& scope, PartitionIndex partition,
-                    core::Offset committed, Balance& balance) {
+                    const ScopeState::PartitionProgress& progress, Balance& balance) {
     core::Offset retained_from{0};
     evidence.for_each_let_go(partition, [&](const LogEntry& entry) {
         retained_from = std::max(retained_from, entry.offset + 1);
     });
     evidence.for_each_written(partition, [&](const LogEntry& entry) {
-        if (!entry.record || entry.offset >= committed ||
+        if (!entry.record || entry.offset >= progress.reader.committed ||
             scope.polled.times(partition, entry.offset) == 0)
             return;
         // Compaction can remove a record between an aborted attempt and the next one.
@@ -45,7 +45,9 @@ void subtract_input(const Evidence& evidence, const Scope& scope, PartitionIndex
             (evidence.copies(entry.record).count == 0 && entry.offset >= retained_from &&
              !evidence.history.is_deleted(partition));
         std::int32_t& outputs = balance[evidence.history.origin(entry.record)];
-        if (outputs > 0 || !is_compacted) --outputs;
+        if (outputs > 0 || !is_compacted ||
+            scope.polled.reached_last_reader(partition, entry.offset, progress.resets))
+            --outputs;
     });
 }
 
@@ -70,7 +72,7 @@ void judge_loop(const Evidence& evidence, const Scope& scope, CheckResults& resu
             evidence.add_gap(results, {Check::eos_loop}, scope.name, partition, scope.name);
             is_readable = false;
         }
-        subtract_input(evidence, scope, partition, progress.reader.committed, balance);
+        subtract_input(evidence, scope, partition, progress, balance);
     }
     if (!is_readable) return;
     for (const auto& [partition, progress] : scope.state->partitions) {

@@ -1,6 +1,6 @@
 // Loss: lost-acked, lost-delivery, lost-effect, lost-silent, lost-unheard, unseen.
 
-#include "sim/judge/check/emitted_records.h"
+#include "sim/judge/check/effect_sources.h"
 #include "sim/judge/check/evidence.h"
 
 #include <algorithm>
@@ -19,8 +19,7 @@ void judge_acked(const Evidence& evidence, CheckResults& results, Lost& lost) {
     evidence.for_each_record([&](RecordSlot record, const RecordState& state) {
         if (state.acked == trace::no_event || evidence.is_kept(record)) return;
         if (state.called) return;  // it was never to lie in a log
-        // A leader that has not heard of its topic's deletion still acknowledges records.
-        if (state.acked > evidence.history.deleted_at(state.partition)) return;
+        if (evidence.is_in_deleted_log(record)) return;
         const std::string partition = evidence.partition_name(state.partition);
         if (evidence.may_be_hidden(record))
             return evidence.add_gap(results, {Check::lost_acked}, partition, state.partition);
@@ -30,17 +29,20 @@ void judge_acked(const Evidence& evidence, CheckResults& results, Lost& lost) {
     });
 }
 
-/// Emitted records whose result was sent again later, by whichever member got the input then.
+/// Results and dead letters that were sent again later, by whichever member got the input then.
 std::set<RecordSlot> emitted_again(const ClientHistory& history) {
     std::map<EmittedResult, RecordSlot> latest;
     std::set<RecordSlot> earlier;
-    for_each_emitted(history, [&](RecordSlot record, const RecordState& state) {
-        if (state.sent == trace::no_event || state.partition >= history.partitions().size()) return;
-        const auto [known, is_new] = latest.try_emplace(result_of(history, record), record);
-        if (is_new) return;
-        const bool is_later = history.state(known->second).sent < state.sent;
-        earlier.insert(is_later ? std::exchange(known->second, record) : record);
-    });
+    for (const ScopeState& scope : history.scopes())
+        for (const auto& [record, input] : scope.outputs) {
+            const RecordState& state = history.state(record);
+            if (state.sent == trace::no_event || state.partition >= history.partitions().size())
+                continue;
+            const auto [known, is_new] = latest.try_emplace(result_of(history, record), record);
+            if (is_new || known->second == record) continue;
+            const bool is_later = history.state(known->second).sent < state.sent;
+            earlier.insert(is_later ? std::exchange(known->second, record) : record);
+        }
     return earlier;
 }
 
@@ -61,16 +63,14 @@ std::set<RecordSlot> inputs_without_output(const Evidence& evidence,
     return missing;
 }
 
-/// Sent, never answered with success, not in any log, and nobody was told or tried again.
+/// Sent, never answered with success, not in any log, and nobody was told.
 void judge_unheard(const Evidence& evidence, CheckResults& results) {
     const std::set<RecordSlot> replaced = emitted_again(evidence.history);
     evidence.for_each_record([&](RecordSlot record, const RecordState& state) {
         if (state.sent == trace::no_event || state.acked != trace::no_event) return;
         if (evidence.is_kept(record) || replaced.contains(record)) return;
         const ClientState& client = evidence.history.clients()[record.client];
-        if (state.sends > 1 || state.alarmed || state.withdrawn ||
-            record.n <= client.sent_before_stop)
-            return;
+        if (state.alarmed || state.withdrawn || record.n <= client.sent_before_stop) return;
         const std::string producer(evidence.names.text(client.name));
         if (evidence.may_be_hidden(record))
             return evidence.add_gap(results, {Check::lost_unheard}, producer, state.partition);
@@ -83,6 +83,18 @@ const ScopeState::PartitionProgress* progress_of(const Scope& scope, PartitionIn
     if (scope.state == nullptr) return nullptr;
     const auto at = scope.state->partitions.find(partition);
     return at == scope.state->partitions.end() ? nullptr : &at->second;
+}
+
+/// By partition: acknowledged records that are not lost, but that no consumer could read yet.
+std::map<PartitionIndex, std::vector<RecordSlot>> never_visible(const Evidence& evidence,
+                                                                const Lost& lost) {
+    std::map<PartitionIndex, std::vector<RecordSlot>> found;
+    evidence.for_each_record([&](RecordSlot record, const RecordState& state) {
+        if (state.acked != trace::no_event && state.batched &&
+            evidence.occurrences(record).count == 0 && !lost.contains(record))
+            found[state.partition].push_back(record);
+    });
+    return found;
 }
 
 /// Compares what one group or consumer polled and processed with the final logs. A record counts
@@ -107,11 +119,11 @@ public:
         if (scope.state != nullptr) mark_handled(*scope.state);
     }
 
-    void judge(PartitionIndex partition) {
+    void judge(PartitionIndex partition, const std::vector<RecordSlot>& invisible) {
         if (evidence_.may_hide_records(partition)) {
             evidence_.add_gap(results_, {Check::lost_delivery, Check::unseen, Check::poll_skip},
                               scope_.name, partition, scope_.name);
-            if (scope_.rule.processes)
+            if (scope_.rule.processes && scope_.rule.parts.empty())
                 evidence_.add_gap(results_, {Check::lost_effect}, scope_.effect_name(), partition,
                                   scope_.name);
         }
@@ -137,24 +149,67 @@ public:
                 judge_passed(entry, Witness::Removed::no);
         });
         if (progress != nullptr) judge_removed(*progress);
+        if (progress != nullptr && evidence_.history.was_compacted(partition))
+            judge_compacted(*progress);
         if (evidence_.history.is_deleted(partition))
             evidence_.for_each_written(partition, [&](const LogEntry& entry) {
                 if (entry.offset < position_ &&
                     (was_polled(entry.offset) ||
-                     (progress != nullptr && was_read_past(*progress, entry.offset))))
+                     (progress != nullptr && (was_read_past(*progress, entry.offset) ||
+                                              was_skipped_at_start(*progress, entry.offset)))))
                     judge_passed(entry, Witness::Removed::no);
                 note_unconsumed(entry, Why::deleted_unconsumed);
             });
+        const core::Offset start = lowest_position(progress);
         evidence_.for_each_let_go(partition, [&](const LogEntry& entry) {
-            note_unconsumed(entry, Why::deleted_unconsumed);
+            note_unconsumed(entry, entry.offset >= std::max(position_, start)
+                                       ? Why::deleted_ahead
+                                       : Why::deleted_unconsumed);
         });
+        for (const RecordSlot record : invisible)
+            note_unconsumed({.record = record}, evidence_.history.is_deleted(partition)
+                                                    ? Why::deleted_unconsumed
+                                                    : Why::unconsumed);
     }
 
 private:
     using Why = CheckResult::Gap::Why;
 
+    static core::Offset lowest_position(const ScopeState::PartitionProgress* progress) {
+        core::Offset lowest{INT64_MAX};
+        if (progress != nullptr)
+            for (const PositionReset& reset : progress->resets)
+                if (reset.to >= core::Offset{0}) lowest = std::min(lowest, reset.to);
+        return lowest;
+    }
+
+    /// A group whose members do different work has one scope for delivery, and one for each effect.
+    bool is_ours(Check check) const {
+        return check == Check::lost_effect ? scope_.rule.parts.empty() : scope_.whole == nullptr;
+    }
+
+    /// Compaction does not undo the loss of a record that the application had received.
+    void judge_compacted(const ScopeState::PartitionProgress& progress) {
+        if (!scope_.rule.processes) return;
+        evidence_.for_each_written(partition_, [&](const LogEntry& entry) {
+            if (entry.record && entry.offset < position_ && polled_.has(entry.record) &&
+                !effects_.has(evidence_.history.origin(entry.record)) &&
+                scope_.polled.reached_last_reader(partition_, entry.offset, progress.resets))
+                judge_passed(entry, Witness::Removed::no);
+        });
+    }
+
     bool was_polled(core::Offset offset) const {
         return scope_.polled.times(partition_, offset) > 0;
+    }
+
+    bool was_skipped_at_start(const ScopeState::PartitionProgress& progress,
+                              core::Offset offset) const {
+        const auto first = std::ranges::find_if(progress.resets, [](const PositionReset& reset) {
+            return reset.to >= core::Offset{0};
+        });
+        return first != progress.resets.end() && first->log_start <= offset && offset < first->to &&
+               !evidence_.is_superseded(partition_, offset);
     }
 
     /// Did a poll, and no reset of the position, take the consumer past this offset?
@@ -171,7 +226,7 @@ private:
     }
 
     void add_gap(Check check, Why why) {
-        if (!gaps_.emplace(partition_, check, why).second) return;
+        if (!is_ours(check) || !gaps_.emplace(partition_, check, why).second) return;
         const std::string scope = check == Check::lost_effect ? scope_.effect_name() : scope_.name;
         results_[check_name(check)].gaps.insert({why, scope, scope_.name, partition_});
     }
@@ -180,6 +235,8 @@ private:
     void note_unconsumed(const LogEntry& entry, Why why) {
         if (!entry.record) return;
         if (!polled_.has(entry.record)) add_gap(Check::lost_delivery, why);
+        if (!scope_.rule.processes && !polled_.has(entry.record))
+            add_gap(Check::lost_effect, Why::only_polls);
         if (scope_.rule.processes && !effects_.has(evidence_.history.origin(entry.record)))
             add_gap(Check::lost_effect, why);
     }
@@ -193,9 +250,12 @@ private:
                                                   });
         // A processor's work includes its output.
         const std::set<RecordSlot> unfinished = inputs_without_output(evidence_, scope_.rule.nodes);
-        scope_.for_each_effect([&](RecordSlot record, const Effect&) {
+        const auto mark = [&](RecordSlot record, const Effect&) {
             if (!unfinished.contains(record)) effects_.mark(record);
-        });
+        };
+        const bool only_emits = scope_.rule.emits && scope_.rule.effect.empty();
+        if (only_emits) for_each_output(evidence_, scope_, mark);
+        if (!only_emits || scope_.whole == nullptr) scope_.for_each_effect(mark);
         if (!scope_.rule.effect.empty()) return;
         if (scope_.rule.emits && evidence_.history.transactions().is_used())
             mark_committed_output();
@@ -222,6 +282,7 @@ private:
 
     void add(Check check, const std::string& scope, const LogEntry& entry, Witness::Removed removed,
              trace::EventId completed = trace::no_event) {
+        if (!is_ours(check)) return;
         evidence_.add(results_, check, scope,
                       {.records = {entry.record},
                        .partition = partition_,
@@ -258,9 +319,9 @@ private:
 
     void add_unseen(const LogEntry& entry) {
         note_unconsumed(entry, Why::unconsumed);
-        if (!scope_.rule.begins_at_start && position_ < core::Offset{0}) return;
-        if (has_consumer_) return add(Check::unseen, scope_.name, entry, Witness::Removed::no);
-        add_gap(Check::unseen, Why::no_consumer);
+        if (!has_consumer_) return add_gap(Check::unseen, Why::no_consumer);
+        if (scope_.rule.begins_at_start || position_ >= core::Offset{0})
+            add(Check::unseen, scope_.name, entry, Witness::Removed::no);
     }
 
     /// A record below the consumer's position. `removed` says if its removal made the consumer miss
@@ -272,8 +333,9 @@ private:
         if (was_skipped) {
             add(Check::lost_delivery, scope_.name, entry, removed, passed);
             if (entry.record) lost_.insert(entry.record);
+            if (!scope_.rule.processes) add_gap(Check::lost_effect, Why::only_polls);
         }
-        if (!scope_.rule.processes) return;
+        if (!scope_.rule.processes || !is_ours(Check::lost_effect)) return;
         if (entry.offset >= settled_ && !was_skipped)
             return note_unconsumed(entry, Why::unconsumed);
         const RecordSlot record = evidence_.history.origin(entry.record);
@@ -291,18 +353,11 @@ private:
                        evidence_.names.text(reset.policy) != "committed";
             });
         };
-        const auto first = std::ranges::find_if(progress.resets, [](const PositionReset& reset) {
-            return reset.to >= core::Offset{0};
-        });
-        const auto was_skipped_at_start = [&](core::Offset offset) {
-            return first != progress.resets.end() && first->log_start <= offset &&
-                   offset < first->to && !evidence_.is_superseded(partition_, offset);
-        };
         evidence_.for_each_let_go(partition_, [&](const LogEntry& entry) {
             if (entry.offset >= position_) return;
-            if (was_polled(entry.offset)
-                    ? !was_reset_past(entry.offset)
-                    : was_skipped_at_start(entry.offset) || was_read_past(progress, entry.offset))
+            if (was_polled(entry.offset) ? !was_reset_past(entry.offset)
+                                         : was_skipped_at_start(progress, entry.offset) ||
+                                               was_read_past(progress, entry.offset))
                 judge_passed(entry, Witness::Removed::no);
             else if (was_polled(entry.offset) || progress.passed_over(entry.offset))
                 judge_passed(entry, Witness::Removed::by_retention);
@@ -330,6 +385,31 @@ private:
     core::Offset settled_;  ///< nobody will process a record below it
 };
 
+/// With manual assignment, a topic can have partitions that none of its consumers reads.
+void note_unassigned(const Evidence& evidence, const std::vector<Scope>& scopes,
+                     CheckResults& results) {
+    const std::vector<trace::Partition>& partitions = evidence.history.partitions();
+    using Work = std::pair<bool, std::string_view>;
+    std::map<trace::Name, std::map<Work, const Scope*>> by_topic;
+    std::set<std::pair<Work, trace::Partition>> covered;
+    for (const Scope& scope : scopes)
+        for (const trace::Partition partition : scope.rule.assigned) {
+            const Work work(scope.rule.processes, scope.rule.effect);
+            by_topic[partition.topic].emplace(work, &scope);
+            covered.emplace(work, partition);
+        }
+    for (PartitionIndex at = 0; at < partitions.size(); ++at) {
+        const auto& readers = by_topic[partitions[at].topic];
+        for (const auto& [work, scope] : readers) {
+            const bool is_observer = !scope->rule.processes && readers.size() > 1;
+            if (!is_observer && !covered.contains({work, partitions[at]}) &&
+                !evidence.written(at).empty())
+                results[check_name(Check::lost_effect)].gaps.insert(
+                    {CheckResult::Gap::Why::unassigned, scope->effect_name(), scope->name, at});
+        }
+    }
+}
+
 void judge_silent(const Evidence& evidence, const std::vector<Scope>& scopes, const Lost& lost,
                   CheckResults& results) {
     for (const RecordSlot record : lost) {
@@ -354,14 +434,13 @@ void judge_loss(const Evidence& evidence, const std::vector<Scope>& scopes, Chec
     Lost lost;
     judge_acked(evidence, results, lost);
     judge_unheard(evidence, results);
-    const auto& partitions = evidence.history.partitions();
+    auto invisible = never_visible(evidence, lost);
     for (const Scope& scope : scopes) {
         ConsumerLosses losses(evidence, scope, results, lost);
-        const std::set<trace::Partition> assigned(scope.rule.assigned.begin(),
-                                                  scope.rule.assigned.end());
-        for (PartitionIndex partition = 0; partition < partitions.size(); ++partition)
-            if (assigned.contains(partitions[partition])) losses.judge(partition);
+        for (const PartitionIndex partition : scope.partitions)
+            losses.judge(partition, invisible[partition]);
     }
+    note_unassigned(evidence, scopes, results);
     judge_silent(evidence, scopes, lost, results);
 }
 

@@ -3,7 +3,7 @@
 // Most of what is judged stands in order. That is found out record by record, and only what does
 // not is written down and looked at again.
 
-#include "sim/judge/check/evidence.h"
+#include "sim/judge/check/effect_sources.h"
 #include "sim/judge/check/inversions.h"
 
 #include <algorithm>
@@ -31,20 +31,18 @@ public:
         const std::pair sending(evidence.history.state(record).sent, record);
         is_as_sent_ = is_as_sent_ && sending >= last_sending_;
         last_sending_ = sending;
-        const std::int64_t number = evidence.history.made_as(record).number;
-        if (number == 0) {
+        const std::optional<std::int64_t> number = evidence.number_of(record);
+        if (!number) {
             all_numbered_ = false;
             return;
         }
-        is_as_numbered_ = is_as_numbered_ && number >= last_number_;
-        last_number_ = number;
-        some_numbered_ = true;
+        is_as_numbered_ = is_as_numbered_ && *number >= last_number_;
+        last_number_ = *number;
     }
     std::size_t size() const { return size_; }
     bool is_as_sent() const { return is_as_sent_; }
     /// Those that have a number.
     bool is_as_numbered() const { return is_as_numbered_; }
-    bool some_numbered() const { return some_numbered_; }
     bool all_numbered() const { return all_numbered_; }
 
 private:
@@ -53,7 +51,6 @@ private:
     std::uint32_t size_ = 0;
     bool is_as_sent_ = true;
     bool is_as_numbered_ = true;
-    bool some_numbered_ = false;
     bool all_numbered_ = true;
 };
 
@@ -97,7 +94,9 @@ struct PairCounter {
             results, check, scope,
             {.records = {early.record, late.record},
              .partition = late.partition,
-             .offsets = {early.offset, late.offset},
+             .offsets = late.partition == core::FlatMap::none
+                            ? std::vector<core::Offset>{}
+                            : std::vector{early.offset, late.offset},
              .event = late.event,
              .consumer = consumer,
              .earlier_partition = early.partition,
@@ -189,10 +188,11 @@ void judge_log(const Evidence& evidence, CheckResults& results) {
     }
 }
 
-/// Calls `visit(standing)` for each record's first effect, in their order.
-void for_each_first_effect(const Evidence& evidence, const Scope& scope, auto&& visit) {
+/// Calls `visit(standing)` for each record's first effect, in their order. `effects` calls its
+/// argument as `Scope::for_each_effect` does.
+void for_each_first_effect(const Evidence& evidence, const auto& effects, auto&& visit) {
     RecordMarks seen(evidence.history);
-    scope.for_each_effect([&](RecordSlot record, const Effect& effect) {
+    effects([&](RecordSlot record, const Effect& effect) {
         if (seen.mark(record))
             visit(Standing{record, 0, effect.partition, effect.offset, effect.event});
     });
@@ -236,10 +236,11 @@ void add_pairs_across_clients(std::vector<Standing> places, const PairCounter& c
 /// order-key among the effects of one key.
 void judge_one_key(std::vector<Standing> places, const PairCounter& counter) {
     const auto number = [&](const Standing& place) {
-        return counter.evidence.history.made_as(place.record).number;
+        return counter.evidence.number_of(place.record);
     };
-    if (std::ranges::all_of(places, [&](const Standing& place) { return number(place) != 0; })) {
-        for (Standing& place : places) place.rank = number(place);
+    if (std::ranges::all_of(places,
+                            [&](const Standing& place) { return number(place).has_value(); })) {
+        for (Standing& place : places) place.rank = number(place).value_or(0);
         add_inversions(places, counter);
         return;
     }
@@ -307,33 +308,60 @@ private:
     bool found_ = false;
 };
 
-void judge_keys(const Evidence& evidence, const Scope& scope, const KeySequences& sequences,
-                CheckResults& results) {
+void judge_keys(const auto& effects, const KeySequences& sequences, const PairCounter& counter) {
     std::map<std::uint64_t, std::vector<Standing>> by_key;
-    for_each_first_effect(evidence, scope, [&](const Standing& place) {
-        const std::uint64_t key = evidence.history.made_as(place.record).key;
+    for_each_first_effect(counter.evidence, effects, [&](const Standing& place) {
+        const std::uint64_t key = counter.evidence.history.made_as(place.record).key;
         if (key != 0 && !sequences.is_ordered(key)) by_key[key].push_back(place);
     });
-    for (auto& [key, places] : by_key)
-        judge_one_key(std::move(places),
-                      {evidence, results, Check::order_key, scope.name, scope.name});
+    for (auto& [key, places] : by_key) judge_one_key(std::move(places), counter);
 }
 
-/// order-global: against the business order; records without a number stand in order of sending.
-void judge_global(const Evidence& evidence, const Scope& scope, const Sequence& sequence,
-                  CheckResults& results) {
-    std::vector<Standing> effects;
-    effects.reserve(sequence.size());
-    for_each_first_effect(evidence, scope, [&](Standing place) {
-        place.rank = evidence.history.made_as(place.record).number;
-        if (place.rank != 0 || !sequence.some_numbered()) effects.push_back(place);
+/// order-global: records with a number are compared by it, and the others by when they were sent.
+void judge_global(const auto& effects, const Sequence& sequence, const PairCounter& counter) {
+    std::vector<Standing> numbered, others;
+    (sequence.all_numbered() ? numbered : others).reserve(sequence.size());
+    for_each_first_effect(counter.evidence, effects, [&](Standing place) {
+        const std::optional<std::int64_t> number = counter.evidence.number_of(place.record);
+        place.rank = number.value_or(0);
+        (number ? numbered : others).push_back(place);
     });
-    if (!sequence.some_numbered()) rank_by_sending(evidence, effects);
-    add_inversions(effects, {evidence, results, Check::order_global, scope.name, scope.name});
+    add_inversions(numbered, counter);
+    if (rank_by_sending(counter.evidence, others)) add_inversions(others, counter);
+}
+
+/// order-key and order-global, whatever the check of `counter`.
+void judge_effect_order(const auto& effects, const RepeatedKeys& repeated, PairCounter counter) {
+    Sequence all;
+    KeySequences keys(repeated);
+    for_each_first_effect(counter.evidence, effects, [&](const Standing& place) {
+        all.add(counter.evidence, place.record);
+        keys.add(counter.evidence, place.record);
+    });
+    counter.check = Check::order_key;
+    if (keys.found()) judge_keys(effects, keys, counter);
+    counter.check = Check::order_global;
+    if (!all.is_as_numbered() || (!all.all_numbered() && !all.is_as_sent()))
+        judge_global(effects, all, counter);
+}
+
+void judge_services(const Evidence& evidence, const RepeatedKeys& repeated, CheckResults& results) {
+    std::map<trace::Name, std::vector<const CalledEffect*>> by_effect;
+    for (const CalledEffect& call : evidence.history.called_effects())
+        by_effect[call.effect].push_back(&call);
+    for (const auto& calls : by_effect) {
+        const auto effects = [&](auto&& visit) {
+            for (const CalledEffect* call : calls.second)
+                visit(call->record, Effect{{}, core::FlatMap::none, call->effect, call->event});
+        };
+        judge_effect_order(
+            effects, repeated,
+            {evidence, results, {}, std::string(evidence.names.text(calls.first)), ""});
+    }
 }
 
 /// Such a processor reports records as processed when it learns of their commit, which can be much
-/// later. Its real effects are its output, whose order is judged where it is written and consumed.
+/// later. Its real effects are its output.
 bool only_commits_output(const Evidence& evidence, const ScopeRule& rule) {
     const auto is_own = [&](const Transaction& transaction) {
         return std::ranges::count(rule.nodes, transaction.client) > 0;
@@ -364,17 +392,26 @@ void judge_order(const Evidence& evidence, const std::vector<Scope>& scopes,
     judge_log(evidence, results);
     const RepeatedKeys repeated(evidence.history);
     for (const Scope& scope : scopes) {
-        if (only_commits_output(evidence, scope.rule)) continue;
-        Sequence all;
-        KeySequences keys(repeated);
-        for_each_first_effect(evidence, scope, [&](const Standing& place) {
-            all.add(evidence, place.record);
-            keys.add(evidence, place.record);
-        });
-        if (keys.found()) judge_keys(evidence, scope, keys, results);
-        if (!(all.some_numbered() ? all.is_as_numbered() : all.is_as_sent()))
-            judge_global(evidence, scope, all, results);
+        const auto effects = [&](auto&& visit) {
+            if (only_commits_output(evidence, scope.rule))
+                for_each_output(evidence, scope, visit);
+            else
+                scope.for_each_effect(visit);
+        };
+        judge_effect_order(effects, repeated, {evidence, results, {}, scope.name, scope.name});
     }
+    judge_services(evidence, repeated, results);
+}
+
+void judge_polled_order(const Evidence& evidence, const Scope& scope, Check check,
+                        CheckResults& results) {
+    CheckResults of_polls;
+    judge_effect_order([&](auto&& visit) { for_each_poll(evidence, scope, visit); },
+                       RepeatedKeys(evidence.history),
+                       {evidence, of_polls, {}, scope.name, scope.name});
+    for (const auto& [kind, tally] : of_polls[check_name(check)].kinds)
+        results[check_name(check)].gaps.insert(
+            {CheckResult::Gap::Why::only_polls, scope.name, scope.name, kind.partition});
 }
 
 }  // namespace brokerscope::sim

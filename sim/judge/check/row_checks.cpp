@@ -19,10 +19,7 @@ void judge_rows_without_record(const Evidence& evidence, const TableRule& rule,
         const RecordSlot record = evidence.history.record_of(id.client, id.number);
         if (record) {  // else it was never sent
             const RecordState& state = evidence.history.state(record);
-            if (evidence.is_kept(record)) continue;
-            if (state.acked != trace::no_event &&
-                state.acked > evidence.history.deleted_at(state.partition))
-                continue;
+            if (evidence.is_kept(record) || evidence.is_in_deleted_log(record)) continue;
             if (evidence.may_be_hidden(record)) {
                 evidence.add_gap(results, {Check::ghost_effect}, producer, state.partition);
                 continue;

@@ -67,12 +67,22 @@ BatchIndex missing_batch(const Evidence& evidence, TransactionIndex index,
     return core::FlatMap::none;
 }
 
+/// The model of a partition without a leader still has the log from before its disks were lost.
+bool is_on_no_disk(const Evidence& evidence, const Part& part) {
+    if (part.batch == core::FlatMap::none || part.fate() != Fate::visible ||
+        evidence.readable(part.partition))
+        return false;
+    const RecordSlot record = evidence.history.record_in(part.batch, 0);
+    return record && !evidence.is_kept(record) && !evidence.may_be_hidden(record);
+}
+
 void judge_atomicity(const Evidence& evidence, CheckResults& results) {
     const ClientHistory& history = evidence.history;
     const std::vector<Transaction>& all = history.transactions().all();
     std::vector<Remains> remains(all.size());
     std::vector<bool> is_kept(history.batches().size());
     for (const Part& part : evidence.fates().parts()) {
+        if (is_on_no_disk(evidence, part)) continue;
         Remains& of = remains[part.transaction];
         if (part.fate() == Fate::visible && of.visible == nullptr) of.visible = &part;
         if (part.fate() == Fate::aborted && of.aborted == nullptr) of.aborted = &part;
@@ -189,6 +199,9 @@ void judge_poll(const Evidence& evidence, const Scope& scope, PartitionIndex par
         (fate == Fate::visible && transaction.commit_asked == trace::no_event))
         add(Check::aborted_read, index,
             own == nullptr ? trace::no_event : with_outcome(transaction, decided_at(*own)));
+    else if (fate == Fate::open && !transaction.is_committed)
+        results[check_name(Check::aborted_read)].gaps.insert(
+            {CheckResult::Gap::Why::open_transaction, scope.name, scope.name, partition});
 }
 
 }  // namespace

@@ -165,6 +165,11 @@ Allowance Allowances::by_record(Check check, const std::string& scope, const Cas
         case Check::lost_unheard: return lost_unheard(one);
         case Check::dup_effect: return dup_effect(one);
         case Check::ghost_effect: return ghost_effect(scope, one);
+        case Check::order_key:
+        case Check::order_global:
+            if (one.record && run_.history.state(one.record).called)
+                return {because::concurrent_calls, scope};
+            break;
         default: break;
     }
     if (one.partition == core::FlatMap::none) return {};

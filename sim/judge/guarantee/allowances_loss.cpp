@@ -142,17 +142,23 @@ Allowance Allowances::lost_unheard(const Case& one) const {
     if (!one.is_hypothetical) {
         const RecordState& state = run_.history.state(one.record);
         // An application that has seen the failure, and does not resend, must have reported it.
-        if ((state.failed || state.unknown) && producer.resends_in_order.empty() &&
-            !producer.is_transactional)
+        if ((state.failed || state.unknown) && state.sends == 1 &&
+            producer.resends_in_order.empty() && !producer.is_transactional)
             return {};
         sent = state.sent;
     }
     const trace::Name node = run_.name_of(producer.name);
     for (const ProcessEnd* end = run_.end_after(node, sent); end != nullptr;
-         end = one.is_hypothetical ? run_.end_after(node, end->event) : nullptr)
+         end = one.is_hypothetical || run_.history.state(one.record).sends > 1
+                   ? run_.end_after(node, end->event)
+                   : nullptr)
         if (end->crashed) return {because::crash_loses_buffer, producer.name};
     if (!one.is_hypothetical && producer.emits && producer.is_transactional)
         if (Allowance gone = input_gone(one)) return gone;
+    // A consumer retries its output for as long as it is rejected.
+    if (!one.is_hypothetical && run_.history.origin(one.record) != one.record &&
+        run_.history.state(one.record).failed && run_.history.state(one.record).sends > 1)
+        return {because::record_rejected, producer.name};
     return unsent(node, one);
 }
 
@@ -197,6 +203,7 @@ Allowance Allowances::lost_effect(const GroupTerms& group, const Case& one) cons
         !started_after(run_, group, one.partition, one.offset().value_or(core::Offset{0})))
         return {group.retries_failures, group.name};
     if (Allowance never_polled = skipped(group, one)) return never_polled;
+    if (!group.works_alike.empty()) return {group.works_alike, group.name};
     Allowance early = commits_unprocessed(group, one);
     if (early && (early.because != because::no_group || group.retries_failures.empty()))
         return early;

@@ -83,8 +83,9 @@ Allowance Allowances::written_twice(const Case& one) const {
     // A record that a processor emits again gets a new number.
     const std::vector<RecordSlot>& records = one.witness.records;
     if (one.group == nullptr && !records.empty() && records.front() != records.back())
-        return producer.is_transactional ? emitted_twice(run_.topic_of(one.partition), one)
-                                         : Allowance{because::emits_again, producer.name};
+        return producer.is_transactional
+                   ? emitted_twice(run_.topic_of(one.partition), one)
+                   : Allowance{reason_for_derived(run_, one.partition), producer.name};
     const bool was_resent = one.record && run_.history.state(one.record).sends > 1;
     if (was_resent && !producer.sends_once.empty()) return why_resent(run_, producer, one.record);
     if (one.partition == core::FlatMap::none) return {};

@@ -122,6 +122,15 @@ inline constexpr std::string_view record_rejected =
     "the record was rejected, and the application raised an alarm";
 inline constexpr std::string_view no_consumer = "no consumer was running at the end";
 inline constexpr std::string_view never_a_consumer = "the run has no consumer";
+inline constexpr std::string_view members_differ =
+    "members of one group share a topic, but do different work";
+inline constexpr std::string_view concurrent_calls = "direct calls have no order";
+inline constexpr std::string_view only_polls =
+    "a consumer without `process` missed, repeated or reordered records";
+inline constexpr std::string_view unassigned =
+    "no consumer is assigned to a partition that has records";
+inline constexpr std::string_view read_undecided =
+    "a consumer read a transaction that was never decided";
 
 // Why something was not judged.
 inline constexpr std::string_view partition_unreadable = "a partition could not be read at the end";

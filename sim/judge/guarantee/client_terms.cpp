@@ -212,6 +212,23 @@ void weigh_inbox(GroupTerms& terms) {
     terms.has_inbox = tables.size() == 1;
 }
 
+/// A record goes to one member, so the side effects of the others do not happen.
+void weigh_division_of_work(GroupTerms& terms) {
+    std::map<std::string, std::pair<bool, std::string>> by_topic;
+    for (const scenario::Client* member : terms.members) {
+        if (!member->consumer || member->is_real()) continue;
+        const scenario::Process& process = member->consumer->process;
+        const std::pair work(process.given,
+                             process.effect.empty() ? "topic " + process.emit : process.effect);
+        std::vector<std::string> topics = member->consumer->subscribe;
+        for (const core::TopicPartition& partition : member->consumer->assign)
+            topics.push_back(partition.topic);
+        for (const std::string& topic : topics)
+            unless(terms.works_alike, by_topic.emplace(topic, work).first->second == work,
+                   because::members_differ);
+    }
+}
+
 void weigh_reading(const scenario::Client& client, const scenario::ConsumerSpec& consumer,
                    GroupTerms& terms) {
     terms.topics.insert(consumer.subscribe.begin(), consumer.subscribe.end());
@@ -272,7 +289,10 @@ std::optional<ProducerTerms> producer_terms(const scenario::Scenario& scenario,
     if (process.dead_letter.empty() && process.emit.empty()) return std::nullopt;
     weigh_library(client, client.consumer->output, terms);
     if (!process.dead_letter.empty()) terms.topics.insert(process.dead_letter);
-    if (process.emit.empty()) return terms;
+    if (process.emit.empty()) {
+        terms.sends_once = because::dead_letters;
+        return terms;
+    }
     terms.topics.insert(process.emit);
     terms.emits = true;
     weigh_transactions(scenario, client, client.consumer->output, terms);
@@ -314,6 +334,7 @@ GroupTerms group_terms(const scenario::Scenario& scenario,
     unless(terms.keeps_key_order, terms.has_one_committer.empty(), terms.has_one_committer);
     unless(terms.keeps_total_order, terms.keeps_key_order.empty(), terms.keeps_key_order);
     weigh_inbox(terms);
+    weigh_division_of_work(terms);
     return terms;
 }
 

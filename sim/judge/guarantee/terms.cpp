@@ -233,6 +233,7 @@ void Terms::search_consumer_check(Check check, const GroupTerms& group, Search& 
     if (is_about_effects && !group.processes) return;
     if (check == Check::lost_delivery || check == Check::lost_effect) {
         search.add(group.starts_at_earliest, group.name);
+        if (check == Check::lost_effect) search.add(group.works_alike, group.name);
         if (check == Check::lost_effect) search.add(group.commits_done, group.name);
         if (check == Check::lost_effect) search.add(group.retries_failures, group.name);
         for (const std::string& topic : group.topics)
@@ -242,6 +243,8 @@ void Terms::search_consumer_check(Check check, const GroupTerms& group, Search& 
     } else if (check == Check::dup_effect && !group.has_inbox) {
         search_duplicates(group, search);
         search.add(group.commits_first, group.name);
+    } else if (check == Check::dup_effect && group.inbox_ttl) {
+        search.add_risk(because::inbox_expires, group.name);
     } else if (check == Check::order_key || check == Check::order_global) {
         search_order_check(check, group, search);
     } else if (check == Check::nonmonotonic_poll || check == Check::poll_skip) {
@@ -273,6 +276,14 @@ Allowance Terms::obstacle(Check check, std::string_view scope, Of of) const {
     for (const auto& [name, group] : groups_)
         if (scope.empty() || scope == name || group.effects.contains(scope))
             search_consumer_check(check, group, search);
+    for (const scenario::Service& service : scenario_.services) {
+        if (!scope.empty() && scope != service.effect) continue;
+        if (check == Check::order_key || check == Check::order_global)
+            search.add(because::concurrent_calls, service.id);
+        for (const auto& [name, caller] : producers_)
+            if (check == Check::dup_effect && caller.topics.empty())
+                search.add(caller.sends_once, name);
+    }
     // Any real client can commit for any group.
     for (const scenario::Client& client : scenario_.clients)
         if (check == Check::commit_regress && client.is_real())

@@ -66,6 +66,7 @@ struct GroupTerms {
     Obstacle commits_done;       ///< only records that are processed, or stored for a rescan
     Obstacle stores_nothing;
     Obstacle commits_first;  ///< before it processes
+    Obstacle works_alike;    ///< a record has the same side effect whichever member gets it
     Obstacle retries_failures;
     Obstacle keeps_key_order;
     Obstacle keeps_total_order;

@@ -4,6 +4,7 @@
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/verdict/real_clients.h"
 #include "sim/judge/verdict/scope_filter.h"
+#include "sim/scenario/guarantee_checks.h"
 #include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
@@ -41,6 +42,11 @@ bool needs_consumer(Check check) {
     return check == Check::lost_delivery || check == Check::lost_effect || check == Check::unseen;
 }
 
+bool is_consumer_of(const scenario::ConsumerSpec& consumer, std::string_view topic) {
+    return std::ranges::count(consumer.subscribe, topic) > 0 ||
+           std::ranges::count(consumer.assign, topic, &core::TopicPartition::topic) > 0;
+}
+
 class RowMaker {
 public:
     RowMaker(const scenario::Scenario& scenario, const RunFacts& facts)
@@ -54,22 +60,32 @@ public:
         std::vector<ScopeFilter> covered;
         for (const scenario::Expectation& expectation : scenario_.expect.checks) {
             if (expectation.name != check) continue;
-            covered.push_back(filter_for(expectation.scope));
+            covered.push_back(filter_for(check, expectation.scope));
             rows.push_back(make_row(check, covered.back(), expectation.must));
         }
-        if (covered.empty()) return rows.push_back(make_row(check, filter_for(""), std::nullopt));
+        if (covered.empty())
+            return rows.push_back(make_row(check, filter_for(check, ""), std::nullopt));
+        if (covered.front().name().empty()) return;
+        // An expectation for one scope says nothing about the others.
+        if (scenario::is_part_of_guarantee(scenario_.expect, check)) {
+            CheckRow rest =
+                make_row(check, filter_for(check, "").without(covered), scenario::Comparison{});
+            if (!rest.holds) rows.push_back(std::move(rest));
+            return;
+        }
         if (facts_.allowances == nullptr) return;
         for (const CheckResult::Kind& kind : result_of(check).kinds | std::views::keys) {
             const auto selects = [&](const ScopeFilter& scope) { return scope.selects(kind); };
-            if (kind.allowance || std::ranges::any_of(covered, selects)) continue;
-            covered.push_back(filter_for(kind.scope));
-            rows.push_back(make_row(check, covered.back(), std::nullopt));
+            if (std::ranges::any_of(covered, selects)) continue;
+            rows.push_back(
+                make_row(check, filter_for(check, kind.scope).without(covered), std::nullopt));
+            covered.push_back(filter_for(check, kind.scope));
         }
     }
 
 private:
-    ScopeFilter filter_for(const std::string& scope) const {
-        return {scenario_, facts_.history, facts_.names, scope};
+    ScopeFilter filter_for(Check check, const std::string& scope) const {
+        return {scenario_, facts_.history, facts_.names, scope, check};
     }
 
     std::string partition_name(PartitionIndex partition) const {
@@ -156,43 +172,123 @@ private:
         if (gap.why == Why::unreadable_partition)
             return {.because = std::string(because::partition_unreadable),
                     .subject = partition_name(gap.partition)};
+        if (gap.why == Why::unassigned)
+            return {.because = std::string(because::unassigned),
+                    .subject = partition_name(gap.partition)};
         std::string_view why = because::no_consumer;
+        if (gap.why == Why::only_polls) why = because::only_polls;
+        if (gap.why == Why::open_transaction) why = because::read_undecided;
         if (gap.why == Why::unconsumed) why = because::unconsumed;
-        if (gap.why == Why::deleted_unconsumed) why = because::deleted_before_read;
+        if (gap.why == Why::deleted_unconsumed || gap.why == Why::deleted_ahead)
+            why = because::deleted_before_read;
         return {.because = std::string(why), .subject = gap.consumer};
+    }
+
+    std::string_view topic_of(PartitionIndex partition) const {
+        return facts_.names.text(facts_.history.partitions()[partition].topic);
+    }
+
+    bool is_processed(PartitionIndex partition) const {
+        return std::ranges::any_of(scenario_.clients, [&](const scenario::Client& client) {
+            return client.consumer && client.consumer->process.given &&
+                   is_consumer_of(*client.consumer, topic_of(partition));
+        });
+    }
+
+    /// A topic with records whose consumers never started. If no consumer got any record, also one
+    /// that has none.
+    std::optional<Promise> topic_without_reader() const {
+        std::set<std::string_view> written;
+        for (const BatchState& batch : facts_.history.batches())
+            if (batch.appended) written.insert(topic_of(batch.partition));
+        const auto& started = facts_.invariants.circumstances().incidents.first_starts;
+        for (const std::string_view topic : written) {
+            bool needs_one = has_consumer() && facts_.history.counts().polled == 0, has_one = false;
+            for (const scenario::Client& client : scenario_.clients) {
+                if (!client.consumer || !is_consumer_of(*client.consumer, topic)) continue;
+                const trace::Name* node = facts_.names.find(client.id);
+                needs_one = true;
+                has_one |= !client.dormant || (node != nullptr && started.contains(*node));
+            }
+            if (needs_one && !has_one)
+                return Promise{.because = std::string(because::unassigned),
+                               .subject = std::string(topic)};
+        }
+        return std::nullopt;
     }
 
     /// A consumer has skipped nothing if it stopped with an error, or if records were deleted
     /// before it started. Those records leave only the guarantee of at-least-once delivery open.
-    bool matters(Check check, const CheckResult::Gap& gap) const {
+    bool matters(Check check, const ScopeFilter& scope, const CheckResult::Gap& gap) const {
         using Why = CheckResult::Gap::Why;
+        const bool is_guarantee = scenario::is_part_of_guarantee(scenario_.expect, check);
+        // Next to consumers that process records, one that only polls is an observer.
+        if (gap.why == Why::only_polls)
+            return std::ranges::count(scenario_.expect.checks, check_name(check),
+                                      &scenario::Expectation::name) > 0 &&
+                   (scope.name() == gap.consumer ||
+                    (is_guarantee ? !is_processed(gap.partition)
+                                  : facts_.history.counts().processed == 0));
+        if (is_guarantee) return true;
         const auto has_stopped = [&](const ScopeState& scope) {
             return facts_.names.text(scope.name) == gap.consumer && !scope.stopped.empty();
         };
         const bool is_no_skip =
+            gap.why == Why::unassigned ||
             (gap.why == Why::deleted_unconsumed && !facts_.history.is_deleted(gap.partition)) ||
-            (gap.why == Why::unconsumed &&
+            ((gap.why == Why::unconsumed || gap.why == Why::deleted_ahead) &&
              std::ranges::any_of(facts_.history.scopes(), has_stopped));
-        const auto needs_delivery = [](const std::string& guarantee) {
-            return guarantee == "at-least-once" || guarantee == "effectively-once" ||
-                   guarantee == "exactly-once";
-        };
-        return !is_no_skip || (check == Check::lost_effect &&
-                               std::ranges::any_of(scenario_.expect.guarantees, needs_delivery));
+        return !is_no_skip;
+    }
+
+    /// Is the check about a consumer whose group never ran, and about no other?
+    bool is_missed(const std::string& id, const scenario::ConsumerSpec& consumer,
+                   const ScopeFilter& scope) const {
+        const auto& active = facts_.history.scopes();
+        return active.empty() ||
+               (scope.names_consumer(consumer.group().empty() ? id : consumer.group()) &&
+                std::ranges::none_of(active, [&](const ScopeState& one) {
+                    return scope.names_consumer(facts_.names.text(one.name));
+                }));
+    }
+
+    /// The trace shows which rows were written, but not which of them survived a damaged disk.
+    std::optional<Promise> lost_database(const ScopeFilter& scope) const {
+        const Incidents& incidents = facts_.invariants.circumstances().incidents;
+        for (const scenario::Client& client : scenario_.clients) {
+            const trace::Name* node = facts_.names.find(client.id);
+            if (node == nullptr || !client.producer) continue;
+            const bool is_wiped = incidents.wiped.contains(*node);
+            if (!is_wiped && std::ranges::none_of(
+                                 incidents.damaged_files,
+                                 [&](const DamagedFile& file) { return file.hit.node == *node; }))
+                continue;
+            for (const scenario::DatabaseSpec& table : client.producer->database)
+                if (scope.name() == table.topic ||
+                    scope.selects(CheckResult::Kind{.scope = client.id}))
+                    return Promise{.because = std::string(is_wiped ? because::database_wiped
+                                                                   : because::disk_broke_contract),
+                                   .subject = client.id};
+        }
+        return std::nullopt;
     }
 
     /// Why there may be more violations than were found.
     std::optional<Promise> gap_in(Check check, const ScopeFilter& scope) const {
         if (facts_.incomplete) return Promise{.because = std::string(because::stopped_early)};
+        std::optional<Promise> hidden = unobservable(check, scope, scenario_, facts_);
         for (const CheckResult::Gap& gap : result_of(check).gaps)
-            if (matters(check, gap) && scope.selects(gap)) return reason_for(gap);
-        if (auto hidden = unobservable(check, scope, scenario_, facts_)) return hidden;
-        if (!needs_consumer(check) || !facts_.history.scopes().empty() ||
-            facts_.history.counts().acked == 0)
-            return std::nullopt;
+            if (!(hidden && gap.why == CheckResult::Gap::Why::only_polls) &&
+                matters(check, scope, gap) && scope.selects(gap))
+                return reason_for(gap);
+        if (hidden) return hidden;
+        if (check == Check::ghost_effect) return lost_database(scope);
+        if (!needs_consumer(check) || facts_.history.counts().acked == 0) return std::nullopt;
         for (const scenario::Client& client : scenario_.clients)
-            if (client.consumer && client.dormant)
+            if (client.consumer && client.dormant && is_missed(client.id, *client.consumer, scope))
                 return Promise{.because = std::string(because::no_consumer), .subject = client.id};
+        if (scope.name().empty() && scenario::is_part_of_guarantee(scenario_.expect, check))
+            return topic_without_reader();
         return std::nullopt;
     }
 

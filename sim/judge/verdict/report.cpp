@@ -16,18 +16,27 @@ namespace brokerscope::sim {
 
 namespace {
 
+/// A missing total is 0, but a percentile of no samples has no value.
+bool is_measured(const MetricValues& metrics, std::string_view name) {
+    return find_metric(metrics, name) ||
+           !(name.contains(".latency.") || name.starts_with("batch.") ||
+             scenario::metric_partition(name));
+}
+
 void add_figures(const scenario::Scenario& scenario, const RunFacts& facts, Report& report) {
     const std::int64_t sent = report.counts.sent;
     for (const scenario::Expectation& wanted : scenario.expect.counts) {
         FigureRow row{.name = wanted.name, .scope = wanted.scope, .expected = wanted.must};
         row.found = count_named(reported_counts(scenario, facts, wanted.scope), wanted.name);
-        row.holds = wanted.must.holds(row.found, sent);
+        row.is_judged = sent > 0 || wanted.must.unit != scenario::Comparison::Unit::percent;
+        row.holds = row.is_judged && wanted.must.holds(row.found, sent);
         report.figures.push_back(std::move(row));
     }
     for (const scenario::Expectation& wanted : scenario.expect.metrics) {
         FigureRow row{.name = wanted.name, .scope = wanted.scope, .expected = wanted.must};
         row.found = find_metric(facts.metrics, wanted.name).value_or(0);
-        row.holds = wanted.must.holds(row.found, sent);
+        row.is_judged = is_measured(facts.metrics, wanted.name);
+        row.holds = row.is_judged && wanted.must.holds(row.found, sent);
         report.figures.push_back(std::move(row));
     }
 }
@@ -41,7 +50,9 @@ FigureRow row_of(const scenario::Compared& wanted, scenario::Comparison::Relatio
                   .scope = fmt::format("{} {}", scenario::factor_to_string(factor), wanted.variant),
                   .found = find_metric(facts.metrics, wanted.metric).value_or(0)};
     row.expected = bound_of(relation, factor, theirs);
-    row.holds = row.expected.holds(row.found, 0);
+    row.is_judged = is_measured(facts.metrics, wanted.metric) &&
+                    (other == facts.others.end() || is_measured(other->second, wanted.metric));
+    row.holds = row.is_judged && row.expected.holds(row.found, 0);
     return row;
 }
 
@@ -133,10 +144,13 @@ RunVerdict verdict_of(const Report& report, bool incomplete) {
     const bool checks_hold = std::ranges::all_of(report.checks, [](const CheckRow& row) {
         return row.holds || row.status == Status::not_judged;
     });
-    const bool figures_hold = std::ranges::all_of(report.figures, &FigureRow::holds);
+    const bool figures_hold = std::ranges::all_of(
+        report.figures, [](const FigureRow& row) { return row.holds || !row.is_judged; });
     if (!checks_hold || !figures_hold || !report.not_reached.empty())
         return RunVerdict::not_as_expected;
-    if (!std::ranges::all_of(report.checks, &CheckRow::holds)) return RunVerdict::inconclusive;
+    if (!std::ranges::all_of(report.checks, &CheckRow::holds) ||
+        !std::ranges::all_of(report.figures, &FigureRow::holds))
+        return RunVerdict::inconclusive;
     if (std::ranges::any_of(report.faults, &FaultRow::vacuous)) return RunVerdict::vacuous;
     return RunVerdict::as_expected;
 }

@@ -106,6 +106,7 @@ struct FigureRow {
     scenario::Comparison expected;
     std::int64_t found = 0;
     bool holds = true;
+    bool is_judged = true;  ///< false: nothing was measured, so it does not hold either
 };
 
 /// A figure of this run and of a variant that it is compared with.

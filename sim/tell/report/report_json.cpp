@@ -132,6 +132,7 @@ Json json_of(const Report& report) {
         figure["expected"] = scenario::to_string(row.expected);
         figure["found"] = row.found;
         figure["holds"] = row.holds;
+        if (!row.is_judged) figure["status"] = to_string(Status::not_judged);
         json["expected"].push_back(std::move(figure));
     }
     if (!report.beside.empty()) json["beside"] = Json::array();

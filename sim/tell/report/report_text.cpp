@@ -251,8 +251,12 @@ void add_checks(const Report& report, const Speech& say, bool verbose, ReportPag
                            say(quiet == 1 ? "check" : "checks", "项检查")),
                   Tone::dim);
     for (const FigureRow& row : report.figures)
-        add_result(mark_of(row.holds), name_of(row), row.found,
-                   say.fill("expected {}", "预期 {}", scenario::to_string(row.expected)), page);
+        add_result(row.is_judged ? mark_of(row.holds) : Mark::not_judged, name_of(row), row.found,
+                   say.fill("expected {}{}", "预期 {}{}", scenario::to_string(row.expected),
+                            row.is_judged ? ""
+                                          : say("; not judged, because nothing was measured",
+                                                "；无法判定，因为没有测到数据")),
+                   page);
     for (const std::string& kind : report.not_reached)
         page.line(say.fill("  NO  {} was expected but never happened",
                            "  NO  {} 应当发生，却没有发生", kind),
@@ -365,7 +369,9 @@ std::string to_line(const Report& report, std::string_view language) {
                 say.fill("{} expected {}, found {}", "{} 预期 {}，实际 {}", name_of(row),
                          row.expected ? scenario::to_string(*row.expected) : "0", row.found));
     for (const FigureRow& row : report.figures)
-        if (!row.holds)
+        if (!row.is_judged)
+            reasons.push_back(say.fill("{} was not measured", "{} 没有测到数据", name_of(row)));
+        else if (!row.holds)
             reasons.push_back(say.fill("{} expected {}, found {}", "{} 预期 {}，实际 {}",
                                        name_of(row), scenario::to_string(row.expected), row.found));
     for (const std::string& kind : report.not_reached)
