@@ -256,6 +256,11 @@ private:
             return {guarantee, std::nullopt,
                     say_("{} could not be judged: {}", "{} 无法判定：{}", guarantee,
                          say_.list(unknown))};
+        if (!intake_.other_topics.empty())
+            return {guarantee, std::nullopt,
+                    say_("{} held for {}, but {} has other settings; audit each topic with --topic",
+                         "{} 对 {} 成立，但 {} 的配置不同；请用 --topic 逐个审计", guarantee,
+                         intake_.setup.topic_name, intake_.other_topics.front())};
         if (guarantee == "exactly-once" && is_transactional())
             return {guarantee, true,
                     say_("exactly-once held from topic to topic in every run under {}; it does not "

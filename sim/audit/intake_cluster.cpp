@@ -35,6 +35,19 @@ std::int64_t count_in(const std::optional<config_files::Setting>& setting, std::
     return setting ? scenario::parse_integer(setting->value).value_or(otherwise) : otherwise;
 }
 
+/// Whether `other` keeps records under every fault under which `audited` does.
+bool is_as_safe(const Setup& other, const Setup& audited) {
+    const auto is_at_most = [](const Setup& low, const Setup& high, std::string_view name) {
+        return scenario::parse_integer(low.topic_setting(name)).value_or(INT64_MAX) <=
+               scenario::parse_integer(high.topic_setting(name)).value_or(INT64_MAX);
+    };
+    constexpr std::string_view unclean = "unclean.leader.election.enable";
+    return other.replication_factor >= audited.replication_factor &&
+           is_at_most(audited, other, "min.insync.replicas") &&
+           is_at_most(other, audited, "flush.messages") && is_at_most(other, audited, "flush.ms") &&
+           (other.topic_setting(unclean) != "true" || audited.topic_setting(unclean) == "true");
+}
+
 class ClusterIntake {
 public:
     explicit ClusterIntake(IntakeBuilder& builder)
@@ -172,21 +185,21 @@ private:
     }
 
     void choose_topic() {
-        using Durability = std::tuple<bool, std::int64_t, std::int64_t>;
+        using Durability = std::tuple<bool, bool, std::int64_t, std::int64_t>;
         std::optional<Durability> lowest;
         std::pair<const ConfigFile*, const config_files::Topic*> chosen;
-        std::size_t topics = 0;
+        std::vector<Setup> topics;
         IntakeBuilder scratch(builder_.files, builder_.options);
         for (const ConfigFile& file : builder_.files)
             for (const config_files::Topic& topic : file.topics) {
                 const std::string& wanted = builder_.options.topic;
                 if (topic.name.starts_with("__") || (!wanted.empty() && topic.name != wanted))
                     continue;
-                ++topics;
-                const Setup setup = with_topic(file, topic, scratch);
+                const Setup& setup = topics.emplace_back(with_topic(file, topic, scratch));
                 const std::int64_t min_isr =
                     scenario::parse_integer(setup.topic_setting("min.insync.replicas")).value_or(1);
                 const Durability durability{
+                    setup.replication_factor > 1,
                     setup.topic_setting("unclean.leader.election.enable") != "true",
                     std::min(min_isr, setup.replication_factor), setup.replication_factor};
                 if (lowest && *lowest <= durability) continue;
@@ -195,11 +208,14 @@ private:
             }
         if (!lowest) return use_default_topic();
         setup_ = with_topic(*chosen.first, *chosen.second, builder_);
-        if (topics > 1)
+        for (const Setup& other : topics)
+            if (!is_as_safe(other, setup_))
+                builder_.result.other_topics.push_back(other.topic_name);
+        if (topics.size() > 1)
             builder_.assume(
                 say_("only {}, the least durable of {} topics, is audited; --topic selects another",
                      "只审计 {}，它是 {} 个 topic 中最不可靠的；可用 --topic 另选",
-                     setup_.topic_name, topics));
+                     setup_.topic_name, topics.size()));
         if (setup_.broker.file == nullptr)
             builder_.assume(
                 say_("Kafka's defaults for the brokers, because no file configures them",

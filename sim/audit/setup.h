@@ -79,6 +79,8 @@ struct Intake {
     std::vector<std::string> assumed;
     std::vector<Gap> gaps;
     std::vector<std::string> warnings;
+    /// Topics that are not audited, although the audited one may be safer under some fault.
+    std::vector<std::string> other_topics = {};
 };
 
 /// A later file overrides an earlier one, setting by setting.

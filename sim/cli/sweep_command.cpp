@@ -181,7 +181,7 @@ bool run_shard(const Common& common, const SweepFlags& options, const std::strin
                const SweptScenarios& scenarios, SeedRange seeds, Shard shard, Tally& tally) {
     for (const SweptScenario& scenario : scenarios.list) {
         ScenarioTally& own = tally_of(scenario, tally);
-        if (shard.of > 1) own.add_split({seeds, shard.of});
+        own.add_split({seeds, shard.of});
     }
     {
         Bookkeeper books(common, options, out);
@@ -192,6 +192,12 @@ bool run_shard(const Common& common, const SweepFlags& options, const std::strin
             books.keep(tally);  // a worker ran out of memory: the finished seeds still count
             throw;
         }
+        // Without shards, only an unfinished result has to say which seeds it lacks.
+        for (ScenarioTally& own : tally.scenarios)
+            std::erase_if(own.splits, [&](const SeedSplit& split) {
+                return split.shards == 1 && own.seeds.missing(split.seeds).empty();
+            });
+        tally.needs_all_shards = was_interrupted();
         books.keep(tally);
         if (!books.could_write()) return false;
     }
@@ -221,6 +227,8 @@ int sweep(const Common& common, const SweepFlags& options) {
     if (options.random != options.selection.names.empty())
         return refuse(
             "sweep needs either scenarios (IDs, files or directories) or --random, but not both");
+    if (options.random && (!options.selection.sets.empty() || !options.selection.variant.empty()))
+        report_problem("--set and --variant have no effect with --random");
     const auto chosen = options.seeds ? parse_seeds(*options.seeds) : std::nullopt;
     if (options.seeds && !chosen)
         return refuse(fmt::format("--seeds {}: expected a range, such as 1..1000", *options.seeds));

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <set>
 
 namespace brokerscope::sim::cli {
@@ -19,18 +20,32 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A folder's scenarios: those that lie in it, or a library's, which lie one below. A name that is
-/// no folder stands for itself.
+bool has_scenario_key(const fs::path& path) {
+    std::ifstream file(path);
+    for (std::string line; std::getline(file, line);)
+        if (line.starts_with("scenario:")) return true;
+    return false;
+}
+
+/// The scenarios in a folder and below it. A library also has other YAML files, such as its course.
+/// A name that is no folder stands for itself.
 std::vector<std::string> scenarios_in(const std::string& name) {
     std::error_code error;
     if (!fs::is_directory(name, error)) return {name};
     std::vector<std::string> paths;
     for (const LibraryEntry& entry : list_library(name)) paths.push_back(entry.path);
-    if (!paths.empty()) return paths;
-    for (const auto& entry : fs::directory_iterator(name, error))
-        if (entry.path().extension() == ".yaml" || entry.path().extension() == ".yml")
-            paths.push_back(entry.path().string());
+    const bool is_library = !paths.empty();
+    for (fs::recursive_directory_iterator
+             entry(name, fs::directory_options::skip_permission_denied, error),
+         end;
+         entry != end; entry.increment(error)) {
+        const fs::path& path = entry->path();
+        if ((path.extension() == ".yaml" || path.extension() == ".yml") &&
+            ((!is_library && entry.depth() == 0) || has_scenario_key(path)))
+            paths.push_back(path.string());
+    }
     std::ranges::sort(paths);
+    paths.erase(std::ranges::unique(paths).begin(), paths.end());
     return paths;
 }
 

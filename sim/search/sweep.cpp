@@ -44,7 +44,7 @@ void explain_checks(const Report& report, RunOutcome& outcome) {
         add(row.name, fmt::format("{}{} found {}, {}", row.name, scope, row.found, must));
     }
     for (const FigureRow& row : report.figures)
-        if (!row.holds)
+        if (!row.holds && row.is_judged)
             add(row.name, fmt::format("{} {}, expected {}", row.name, row.found,
                                       scenario::to_string(row.expected)));
     for (const std::string& kind : report.not_reached) add(kind, kind + " did not occur");
@@ -58,6 +58,11 @@ void explain_unjudged(const Report& report, RunOutcome& outcome) {
     for (const CheckRow& row : report.checks) {
         if (row.holds || std::ranges::find(names, row.name) != names.end()) continue;
         if (names.empty()) outcome.example = row.reason.because;
+        names.push_back(row.name);
+    }
+    for (const FigureRow& row : report.figures) {
+        if (row.is_judged || std::ranges::count(names, row.name) > 0) continue;
+        if (names.empty()) outcome.example = "nothing was measured";
         names.push_back(row.name);
     }
     outcome.what = join(names) + " not judged";
@@ -162,7 +167,9 @@ SweptScenario swept(scenario::Scenario scenario, std::string name, std::string r
     for (std::size_t i = 0; i < scenario.faults.size(); ++i)
         swept.faults.push_back(fmt::format("{} {}", i, name_of(scenario.faults[i].action)));
     scenario.seed = 0;  // every seed is the same scenario
-    swept.content = sweep_content(to_yaml(scenario));
+    std::string text = to_yaml(scenario);
+    for (const auto& [variant, other] : scenario.others.by_variant) text += to_yaml(*other);
+    swept.content = sweep_content(text);
     swept.with_seed = [scenario = std::move(scenario)](std::uint64_t seed) {
         scenario::Scenario own = scenario;
         own.seed = seed;

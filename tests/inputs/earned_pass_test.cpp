@@ -1,0 +1,86 @@
+// A command passes only for what it has measured or run.
+
+#include "tests/inputs/command_folder.h"
+
+namespace brokerscope::test {
+namespace {
+
+using testing::HasSubstr;
+
+using EarnedPass = CommandFolder;
+
+TEST_F(EarnedPass, AnElectionAtStartupIsNotReached) {
+    EXPECT_EQ(run("run a.yaml --set 'expect={reaches: [leader.elected]}'").exit, 1);
+    EXPECT_EQ(run("run a.yaml --set 'expect={reaches: [record.sent]}'").exit, 0);
+}
+
+TEST_F(EarnedPass, ALatencyWithoutSamplesIsNotJudged) {
+    const std::string options =
+        R"( a.yaml --set 'expect={metrics: {consume.latency.p99: "<= 1s"}}')";
+    for (const std::string command : {"run", "sweep --seeds 1..2"}) {
+        const Output output = run(command + options);
+        EXPECT_EQ(output.exit, 1);
+        EXPECT_THAT(output.text, HasSubstr("nothing was measured"));
+        EXPECT_THAT(output.text, HasSubstr("verdict: inconclusive"));
+    }
+}
+
+TEST_F(EarnedPass, AllOfNoRecordsIsNotJudged) {
+    EXPECT_THAT(run("run a.yaml --set duration=1s --set settle=none --set "
+                    "clients.shop.send.start=5s --set expect.acked=100%")
+                    .text,
+                HasSubstr("verdict: inconclusive"));
+}
+
+TEST_F(EarnedPass, AVariantCanSetAPartOfItsOwnExpectation) {
+    write("v.yaml", read("a.yaml") + "variants: [{name: v, set: {expect.acked: 9}, expect: {}}]\n");
+    EXPECT_EQ(run("run v.yaml --variant v").exit, 1);
+}
+
+TEST_F(EarnedPass, AnInboxThatExpiresIsNoGuarantee) {
+    EXPECT_THAT(run("run a.yaml --set 'expect={dup-effect: 0}' --set 'clients.billing={consumer: "
+                    "{group.id: g}, subscribe: orders, process: {sink: {sqlite: p, inbox: "
+                    "insert-first, ttl: 1s}}}'")
+                    .text,
+                HasSubstr("not guaranteed, because inbox entries expire"));
+}
+
+TEST_F(EarnedPass, ASweepOfADirectoryRunsEveryScenario) {
+    shell("mkdir -p d/sub && for f in top.yaml sub/b.yaml sub/c.yml; do cp a.yaml d/$f; done");
+    write("d/course.yaml", "modules: []\n");
+    EXPECT_THAT(run("sweep d --seeds 1..1").text, HasSubstr("3 of 3 scenarios"));
+}
+
+TEST_F(EarnedPass, AnInterruptedSweepIsIncomplete) {
+    shell(
+        "brokerscope sweep a.yaml --seeds 1..100000000 --jobs 1 --out part --junit part.xml & "
+        "while kill -0 $! && [ ! -s part ]; do sleep 0.1; done; kill $!; wait");
+    EXPECT_THAT(read("part.xml"), HasSubstr("<failure type=\"incomplete\""));
+    EXPECT_EQ(run("merge part").exit, 1);
+}
+
+TEST_F(EarnedPass, ASweepIsNotResumedAgainstAChangedVariant) {
+    write("c.yaml",
+          read("a.yaml") +
+              "variants: [{name: more, set: {clients.shop.send.count: 5}, expect: {}}]\n");
+    const std::string sweep =
+        "sweep c.yaml --seeds 1..2 --out c.json --set 'expect={compare: [{metric: "
+        "batch.records.p50, variant: more, at.most: 1x}]}'";
+    EXPECT_EQ(run(sweep).exit, 0);
+    shell("sed -i 's/count: 5/count: 6/' c.yaml");
+    EXPECT_THAT(run(sweep).text, HasSubstr("cannot resume"));
+}
+
+TEST_F(EarnedPass, AnAuditDoesNotVouchForAWeakerTopic) {
+    const auto topic = [](const std::string& name, const std::string& more) {
+        return "Topic: " + name + "\tPartitionCount: 1\tReplicationFactor: 3\t" +
+               "Configs: min.insync.replicas=2" + more + "\n";
+    };
+    write("topics.txt", topic("logs", ",flush.messages=1") + topic("payments", ""));
+    const Output output = run("audit topics.txt --faults power --runs 10 --require at-least-once");
+    EXPECT_EQ(output.exit, 1);
+    EXPECT_THAT(output.text, HasSubstr("payments has other settings"));
+}
+
+}  // namespace
+}  // namespace brokerscope::test
