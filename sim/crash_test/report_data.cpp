@@ -118,6 +118,7 @@ std::string to_json(const SearchResult& result, const ReportContext& context) {
               {"reference", Json::array()},
               {"steps", result.steps},
               {"rewound_groups", result.rewound_groups},
+              {"untested_topics", result.untested_topics},
               {"planned", result.planned},
               {"jobs", result.jobs},
               {"seconds", rounded(result.duration)},
@@ -140,7 +141,8 @@ std::string to_junit(const SearchResult& result, const ReportContext& context) {
         } else if (trial.status == TrialStatus::not_reached) {
             suite.add(name, trial.duration, "skipped", "the program did not come to this step");
         } else {
-            const bool fails = trial.status == TrialStatus::failed || trial.has_surplus();
+            const bool fails =
+                trial.status == TrialStatus::failed || trial.has_lasting_difference();
             suite.add(name, trial.duration, fails ? "failure" : "skipped",
                       fmt::format("{}", fmt::join(describe_harm(trial, say), "; ")),
                       to_text(trial, context));
@@ -148,6 +150,8 @@ std::string to_junit(const SearchResult& result, const ReportContext& context) {
     }
     if (result.count(TrialStatus::not_reached) == result.trials.size())
         suite.add("search", result.duration, "error", "no fault was injected");
+    for (const std::string& topic : result.untested_topics)
+        suite.add("topic:" + topic, 0, "error", "the program writes it only while it shuts down");
     return suite.text(result.duration);
 }
 

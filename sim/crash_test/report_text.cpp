@@ -111,6 +111,10 @@ std::string summary_of(const SearchResult& result, const Speech& say) {
         text += say.fill(
             "In {} of them, the program did not come to the step, so there was no fault.\n",
             "其中 {} 个试验里程序没有走到那一步，所以没有故障。\n", missed);
+    for (const std::string& topic : result.untested_topics)
+        text += say.fill(
+            "The program writes to {} only while it shuts down, so no fault tested those writes.\n",
+            "程序只在关闭时写入 {}，所以没有故障测试过这些写入。\n", core::printable(topic));
     if (result.verdict() == SearchVerdict::passed && result.trials.size() < result.planned &&
         !result.is_interrupted)
         text += say("A larger --budget runs the rest.\n", "调大 --budget 可以运行其余的试验。\n");

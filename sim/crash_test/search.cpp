@@ -51,6 +51,10 @@ public:
         result_.reference = reference_.results;
         result_.steps = reference_.outcome.steps.size();
         result_.planned = faults_.size();
+        if (std::ranges::count(reference_.outcome.steps, "Produce", &Step::name) == 0)
+            for (const ReferenceResult& one : reference_.results)
+                if (one.check.is_topic())
+                    result_.untested_topics.emplace_back(one.check.argument());
         result_.rewound_groups = reference_.plan.rewound_groups;
         result_.jobs = jobs_for(reference_, options);
     }
@@ -221,10 +225,11 @@ std::size_t SearchResult::count(TrialStatus status) const {
 SearchVerdict SearchResult::verdict() const {
     if (count(TrialStatus::failed) > 0) return SearchVerdict::failed;
     const bool has_doubt = std::ranges::any_of(trials, [](const TrialResult& trial) {
-        return trial.status == TrialStatus::unconfirmed && trial.has_surplus();
+        return trial.status == TrialStatus::unconfirmed && trial.has_lasting_difference();
     });
-    return has_doubt || count(TrialStatus::passed) == 0 ? SearchVerdict::inconclusive
-                                                        : SearchVerdict::passed;
+    return has_doubt || !untested_topics.empty() || count(TrialStatus::passed) == 0
+               ? SearchVerdict::inconclusive
+               : SearchVerdict::passed;
 }
 
 std::expected<SearchResult, Problem> search(Spec spec, const SearchOptions& options,

@@ -48,6 +48,10 @@ struct TrialResult {
     std::string folder = {};  ///< where it is kept; empty if that was not possible
 
     bool has_surplus() const;
+    /// Whether its results differ in a way that waiting cannot explain.
+    bool has_lasting_difference() const {
+        return has_surplus() || (outcome.has_committed_all && !differences.empty());
+    }
 };
 
 struct ReferenceResult {
@@ -71,6 +75,8 @@ struct SearchResult {
     int jobs = 1;
     Seconds duration = 0;
     bool is_interrupted = false;
+    /// Checked topics that the program writes only while it shuts down, where no fault aims.
+    std::vector<std::string> untested_topics = {};
 
     SearchVerdict verdict() const;
     std::size_t count(TrialStatus status) const;

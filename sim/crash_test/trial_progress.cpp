@@ -129,6 +129,8 @@ std::optional<Ending> Trial::ending_of_trial() {
     });
     const bool has_read = has_read_all();
     const bool has_committed = has_committed_all();
+    // A job says that it is done by exiting. Until then, it may still write duplicates.
+    if (baseline_.is_job && has_read && has_committed && quiet <= patience) return std::nullopt;
     if (is_up && has_read && has_committed && quiet > settle) return Ending::caught_up;
     if (!(has_read && has_committed) && quiet > heartbeat_wait + baseline_.working_gap &&
         restart_after_fatal_error())

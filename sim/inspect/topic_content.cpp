@@ -61,13 +61,31 @@ std::set<core::Offset> aborted_in(const std::vector<core::StoredFile>& segments,
     return aborted;
 }
 
+std::optional<trace::Name> source_of(Run& run, trace::Partition partition) {
+    std::optional<trace::Name> source = run.invariants().leader_of(partition);
+    if (source) return source;
+    std::pair best(core::no_leader_epoch, core::Offset{0});
+    for (const scenario::Broker& broker : run.scenario().cluster.brokers) {
+        const trace::Name* node = run.world().names().find(broker.id);
+        const auto stored =
+            node == nullptr ? std::nullopt : run.invariants().storage_of(partition, *node);
+        if (!stored || stored->log.batches().empty()) continue;
+        if (const std::pair own(stored->log.batches().back().epoch, stored->log.end());
+            own > best) {
+            best = own;
+            source = *node;
+        }
+    }
+    return source;
+}
+
 void read_partition(Run& run, const core::TopicPartition& partition, core::Offset begin,
                     const ContentChoice& choice, std::vector<StoredRecord>& out) {
     const trace::NameTable& names = run.world().names();
     const trace::Name* name = names.find(partition.topic);
     if (name == nullptr) return;
     const trace::Partition traced{*name, partition.partition};
-    const auto leader = run.invariants().leader_of(traced);
+    const auto leader = source_of(run, traced);
     const auto left = leader ? run.invariants().storage_of(traced, *leader) : std::nullopt;
     if (!leader || !left) return;
     begin = std::max(begin, left->log.start());
@@ -76,8 +94,10 @@ void read_partition(Run& run, const core::TopicPartition& partition, core::Offse
     auto segments = stored_files(run.world(), run.world().node(names.text(*leader)), partition);
     std::erase_if(segments, [](const auto& file) { return !file.name.ends_with(".log"); });
     std::ranges::sort(segments, {}, &core::StoredFile::name);
+    core::Offset stable = end;
     const std::set<core::Offset> aborted =
-        choice.reads_committed ? aborted_in(segments, end) : std::set<core::Offset>{};
+        choice.reads_committed ? aborted_in(segments, stable) : std::set<core::Offset>{};
+    if (!choice.includes_open) end = stable;
 
     const auto take = [&](const core::RecordView& record) {
         if (record.offset < begin || record.offset >= end || out.size() >= choice.records_max)

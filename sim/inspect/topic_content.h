@@ -1,5 +1,6 @@
 #pragma once
 // What lies in a topic right now, as consumers would read it, told by the files of its leaders.
+// While a partition has no leader, its most complete replica stands in.
 // Nobody is asked, and nothing in the world changes.
 
 #include "core/base/time.h"
@@ -37,6 +38,7 @@ struct ContentChoice {
     std::map<std::int32_t, core::Offset> from = {};
     /// Omits aborted transactions, and stops at the first open one.
     bool reads_committed = false;
+    bool includes_open = false;  ///< with `reads_committed`: does not stop there
 };
 std::vector<StoredRecord> content_of(Run& run, const scenario::Topic& topic,
                                      const ContentChoice& choice);

@@ -54,17 +54,21 @@ bool GroupWatch::has_records_from(const core::TopicPartition& partition, core::O
     if (answers.size() > answers_max) answers.clear();
     Answer& answer = answers[offset];
     if (answer.high_watermark == end || answer.has_records) return answer.has_records;
-    const ContentChoice first{
+    ContentChoice first{
         .records_max = 1, .from = {{partition.partition, offset}}, .reads_committed = true};
     answer = {end, !content_of(run_, {.name = partition.topic}, first).empty()};
+    first.includes_open = true;
+    answer.has_open =
+        !answer.has_records && !content_of(run_, {.name = partition.topic}, first).empty();
     return answer.has_records;
 }
 
 bool GroupWatch::has_committed_all(const std::string& id, const core::TopicPartition& partition) {
     const auto& offsets = group(id).offsets;
     const auto committed = offsets.find(partition);
-    return !has_records_from(partition,
-                             committed == offsets.end() ? core::Offset{0} : committed->second);
+    const core::Offset offset = committed == offsets.end() ? core::Offset{0} : committed->second;
+    return offset >= high_watermark_of(run_, partition) ||
+           (!has_records_from(partition, offset) && !answers_[partition][offset].has_open);
 }
 
 }  // namespace brokerscope::sim

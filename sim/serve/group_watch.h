@@ -42,6 +42,7 @@ private:
     struct Answer {
         core::Offset high_watermark;
         bool has_records = false;
+        bool has_open = false;  ///< records in or behind an open transaction
     };
     void on_event(const core::trace::Event& event) override;
 

@@ -86,3 +86,20 @@ def test_a_client_library_that_gives_up_is_restarted(command):
 def test_a_step_that_never_comes_is_no_pass(command):
     code, report = command.only("kill-after", "EndTxn", "--", *command.billing, "correct")
     assert (code, report["verdict"]) == (1, "inconclusive")
+
+
+SEND = "echo a | kcat -P -b $KAFKA_BOOTSTRAP_SERVERS -t invoices"
+
+
+def test_a_restarted_job_runs_to_its_end(command):
+    job = f"if [ -e lock ]; then kcat -L -b $KAFKA_BOOTSTRAP_SERVERS; sleep 3; fi; > lock; {SEND}"
+    check = ["--exactly-once", "topic:invoices"]
+    code, report = command.only("kill-after", "Produce", *check, "--", "sh", "-c", job)
+    assert (code, report["verdict"]) == (1, "failed")
+
+
+def test_output_that_is_written_only_at_shutdown_is_no_pass(command):
+    read = "kcat -C -e -b $KAFKA_BOOTSTRAP_SERVERS -t orders"
+    program = f"trap '{SEND}; exit' TERM; {read}; sleep 600 & wait"
+    code, report = command.only("kill-before", "Fetch", "--", "sh", "-c", program)
+    assert (code, report["untested_topics"]) == (1, ["invoices"])

@@ -18,6 +18,7 @@ constexpr std::size_t open_bytes_max = 64 << 20;
 /// As many as a broker knows again (ProducerStateEntry.NUM_BATCHES_TO_RETAIN).
 constexpr std::size_t done_max = 5;
 constexpr std::size_t done_producers_max = 64;
+constexpr std::size_t recent_max = 256;
 
 std::uint64_t hash_of(const std::optional<core::BytesView>& bytes, std::uint64_t seed) {
     return bytes ? core::hash64(*bytes, seed) : core::hash_step(seed, 1);
@@ -103,6 +104,9 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
         batch.contents.add({number, 1, batch.contents.count()});
     }
     if (!read) return std::nullopt;
+    for (std::size_t i = 0; i < doubted_; ++i)
+        if (recent_[i].partition == partition && recent_[i].content == content)
+            repeated_.emplace(recent_[i].first, batch.contents.record_at(0));
     batch.number = next_batch_;
     next_batch_ = trace::BatchNumber{next_batch_.value + 1};
     for (const Keyed& one : made) {
@@ -166,7 +170,13 @@ std::int64_t GuestBatches::recall_record(trace::Partition partition, std::uint64
 void GuestBatches::succeed(const GuestBatch& batch) {
     unconfirmed_.confirm(batch.contents);
     const std::optional<Place> place = place_of(*core::BatchView::parse(batch.records.view()));
-    if (!place) return;
+    if (!place) {
+        recent_.push_back({batch.partition, batch.content, batch.contents.record_at(0)});
+        if (recent_.size() <= recent_max) return;
+        recent_.pop_front();
+        if (doubted_ > 0) --doubted_;
+        return;
+    }
     std::deque<Place>& done = done_[batch.partition];
     done.push_back(*place);
     // A broker remembers the last batches of each producer, and several can share a client.id.

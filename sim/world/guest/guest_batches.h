@@ -47,6 +47,11 @@ public:
     /// library that waits long between two connections comes back with it.
     void give_up(core::Tracer& tracer);
     const UnconfirmedRecords& unconfirmed() const { return unconfirmed_; }
+    /// A client that closes a connection after a timeout may not have read its last responses.
+    void doubt_recent_responses() { doubted_ = recent_.size(); }
+    /// The first record of each acknowledged batch that then came again, and that of its
+    /// repetition.
+    const std::map<std::int64_t, std::int64_t>& repeated() const { return repeated_; }
 
 private:
     /// Where in a producer's sequence a batch stands.
@@ -76,6 +81,14 @@ private:
     /// time.
     std::map<core::trace::Partition, std::multimap<std::uint64_t, std::int64_t>> open_records_;
     UnconfirmedRecords unconfirmed_;
+    struct Acknowledged {
+        core::trace::Partition partition;
+        core::ContentHash content;
+        std::int64_t first = 0;
+    };
+    std::deque<Acknowledged> recent_;  ///< without idempotence, oldest first
+    std::size_t doubted_ = 0;          ///< so many of them came before the end of a connection
+    std::map<std::int64_t, std::int64_t> repeated_;
 };
 
 }  // namespace brokerscope::sim

@@ -343,6 +343,7 @@ void GuestWitness::on_metadata(std::int16_t version, const core::SharedBytes& fr
 
 void GuestWitness::on_closed(GuestLink link) {
     readings_.erase(link);
+    memory_.batches.doubt_recent_responses();
     std::erase_if(ending_, [&](const auto& entry) { return entry.first.link == link; });
     while (true) {
         const auto first = memory_.unanswered.lower_bound({link, INT32_MIN});
