@@ -378,5 +378,19 @@ TEST_F(Explain, LooksPastWhatOnlyHappenedMeanwhile) {
                  {"still adding"});
 }
 
+TEST_F(Explain, TellsWhatStillHeldAtTheEnd) {
+    expect_facts(sample("busy-consumer-cannot-connect.yaml"), {"trying to connect to broker-1"},
+                 {"No fault was needed"});
+    expect_facts(sample("deleted-behind-an-open-transaction.yaml"), {"past an open transaction"},
+                 {"for more members to join"});
+    expect_facts(sample("longer-timeout-changes-the-error.yaml"),
+                 {"more sends fail with other errors"}, {"48 instead of"});
+    expect_facts(sample("crash-long-after-the-loss.yaml"), {"The cause is fault 3"});
+    expect_facts(sample("one-fault-only-masks-another.yaml"),
+                 {"This case comes from fault 1 (a crash of broker-3 at T):"});
+    expect_facts(sample("both-replicas-lose-their-page-cache.yaml"),
+                 {"): broker-2 became the leader after it had lost"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

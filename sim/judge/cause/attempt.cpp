@@ -242,6 +242,12 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
         attempt.value = left;
     }
 
+    if (harm.kind == Harm::Kind::failed_sends) {
+        Harm same = harm;
+        same.others = INT64_MAX;
+        attempt.has_other_errors = measure(same, after) < left;
+        if (attempt.has_other_errors) return attempt;
+    }
     const bool is_excerpt = before.report.verdict == RunVerdict::incomplete &&
                             after.report.verdict == RunVerdict::incomplete;
     if (left * 2 > harm.amount || moves_stall(harm, before, after)) return attempt;

@@ -124,12 +124,13 @@ void delivery_timeout(Draft& d) { be_patient(d, "delivery.timeout.ms", 120'000, 
 void max_block(Draft& d) { be_patient(d, "max.block.ms", 60'000, 600'000); }
 void request_timeout(Draft& d) {
     if (!d.had({"cut", "one-way", "partition", "isolate", "pause", "power-loss", "lose", "hold",
-                "disk.stall"}))
+                "delay", "disk.stall"}))
         return;
     for (const auto& producer : d.producers) d.lower(producer, "request.timeout.ms", 2000);
 }
 void consumer_request_timeout(Draft& d) {
-    if (!d.had({"cut", "one-way", "partition", "isolate", "pause", "power-loss", "lose", "hold"}))
+    if (!d.had({"cut", "one-way", "partition", "isolate", "pause", "power-loss", "lose", "hold",
+                "delay"}))
         return;
     for (const auto& consumer : d.consumers) d.lower_request_timeouts(consumer, 2000);
 }

@@ -6,6 +6,7 @@
 #include "sim/scenario/metric_names.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace brokerscope::sim::cause {
 
@@ -22,18 +23,27 @@ const CheckRow* row_for(const Report& report, std::string_view check, std::strin
     return found;
 }
 
+/// The violations in all rows of a check. Those that several scopes select are listed once.
+std::vector<std::reference_wrapper<const CheckRow::Kind>> kinds_of(const Report& report,
+                                                                   std::string_view check) {
+    const auto identity = [](const CheckRow::Kind& kind) {
+        return std::tie(kind.scope, kind.first.consumer, kind.first.event, kind.first.records);
+    };
+    std::vector<std::reference_wrapper<const CheckRow::Kind>> kinds;
+    for (const CheckRow& row : report.checks) {
+        if (row.name != check) continue;
+        const std::size_t earlier = kinds.size();
+        for (const CheckRow::Kind& kind : row.kinds)
+            if (std::ranges::count(std::span(kinds).first(earlier), identity(kind), identity) == 0)
+                kinds.emplace_back(kind);
+    }
+    return kinds;
+}
+
 /// The violations within the harm's limits: those with its reason, and all of them.
 std::pair<std::int64_t, std::int64_t> count_violations(const Harm& harm, const Report& report) {
-    const CheckRow* row = row_for(report, harm.name, harm.scope);
     std::int64_t same = 0, all = 0;
-    if (row == nullptr) return {same, all};
-    // Rows for named scopes omit the allowed violations in other scopes.
-    const auto by_scope = report.scopes.find(harm.name);
-    if (row->scope && harm.scope.empty() && by_scope != report.scopes.end()) {
-        for (const auto& [scope, count] : by_scope->second) all += count;
-        return {all, all};
-    }
-    for (const auto& kind : row->kinds) {
+    for (const CheckRow::Kind& kind : kinds_of(report, harm.name)) {
         if ((!harm.scope.empty() && kind.scope != harm.scope) ||
             (!harm.who.empty() && kind.first.consumer != harm.who) ||
             (!harm.topic.empty() && topic_of(kind.first.partition) != harm.topic))
@@ -94,23 +104,22 @@ bool finds_too_few(const CheckRow& row, const Report& report) {
 
 void add_violations(const CheckRow& row, const Report& report, std::vector<Harm>& harms) {
     const std::string scope = row.scope.value_or("");
-    const std::size_t first = harms.size();
     for (const auto& kind : row.kinds) {
-        if (!scope.empty() && kind.scope != scope) continue;
         // These checks count per producer, and each producer has its own remedy.
         const bool is_producer = row.name == Check::lost_unheard || row.name == Check::ghost_effect;
         Harm harm{.name = row.name,
-                  .scope = is_producer ? kind.scope : scope,
+                  .scope = is_producer || kind.scope == scope ? kind.scope : "",
                   .who = kind.first.consumer,
                   .topic = std::string(topic_of(kind.first.partition)),
                   .reason = kind.promise.because,
                   .fails_run = !row.holds && (row.expected || kind.promise.given),
                   .example = kind.first};
-        const bool is_known =
-            std::ranges::any_of(std::span(harms).subspan(first), [&](const Harm& other) {
-                return other.scope == harm.scope && other.who == harm.who &&
-                       other.topic == harm.topic && other.reason == harm.reason;
-            });
+        const bool is_known = std::ranges::any_of(harms, [&](const Harm& other) {
+            return other.kind == harm.kind && other.name == harm.name &&
+                   other.fails_run >= harm.fails_run && other.scope == harm.scope &&
+                   other.who == harm.who && other.topic == harm.topic &&
+                   other.reason == harm.reason;
+        });
         if (is_known) continue;
         const auto [same, all] = count_violations(harm, report);
         harm.amount = same;
@@ -205,7 +214,7 @@ std::vector<Harm> harms_of(const Outcome& outcome) {
                 {.kind = Harm::Kind::invariant, .name = row.name, .fails_run = !row.allowed});
     add_checks(report, harms);
     for (const FigureRow& row : report.figures)
-        if (!row.holds)
+        if (!row.holds && row.is_judged)
             harms.push_back({.kind = Harm::Kind::figure,
                              .name = row.name,
                              .scope = row.scope,
@@ -281,18 +290,18 @@ bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& ou
             return client == harm.who && (harm.reason.empty() || error == harm.reason) &&
                    std::ranges::count(failed.second, number) > 0;
         });
-    const CheckRow* row = row_for(outcome.report, harm.name, harm.scope);
-    if (row == nullptr) return false;
-    return std::ranges::any_of(row->kinds, [&](const CheckRow::Kind& kind) {
-        if (kind.first.consumer != example.consumer ||
-            topic_of(kind.first.partition) != topic_of(example.partition) ||
-            (has_specific_reason(harm) && kind.promise.because != harm.reason &&
-             (!example.event || kind.first.event != example.event)))
-            return false;
-        const std::string first = label_of(kind.first);
-        return first == label || std::ranges::is_permutation(kind.first.records, example.records) ||
-               (first.starts_with(sender) && std::ranges::count(kind.numbers, number) > 0);
-    });
+    return std::ranges::any_of(
+        kinds_of(outcome.report, harm.name), [&](const CheckRow::Kind& kind) {
+            if (kind.first.consumer != example.consumer ||
+                topic_of(kind.first.partition) != topic_of(example.partition) ||
+                (has_specific_reason(harm) && kind.promise.because != harm.reason &&
+                 (!example.event || kind.first.event != example.event)))
+                return false;
+            const std::string first = label_of(kind.first);
+            return first == label ||
+                   std::ranges::is_permutation(kind.first.records, example.records) ||
+                   (first.starts_with(sender) && std::ranges::count(kind.numbers, number) > 0);
+        });
 }
 
 std::int64_t value_of(const Harm& harm, const Outcome& outcome) {

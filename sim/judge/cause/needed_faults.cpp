@@ -81,12 +81,10 @@ bool is_endless_too(const Outcome& outcome, const Stall& stall) {
 bool has_stall(const Outcome& outcome, const Stall& stall) {
     return is_endless_too(outcome, stall) ||
            std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
-               // A run reports one stall per group, although all its partitions may stall together.
-               return other.name == stall.name &&
-                      (other.partition == stall.partition ||
-                       stall.subject == Stall::Subject::group) &&
-                      std::min(other.to, stall.to) - std::max(other.from, stall.from) >=
-                          stall.length() / 2;
+               const auto same = other.by_partition.find(stall.partition);
+               if (other.name != stall.name || same == other.by_partition.end()) return false;
+               const auto [from, to] = same->second;
+               return std::min(to, stall.to) - std::max(from, stall.from) >= stall.length() / 2;
            });
 }
 

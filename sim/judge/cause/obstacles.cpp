@@ -16,7 +16,8 @@ public:
 
     Waits at(core::Instant time) {
         time_ = time;
-        Waits found = of_subject();
+        Waits found = of_unstable_record();
+        if (found.empty()) found = of_subject();
         const bool is_group = stall_.subject == Stall::Subject::group;
         const trace::Name holder = is_group ? holder_in(now_.group(subject_)) : subject_;
         for (const scenario::Client& client : scenario_.clients) {
@@ -36,6 +37,20 @@ private:
             case Stall::Subject::consumer: return of_consumer(subject_);
             case Stall::Subject::producer: return of_producer(subject_);
             case Stall::Subject::partition: return of_writes();
+        }
+        return {};
+    }
+
+    /// While the record is behind an open transaction, the state of the group does not matter.
+    Waits of_unstable_record() {
+        if (!stall_.offset || *stall_.offset < now_.log(partition_).lso) return {};
+        for (const scenario::Client& client : scenario_.clients) {
+            if (!client.consumer ||
+                (client.id != stall_.name && client.consumer->group() != stall_.name))
+                continue;
+            Waits held = of_stable_offset(now_.name(client.id));
+            for (Wait& one : held) one.who = stall_.name;
+            return held;
         }
         return {};
     }
@@ -122,6 +137,9 @@ private:
         const bool is_at_lso =
             cursor != cursors.end() && cursor->second.polled + 1 >= now_.log(partition_).lso;
         if (is_at_lso) append(found, of_stable_offset(consumer));
+        // Work on other partitions does not keep it from looking up its position in this one.
+        if (found.empty() && cursor == cursors.end() && !now_.node(consumer).jobs.empty())
+            found = of_connection(consumer);
         if (found.empty()) found = of_work(subject_, consumer);
         if (found.empty()) found = of_consumer_response(consumer);
         if (found.empty()) found = of_stable_offset(consumer);

@@ -51,6 +51,8 @@ struct Attempt {
     std::vector<Cost> costs;
     std::vector<SideEffect> side_effects;
     std::string subject = {};  ///< the client or topic that `reason` is about
+    /// `value` includes sends that now fail with another error.
+    bool has_other_errors = false;
 };
 
 struct Preventions {

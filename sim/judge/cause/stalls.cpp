@@ -38,8 +38,11 @@ public:
         const auto add = [&](Stall::Subject subject, const std::string& name,
                              const std::string& partition, Clock clock) {
             set(clock, false, false);
-            if (clock.longest.length() <= longest[{subject, name}].length()) return;
-            Stall& stall = longest[{subject, name}] = clock.longest;
+            Stall& stall = longest[{subject, name}];
+            stall.by_partition[partition] = {clock.longest.from, clock.longest.to};
+            if (clock.longest.length() <= stall.length()) return;
+            clock.longest.by_partition = std::move(stall.by_partition);
+            stall = std::move(clock.longest);
             stall.subject = subject;
             stall.name = name;
             stall.partition = partition;

@@ -6,6 +6,7 @@
 #include "sim/scenario/scenario.h"
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -28,6 +29,10 @@ struct Stall {
     trace::EventId first = trace::no_event;  ///< the last progress, or the arrival of work
     trace::EventId last = trace::no_event;   ///< the event that ended the stall
     bool recovered = false;  ///< progress ended it; false: the work was dropped, or the run ended
+
+    /// The longest stall of the same subject in each partition.
+    std::map<std::string, std::pair<core::Instant, core::Instant>> by_partition = {};
+    std::optional<core::Offset> offset = std::nullopt;  ///< if it waits for one record
 
     core::Duration length() const { return to - from; }
 };
@@ -111,8 +116,8 @@ struct Wait {
 };
 
 /// Who waited for whom during `stall`, longest wait first. Empty if the trace shows no obstacle.
-/// Only `subject`, `name`, `partition`, `from` and `to` are read, so any interval can be asked
-/// about, such as the life of a batch that failed.
+/// Only `subject`, `name`, `partition`, `offset`, `from` and `to` are read, so any interval can be
+/// asked about, such as the life of a batch that failed.
 std::vector<Wait> find_waits(TraceReader& reader, const scenario::Scenario& scenario,
                              const Stall& stall);
 

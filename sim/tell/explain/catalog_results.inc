@@ -19,8 +19,8 @@ MESSAGE(head_lost_effect,
 MESSAGE(head_lost_silent, "{record} was lost, and no application saw an error",
     "{record} 丢失了，没有任何应用看到错误")
 MESSAGE(head_lost_unheard,
-    "{record} is in no log, and {sender} neither called send() again nor reported a failure",
-    "{record} 不在任何日志中，而 {sender} 既没有再次调用 send()，也没有报告失败")
+    "{record} is in no log, and {sender} never reported a failure",
+    "{record} 不在任何日志中，而 {sender} 从未报告失败")
 MESSAGE(head_unreadable_unheard,
     "{record} cannot be read from {partition}, and {sender} neither called send() again nor "
     "reported a failure",
@@ -387,6 +387,9 @@ MESSAGE(tried_shifts,
     "With {change}, {measure} is {after} instead of {before}, but that rerun still has long waits"
     " or unfinished work",
     "改用 {change} 后，{measure} 是 {after} 而不是 {before}，但这次重新运行仍有长时间的等待或未完成的工作")
+MESSAGE(tried_other_errors,
+    "With {change}, more sends fail with other errors",
+    "改用 {change} 后，更多发送因其他错误而失败")
 MESSAGE(tried_on_deleted_topic,
     "A fault deletes topic {topic}, and its own settings apply only until then",
     "有故障会删除主题 {topic}，它自己的配置只在此之前有效")

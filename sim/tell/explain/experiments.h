@@ -72,6 +72,7 @@ private:
     bool prefer_acting_set();
     bool prefer_involved(cause::Lab& lab);
     bool drop_late_faults();
+    bool keep_cited(cause::Lab& lab);
     bool drop_amplifiers(cause::Lab& lab);
     bool is_in_facts(const cause::Change& change) const;
     std::string best_fix() const;

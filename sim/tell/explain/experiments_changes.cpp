@@ -1,6 +1,7 @@
 // Reports the reruns with changed settings: the best fix, and all that was tried.
 #include "sim/tell/explain/experiments.h"
 
+#include "sim/judge/guarantee/because.h"
 #include "sim/scenario/check_table.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/tell/explain/contains.h"
@@ -153,7 +154,9 @@ std::string Experiments::best_fix() const {
             const bool adds_failures =
                 contains(one.costs, cause::Cost::Kind::failed_sends, &cause::Cost::kind);
             return std::tuple(!one.side_effects.empty(), adds_failures && !one.guaranteed,
-                              one.change.variant.has_value(), !is_in_facts(one.change));
+                              one.change.variant.has_value(),
+                              adds_failures && harm_.reason == because::acks_zero,
+                              !is_in_facts(one.change));
         });
     // Almost any change can move a request out of a fault's way. The timeout is the better advice.
     for (const cause::Attempt& other : preventions_.others)
@@ -268,7 +271,10 @@ std::vector<Sentence> Experiments::change_sentences() const {
             case Result::avoids_work: add(Message::tried_avoids_work, arguments); break;
             case Result::reduces: add(Message::tried_reduces, arguments); break;
             case Result::does_not_help:
-                if (harm_.kind == cause::Harm::Kind::figure || attempt.value >= before - before / 5)
+                if (attempt.has_other_errors)
+                    add(Message::tried_other_errors, arguments);
+                else if (harm_.kind == cause::Harm::Kind::figure ||
+                         attempt.value >= before - before / 5)
                     useless.push_back(describe(attempt.change));
                 else
                     add(attempt.value * 2 > before ? Message::tried_reduces : Message::tried_shifts,

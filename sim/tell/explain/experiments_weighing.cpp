@@ -91,11 +91,17 @@ bool Experiments::prefer_acting_set() {
     };
     const auto fit = [&](const std::vector<std::int32_t>& faults,
                          const std::vector<std::int32_t>& others) {
-        return std::pair(
+        return std::tuple(
             std::ranges::none_of(faults, [&](std::int32_t fault) { return is_late(fault); }),
-            std::ranges::any_of(faults, [&](std::int32_t fault) {
-                return (contains(involved_, fault) || is_election(fault)) &&
-                       !contains(others, fault);
+            std::ranges::any_of(faults,
+                                [&](std::int32_t fault) {
+                                    return (contains(involved_, fault) || is_election(fault)) &&
+                                           !contains(others, fault);
+                                }),
+            std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
+                // Without a fault that had no part in this run, the count stays exactly the same.
+                return !harm_.stall && contains(faults, one.fault) &&
+                       !contains(others, one.fault) && one.without != value_before();
             }));
     };
     for (const cause::FaultRole& one : needed_.faults)
@@ -173,6 +179,21 @@ bool Experiments::drop_amplifiers(cause::Lab& lab) {
     return has_amplifiers_ = true;
 }
 
+/// A fault can look needed only because it keeps another one from changing the run.
+bool Experiments::keep_cited(cause::Lab& lab) {
+    std::vector<std::int32_t> cited = own();
+    cause::Harm same = excerpt_ ? excerpt_->harm : harm_;
+    same.example = needed_.example;
+    same.amount = 1;
+    if (harm_.name == Check::lost_acked || !same.example ||
+        std::erase_if(cited, [&](std::int32_t fault) { return !contains(involved_, fault); }) ==
+            0 ||
+        cited.empty() || !cause::faults_suffice(lab, same, cited))
+        return false;
+    needed_.example_faults = std::move(cited);
+    return true;
+}
+
 bool Experiments::weigh(const std::vector<Fact>& facts) {
     for (const Fact& fact : facts) {
         facts_text_ += fact.statement.text;
@@ -194,8 +215,9 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
     cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
                    excerpt_ ? excerpt_->outcome : findings_.outcome,
                    cause::Lab::default_budget / 3);
-    if (!own().empty()) return drop_bystanders() || drop_amplifiers(lab);
+    if (!own().empty()) return drop_bystanders() || drop_amplifiers(lab) || keep_cited(lab);
     if (prefer_acting_set() || drop_late_faults() || prefer_involved(lab)) {
+        drop_late_faults();
         drop_amplifiers(lab);
         return true;
     }

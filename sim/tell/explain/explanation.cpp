@@ -158,6 +158,12 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
             --wait.weight;
     }
     const Place start = waits.empty() ? 0 : waits.front().place;
+    // What delayed the write does not explain why the record was never consumed.
+    if (subject.focus.aspects == aspect::delayed && !subject.focus.consumer.empty())
+        for (Fact& fact : facts)
+            if (fact.place < start &&
+                std::holds_alternative<trace::ProduceAnswered>(what_.reader.at(fact.place).payload))
+                fact.weight = 1;
     const auto before =
         std::ranges::find_if(facts, [&](const Fact& fact) { return fact.place > start; });
     facts.insert(before, waits.begin(), waits.end());
@@ -368,12 +374,18 @@ void Explainer::tell_harm(const cause::Harm& harm) {
             subject.focus.irrelevant_faults.insert(one.fault);
     std::vector<Fact> facts = tell_story(subject);
     if (experiments.weigh(facts)) {
-        const std::vector<std::int32_t> kept = experiments.blamed();
+        const std::vector<std::int32_t> kept =
+            experiments.own().empty() ? experiments.blamed() : experiments.own();
         subject.focus.needed_faults = {kept.begin(), kept.end()};
         for (const std::int32_t fault : kept) subject.focus.irrelevant_faults.erase(fault);
         facts = tell_story(subject);
     }
     experiments.try_changes();
+    if (harm.reason == because::members_differ || harm.reason == because::concurrent_calls ||
+        (facts.empty() && harm.reason == because::dead_letters)) {
+        const std::string reason = in_words({.because = harm.reason}, words_.language);
+        facts.push_back({.weight = 3, .statement = {reason, reason}});
+    }
     if (!facts.empty() && is_mechanism(harm.reason))
         facts.push_back({.weight = 3,
                          .statement = words_.state(

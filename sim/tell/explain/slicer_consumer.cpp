@@ -184,7 +184,7 @@ void Slicer::note_inbox(core::Duration since_first) {
     if (client == nullptr || !client->consumer) return;
     const scenario::Sink sink = client->consumer->process.sink.value_or(scenario::Sink{});
     if (sink.inbox != scenario::Sink::Inbox::none && sink.ttl && since_first >= *sink.ttl)
-        note(aspect::reread | aspect::rewritten, 3, Message::fact_inbox_expired,
+        note(aspect::reread | aspect::rewritten, Fact::weight_max, Message::fact_inbox_expired,
              {{"ttl", scenario::to_string(*sink.ttl)}});
     else if (sink.inbox == scenario::Sink::Inbox::check_first)
         note(aspect::reread | aspect::rewritten, 3, Message::fact_inbox_checked_first);

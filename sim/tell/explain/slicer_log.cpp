@@ -421,8 +421,12 @@ void Slicer::on(const trace::LeaderElected& fact) {
          words_.broker(fact.leader));
     if (is_from_elr) steps_.back().sentence.text += words_.say(Message::word_from_elr);
     const bool is_written = progress_.empty() || progress_.front().first_write.has_value();
+    const bool is_lost_anyway =
+        !progress_.empty() &&
+        std::ranges::all_of(progress_.front().replicas,
+                            [&](const Replica& one) { return lost_unsynced_.contains(one.node); });
     if (fact.unclean && is_written && slice_.trail.replicas[fact.partition].size() > 1)
-        note(aspect::erased, 3, Message::fact_elected_unclean, arguments);
+        note(aspect::erased, is_lost_anyway ? 2 : 3, Message::fact_elected_unclean, arguments);
 }
 
 void Slicer::on(const trace::IsrShrunk& fact) {

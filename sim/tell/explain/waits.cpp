@@ -324,7 +324,8 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
     // back.
     bool is_late_start = may_need_faults;
     std::optional<core::Instant> started;
-    core::Instant last_write;
+    core::Instant last_write;  // that became visible
+    core::Offset visible{0};
     for (Place place = 0; place < reader.size(); ++place) {
         const trace::Event& event = reader.at(place);
         wait.to = event.time;
@@ -334,10 +335,12 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
         const bool is_long = wait.length() >= core::seconds(1);
         // A consumer is not late for a record that is not in the log yet.
         if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload);
-            batch && batch->role == trace::Role::leader && batch->partition == at.partition) {
-            last_write = event.time;
-            if (batch->base_offset <= at.offset) wait.from = event.time;
-        }
+            batch && batch->role == trace::Role::leader && batch->partition == at.partition &&
+            batch->base_offset <= at.offset)
+            wait.from = event.time;
+        if (const auto* end = std::get_if<trace::HwAdvanced>(&event.payload);
+            end && end->partition == at.partition && end->hw > visible)
+            std::tie(visible, last_write) = std::tie(end->hw, event.time);
         // After an offset reset, it no longer matters when the group starts.
         if (const auto* commit = std::get_if<trace::OffsetsCommitted>(&event.payload);
             commit && commit->partition == at.partition && commit->offset > at.offset &&
@@ -356,8 +359,10 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
             is_late_start = false;
         }
         const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);
-        if (start && start->partition == at.partition && start->log_start_offset > at.offset)
+        if (start && start->partition == at.partition && start->log_start_offset > at.offset) {
+            wait.offset = at.offset;
             return is_long ? std::optional(wait) : std::nullopt;
+        }
     }
     return std::nullopt;
 }
