@@ -271,8 +271,18 @@ int merge(const Common& common, const std::vector<std::string>& files, const std
           const std::string& junit) {
     Tally sum{.needs_all_shards = true};
     for (const std::string& file : files) {
-        const auto tally = read_tally_file(file);
+        auto tally = read_tally_file(file);
         if (!tally) return exit_bad_input;
+        // A sweep without shards may be meant to run until it is stopped. Its seeds count as they
+        // are.
+        std::size_t unfinished = 0;
+        for (ScenarioTally& scenario : tally->scenarios)
+            unfinished += std::erase_if(scenario.splits,
+                                        [](const SeedSplit& split) { return split.shards == 1; });
+        if (unfinished > 0)
+            report_problem(fmt::format(
+                "{}: the sweep is unfinished; the verdict covers only the seeds that have run",
+                file));
         if (const auto added = sum.add(*tally); !added)
             return refuse(fmt::format("{}: {}", file, added.error()));
     }
