@@ -21,6 +21,7 @@ struct FaultRow {
     std::int64_t connections = 0;
     /// The first event that the fault caused, beyond fault.* and message.*: a change of state.
     std::optional<core::trace::EventId> first_effect;
+    bool is_cut_short = false;  ///< the run settled before its `for` or `until` had ended it
 
     bool vacuous() const { return fired == 0 || messages + bytes + processes + connections == 0; }
 };

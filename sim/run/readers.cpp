@@ -1,5 +1,6 @@
 #include "sim/run/readers.h"
 
+#include "core/base/corrections.h"
 #include "sim/events/dispatch.h"
 #include "sim/scenario/transactions.h"
 
@@ -29,6 +30,8 @@ Readers::Readers(const scenario::Scenario& scenario, trace::NameTable& names,
         if (reads_apart) scopes_.emplace_back();
         scopes_[consumer.reading_scope].reads_committed |= scenario::reads_committed(client);
         consumer_of_node_[node] = i;
+        consumer.commits_resets = !client.profile.starts_with("librdkafka") ||
+                                  !core::is_corrected(scenario.cluster.fixes);
         for (const std::string& topic : client.consumer->subscribe)
             consumer.subscribed.insert(names.intern(topic));
         for (const core::TopicPartition& partition : client.consumer->assign)
@@ -143,8 +146,12 @@ void Readers::on(const trace::Event&, const trace::LsoChanged& fact) {
 }
 
 void Readers::on(const trace::Event& event, const trace::PositionReset& fact) {
-    update(event.node, fact.partition,
-           [&](Progress& progress, trace::Name member) { progress.reader.reset(member, fact.to); });
+    update(event.node, fact.partition, [&](Progress& progress, trace::Name member) {
+        progress.reader.reset(member, fact.to);
+        if (!consumers_.at(consumer_of_node_.at(event.node)).commits_resets &&
+            !progress.before_skip && fact.from >= core::Offset{0} && fact.from < fact.to)
+            progress.before_skip = fact.from;
+    });
 }
 
 void Readers::on(const trace::Event& event, const trace::PartitionAcquired& fact) {

@@ -64,6 +64,8 @@ private:
         std::size_t reading_scope = 0;
         std::set<core::trace::Name> subscribed;
         std::set<core::trace::Partition> assigned;
+        bool commits_resets =
+            true;  ///< librdkafka commits only the offsets of records that it returns
     };
 
     /// Calls `apply(progress, member)` for each scope of the consumer on `node`. `member` is empty

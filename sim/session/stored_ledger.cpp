@@ -1,12 +1,16 @@
 #include "sim/session/stored_ledger.h"
 
+#include "sim/scenario/fault_end.h"
+
 namespace brokerscope::sim {
 
 StoredLedger::StoredLedger(const scenario::Scenario& scenario) {
-    for (const scenario::Fault& fault : scenario.faults)
+    for (const scenario::Fault& fault : scenario.faults) {
         rows_.push_back({.fault = static_cast<std::int32_t>(rows_.size()),
                          .id = fault.id,
                          .action = std::string(scenario::name_of(fault.action))});
+        has_own_end_.push_back(scenario::has_own_end(fault));
+    }
 }
 
 void StoredLedger::on_event(const trace::Event& event) {
@@ -40,6 +44,8 @@ std::vector<FaultRow> StoredLedger::rows() const {
     std::vector<FaultRow> rows = rows_;
     for (FaultRow& row : rows) {
         row.first_effect = consequences_.first(row.fault);
+        row.is_cut_short = consequences_.was_lifted(row.fault) &&
+                           has_own_end_[static_cast<std::size_t>(row.fault)];
         // An election touches nothing that an event names: what came of it shows that it did.
         if (row.vacuous() && row.fired > 0 && row.first_effect) row.processes = 1;
     }

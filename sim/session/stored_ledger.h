@@ -20,6 +20,7 @@ public:
 
 private:
     std::vector<FaultRow> rows_;
+    std::vector<bool> has_own_end_;
     Consequences consequences_;
     /// What a fault touches is a message that was sent or has arrived just now.
     std::pair<trace::MessageId, trace::EventId> last_message_{{}, trace::no_event};

@@ -45,6 +45,51 @@ TEST_F(EarnedPass, AnInboxThatExpiresIsNoGuarantee) {
                 HasSubstr("not guaranteed, because inbox entries expire"));
 }
 
+TEST_F(EarnedPass, ALossThatAnEarlierFaultOverrulesIsVacuous) {
+    const std::string when = "{when: {message.sent: {api: Produce, kind: request}}, do: ";
+    EXPECT_THAT(
+        run("run a.yaml --set 'faults=[" + when + "{delay: {by: 1ms}}}, " + when + "lose}]'").text,
+        HasSubstr("verdict: vacuous"));
+}
+
+TEST_F(EarnedPass, AFaultThatSettlingEndsIsMarked) {
+    const std::string command = "run a.yaml --set 'faults=[{at: 1s, do: {pause: broker-1}, ";
+    EXPECT_THAT(run(command + "for: 1s}]'").text, testing::Not(HasSubstr("cut short")));
+    EXPECT_THAT(run(command + "until: {topic.deleted: {}}}]'").text, HasSubstr("cut short"));
+}
+
+TEST_F(EarnedPass, AnOutboxRetriesASendThatTimesOut) {
+    write("o.yaml", R"(scenario: o
+title: O
+cluster: {brokers: 1, topics: {orders: {}}}
+clients:
+  shop:
+    producer: {max.block.ms: 500}
+    send: {topic: orders, count: 3}
+    database: {orders: {write: outbox}}
+faults: [{at: 0s, do: {isolate: shop}, for: 3s}]
+expect: {ghost-effect: 0, acked: 3}
+)");
+    EXPECT_EQ(run("run o.yaml").exit, 0);
+}
+
+TEST_F(EarnedPass, EachWitnessHasItsOwnReasonAndPartition) {
+    const std::string samples = "run " BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/explain/";
+    EXPECT_THAT(run(samples + "losses-for-two-reasons.yaml").text,
+                testing::ContainsRegex("shop/[0-9]+ +#[0-9]+ +.[0-9]+ of this kind: acks=0"));
+    EXPECT_THAT(run(samples + "inputs-in-two-partitions.yaml").text,
+                testing::ContainsRegex("at offset [0-9]+ and [a-z]+/[0-9] at offset"));
+}
+
+TEST_F(EarnedPass, ARunEndsWhenItsWorkIsDone) {
+    for (const std::string name : {"librdkafka-commits-no-reset", "power-loss-during-a-shutdown"}) {
+        const Output output =
+            run("run " BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/explain/" + name + ".yaml");
+        EXPECT_EQ(output.exit, 0);
+        EXPECT_THAT(output.text, testing::Not(HasSubstr("still activity")));
+    }
+}
+
 TEST_F(EarnedPass, ASweepOfADirectoryRunsEveryScenario) {
     shell("mkdir -p d/sub && for f in top.yaml sub/b.yaml sub/c.yml; do cp a.yaml d/$f; done");
     write("d/course.yaml", "modules: []\n");
@@ -56,16 +101,18 @@ TEST_F(EarnedPass, AnInterruptedSweepIsIncomplete) {
         "brokerscope sweep a.yaml --seeds 1..100000000 --jobs 1 --out part --junit part.xml & "
         "while kill -0 $! && [ ! -s part ]; do sleep 0.1; done; kill $!; wait");
     EXPECT_THAT(read("part.xml"), HasSubstr("<failure type=\"incomplete\""));
-    EXPECT_EQ(run("merge part").exit, 1);
+    EXPECT_THAT(run("merge part").text, HasSubstr("part: the sweep is unfinished"));
 }
 
 TEST_F(EarnedPass, ASweepIsNotResumedAgainstAChangedVariant) {
-    write("c.yaml",
-          read("a.yaml") +
-              "variants: [{name: more, set: {clients.shop.send.count: 5}, expect: {}}]\n");
-    const std::string sweep =
-        "sweep c.yaml --seeds 1..2 --out c.json --set 'expect={compare: [{metric: "
-        "batch.records.p50, variant: more, at.most: 1x}]}'";
+    write("c.yaml", R"(scenario: c
+title: C
+cluster: {brokers: 1, topics: {orders: {}}}
+clients: {shop: {producer: {}, send: {topic: orders, count: 3}}}
+expect: {compare: [{metric: batch.records.p50, variant: more, at.most: 1x}]}
+variants: [{name: more, set: {clients.shop.send.count: 5}, expect: {}}]
+)");
+    const std::string sweep = "sweep c.yaml --seeds 1..2 --out c.json";
     EXPECT_EQ(run(sweep).exit, 0);
     shell("sed -i 's/count: 5/count: 6/' c.yaml");
     EXPECT_THAT(run(sweep).text, HasSubstr("cannot resume"));

@@ -134,6 +134,7 @@ public:
         position_ = progress == nullptr ? core::Offset{0} : progress->reader.position;
         settled_ =
             progress != nullptr && scope_.rule.is_group ? progress->reader.committed : position_;
+        if (progress != nullptr) settled_ = std::max(settled_, restart_at_end(*progress));
         // Deleted records can come back with a leader that had not yet heard of the deletion.
         std::set<std::pair<core::Offset, RecordSlot>> deleted;
         evidence_.for_each_let_go(partition, [&](const LogEntry& entry) {
@@ -181,6 +182,16 @@ private:
             for (const PositionReset& reset : progress->resets)
                 if (reset.to >= core::Offset{0}) lowest = std::min(lowest, reset.to);
         return lowest;
+    }
+
+    /// Where auto.offset.reset=latest started the last reader, which skips what an earlier one left
+    /// unfinished. -1 if it started in another way.
+    core::Offset restart_at_end(const ScopeState::PartitionProgress& progress) const {
+        if (progress.resets.empty()) return core::Offset{-1};
+        const PositionReset& last = progress.resets.back();
+        const bool is_restart =
+            last.from < core::Offset{0} && evidence_.names.text(last.policy) == "latest";
+        return is_restart ? last.to : core::Offset{-1};
     }
 
     /// A group whose members do different work has one scope for delivery, and one for each effect.

@@ -111,6 +111,9 @@ private:
                     : "?");
         if (witness.partition != core::FlatMap::none)
             seen.partition = partition_name(witness.partition);
+        if (witness.earlier_partition != core::FlatMap::none &&
+            witness.earlier_partition != witness.partition)
+            seen.first_partition = partition_name(witness.earlier_partition);
         for (const core::Offset offset : witness.offsets) seen.offsets.push_back(offset.value);
         if (witness.event != trace::no_event) seen.event = witness.event.value;
         return seen;

@@ -76,6 +76,8 @@ struct CheckRow {
         std::vector<std::int64_t> offsets;
         std::optional<std::uint64_t> event;
         std::string consumer;  ///< the group, or the consumer without one; empty: none
+        /// Of the first of two records or duplicates, if that is not `partition`.
+        std::string first_partition = {};
     };
     std::vector<Seen> witnesses;
 

@@ -18,6 +18,7 @@ Json json_of(const CheckRow::Seen& seen) {
     if (seen.records.size() > 1) witness["records"] = seen.records;
     if (!seen.partition.empty()) witness["partition"] = seen.partition;
     if (!seen.offsets.empty()) witness["offsets"] = seen.offsets;
+    if (!seen.first_partition.empty()) witness["first_partition"] = seen.first_partition;
     if (seen.event) witness["event"] = *seen.event;
     if (!seen.consumer.empty()) witness["consumer"] = seen.consumer;
     return witness;
@@ -107,6 +108,7 @@ Json json_of(const FaultRow& row) {
     json["action"] = row.action;
     json["fired"] = row.fired;
     json["touched"] = std::move(touched);
+    if (row.is_cut_short) json["cut_short"] = true;
     json["first_effect"] = row.first_effect ? Json(row.first_effect->value) : Json(nullptr);
     return json;
 }

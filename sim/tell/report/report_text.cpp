@@ -142,6 +142,10 @@ void add_faults(const Report& report, const Speech& say, ReportPage& page) {
             page.line(say.fill("{}, affected nothing", "{}，什么也没影响到", fired), Tone::bad);
         else
             page.line(say.fill("{}, affected {}", "{}，影响 {}", fired, touched));
+        if (row.is_cut_short)
+            page.line(say("    cut short: the run settled before its `for` or `until` was reached",
+                          "    提前结束：还没到 `for` 或 `until`，运行就进入了收尾阶段"),
+                      Tone::bad);
     }
 }
 
@@ -149,7 +153,11 @@ std::string witness_text(const CheckRow::Seen& seen, const Speech& say) {
     std::string text;
     for (const std::string& record : seen.records)
         text += fmt::format("{}{}", text.empty() ? "" : say(" and ", " 和 "), record);
-    if (!seen.offsets.empty()) {
+    if (!seen.first_partition.empty() && seen.offsets.size() == 2) {
+        text += say.fill(" in {} at offset {} and {} at offset {}",
+                         "，位于 {} 的偏移量 {} 和 {} 的偏移量 {}", seen.first_partition,
+                         seen.offsets.front(), seen.partition, seen.offsets.back());
+    } else if (!seen.offsets.empty()) {
         std::string offsets;
         for (const std::int64_t offset : seen.offsets)
             offsets += fmt::format("{}{}", offsets.empty() ? "" : ", ", offset);
@@ -195,10 +203,31 @@ std::string standard_of(const CheckRow& row, const Speech& say) {
     return before + say.fill("guaranteed: {}", "有保证：{}", say.reason(row.promise));
 }
 
+/// If violations are allowed for different reasons, shows one for each, and returns true.
+bool add_reasons(const CheckRow& row, const Speech& say, ReportPage& page) {
+    std::vector<std::pair<const CheckRow::Kind*, std::int64_t>> reasons;
+    for (const CheckRow::Kind& kind : row.kinds) {
+        if (kind.promise.given) return false;
+        const auto known = std::ranges::find(reasons, kind.promise.because, [](const auto& one) {
+            return one.first->promise.because;
+        });
+        if (known == reasons.end())
+            reasons.emplace_back(&kind, kind.count);
+        else
+            known->second += kind.count;
+    }
+    if (reasons.size() < 2) return false;
+    for (const auto& [kind, count] : reasons)
+        page.line(say.fill("        {}  ({} of this kind: {})", "        {}  （这类共 {} 处：{}）",
+                           witness_text(kind->first, say), count, say.reason(kind->promise)),
+                  Tone::dim);
+    return true;
+}
+
 void add_check(const CheckRow& row, const Speech& say, ReportPage& page) {
     add_result(row.status == Status::not_judged ? Mark::not_judged : mark_of(row.holds),
                name_of(row), row.found, standard_of(row, say), page);
-    if (row.found == 0) return;
+    if (row.found == 0 || add_reasons(row, say, page)) return;
     const std::size_t shown = std::min<std::size_t>(row.witnesses.size(), 3);
     for (std::size_t i = 0; i < shown; ++i)
         page.line("        " + witness_text(row.witnesses[i], say), Tone::dim);

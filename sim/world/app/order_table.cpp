@@ -1,5 +1,6 @@
 #include "sim/world/app/order_table.h"
 
+#include "core/base/corrections.h"
 #include "core/base/mutant.h"
 
 #include <algorithm>
@@ -10,11 +11,12 @@ namespace trace = core::trace;
 using Write = scenario::DatabaseSpec::Write;
 
 OrderTable::OrderTable(core::Env& env, const scenario::DatabaseSpec& spec, core::Producer& producer,
-                       ReportedRows& reported)
+                       ReportedRows& reported, core::Fixes fixes)
     : env_(env),
       spec_(spec),
       producer_(producer),
       reported_(reported),
+      retries_timeouts_(core::is_corrected(fixes)),
       table_(env.tracer().intern(spec.topic)),
       relay_(env.clock(), [this] { relay(); }) {}
 
@@ -112,6 +114,7 @@ bool OrderTable::send(const OutboxMessage& message) {
     }
     in_flight_.erase(message.id.number);
     if (result.status == core::SendStatus::blocked) return false;
+    if (retries_timeouts_ && result.error == core::ErrorCode::request_timed_out) return false;
     // It can never be sent: somebody has to look at it.
     env_.tracer().emit(trace::AlarmRaised{record.number, 1});
     return true;

@@ -30,7 +30,9 @@ std::optional<trace::MessageId> named_message(const scenario::MessageFilter& fil
 /// hand.
 Verdict Injector::Impl::act_on_messages(const std::optional<scenario::MessageFilter>& filter,
                                         const Doing& doing) {
-    if (!filter) return doing.hand != nullptr ? treat(doing, *doing.hand) : Verdict{};
+    if (!filter)
+        return doing.hand != nullptr && !doing.hand->is_taken ? treat(doing, *doing.hand)
+                                                              : Verdict{};
     if (const auto one = named_message(*filter); one && act_on_flying(*one, *filter, doing))
         return {};
     FaultEffect& effect = doing.effect;

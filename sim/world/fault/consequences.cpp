@@ -27,6 +27,12 @@ void Consequences::seed(std::int32_t fault, trace::EventId event) {
 }
 
 void Consequences::on_event(const trace::Event& event) {
+    if (const auto* phase = std::get_if<trace::RunPhase>(&event.payload);
+        phase != nullptr && phase->phase == trace::Phase::settle)
+        settling_ = event.time;
+    if (const auto* ended = std::get_if<trace::FaultEnded>(&event.payload);
+        ended != nullptr && event.time == settling_)
+        lifted_.insert(ended->fault);
     if (open_ == 0 || event.cause == trace::no_event) return;
     for (Row& row : rows_) {
         if (row.first || row.descendants.empty()) continue;

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -16,6 +17,8 @@ public:
     void seed(std::int32_t fault, core::trace::EventId event);
     void on_event(const core::trace::Event& event);
     std::optional<core::trace::EventId> first(std::int32_t fault) const;
+    /// Whether the fault was still active when the run started to settle, and was ended then.
+    bool was_lifted(std::int32_t fault) const { return lifted_.contains(fault); }
 
 private:
     struct Row {
@@ -26,6 +29,8 @@ private:
     /// changes nothing.
     static constexpr std::size_t descendants_max = 4'096;
     std::vector<Row> rows_;
+    std::set<std::int32_t> lifted_;
+    core::Instant settling_ = core::Instant::never();
     std::size_t open_ = 0;  // rows that are still looked for
 };
 

@@ -2,6 +2,7 @@
 
 #include "sim/scenario/disk_size.h"
 #include "sim/scenario/draw.h"
+#include "sim/scenario/fault_end.h"
 #include "sim/world/fault/injector_impl.h"
 
 #include <algorithm>
@@ -228,7 +229,11 @@ void Injector::Impl::forget_ended() {
 }
 
 const std::vector<FaultRow>& Injector::Impl::ledger() {
-    for (FaultRow& row : ledger_) row.first_effect = consequences_.first(row.fault);
+    for (FaultRow& row : ledger_) {
+        row.first_effect = consequences_.first(row.fault);
+        row.is_cut_short = consequences_.was_lifted(row.fault) &&
+                           scenario::has_own_end(armed_[static_cast<std::size_t>(row.fault)].fault);
+    }
     return ledger_;
 }
 

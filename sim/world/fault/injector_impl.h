@@ -52,6 +52,7 @@ private:
         const core::trace::Message& message;
         core::trace::EventId event;
         core::BytesView bytes;
+        bool is_taken = false;  ///< by an earlier fault
     };
 
     // When (triggers.cpp).

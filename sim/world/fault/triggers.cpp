@@ -1,5 +1,6 @@
 // When faults act. See injector_impl.h.
 
+#include "core/base/corrections.h"
 #include "core/protocol/coordinator_partition.h"
 #include "sim/events/dispatch.h"
 #include "sim/scenario/draw.h"
@@ -176,6 +177,10 @@ void Injector::Impl::note_change(const trace::Event& event) {
             acting_bytes_ += synced->size;
     }
     note_space(event);
+    // The shutdown that a restart was waiting for will never end. The crash has an end of its own.
+    if (std::holds_alternative<trace::NodeCrashed>(event.payload) && !restarting_.empty() &&
+        core::is_corrected(scenario_.cluster.fixes))
+        restarting_.erase(node_id(event.node).value);
     if (const auto* failed = std::get_if<trace::LogDirFailed>(&event.payload))
         if (!failed->halts) offline_.insert(node_id(event.node).value);
     if (std::holds_alternative<trace::NodeStarted>(event.payload) && !offline_.empty())
@@ -354,7 +359,10 @@ Verdict Injector::Impl::judge(const Hand& hand, const trace::Event& event) {
         if (!is_judged_by_network(std::get<scenario::OnEvent>(armed.fault.trigger)) ||
             !counts(armed, event, &hand))
             continue;
-        Verdict verdict = fire(armed, hand.event, &hand);
+        Hand offered = hand;
+        offered.is_taken =
+            decided.kind != Verdict::Kind::pass && core::is_corrected(scenario_.cluster.fixes);
+        Verdict verdict = fire(armed, hand.event, &offered);
         if (decided.kind == Verdict::Kind::pass) decided = std::move(verdict);
     }
     return decided;
