@@ -226,7 +226,8 @@ TEST_F(Explain, an_abort_is_told_with_its_reason) {
 
 TEST_F(Explain, a_consumer_waits_for_its_own_broker_and_its_own_timeout) {
     expect_facts(sample("follower-lacks-the-high-watermark.yaml"), {"from the follower broker-3"});
-    expect_facts(sample("removed-by-the-rebalance-timeout.yaml"), {"(max.poll.interval.ms=5000)"});
+    expect_facts(sample("removed-by-the-rebalance-timeout.yaml"),
+                 {"(max.poll.interval.ms=5000, fault 0)"});
     expect_facts(sample("second-power-loss-changes-nothing.yaml"), {"The cause is fault 1"});
     expect_facts(sample("deleted-whatever-was-committed.yaml"), {"etention deleted shop/10"},
                  {"no offset was stored"});
@@ -390,6 +391,67 @@ TEST_F(Explain, TellsWhatStillHeldAtTheEnd) {
                  {"This case comes from fault 1 (a crash of broker-3 at T):"});
     expect_facts(sample("both-replicas-lose-their-page-cache.yaml"),
                  {"): broker-2 became the leader after it had lost"});
+}
+
+TEST_F(Explain, a_wait_is_blamed_on_the_fault_that_started_it) {
+    expect_facts(sample("restart-on-a-stalled-disk.yaml"), {"The cause is fault 0"},
+                 {"to be registered"});
+    expect_facts(sample("member-crashes-twice.yaml"), {"session.timeout.ms=45000, fault 0"});
+    expect_facts(sample("commit-behind-a-metadata-request.yaml"), {"waiting for EndTxn responses"});
+    expect_facts(sample("transaction-waits-for-produce.yaml"), {"waiting for Produce responses"},
+                 {"needed a coordinator"});
+}
+
+TEST_F(Explain, a_fault_that_only_prolongs_the_run_or_changes_the_error_is_no_cause) {
+    expect_facts(sample("crash-keeps-the-run-going.yaml"), {"cuts another fault short"},
+                 {"It needed fault 1"});
+    expect_facts(sample("too-large-with-or-without-faults.yaml"), {"only changed the error"});
+}
+
+TEST_F(Explain, a_recreated_topic_has_offsets_of_its_own) {
+    expect_facts(sample("order-across-a-deletion.yaml"), {"from the new log"}, {"ahead of"});
+    expect_facts(sample("written-behind-a-busy-consumer.yaml"), {"already at offset"},
+                 {"was busy"});
+    expect_facts(sample("failure-in-a-revoked-partition.yaml"), {"Nothing went wrong"});
+}
+
+TEST_F(Explain, the_reason_is_what_the_node_itself_did) {
+    expect_facts(sample("commit-before-fails.yaml"),
+                 {"processes nothing that it has not committed"});
+    expect_facts(sample("poll-after-leaving.yaml"), {"on its old assignment"}, {"had assigned"});
+    expect_facts(sample("verification-fails-with-a-small-isr.yaml"), {"needed a coordinator"},
+                 {"because the ISR ("});
+    expect_facts(sample("deleted-and-then-aborted.yaml"),
+                 {"No fault was needed: shop had not asked to commit"});
+}
+
+TEST_F(Explain, a_partial_fix_names_its_cost) {
+    expect_facts(sample("shorter-stall-by-giving-up.yaml"),
+                 {"(the number of failed sends rises from 0"});
+}
+
+TEST_F(Explain, nothing_after_the_harm_or_long_repaired_is_a_reason) {
+    expect_facts(sample("lost-in-the-buffer-before-the-abort.yaml"),
+                 {"still in the producer's buffer, web lost power. A rerun"});
+    expect_facts(sample("skipped-before-the-deletion.yaml"), {"past shop/1 (offset 0). No rerun"});
+    expect_facts(sample("committed-again-after-a-deletion.yaml"),
+                 {"in this case, the commit of offset 42"});
+    expect_facts(sample("leader-corrupted-after-replication.yaml"), {"does not repair"},
+                 {"when it was only on"});
+}
+
+TEST_F(Explain, a_stop_is_told_through_its_fatal_error) {
+    expect_facts(sample("fenced-whatever-the-policy.yaml"), {"outlasted transaction.timeout.ms"},
+                 {"because it stops when"});
+    expect_facts(sample("former-coordinator-rejects-commit.yaml"),
+                 {"had replaced it as the coordinator"});
+}
+
+TEST_F(Explain, the_summary_has_each_step_of_the_mechanism) {
+    expect_facts(sample("pause-outlasts-the-session.yaml"), {"the pause outlasted its session"});
+    expect_facts(sample("connecting-to-a-former-leader.yaml"), {"; payments/3 had no leader"});
+    expect_facts(sample("one-long-transaction.yaml"), {"; shop kept its transaction open"},
+                 {"No fault was needed"});
 }
 
 }  // namespace

@@ -89,7 +89,8 @@ bool moves_stall(const Harm& harm, const Outcome& before, const Outcome& after) 
     const bool reads = harm.stall && (harm.stall->subject == Stall::Subject::group ||
                                       harm.stall->subject == Stall::Subject::consumer);
     return harm.stall && std::ranges::any_of(after.stalls, [&](const Stall& stall) {
-               return stall.partition == harm.stall->partition &&
+               return (stall.partition == harm.stall->partition ||
+                       (reads && stall.subject == Stall::Subject::producer)) &&
                       stall.length().ns * 2 > harm.amount &&
                       (value_of(harm_of(stall), before) * 2 < stall.length().ns ||
                        (reads && stall.subject == Stall::Subject::partition));

@@ -96,6 +96,8 @@ Waits ClusterObstacles::of_broker(trace::Name who, trace::Name broker) {
     Waits found = of_process(who, broker);
     const Situation::Node& node = now_.node(broker);
     if (!found.empty() || node.is_back) return found;
+    // It has to recover its logs before it asks to register.
+    if (found = of_slowness(who, broker); !found.empty() && node.registrations == 0) return found;
     Wait registration = wait(For::registration, who, text(broker), node.changed);
     registration.because = of_peer(broker, now_.controller());
     // The controller rejects a new registration until the old session has expired.

@@ -69,9 +69,9 @@ void note_topic_changes(const scenario::Action& action, std::vector<scenario::To
 bool is_endless_too(const Outcome& outcome, const Stall& stall) {
     const bool reads =
         stall.subject == Stall::Subject::group || stall.subject == Stall::Subject::consumer;
-    return reads && !stall.recovered &&
+    return reads && stall.is_endless &&
            std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
-               return other.name == stall.name && !other.recovered &&
+               return other.name == stall.name && other.is_endless &&
                       std::abs((other.from - stall.from).ns) < stall.length().ns / 4 &&
                       other.length() > stall.length() / 4;
            });
@@ -92,6 +92,17 @@ bool has_stall(const Outcome& outcome, const Stall& stall) {
 /// as a group's first rebalance.
 std::int64_t enough_of(const Harm& harm) {
     return std::max<std::int64_t>(harm.amount - harm.amount / (harm.stall ? 5 : 2), 1);
+}
+
+bool cuts_a_fault_short(const Report& rerun, const Report& original) {
+    return rerun.virtual_time_ns < original.virtual_time_ns &&
+           std::ranges::any_of(
+               rerun.faults,
+               [&](const FaultRow& row) {
+                   const auto same =
+                       std::ranges::find(original.faults, row.fault, &FaultRow::fault);
+                   return row.is_cut_short && same != original.faults.end() && !same->is_cut_short;
+               });
 }
 
 class FaultSearch {
@@ -130,6 +141,7 @@ public:
         const Outcome* calm = with_only({});
         if (calm != nullptr) found_.without_any = value_in(*calm);
         const bool needs_faults = !keeps_harm(calm);
+        found_.changes_only_the_error = needs_faults && calm != nullptr && fails_anyway(*calm);
         const bool adds_nothing =
             calm != nullptr && amount_in(*calm) >= harm_.amount - harm_.amount / 10;
         // Dropping faults in groups narrows them down with fewer reruns than testing each one.
@@ -202,6 +214,12 @@ private:
         return outcome != nullptr && amount_in(*outcome) >= enough_of(harm_);
     }
 
+    bool fails_anyway(const Outcome& calm) const {
+        const Harm any{.kind = Harm::Kind::failed_sends, .who = harm_.who};
+        return harm_.kind == any.kind && harm_.example && has_case(any, *harm_.example, calm) &&
+               measure(any, calm) >= measure(any, lab_.original());
+    }
+
     /// Removing any fault shifts the timing a little, so small differences mean nothing.
     bool differs(std::int64_t amount) const {
         return std::abs(amount - harm_.amount) >
@@ -241,6 +259,7 @@ private:
                     return row.fired == 0 && row.fault != faults[i] &&
                            std::ranges::count(suspects_, row.fault) > 0;
                 });
+            role.prolongs_another = cuts_a_fault_short(outcome->report, lab_.original().report);
             role.role = amount == 0             ? Role::needed
                         : !differs(amount)      ? Role::irrelevant
                         : amount < harm_.amount ? Role::contributes
@@ -314,8 +333,11 @@ private:
                 role_of(fault).role = Role::irrelevant;
             else
                 found_.sufficient.push_back(fault);
+            if (role_of(fault).role == Role::needed && !found_.alternative.empty())
+                found_.alternative.push_back(fault);
         }
         std::ranges::sort(found_.sufficient);
+        std::ranges::sort(found_.alternative);
     }
 
     /// The rerun with only the sufficient faults has shown that the harm occurs without the rest.
@@ -382,6 +404,8 @@ private:
         for (const std::int32_t fault : faults)
             if (const Outcome* outcome = with_only(minus(faults, {fault}), left_after_example))
                 smaller.push_back(outcome);
+        if (const Outcome* calm = with_only({}); calm != nullptr && faults.size() > 1)
+            smaller.push_back(calm);
         std::ptrdiff_t best = -1;
         for (const CheckRow::Seen& seen : examples()) {
             const std::ptrdiff_t fit = std::ranges::count_if(

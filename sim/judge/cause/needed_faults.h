@@ -25,6 +25,7 @@ struct FaultRole {
     std::optional<std::int64_t> without;  ///< `value_of` the harm in the rerun without this fault
     bool spares_example = false;          ///< in that rerun, the case that is told does not occur
     bool triggers_another = false;        ///< without it, another fault never fires
+    bool prolongs_another = false;  ///< without it, the run settles and cuts another fault short
 };
 
 struct NeededFaults {
@@ -53,6 +54,8 @@ struct NeededFaults {
     /// If the example differs: the faults whose removal from the run spares its record.
     std::vector<std::int32_t> example_needs = {};
     std::vector<std::int32_t> repairs = {};  ///< starts, heals and new topics, which reruns keep
+    /// Without faults, at least as many sends fail, but with another error.
+    bool changes_only_the_error = false;
 };
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm);

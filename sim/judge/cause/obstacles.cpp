@@ -152,12 +152,21 @@ private:
     Waits of_session(const Situation::Member& member, trace::Name coordinator) {
         const Situation::Node& node = now_.node(member.client);
         Wait session = wait(For::session_timeout, subject_, text(member.client));
-        session.because = of_process(subject_, member.client);
-        for (const core::ApiKey api :
-             {core::ApiKey::heartbeat, core::ApiKey::consumer_group_heartbeat})
-            if (session.because.empty()) session.because = of_link(member.client, coordinator, api);
-        if (session.because.empty() && node.incarnation == member.incarnation) return {};
-        if (session.because.empty()) session.events.push_back(node.changed.event);
+        if (!node.runs || node.incarnation != member.incarnation) {
+            // What happens to a later process of the same client does not keep this member in the
+            // group.
+            session = wait(For::session_timeout, subject_, session.whom,
+                           now_.ends[{member.client, member.incarnation}]);
+            if (node.incarnation == member.incarnation)
+                session.because = of_process(subject_, member.client);
+        } else {
+            session.because = of_process(subject_, member.client);
+            for (const core::ApiKey api :
+                 {core::ApiKey::heartbeat, core::ApiKey::consumer_group_heartbeat})
+                if (session.because.empty())
+                    session.because = of_link(member.client, coordinator, api);
+            if (session.because.empty()) return {};
+        }
         const scenario::Settings& settings = consumer_settings(member.client);
         if (in_force(core::ConfigRole::consumer, settings, "group.protocol") == "consumer")
             limit_by_brokers(session, "group.consumer.session.timeout.ms");

@@ -147,6 +147,9 @@ Waits RequestObstacles::of_response(trace::Name client, core::ConfigRole role,
             message.to != leader && awaits(client, leader) &&
             (message.api == core::ApiKey::metadata || message.api == core::ApiKey::list_offsets))
             continue;
+        // A metadata refresh runs in the background, but the application waits for a commit.
+        if (message.api == core::ApiKey::metadata && awaits(client, core::ApiKey::end_txn))
+            continue;
         Wait response = wait(For::response, client, text(message.to), {request.event, {}});
         // Once a restart has lost the request, nothing else is a reason.
         if (request.incarnation == now_.node(message.to).incarnation)
@@ -185,6 +188,13 @@ Waits RequestObstacles::of_consumer_response(trace::Name consumer) {
     return of_response(consumer, core::ConfigRole::consumer, consumer_settings(consumer));
 }
 
+bool RequestObstacles::is_filling(const scenario::Client& client) {
+    const Situation::Node& node = now_.node(now_.name(client.id));
+    const Situation::Transaction& open = now_.transaction(scenario::transactional_id_of(client));
+    return open.decided == trace::no_event && node.ending == trace::no_event &&
+           !node.written.empty() && std::ranges::includes(open.partitions, node.written);
+}
+
 Waits RequestObstacles::of_transaction(const scenario::Client& client) {
     const std::string id(scenario::transactional_id_of(client));
     if (id.empty()) return {};
@@ -193,13 +203,19 @@ Waits RequestObstacles::of_transaction(const scenario::Client& client) {
     const trace::Name coordinator = now_.log(state).leader;
     if (now_.log(state).replicas.empty()) return {};
     const Situation::Transaction& open = now_.transaction(id);
+    const core::Duration timeout = core::milliseconds(number_in(in_force(
+        core::ConfigRole::producer, producer_settings(producer), "transaction.timeout.ms")));
+    // Only an overdue transaction needs its coordinator, to abort it.
+    if (stall_.subject != Stall::Subject::producer && is_filling(client) &&
+        time_ - open.opened < timeout)
+        return {};
     const bool is_decided = open.decided != trace::no_event;
     Wait made = wait(is_decided ? For::markers : For::transaction_coordinator, producer, client.id,
                      {open.decided, {}});
     Waits& why = made.because;
     // With transaction version 2, a producer sends its records without asking the coordinator.
     const bool only_produces =
-        stall_.subject == Stall::Subject::producer &&
+        (stall_.subject == Stall::Subject::producer || now_.node(producer).pending > 0) &&
         (awaits(producer, core::ApiKey::produce) ||
          now_.node(producer).retrying.contains(partition_) ||
          !of_link(producer, now_.log(partition_).leader, core::ApiKey::produce).empty()) &&
@@ -241,6 +257,12 @@ Waits RequestObstacles::of_stable_offset(trace::Name consumer) {
         if (client.producer)
             append(held.because, of_response(now_.name(client.id), core::ConfigRole::producer,
                                              client.producer->config));
+        const bool waits_for_acks =
+            client.producer && now_.node(now_.name(client.id)).pending > 0 &&
+            std::ranges::any_of(client.producer->send, &scenario::Send::wait);
+        if (client.producer && is_filling(client) && !waits_for_acks &&
+            of_process(consumer, now_.name(client.id)).empty())
+            held.because.push_back(wait(For::transaction_end, consumer, client.id));
     }
     return {held};
 }
@@ -271,6 +293,9 @@ Waits RequestObstacles::of_producer_id(trace::Name producer, const scenario::Set
 
 Waits RequestObstacles::of_producer(trace::Name producer) {
     Waits found = of_process(producer, producer);
+    // It would have had to wait for the partition even without its pause.
+    if (now_.node(producer).paused && !now_.log(partition_).replicas.empty())
+        append(found, of_partition(producer, partition_, false));
     if (found.empty()) found = of_own_disk(producer);
     if (!found.empty()) return found;
     const scenario::Client* client = scenario_.client(text(producer));

@@ -30,6 +30,8 @@ protected:
     Waits of_consumer_response(trace::Name consumer);
     /// What keeps a producer's coordinator from completing its transaction, or from serving it.
     Waits of_transaction(const scenario::Client& client);
+    /// Whether the producer has an open transaction that needs nothing from its coordinator now.
+    bool is_filling(const scenario::Client& client);
     /// Empty unless an open transaction limits what the consumer can read.
     Waits of_stable_offset(trace::Name consumer);
     /// A partition without trouble of its own waits for its producers.

@@ -164,6 +164,7 @@ void Situation::end_process(const trace::Event& event) {
     if (const auto doom = doomed_.find({event.node, action}); doom != doomed_.end() && !mark.fault)
         mark.fault = doom->second;
     doomed_.erase({event.node, scenario::Shutdown::word});
+    ends[{event.node, node.incarnation}] = mark;
     node = {.incarnation = node.incarnation,
             .changed = was_told_why ? node.changed : mark,
             .stopped_by = node.stopped_by,
@@ -296,12 +297,13 @@ bool Situation::on_group_event(const trace::Event& event) {
         groups_[assigned->group].assigned[assigned->partition] = assigned->member;
     } else if (const auto* acquired = std::get_if<trace::PartitionAcquired>(&event.payload)) {
         groups_[acquired->group].holders[acquired->partition] = event.node;
-
+        nodes_[event.node].revoked.erase(acquired->partition);
     } else if (const auto* revoked = std::get_if<trace::PartitionRevoked>(&event.payload)) {
         auto& holders = groups_[revoked->group].holders;
         const auto held = holders.find(revoked->partition);
         if (held != holders.end() && held->second == event.node) holders.erase(held);
         nodes_[event.node].failing.erase(revoked->partition);
+        nodes_[event.node].revoked.insert(revoked->partition);
     } else {
         return false;
     }
@@ -329,7 +331,9 @@ bool Situation::on_transaction_event(const trace::Event& event) {
                    job.second.offset == result->offset.value;
         });
     } else if (const auto* added = std::get_if<trace::TxnPartitionAdded>(&event.payload)) {
-        transactions_[added->transactional_id].partitions.insert(added->partition);
+        Transaction& open = transactions_[added->transactional_id];
+        if (open.partitions.empty()) open.opened = event.time;
+        open.partitions.insert(added->partition);
     } else if (const auto* stable = std::get_if<trace::LsoChanged>(&event.payload)) {
         logs_[stable->partition].lso = stable->lso;
         logs_[stable->partition].held_back = stable->lso < stable->hw ? event.id : trace::no_event;
@@ -355,7 +359,7 @@ bool Situation::on_client_event(const trace::Event& event) {
             (!client->consumer->process.fails.empty() || client->consumer->process.emit.empty()) &&
             (client->consumer->process.on_error == scenario::OnError::retry ||
              client->consumer->process.on_error == scenario::OnError::park_key);
-        if (done->failed && retries)
+        if (done->failed && retries && !node.revoked.contains(done->partition))
             node.failing.try_emplace(done->partition, done->partition, done->offset.value,
                                      event.id);
         else if (failing != node.failing.end() && failing->second.offset == done->offset.value)

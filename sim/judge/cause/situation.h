@@ -56,6 +56,7 @@ public:
         std::vector<Request> unanswered;              ///< of a client, oldest first
         std::map<std::int32_t, Job> jobs;             ///< by worker
         std::map<trace::Partition, Job> failing;
+        std::set<trace::Partition> revoked;
         std::map<trace::Partition, trace::Name> known_leaders, read_replicas;
         std::map<trace::Partition, core::LeaderEpoch> epochs;  ///< of a broker's replicas
         std::map<trace::Partition, std::pair<core::ErrorCode, trace::EventId>> retrying;
@@ -76,6 +77,7 @@ public:
     };
     struct Transaction {
         trace::EventId decided = trace::no_event;
+        core::Instant opened;
         std::set<trace::Partition> partitions;
     };
     struct Member {
@@ -112,6 +114,9 @@ public:
     std::map<trace::Name, std::vector<Connecting>> failed_attempts;
     /// Likewise, when each client waited for its own disk: the start of each time, by its end.
     std::map<trace::Name, std::map<core::Instant, core::Instant>> syncing;
+
+    /// How each process ended, by node and incarnation.
+    std::map<std::pair<trace::Name, std::int32_t>, Mark> ends;
 
     /// `scenario` outlives the situation.
     Situation(const scenario::Scenario& scenario, const trace::NameTable& names);

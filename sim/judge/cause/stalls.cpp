@@ -38,6 +38,7 @@ public:
         const auto add = [&](Stall::Subject subject, const std::string& name,
                              const std::string& partition, Clock clock) {
             set(clock, false, false);
+            clock.longest.is_endless = !clock.longest.recovered && clock.longest.to == now_;
             Stall& stall = longest[{subject, name}];
             stall.by_partition[partition] = {clock.longest.from, clock.longest.to};
             if (clock.longest.length() <= stall.length()) return;
@@ -318,7 +319,7 @@ private:
         const core::Instant due = std::max(
             starts_[node],
             core::Instant{} + std::ranges::min(producer->send, {}, &scenario::Send::start).start);
-        if (now_ - due > core::seconds(1)) log->writers[node].clock.since = due;
+        if (now_ - due > core::milliseconds(100)) log->writers[node].clock.since = due;
     }
     void on(trace::Name node, const trace::ProduceHandled& fact) {
         Log* log = log_of(fact.partition);
@@ -378,7 +379,7 @@ private:
                              (process->on_error == scenario::OnError::retry ||
                               process->on_error == scenario::OnError::park_key);
         read(node, fact.partition, [&](Reading& reading) {
-            if (retries)
+            if (retries && !revoked_.contains({node, fact.partition}))
                 reading.failing.insert(fact.offset.value);
             else
                 reading.failing.erase(fact.offset.value);
@@ -391,7 +392,11 @@ private:
         });
     }
     void on(trace::Name node, const trace::PartitionRevoked& fact) {
+        revoked_.emplace(node, fact.partition);
         forget_failures(node, fact.partition);
+    }
+    void on(trace::Name node, const trace::PartitionAcquired& fact) {
+        revoked_.erase({node, fact.partition});
     }
     template <class Other>
     void on(trace::Name, const Other&) {}
@@ -405,6 +410,8 @@ private:
     std::map<trace::Name, Clock> blocked_;
     std::map<trace::Name, core::Instant> starts_;
     std::set<trace::Name> senders_;  ///< that have sent a record
+    /// A worker can still fail on a record of such a partition, but does not retry it.
+    std::set<std::pair<trace::Name, trace::Partition>> revoked_;
     core::Instant now_;
     trace::EventId event_ = trace::no_event;
     bool is_over_ = false;

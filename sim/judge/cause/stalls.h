@@ -33,6 +33,7 @@ struct Stall {
     /// The longest stall of the same subject in each partition.
     std::map<std::string, std::pair<core::Instant, core::Instant>> by_partition = {};
     std::optional<core::Offset> offset = std::nullopt;  ///< if it waits for one record
+    bool is_endless = false;                            ///< it lasted until the end of the run
 
     core::Duration length() const { return to - from; }
 };
@@ -96,6 +97,7 @@ struct Wait {
         election,        ///< the replicas of this partition run, but none has been elected
         activation,      ///< a majority of the controllers is available, but none is active
         read_replica,    ///< `who` fetches from this follower
+        transaction_end,  ///< this producer has not asked to commit or abort yet
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits

@@ -112,6 +112,10 @@ MESSAGE(fact_polled_after_handover,
 MESSAGE(fact_polled_after_removal,
     "{node} polled {record} without knowing that its session had timed out",
     "{node} 拉取 {record} 时还不知道自己的会话已经超时")
+MESSAGE(fact_polled_after_leaving,
+    "{node} had exceeded max.poll.interval.ms, and polled {record} on its old assignment "
+    "before it rejoined the group",
+    "{node} 已超过 max.poll.interval.ms，在重新加入组之前按旧的分配拉取了 {record}")
 MESSAGE(fact_never_left,
     "Before the request with {record} had left the process, {event}",
     "带有 {record} 的请求还没有离开进程，{event}")
@@ -295,6 +299,9 @@ MESSAGE(fact_topic_recreated,
     "主题 {topic} 被删除后又重新创建（分区数：{partitions}，副本数：{replication_factor}）")
 MESSAGE(fact_damaged_leader, "{node} became the leader with its damaged log",
     "{node} 带着损坏的日志成为了 Leader")
+MESSAGE(fact_leader_not_repaired,
+    "{node} was the leader, and Kafka does not repair a leader's log from its followers",
+    "{node} 是 Leader，而 Kafka 不会用 Follower 修复 Leader 的日志")
 MESSAGE(fact_down_at_end,
     "At the end of the run, these replicas of {partition} were down: {brokers}",
     "运行结束时，{partition} 的这些副本处于宕机状态：{brokers}")
@@ -390,6 +397,10 @@ MESSAGE(moved_to_committed, "{node} resumed at the committed offset {to}",
     "{node} 从已提交的偏移量 {to} 继续")
 MESSAGE(moved_by_seek, "{node} moved to offset {to} with a seek",
     "{node} 通过 seek 移到了偏移量 {to}")
+MESSAGE(moved_after_failed_commit,
+    "{node} processes nothing that it has not committed (commit: before), so it went back to "
+    "offset {to}",
+    "{node} 只处理已提交的消息（commit: before），因此回到了偏移量 {to}")
 MESSAGE(moved_after_abort,
     "{node} went back to offset {to} after aborting transaction {number}{how}",
     "{node} 中止事务 {number}{how} 后回到了偏移量 {to}")
@@ -475,6 +486,10 @@ MESSAGE(order_consumers,
     "The log has them in order, but {late_by} finished {late} after {early_by} had finished "
     "{early}",
     "日志中的顺序是对的，但 {early_by} 处理完 {early} 之后，{late_by} 才处理完 {late}")
+MESSAGE(order_two_logs,
+    "{early_by} finished {early} from the new log while {late_by} was still working on {late} "
+    "from the old one",
+    "{early_by} 处理完新日志中的 {early} 时，{late_by} 还在处理旧日志中的 {late}")
 MESSAGE(order_workers,
     "The log has them in order, but different workers of {late_by} processed them in parallel, "
     "and {late} took {took}",
@@ -636,6 +651,12 @@ MESSAGE(error_kafka_storage_error, "the broker's disk failed", "Broker 的磁盘
 MESSAGE(error_offset_out_of_range, "the position is not in the log", "位置不在日志范围内")
 MESSAGE(error_corrupt_message, "a batch failed its checksum", "批次的校验和不符")
 MESSAGE(error_illegal_generation, "the group has rebalanced since", "组已经再均衡过了")
+MESSAGE(error_fenced_member_epoch,
+    "the member has missed a rebalance, and must rejoin",
+    "该成员错过了一次再均衡，必须重新加入")
+MESSAGE(error_stale_member_epoch,
+    "a rebalance has given the member a new epoch",
+    "再均衡已让该成员进入新的纪元")
 MESSAGE(error_unknown_member_id, "the consumer is no longer a member of the group",
     "消费者已不是组的成员")
 MESSAGE(error_rebalance_in_progress, "the group is rebalancing", "组正在再均衡")

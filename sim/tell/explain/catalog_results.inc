@@ -181,6 +181,10 @@ MESSAGE(summary_acting,
 MESSAGE(summary_indirect,
     "{facts}. What led to this is {faults}",
     "{facts}。导致这一情况的是{faults}")
+MESSAGE(summary_other_error,
+    "{facts}. At least as many sends fail without any fault, and {faults} only changed the "
+    "error",
+    "{facts}。没有故障时失败的发送也不会更少，{faults}只改变了错误类型")
 MESSAGE(summary_longer_with_faults,
     "{facts}. Without faults, the longest such stall is {length}, and {faults} made it longer",
     "{facts}。没有故障时，这类停滞最长为 {length}，{faults}使它更长")
@@ -270,6 +274,10 @@ MESSAGE(why_no_fault_rerun,
 MESSAGE(why_fault_needed,
     "It needed {fault}: in a rerun without that fault, {measure} is {after} instead of {before}",
     "{fault}是必要条件：去掉它重新运行，{measure} 从 {before} 变为 {after}")
+MESSAGE(why_fault_prolongs,
+    "Without {fault}, the run settles early and cuts another fault short, so {measure} is "
+    "{after}",
+    "没有{fault}时，运行会提前收尾并使另一个故障提前结束，因此 {measure} 为 {after}")
 MESSAGE(why_fault_contributes,
     "It is partly due to {fault}: in a rerun without that fault, {measure} is {after} instead of "
     "{before}",
@@ -647,6 +655,12 @@ MESSAGE(word_with_database,
 MESSAGE(word_with_either,
     "{faults}, together with either {first} or {second}",
     "{faults}，再加上{first}或{second}")
+MESSAGE(word_beyond_session,
+    "the pause outlasted its session, so it was removed from the group",
+    "暂停时间超过了会话期限，它因此被移出了组")
+MESSAGE(word_one_or_more,
+    "one or more of {faults}",
+    "{faults}中的一个或多个")
 MESSAGE(word_by_timing,
     "perhaps only by changing what the faults hit",
     "也许只是因为故障命中的对象变了")

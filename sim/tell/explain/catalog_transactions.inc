@@ -64,6 +64,9 @@ MESSAGE(wait_open_transaction,
     "For {length}, {who} could not read past an open transaction in {whom} "
     "(isolation.level=read_committed)",
     "{who} 有 {length} 读不过 {whom} 中未结束的事务（isolation.level=read_committed）")
+MESSAGE(wait_not_ended,
+    "{whom} kept its transaction open for {length} without asking to commit or abort",
+    "{whom} 让事务保持打开 {length}，没有请求提交或中止")
 MESSAGE(fact_transaction_failed,
     "Transaction {number} of {owner} failed with {meaning}",
     "{owner} 的事务 {number} 因 {meaning} 而失败")
@@ -101,6 +104,10 @@ MESSAGE(fact_input_uncommitted,
 MESSAGE(fact_still_filling,
     "{owner} was still adding records to its transaction, {records} so far{limit}",
     "{owner} 仍在向事务添加消息，已有 {records} 条{limit}")
+MESSAGE(fact_rejected_by_former_coordinator,
+    "{node} rejected {api} from {client} with {error}, because it had not learned that "
+    "{current} had replaced it as the coordinator",
+    "{node} 还不知道 {current} 已接替它成为协调者，以 {error} 拒绝了 {client} 的 {api}")
 MESSAGE(fact_input_deleted,
     "The input was deleted from its log before {node} could read it again",
     "{node} 还没来得及重新读取，输入就已从日志中删除")

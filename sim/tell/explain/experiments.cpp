@@ -61,6 +61,8 @@ Message message_for(const cause::FaultRole& one, bool is_main, bool is_cited,
     if (one.role == FaultRole::needed)
         message =
             needed.sufficient.empty() ? Message::why_fault_mitigates : Message::why_fault_needed;
+    if (one.role == FaultRole::needed && one.prolongs_another && !is_main)
+        message = Message::why_fault_prolongs;
     if (one.role == FaultRole::contributes) message = Message::why_fault_contributes;
     if ((!is_main && one.role == FaultRole::mitigates) ||
         (one.role == FaultRole::contributes && (!is_main || needed.example_differs)))
@@ -196,6 +198,13 @@ std::string Experiments::main_faults() const {
     std::vector<std::int32_t> common, first, second = needed_.alternative;
     for (const std::int32_t fault : blamed())
         (std::erase(second, fault) > 0 ? common : first).push_back(fault);
+    // The reruns have not shown that each of them matters.
+    const auto is_guess = [&](const cause::FaultRole& one) {
+        return contains(first, one.fault) && one.role == FaultRole::untested &&
+               !contains(involved_, one.fault);
+    };
+    if (!needed_.is_minimal && first.size() > 1 && std::ranges::any_of(needed_.faults, is_guess))
+        return words_.say(Message::word_one_or_more, {{"faults", described(blamed())}});
     if (common.empty() || first.size() != 1 || second.size() != 1 || is_alternative_idle_)
         return described(blamed());
     return words_.say(Message::word_with_either, {{"faults", described(common)},
@@ -255,7 +264,7 @@ bool Experiments::is_partial() const {
 
 bool Experiments::names(std::int32_t fault) const {
     return contains(blamed(), fault) || contains(own(), fault) ||
-           (contains(awaited_, fault) && !needed_.example_needs_no_fault);
+           (contains(awaited_, fault) && !needed_.example_needs_no_fault && !needs_no_fault());
 }
 
 bool Experiments::is_indirect() const {

@@ -72,10 +72,13 @@ private:
     bool prefer_acting_set();
     bool prefer_involved(cause::Lab& lab);
     bool drop_late_faults();
+    bool drop_prolonging();
     bool keep_cited(cause::Lab& lab);
     bool drop_amplifiers(cause::Lab& lab);
     bool is_in_facts(const cause::Change& change) const;
     std::string best_fix() const;
+    /// What else gets worse. Empty if nothing does.
+    std::string drawbacks(const cause::Attempt& attempt) const;
     Sentence tell_fix(const cause::Attempt& attempt) const;
     Arguments measured(std::int64_t value) const;
     /// The harm in the part of the run that the reruns cover, as a user reads it.

@@ -146,6 +146,14 @@ std::string Experiments::side_effects(const cause::Attempt& attempt) const {
     return words_.list(items);
 }
 
+std::string Experiments::drawbacks(const cause::Attempt& attempt) const {
+    std::vector<std::string> items;
+    if (!attempt.side_effects.empty()) items.push_back(side_effects(attempt));
+    for (const cause::Cost& cost : attempt.costs)
+        if (cost.kind == cause::Cost::Kind::failed_sends) items.push_back(cost_text(cost, words_));
+    return items.empty() ? std::string() : words_.list(items);
+}
+
 std::string Experiments::best_fix() const {
     // The summary prefers a fix without side effects, and settings to the name of a variant.
     const std::vector<cause::Attempt>& fixes = preventions_.fixes;
@@ -178,18 +186,14 @@ std::string Experiments::best_fix() const {
     }
     const bool may_be_chance = harm_.stall && best->side_effects.empty() && !blamed().empty() &&
                                !best->change.variant && !is_in_facts(best->change);
-    std::vector<std::string> effects;
-    if (!best->side_effects.empty()) effects.push_back(side_effects(*best));
-    for (const cause::Cost& cost : best->costs)
-        if (cost.kind == cause::Cost::Kind::failed_sends)
-            effects.push_back(cost_text(cost, words_));
+    const std::string effects = drawbacks(*best);
     Message message = effects.empty() ? Message::summary_fix : Message::summary_fix_but;
     if (effects.empty() && !rest.settings.empty()) message = Message::summary_fix_and_guarantee;
     if (harm_.stall && best->value >= core::seconds(1).ns)
         message = effects.empty() ? Message::summary_shortened : Message::summary_shortened_but;
     return words_.sentence(words_.say(message, {{"change", describe(best->change)},
                                                 {"rest", describe(rest)},
-                                                {"effects", words_.list(effects)},
+                                                {"effects", effects},
                                                 {"after", measure_text(harm_, best->value)}}) +
                            words_.aside(may_be_chance ? words_.say(Message::word_by_timing) : ""));
 }
@@ -214,7 +218,8 @@ std::string Experiments::fix() const {
                partial != others.end() && partial->result == Result::reduces) {
         Arguments arguments = measured(partial->value);
         arguments.emplace_back("change", describe(partial->change));
-        words_.append(text, Message::summary_reduced, arguments);
+        text = words_.sentence(words_.say(Message::summary_reduced, arguments) +
+                               words_.aside(drawbacks(*partial)));
     } else if (!others.empty()) {
         const bool is_open = contains(others, Result::avoids_fault, &cause::Attempt::result) ||
                              contains(others, Result::avoids_work, &cause::Attempt::result);
@@ -269,7 +274,12 @@ std::vector<Sentence> Experiments::change_sentences() const {
                     arguments);
                 break;
             case Result::avoids_work: add(Message::tried_avoids_work, arguments); break;
-            case Result::reduces: add(Message::tried_reduces, arguments); break;
+            case Result::reduces:
+                add(Message::tried_reduces, arguments);
+                if (const std::string effects = drawbacks(attempt); !effects.empty())
+                    words_.append(sentences.back().text, Message::tried_side_effects,
+                                  {{"effects", effects}});
+                break;
             case Result::does_not_help:
                 if (attempt.has_other_errors)
                     add(Message::tried_other_errors, arguments);

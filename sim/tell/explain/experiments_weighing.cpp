@@ -26,6 +26,16 @@ std::optional<std::int32_t> fault_behind(TraceReader& reader, trace::EventId id)
     return std::nullopt;
 }
 
+/// A fault on a server can decide an election that no fact cites. One on a client cannot.
+bool is_on_client(const Words& words, std::int32_t fault, const Findings& findings) {
+    const auto fired = findings.survey.firings.find(fault);
+    if (fired == findings.survey.firings.end()) return false;
+    TraceReader& reader = findings.what.reader;
+    const auto* fact =
+        std::get_if<trace::FaultFired>(&reader.at(reader.lower_bound(fired->second.first)).payload);
+    return fact != nullptr && words.scenario.client(words.name(fact->target)) != nullptr;
+}
+
 }  // namespace
 
 /// The search has found another loss than the one that is told. Removes one fault at a time
@@ -151,6 +161,19 @@ bool Experiments::drop_late_faults() {
     return true;
 }
 
+/// A fault can look needed only because the run would end without it, and another fault with it.
+bool Experiments::drop_prolonging() {
+    if (needed_.sufficient.size() < 2) return false;
+    for (const cause::FaultRole& one : needed_.faults)
+        if (one.prolongs_another && one.role == FaultRole::needed &&
+            !contains(involved_, one.fault) && is_on_client(words_, one.fault, findings_) &&
+            std::erase(needed_.sufficient, one.fault) > 0) {
+            needed_.alternative.clear();
+            return true;
+        }
+    return false;
+}
+
 /// Next to a needed fault that the story shows, the others may only change the number of cases.
 bool Experiments::drop_amplifiers(cause::Lab& lab) {
     // Which leader loses a record can depend on elections that no fact cites.
@@ -216,12 +239,9 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
                    excerpt_ ? excerpt_->outcome : findings_.outcome,
                    cause::Lab::default_budget / 3);
     if (!own().empty()) return drop_bystanders() || drop_amplifiers(lab) || keep_cited(lab);
-    if (prefer_acting_set() || drop_late_faults() || prefer_involved(lab)) {
-        drop_late_faults();
-        drop_amplifiers(lab);
-        return true;
-    }
-    if (drop_amplifiers(lab)) return true;
+    const bool has_changed = prefer_acting_set() || drop_late_faults() || prefer_involved(lab);
+    if (has_changed) drop_late_faults();
+    if (drop_prolonging() || drop_amplifiers(lab)) return true;
     incidental_ = cause::find_incidental_faults(lab, excerpt_ ? excerpt_->harm : harm_,
                                                 needed_.sufficient, involved_);
     // Their removal from this very run says more than a rerun that lacks other faults too.
@@ -230,7 +250,7 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
             return one.role == FaultRole::needed && contains(incidental_.faults, one.fault);
         }))
         incidental_ = {};
-    if (incidental_.faults.empty()) return !needed_.is_minimal;
+    if (incidental_.faults.empty()) return has_changed || !needed_.is_minimal;
     std::erase_if(needed_.sufficient,
                   [&](std::int32_t fault) { return contains(incidental_.faults, fault); });
     needed_.is_minimal |= needed_.sufficient.size() == 1;

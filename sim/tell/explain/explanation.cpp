@@ -38,6 +38,15 @@ std::vector<Fact> weightiest(const std::vector<Fact>& facts, std::size_t count,
     return kept;
 }
 
+/// Two facts, or three if they are all decisive and still make a readable sentence.
+std::vector<Fact> for_summary(const std::vector<Fact>& facts) {
+    constexpr std::size_t length_max = 340;
+    std::vector<Fact> three = weightiest(facts, 3, 3);
+    std::size_t length = 0;
+    for (const Fact& fact : three) length += fact.statement.clause.size();
+    return three.size() == 3 && length <= length_max ? three : weightiest(facts, 2);
+}
+
 /// These reasons say why a key is in two partitions, which no event shows.
 bool is_mechanism(std::string_view reason) {
     constexpr std::string_view reasons[] = {
@@ -103,7 +112,7 @@ private:
 
 std::string Explainer::in_one_sentence(const std::vector<Fact>& facts, bool as_clause) const {
     std::vector<std::string> clauses;
-    for (const Fact& fact : weightiest(facts, 2))
+    for (const Fact& fact : for_summary(facts))
         clauses.push_back(as_clause || !clauses.empty() ? fact.statement.clause
                                                         : fact.statement.text);
     return words_.join(clauses, Message::word_semicolon);
@@ -308,6 +317,9 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
                        {{"faults", faults},
                         {"facts", in_one_sentence(facts, false)},
                         {"length", measure_text(harm, needed.without_any.value_or(0))}});
+    else if (needed.changes_only_the_error && !faults.empty() && !facts.empty())
+        add_to_summary(Message::summary_other_error,
+                       {{"faults", faults}, {"facts", in_one_sentence(facts, false)}});
     else if (const std::string acting = experiments.acting_faults(); !acting.empty())
         add_to_summary(Message::summary_acting,
                        {{"faults", acting}, {"facts", in_one_sentence(facts, true)}});

@@ -49,6 +49,8 @@ Slicer::Slicer(TraceReader& reader, const Words& words, const Focus& focus)
             ahead.polls.emplace_back(touch.place, event.node);
         if (const auto* response = std::get_if<trace::ProduceAnswered>(&event.payload))
             ahead.errors.insert(response->error);
+        if (const auto* marker = std::get_if<trace::MarkerAppended>(&event.payload))
+            ahead.ends_up_aborted = !marker->commit;
         if (const auto* write = std::get_if<trace::BatchAppended>(&event.payload);
             write && write->role == trace::Role::leader)
             ahead.last_write = touch.place;
@@ -165,6 +167,12 @@ void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
     if (!noted_.insert({message, record_, node}).second) return;
     slice_.facts.push_back(
         {place_, weight, words_.state(message, with_record(arguments), event_), {event_->id}});
+    slice_.facts.back().message = message;
+}
+
+void Slicer::retract(Message message) {
+    std::erase_if(slice_.facts, [&](const Fact& fact) { return fact.message == message; });
+    std::erase_if(noted_, [&](const auto& one) { return std::get<Message>(one) == message; });
 }
 
 void Slicer::for_each_record(const std::function<void()>& visit) {
@@ -235,7 +243,32 @@ Slice Slicer::run() && {
     return std::move(slice_);
 }
 
+/// Nothing that happens after a record's fate is sealed is a reason for it.
+void Slicer::drop_aftermath() {
+    if (progress_.size() != 1) return;
+    const Progress& life = progress_.front();
+    const auto seals = [&](const Fact& fact) {
+        if (fact.message == Message::fact_moved_past)
+            return aspects_ == aspect::skipped &&
+                   std::ranges::none_of(life.polls, [&](const auto& poll) {
+                       return poll.first > fact.place && members_.contains(poll.second);
+                   });
+        // A processor's result would be emitted again, so its input still matters.
+        return (fact.message == Message::fact_ended_in_buffer ||
+                fact.message == Message::fact_never_left) &&
+               aspects_ == aspect::unwritten && life.sends == 1 &&
+               first_input_.first.topic == trace::Name{};
+    };
+    const auto last = std::ranges::find_if(slice_.facts, seals);
+    if (last == slice_.facts.end()) return;
+    const Place sealed = last->place;
+    std::erase_if(slice_.facts, [&](const Fact& fact) { return fact.place > sealed; });
+    if (slice_.timed_out && slice_.timed_out->to > reader_.at(sealed).time)
+        slice_.timed_out.reset();
+}
+
 void Slicer::finish() {
+    drop_aftermath();
     if (aspects_ == (aspect::undecided | aspect::reordered))
         note_interleaving();
     else

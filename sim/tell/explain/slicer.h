@@ -61,6 +61,7 @@ private:
         Place last_write = 0;              ///< by a leader, in the whole run
         std::int64_t queued_behind = 0;    ///< other records, at its last send
         std::int64_t rows_meanwhile = 0;   ///< that its sender wrote
+        bool ends_up_aborted = false;      ///< by the last marker for it in the whole run
         bool is_last_write_cut = false;    ///< its duplicates come from other writes
         std::set<core::ErrorCode> errors;  ///< of all responses in the run
         std::vector<std::pair<Place, trace::Name>> polls;  ///< in the whole run
@@ -76,6 +77,8 @@ private:
         core::BrokerId last_leader = core::no_broker;
         trace::BrokerList isr;
         std::map<core::ProducerId, core::Offset> last_batches;
+        core::Instant too_few_at =
+            core::Instant::never();            ///< the last append that lacked replicas
         std::set<core::ProducerId> forgotten;  ///< a leader started without their last batch
     };
     /// One group's position in one partition.
@@ -125,11 +128,14 @@ private:
     /// Adds a fact if the harm has one of `aspects`. Only the first of a kind counts.
     void note(unsigned aspects, std::int32_t weight, Message message,
               const Arguments& arguments = {});
+    /// Takes back the facts of a kind, which a later event has made irrelevant.
+    void retract(Message message);
     /// Calls `visit` with each record as the current one.
     void for_each_record(const std::function<void()>& visit);
     bool concerns(trace::Partition partition) const;
     bool concerns_topic(trace::Name topic) const;
     std::string holders();
+    void drop_aftermath();
     void finish();
 
     // slicer_world.cpp
@@ -197,6 +203,7 @@ private:
     void about(const trace::CallRefused&);
     void about(const trace::ServiceEffect&);
     void on(const trace::BatchAppended&);
+    void on(const trace::BatchRejected&);
     void on(const trace::ProducerIdentified&);
     void on(const trace::RecordSent&);
     bool is_stalled_producer(trace::Partition partition) const;
@@ -242,7 +249,6 @@ private:
     /// The group that `node` reads for; null if that group is not in the slice.
     const std::string* group_of(trace::Name node) const;
     bool is_our_group(trace::Name group) const;
-    bool is_former_coordinator(trace::Name group) const;
     bool processes(trace::Name node) const;
     Reading* reading();
     std::optional<core::Offset> offset_in(trace::Partition partition, const std::string& group);
@@ -276,6 +282,9 @@ private:
     void on(const trace::CommitRejected&);
     void on(const trace::CommitAnswered&);
     void on(const trace::OffsetsExpired&);
+
+    // slicer_group.cpp
+    bool is_former_coordinator(trace::Name group) const;
     void on(const trace::PollOverdue&);
     void on(const trace::MemberJoined&);
     void on(const trace::MemberLeft&);
@@ -350,7 +359,8 @@ private:
     std::set<trace::Name> brokers_;               ///< replicas, controllers and coordinators
     std::map<std::pair<std::string, trace::Partition>, Cursor> cursors_;
     std::set<trace::Name> auto_committing_;
-    std::map<trace::Name, trace::TxnBegun> begun_;  ///< the open transaction of each client
+    std::map<trace::Name, core::Instant> failed_commits_;  ///< the last of each consumer
+    std::map<trace::Name, trace::TxnBegun> begun_;         ///< the open transaction of each client
     std::vector<Followed> transactions_;
     std::map<trace::Name, core::Instant> begun_at_;
     /// By client: the records of its current transaction, and when it sent the last.
@@ -372,6 +382,9 @@ private:
     std::map<std::string, std::int32_t> recreated_;  ///< topics, with their number of partitions
     std::map<trace::Name, Place> starts_, joins_;  ///< the last of each node, and of each member ID
     std::set<trace::Name> expelled_;               ///< consumers that do not know it yet
+    std::set<trace::Name> overdue_;  ///< consumers that polled too late, and have not rejoined
+    std::map<trace::Name, trace::EventId> pauses_;  ///< that still last
+    std::set<trace::Name> unusable_;                ///< producers that have had a fatal error
     std::set<trace::Partition> reassigned_;
     std::set<std::string> fenced_, registering_;
     /// Of real clients.

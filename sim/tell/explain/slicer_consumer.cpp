@@ -1,4 +1,4 @@
-// The rules for consumers and their group: polls, processing, positions, commits, membership.
+// The rules for consumers: polls, processing, positions and commits.
 
 #include "sim/tell/explain/slicer.h"
 
@@ -7,6 +7,16 @@
 #include <algorithm>
 
 namespace brokerscope::sim::narrative {
+
+namespace {
+
+bool commits_first(const Words& words, trace::Name node) {
+    const scenario::Client* client = words.scenario.client(words.name(node));
+    return client != nullptr && client->consumer &&
+           client->consumer->process.commit.when == scenario::Commit::When::before;
+}
+
+}  // namespace
 
 const std::string* Slicer::group_of(trace::Name node) const {
     const auto member = members_.find(node);
@@ -106,6 +116,8 @@ void Slicer::about(const trace::RecordPolled& fact) {
                                 commit->sentence.events});
     if (expelled_.contains(event_->node) && !is_again)
         note(aspect::reread, 3, Message::fact_polled_after_removal);
+    if (overdue_.contains(event_->node))
+        note(aspect::reread, 3, Message::fact_polled_after_leaving);
     if (const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
         is_again && !is_other_copy && client != nullptr && client->consumer &&
         !client->consumer->assign.empty() && !state->holders.empty() &&
@@ -320,6 +332,10 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
     else if (is_automatic)
         how = words_.group_of(event_->node).empty() ? Message::moved_without_group
                                                     : Message::moved_without_commit;
+    if (const auto failed = failed_commits_.find(event_->node);
+        how == Message::moved_by_seek && failed != failed_commits_.end() &&
+        failed->second == event_->time && commits_first(words_, event_->node))
+        how = Message::moved_after_failed_commit;
     Arguments abort;
     if (const auto last = aborts_.find(event_->node);
         how == Message::moved_by_seek && last != aborts_.end()) {
@@ -380,6 +396,7 @@ void Slicer::on(const trace::PartitionAcquired& fact) {
     if (group == nullptr) return;
     readers_.insert(event_->node);
     cursors_[{*group, fact.partition}].owner = event_->node;
+    overdue_.erase(event_->node);
     tell(Message::step_assigned);
     steps_.back().lasting = true;
 }
@@ -478,6 +495,12 @@ void Slicer::on(const trace::OffsetsCommitted& fact) {
              is_loaded ? Message::fact_commit_reloaded : Message::fact_commit_lower,
              {{"before", cursor.committed}});
     }
+    // The group has a committed offset again, and has not gone back for the lack of one.
+    if (aspects_ == aspect::reread && progress_.size() == 1 && cursor.committed < core::Offset{0} &&
+        progress_.front().readings.empty()) {
+        retract(Message::fact_offsets_deleted);
+        retract(Message::fact_offsets_expired);
+    }
     cursor.committed = fact.offset;
     cursor.commit = step(is_loaded ? Message::step_commit_loaded : Message::step_commit);
     if (tells || goes_back) tell_commit(cursor);
@@ -510,6 +533,7 @@ void Slicer::on(const trace::CommitRejected& fact) {
 }
 
 void Slicer::on(const trace::CommitAnswered& fact) {
+    if (fact.error != core::ErrorCode::none) failed_commits_[event_->node] = event_->time;
     reject_commit(event_->node, fact.partition, fact.offset, fact.error);
 }
 
@@ -522,63 +546,6 @@ void Slicer::on(const trace::OffsetsExpired& fact) {
     note(aspect::reread | aspect::skipped, 3,
          deleted_topics_.contains(fact.partition.topic) ? Message::fact_offsets_deleted
                                                         : Message::fact_offsets_expired);
-}
-
-void Slicer::on(const trace::PollOverdue&) {
-    interrupt_input(words_.state(Message::past_poll_overdue, {}, event_).clause);
-    if (group_of(event_->node) == nullptr || !follows(event_->node)) return;
-    tell(Message::step_poll_overdue);
-    interrupt_reading(event_->node, words_.state(Message::past_poll_overdue, {}, event_).clause);
-}
-
-void Slicer::on(const trace::MemberJoined& fact) {
-    if (!is_our_group(fact.group)) return;
-    brokers_.insert(event_->node);
-    in_group_.insert(fact.client);
-    joins_[fact.member] = place_;
-    expelled_.erase(fact.client);
-    if (progress_.empty()) tell(Message::step_joined, {}, words_.name(fact.client));
-}
-
-/// A coordinator that has been replaced may not know it, but changes nothing.
-bool Slicer::is_former_coordinator(trace::Name group) const {
-    const std::vector<trace::Name> coordinator = roles_.resolve(
-        {{.kind = scenario::NodeRef::Kind::coordinator, .name = words_.name(group)}}, nullptr);
-    return !coordinator.empty() && !contains(coordinator, event_->node);
-}
-
-void Slicer::on(const trace::MemberLeft& fact) {
-    if (!is_our_group(fact.group) || !follows(fact.client)) return;
-    if (is_former_coordinator(fact.group)) return;
-    if (fact.departure != trace::Departure::replaced &&
-        joins_[fact.member] < starts_[fact.client] && !words_.is_real(fact.client))
-        return tell(Message::step_former_member_expired, {}, words_.name(fact.client));
-    const std::string_view how = trace::name_of(fact.departure);
-    tell(find_message("step_member", how).value_or(Message::step_member_left), {},
-         words_.name(fact.client));
-    const Message past = find_message("past_member", how).value_or(Message::past_member_left);
-    if (past == Message::past_member_left &&
-        contains(steps_, Message::step_poll_overdue, &Step::message))
-        return;
-    if (const auto last = heartbeats_.find(fact.client);
-        last != heartbeats_.end() && last->second != event_->node &&
-        fact.departure == trace::Departure::expired && !progress_.empty() &&
-        contains(slice_.trail.fates.front().polled_by, fact.client))
-        note(aspect::reread, 2, Message::fact_old_coordinator,
-             {{"former", words_.name(last->second)}});
-    interrupt_reading(fact.client, words_.state(past, {}, event_).clause);
-    if (fact.departure == trace::Departure::expired) expelled_.insert(fact.client);
-}
-
-void Slicer::on(const trace::GroupRebalancing& fact) {
-    if (!is_our_group(fact.group) || is_former_coordinator(fact.group)) return;
-    const std::string_view why = trace::name_of(fact.why);
-    tell(find_message("step_rebalance", why).value_or(Message::step_rebalance_joined));
-}
-
-void Slicer::on(const trace::GroupRebalanced& fact) {
-    if (is_our_group(fact.group) && (aspects_ & aspect::delayed) != 0)
-        tell(Message::step_rebalanced);
 }
 
 }  // namespace brokerscope::sim::narrative

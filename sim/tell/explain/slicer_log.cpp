@@ -60,6 +60,9 @@ void Slicer::about(const trace::BatchAppended& fact) {
                               });
     writing.replicas.push_back({event_->node, fact.partition, offset_, is_committed});
     if (fact.role == trace::Role::follower) {
+        if (writing.replicas.size() == slice_.trail.replicas[fact.partition].size() &&
+            fate().writes.size() == 1 && progress_.size() == 1)
+            retract(Message::fact_acked_small_isr);
         // Compaction can leave the batch without the record.
         if (!tells_log_ || writing.was_removed) return;
         Step next = step(Message::step_replicated);
@@ -283,7 +286,8 @@ void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset 
             (aspects_ == aspect::skipped && focus_.until != no_place && !writing.readings.empty()))
             return;
         if (writing.sends == 1 &&
-            noted_.contains({Message::fact_abort_marker, record_, trace::Name{}}))
+            (noted_.contains({Message::fact_abort_marker, record_, trace::Name{}}) ||
+             (focus_.aspects == (aspect::unwritten | aspect::erased) && writing.ends_up_aborted)))
             return;
         note(aspect::erased | aspect::skipped | aspect::delayed, 3, fact, all);
         const auto limit = retention_of(words_, partition.topic, "retention.ms");

@@ -30,7 +30,14 @@ void Slicer::note_order() {
             std::erase_if(slice_.facts,
                           [&](const Fact& fact) { return fact.place <= touch.place; });
     if (first.partition != second.partition) return add(Message::order_partitions);
-    if (first.offset < second.offset) {
+    // Offsets start again in a re-created topic, and after a truncation.
+    const bool is_new_log =
+        first.offset <= second.offset && progress_[1].last_write < progress_[0].last_write;
+    if (is_new_log) {
+        std::erase_if(slice_.facts, [&](const Fact& fact) {
+            return std::holds_alternative<trace::ProduceAnswered>(reader_.at(fact.place).payload);
+        });
+    } else if (first.offset < second.offset) {
         std::erase_if(slice_.facts,
                       [&](const Fact& fact) { return fact.place > progress_[1].kept_at; });
         if (early.id.client != late.id.client) return add(Message::order_producers);
@@ -57,7 +64,8 @@ void Slicer::note_order() {
     arguments.emplace_back("late_by", words_.name(b.finished->node));
     arguments.emplace_back("took",
                            duration_text(b.finished->sentence.time.value_or(b.taken) - b.taken));
-    if (a.finished->node != b.finished->node) return add(Message::order_consumers);
+    if (a.finished->node != b.finished->node)
+        return add(is_new_log ? Message::order_two_logs : Message::order_consumers);
     add(a.worker != b.worker && b.taken <= a.finished->sentence.time ? Message::order_workers
                                                                      : Message::order_processing);
 }

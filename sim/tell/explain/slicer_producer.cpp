@@ -195,7 +195,8 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     constexpr unsigned aspects = unwritten | reordered | delayed | unpaired;
     // ReplicaManager.handleProduceAppend also reports a failed verification with this error.
     if (error == ErrorCode::not_enough_replicas &&
-        leadership.isr.count >= words_.min_isr(partition))
+        (leadership.isr.count >= words_.min_isr(partition) ||
+         (latest_transaction() != nullptr && leadership.too_few_at != event_->time)))
         return note(
             aspects, 3,
             latest_transaction() != nullptr ? Message::fact_not_verified : Message::fact_rejected,
@@ -359,6 +360,11 @@ void Slicer::on(const trace::BatchAppended& fact) {
              Message::fact_sequence_overtaken);
         if (slice_.facts.size() > facts) tell(Message::step_sequence_overtaken);
     });
+}
+
+void Slicer::on(const trace::BatchRejected& fact) {
+    if (fact.error == ErrorCode::not_enough_replicas && concerns(fact.partition))
+        leadership_[fact.partition].too_few_at = event_->time;
 }
 
 /// A batch expires as a whole, by the time of its first record.

@@ -308,6 +308,7 @@ bool Slicer::is_mere_reader() const {
 
 void Slicer::on(const trace::TxnFailed& fact) {
     failing_.try_emplace(event_->node, fact.error);
+    if (fact.fatal) unusable_.insert(event_->node);
     const Message message =
         fact.fatal ? Message::step_producer_unusable : Message::step_transaction_failed;
     const std::size_t told = steps_.size();
@@ -399,6 +400,14 @@ void Slicer::on(const trace::TxnRejected& fact) {
         tell(fact.current_epoch.value < 0 || fact.current_epoch == fact.producer_epoch
                  ? Message::step_transaction_request_failed
                  : Message::step_transaction_request_rejected);
+    if (!focus_.nodes.contains(fact.client) || core::is_retriable(fact.error)) return;
+    const std::vector<trace::Name> current =
+        roles_.resolve({{.kind = scenario::NodeRef::Kind::transaction_coordinator,
+                         .name = words_.name(fact.transactional_id)}},
+                       nullptr);
+    if (!current.empty() && current.front() != event_->node)
+        note(aspect::all, Fact::weight_max, Message::fact_rejected_by_former_coordinator,
+             {{"current", words_.name(current.front())}});
 }
 
 void Slicer::on(const trace::MarkerRejected& fact) {

@@ -327,6 +327,8 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
     if (!ends_process) return;
     for (Followed& one : transactions_) one.is_orphan |= one.client == node;
     begun_.erase(node);
+    pauses_.erase(node);
+    unusable_.erase(node);
     if (const std::string* group = group_of(node))
         for (Progress& one : progress_)
             if (const auto reading = one.readings.find(*group); reading != one.readings.end())
@@ -350,10 +352,14 @@ void Slicer::on(const trace::NodeStopped&) {
 }
 
 void Slicer::on(const trace::NodePaused&) {
+    pauses_[event_->node] = event_->id;
     interrupt(Message::step_paused, Message::past_paused, false);
 }
 
-void Slicer::on(const trace::NodeResumed&) { tell_node(Message::step_resumed); }
+void Slicer::on(const trace::NodeResumed&) {
+    pauses_.erase(event_->node);
+    tell_node(Message::step_resumed);
+}
 
 void Slicer::on(const trace::NodeStarted&) {
     starts_[event_->node] = place_;
@@ -367,7 +373,8 @@ void Slicer::on(const trace::NodeStarted&) {
 void Slicer::on(const trace::ApplicationStopped& fact) {
     if (!follows(event_->node) && !(members_.contains(event_->node) && progress_.empty())) return;
     const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
-    const bool is_policy = !progress_.empty() && client != nullptr && client->producer &&
+    const bool is_policy = !progress_.empty() && !unusable_.contains(event_->node) &&
+                           client != nullptr && client->producer &&
                            client->producer->on_failure == scenario::OnFailure::stop;
     const Arguments arguments{
         {"meaning", words_.error(core::to_string(fact.error))},
@@ -427,6 +434,12 @@ void Slicer::on(const trace::DiskDamaged& fact) {
         if (slice_.facts.size() > known && contains(firing.disks, event_->node) &&
             focus_.needed_faults.contains(number))
             slice_.facts.back().awaited_fault = number;
+    const trace::Partition partition = *slice_.partitions.begin();
+    if (slice_.partitions.size() == 1 && !down_.contains(event_->node) &&
+        leadership_[partition].isr.count > 1 &&
+        words_.broker(leadership_[partition].last_leader) == words_.name(event_->node))
+        note(aspect::erased | aspect::skipped | aspect::delayed, 2,
+             Message::fact_leader_not_repaired);
 }
 
 void Slicer::on(const trace::DiskFailed& fact) {

@@ -1,5 +1,6 @@
 #include "sim/tell/explain/waits.h"
 
+#include "sim/judge/cause/settings_in_force.h"
 #include "sim/tell/explain/contains.h"
 
 namespace brokerscope::sim::narrative {
@@ -58,6 +59,7 @@ Message message_for(const cause::Wait& wait) {
         case For::election: return Message::wait_election;
         case For::activation: return Message::wait_activation;
         case For::read_replica: return Message::wait_read_replica;
+        case For::transaction_end: return Message::wait_not_ended;
         case For::retries: return Message::wait_retries;
     }
     return Message::wait_down;
@@ -149,6 +151,27 @@ std::string first_subscriber(const Focus& focus, const Words& words) {
     return {};
 }
 
+/// The wait of the consumer in focus for the last write of a record.
+cause::Stall wait_for(const Placement& at, core::Instant from, const Focus& focus,
+                      const Words& words) {
+    using Of = cause::Stall::Subject;
+    return {.subject = words.consumer(focus.consumer) != focus.consumer ? Of::group : Of::consumer,
+            .name = focus.consumer,
+            .partition = words.partition(at.partition),
+            .from = from};
+}
+
+/// The wait of a consumer that skipped a record because it got its first position too late.
+std::optional<cause::Stall> late_start(cause::Stall wait, core::Instant started,
+                                       core::Instant last_write, const Focus& focus) {
+    // No consumer would have been in time for a record that was written as it started.
+    if (focus.needed_faults.empty() && started > wait.from - core::seconds(1)) return std::nullopt;
+    // It has been late since it started, and being later than the last write skips no more.
+    wait.from = started;
+    wait.to = std::min(wait.to, std::max(last_write, started + core::seconds(1)));
+    return wait.length() >= core::seconds(1) ? std::optional(wait) : std::nullopt;
+}
+
 struct WaitTeller {
     TraceReader& reader;
     const Words& words;
@@ -191,6 +214,12 @@ struct WaitTeller {
         for (cause::Wait& wait : waits)
             if (wait.reason == cause::Wait::For::registration && waits_mostly_for_others(wait))
                 wait.setting = wait.value = "";
+        // The controller has fenced the follower long before it could lag out of the ISR.
+        for (cause::Wait& wait : waits)
+            if (wait.reason == cause::Wait::For::follower &&
+                contains(wait.because, cause::Wait::For::fencing, &cause::Wait::reason) &&
+                wait.length() < core::milliseconds(cause::number_in(wait.value) / 2))
+                wait.setting = wait.value = "";
         std::vector<Message> told;
         for (const cause::Wait& wait : waits) {
             // An ordinary round trip is no wait.
@@ -214,7 +243,12 @@ struct WaitTeller {
             const cause::Wait& longest = waits.front();
             const bool is_second_phase = depth == 0 && wait.length().ns * 10 >= whole.ns * 3 &&
                                          (wait.from >= longest.to || wait.to <= longest.from);
-            const bool is_decisive = is_second_phase || (is_first && (depth < 2 || !wait.fault));
+            // No setting of a client gets past these.
+            const bool is_outage = depth == 0 && wait.length() >= whole / 6 &&
+                                   (wait.reason == cause::Wait::For::no_leader ||
+                                    wait.reason == cause::Wait::For::min_isr);
+            const bool is_decisive =
+                is_second_phase || is_outage || (is_first && (depth < 2 || !wait.fault));
             // A wait is cut to the time that it explains, and may have lasted longer.
             tell(wait,
                  is_obvious || is_repeat ? 1
@@ -313,13 +347,8 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
     if ((!fate.readable.empty() && !may_need_faults) || fate.writes.empty() ||
         std::ranges::any_of(fate.polled_by, is_ours))
         return std::nullopt;
-    using Of = cause::Stall::Subject;
     const Placement& at = fate.writes.back();
-    cause::Stall wait{
-        .subject = words.consumer(focus.consumer) != focus.consumer ? Of::group : Of::consumer,
-        .name = focus.consumer,
-        .partition = words.partition(at.partition),
-        .from = reader.at(fate.first).time};
+    cause::Stall wait = wait_for(at, reader.at(fate.first).time, focus, words);
     // A consumer that starts again without a committed offset skips records however soon it is
     // back.
     bool is_late_start = may_need_faults;
@@ -341,6 +370,11 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
         if (const auto* end = std::get_if<trace::HwAdvanced>(&event.payload);
             end && end->partition == at.partition && end->hw > visible)
             std::tie(visible, last_write) = std::tie(end->hw, event.time);
+        // The offset was used before, so the consumer was past it before the record was written.
+        if (const auto* poll = std::get_if<trace::RecordPolled>(&event.payload);
+            poll && poll->partition == at.partition && is_ours(event.node) &&
+            poll->offset <= at.offset && at.offset < poll->offset + poll->count)
+            return std::nullopt;
         // After an offset reset, it no longer matters when the group starts.
         if (const auto* commit = std::get_if<trace::OffsetsCommitted>(&event.payload);
             commit && commit->partition == at.partition && commit->offset > at.offset &&
@@ -348,14 +382,10 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
             return is_long ? std::optional(wait) : std::nullopt;
         const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
         if (reset && reset->partition == at.partition && is_ours(event.node)) {
-            if (reset->to > at.offset) {
-                // It has been late since it started, also before this record was written.
-                wait.from = started.value_or(wait.from);
-                // Being later than the last write skips no more.
-                wait.to = std::min(wait.to, std::max(last_write, wait.from + core::seconds(1)));
-                return is_late_start && wait.length() >= core::seconds(1) ? std::optional(wait)
-                                                                          : std::nullopt;
-            }
+            if (reset->to > at.offset)
+                return is_late_start
+                           ? late_start(wait, started.value_or(wait.from), last_write, focus)
+                           : std::nullopt;
             is_late_start = false;
         }
         const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);

@@ -1,0 +1,80 @@
+// The rules for the membership of a group: joins, departures and rebalances.
+
+#include "sim/tell/explain/slicer.h"
+
+namespace brokerscope::sim::narrative {
+
+void Slicer::on(const trace::PollOverdue&) {
+    overdue_.insert(event_->node);
+    interrupt_input(words_.state(Message::past_poll_overdue, {}, event_).clause);
+    if (group_of(event_->node) == nullptr || !follows(event_->node)) return;
+    tell(Message::step_poll_overdue);
+    interrupt_reading(event_->node, words_.state(Message::past_poll_overdue, {}, event_).clause);
+}
+
+void Slicer::on(const trace::MemberJoined& fact) {
+    if (!is_our_group(fact.group)) return;
+    brokers_.insert(event_->node);
+    in_group_.insert(fact.client);
+    joins_[fact.member] = place_;
+    expelled_.erase(fact.client);
+    overdue_.erase(fact.client);
+    if (progress_.empty()) tell(Message::step_joined, {}, words_.name(fact.client));
+}
+
+/// A coordinator that has been replaced may not know it, but changes nothing.
+bool Slicer::is_former_coordinator(trace::Name group) const {
+    const std::vector<trace::Name> coordinator = roles_.resolve(
+        {{.kind = scenario::NodeRef::Kind::coordinator, .name = words_.name(group)}}, nullptr);
+    return !coordinator.empty() && !contains(coordinator, event_->node);
+}
+
+void Slicer::on(const trace::MemberLeft& fact) {
+    if (!is_our_group(fact.group) || !follows(fact.client)) return;
+    if (is_former_coordinator(fact.group)) return;
+    if (fact.departure != trace::Departure::replaced &&
+        joins_[fact.member] < starts_[fact.client] && !words_.is_real(fact.client))
+        return tell(Message::step_former_member_expired, {}, words_.name(fact.client));
+    if (fact.departure != trace::Departure::replaced)
+        for (auto& [key, cursor] : cursors_)
+            if (cursor.owner == fact.client) cursor.owner = {};
+    const std::string_view how = trace::name_of(fact.departure);
+    tell(find_message("step_member", how).value_or(Message::step_member_left), {},
+         words_.name(fact.client));
+    const Message past = find_message("past_member", how).value_or(Message::past_member_left);
+    if (past == Message::past_member_left &&
+        contains(steps_, Message::step_poll_overdue, &Step::message))
+        return;
+    if (const auto last = heartbeats_.find(fact.client);
+        last != heartbeats_.end() && last->second != event_->node &&
+        fact.departure == trace::Departure::expired && !progress_.empty() &&
+        contains(slice_.trail.fates.front().polled_by, fact.client))
+        note(aspect::reread, 2, Message::fact_old_coordinator,
+             {{"former", words_.name(last->second)}});
+    // A pause does no harm by itself. It and the end of the session are one fact.
+    const auto pause = pauses_.find(fact.client);
+    const auto told = std::ranges::find_if(slice_.facts, [&](const Fact& one) {
+        return pause != pauses_.end() && contains(one.events, pause->second);
+    });
+    if (told != slice_.facts.end() && fact.departure == trace::Departure::expired) {
+        for (std::string* text : {&told->statement.text, &told->statement.clause})
+            *text += words_.aside(words_.say(Message::word_beyond_session));
+        told->events.push_back(event_->id);
+    } else {
+        interrupt_reading(fact.client, words_.state(past, {}, event_).clause);
+    }
+    if (fact.departure == trace::Departure::expired) expelled_.insert(fact.client);
+}
+
+void Slicer::on(const trace::GroupRebalancing& fact) {
+    if (!is_our_group(fact.group) || is_former_coordinator(fact.group)) return;
+    const std::string_view why = trace::name_of(fact.why);
+    tell(find_message("step_rebalance", why).value_or(Message::step_rebalance_joined));
+}
+
+void Slicer::on(const trace::GroupRebalanced& fact) {
+    if (is_our_group(fact.group) && (aspects_ & aspect::delayed) != 0)
+        tell(Message::step_rebalanced);
+}
+
+}  // namespace brokerscope::sim::narrative
