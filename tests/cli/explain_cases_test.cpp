@@ -454,5 +454,28 @@ TEST_F(Explain, the_summary_has_each_step_of_the_mechanism) {
                  {"No fault was needed"});
 }
 
+TEST_F(Explain, a_rerun_confirms_the_faults_that_the_story_suggests) {
+    expect_facts(sample("first-power-loss-changes-a-draw.yaml"), {"The cause is fault 1"});
+    expect_facts(sample("isolation-moves-the-first-rebalance.yaml"), {"The cause is fault 2"});
+    expect_facts(sample("power-loss-on-a-crashed-broker.yaml"),
+                 {"The cause is fault 0", "and fault 1"});
+    expect_facts(sample("committed-and-wiped-everywhere.yaml"), {"perhaps only by changing"},
+                 {"configuration that mattered: acks"});
+}
+
+TEST_F(Explain, a_parked_record_holds_back_the_commit_but_not_the_worker) {
+    expect_facts(sample("parked-during-a-rebalance.yaml"),
+                 {"so its offset was not committed", "after billing-2 joined"});
+    expect_facts(sample("busy-while-a-record-is-parked.yaml"), {"was busy processing"},
+                 {"No fault was needed: billing-1 kept failing"});
+}
+
+TEST_F(Explain, a_timeout_is_told_with_its_reason) {
+    expect_facts(sample("no-row-after-a-slow-commit.yaml"), {"the leader waited"});
+    expect_facts(sample("fsyncs-outlast-the-session.yaml"), {"sent no heartbeats"});
+    expect_facts(sample("expired-without-a-failed-attempt.yaml"), {"delivery.timeout.ms"},
+                 {"no retries left"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

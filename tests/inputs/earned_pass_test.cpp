@@ -82,7 +82,8 @@ TEST_F(EarnedPass, EachWitnessHasItsOwnReasonAndPartition) {
 }
 
 TEST_F(EarnedPass, ARunEndsWhenItsWorkIsDone) {
-    for (const std::string name : {"librdkafka-commits-no-reset", "power-loss-during-a-shutdown"}) {
+    for (const std::string name : {"librdkafka-commits-no-reset", "power-loss-during-a-shutdown",
+                                   "restarted-before-its-shutdown-ends"}) {
         const Output output =
             run("run " BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/explain/" + name + ".yaml");
         EXPECT_EQ(output.exit, 0);

@@ -84,6 +84,27 @@ bool keeps_exception(const Harm& harm, const Change& change) {
     return std::ranges::count(accidents, harm.reason) > 0;
 }
 
+void judge_guarantee(const Harm& harm, const CheckRow& row, const scenario::Scenario& changed,
+                     const Outcome& after, Attempt& attempt) {
+    const Promise promise =
+        row.configured.given ? row.configured : promise_for(harm, changed, after);
+    attempt.guaranteed = promise.given;
+    attempt.reason = promise.because;
+    attempt.subject = promise.subject;
+    // No setting protects against what the faults of the rerun did to the replicas.
+    if (harm.name == Check::lost_acked && row.configured.given && !row.promise.given) {
+        attempt.guaranteed = false;
+        attempt.reason = row.promise.because;
+        attempt.subject = row.promise.subject;
+    }
+    const scenario::Topic* topic = changed.topic(harm.topic);
+    const bool is_deleted = topic != nullptr && topic->deleted && harm.name.starts_with("lost-");
+    if (promise.given && (is_deleted || keeps_exception(harm, attempt.change))) {
+        attempt.guaranteed = false;
+        attempt.reason = is_deleted ? because::topic_deleted : harm.reason;
+    }
+}
+
 /// The records wait just as long, only somewhere else.
 bool moves_stall(const Harm& harm, const Outcome& before, const Outcome& after) {
     const bool reads = harm.stall && (harm.stall->subject == Stall::Subject::group ||
@@ -261,20 +282,8 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
          std::ranges::includes(before.report.unreadable, after.report.unreadable)) ||
         measure({.kind = Harm::Kind::not_judged, .name = harm.name}, before) > 0;
     const bool is_blind = has_row && row->status == Status::not_judged && !was_blind;
-    if (has_row) {
-        const Promise promise =
-            row->configured.given ? row->configured : promise_for(harm, changed, after);
-        attempt.guaranteed = left == 0 && !is_blind && promise.given;
-        attempt.reason = promise.because;
-        attempt.subject = promise.subject;
-        const scenario::Topic* topic = changed.topic(harm.topic);
-        const bool is_deleted =
-            topic != nullptr && topic->deleted && harm.name.starts_with("lost-");
-        if (promise.given && (is_deleted || keeps_exception(harm, attempt.change))) {
-            attempt.guaranteed = false;
-            attempt.reason = is_deleted ? because::topic_deleted : harm.reason;
-        }
-    }
+    if (has_row) judge_guarantee(harm, *row, changed, after, attempt);
+    attempt.guaranteed = attempt.guaranteed && left == 0 && !is_blind;
     attempt.missed_faults = missed_faults(attempt.change, needed, before.report, after.report);
     attempt.costs = costs_of(harm, before.report, after.report);
     attempt.side_effects = side_effects_of(harm, before, after);

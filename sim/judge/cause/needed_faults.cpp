@@ -173,6 +173,7 @@ public:
 private:
     /// While some of the harm keeps its reason, the rest has not gone by getting another one.
     const Harm& counted_in(const Outcome& outcome) const {
+        if (measure(harm_, outcome) >= harm_.amount) return harm_;
         const bool remains = !has_specific_reason(harm_) || measure(harm_, outcome) > 0 ||
                              (harm_.example && has_case(harm_, *harm_.example, outcome));
         return harm_.kind == Harm::Kind::check && remains ? similar_ : harm_;
@@ -491,6 +492,13 @@ bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults
            (!harm.example || has_case(harm, *harm.example, rerun->outcome));
 }
 
+bool faults_are_harmless(Lab& lab, const Harm& harm, const std::vector<std::int32_t>& faults) {
+    const Rerun* rerun =
+        lab.run(without_faults(lab.scenario(), minus(suspects_of(lab.scenario()), faults)));
+    return rerun != nullptr && rerun->end == Rerun::End::finished &&
+           measure(harm, rerun->outcome) == 0;
+}
+
 std::vector<std::int32_t> faults_of_case(Lab& lab, const Harm& harm, const CheckRow::Seen& example,
                                          const std::vector<std::int32_t>& candidates) {
     Faults found;
@@ -506,7 +514,8 @@ std::vector<std::int32_t> faults_of_case(Lab& lab, const Harm& harm, const Check
 }
 
 Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::int32_t> blamed,
-                                  const std::vector<std::int32_t>& involved) {
+                                  const std::vector<std::int32_t>& involved,
+                                  const std::vector<std::int32_t>& over) {
     const scenario::Scenario& original = lab.scenario();
     const Faults suspects = suspects_of(original);
     blamed = minus(blamed, minus(blamed, suspects));
@@ -529,7 +538,9 @@ Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::i
     for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)
         for (const std::int32_t fault : minus(doubtful, found.faults) | std::views::reverse) {
             // With another seed, other nodes lead, so that says little about the failure of a node.
-            if (!is_routine(original.faults[static_cast<std::size_t>(fault)].action)) continue;
+            if (!is_routine(original.faults[static_cast<std::size_t>(fault)].action) &&
+                std::ranges::count(over, fault) == 0)
+                continue;
             Faults more = found.faults;
             more.insert(std::ranges::lower_bound(more, fault), fault);
             try_without(more, original.seed + seed);

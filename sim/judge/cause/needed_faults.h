@@ -63,6 +63,9 @@ NeededFaults find_needed_faults(Lab& lab, const Harm& harm);
 /// Whether a rerun with only `faults` has most of the harm, and its example.
 bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults);
 
+/// Whether a rerun with only `faults` shows that they do no such harm at all.
+bool faults_are_harmless(Lab& lab, const Harm& harm, const std::vector<std::int32_t>& faults);
+
 /// Faults that may only have shifted the timing or a random choice.
 struct Incidental {
     std::vector<std::int32_t> faults;
@@ -70,8 +73,10 @@ struct Incidental {
 };
 
 /// Tests those of the `blamed` faults that the trace does not show to be `involved` in the harm.
+/// Those that were `over` before its story starts are also tested with other seeds.
 Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::int32_t> blamed,
-                                  const std::vector<std::int32_t>& involved);
+                                  const std::vector<std::int32_t>& involved,
+                                  const std::vector<std::int32_t>& over = {});
 
 /// `scenario` with these faults disabled in place, so the others keep their numbers, their names
 /// and their random draws.

@@ -59,15 +59,22 @@ private:
     Waits of_work(trace::Name who, trace::Name consumer) {
         const Situation::Node& node = now_.node(consumer);
         if (node.failing.empty() && node.jobs.empty()) return {};
-        const bool fails = !node.failing.empty();
+        // A parked record does not keep the worker from other records.
+        const scenario::Client* client = scenario_.client(text(consumer));
+        const bool parks = client != nullptr && client->consumer &&
+                           client->consumer->process.on_error == scenario::OnError::park_key;
+        const bool fails =
+            !node.failing.empty() &&
+            (!parks || node.jobs.empty() ||
+             (node.jobs.begin()->second.partition == node.failing.begin()->first &&
+              node.jobs.begin()->second.offset == node.failing.begin()->second.offset));
         const Situation::Job& job =
             fails ? node.failing.begin()->second : node.jobs.begin()->second;
         Wait work = wait(fails ? For::failing_record : For::processing, who, text(consumer),
                          {job.event, {}});
         work.partition = text(job.partition);
         work.offset = job.offset;
-        if (const scenario::Client* client = scenario_.client(text(consumer));
-            !fails && client != nullptr && client->consumer && client->consumer->process.sink)
+        if (!fails && client != nullptr && client->consumer && client->consumer->process.sink)
             work.setting = "sink";
         return {work};
     }

@@ -422,6 +422,10 @@ void Situation::on_fault(const trace::Event& event, const trace::FaultFired& fir
         fault == nullptr ? nullptr : action_called(fault->action, names_.text(fired.action));
     if (action == nullptr) return;
     const Mark mark{event.id, fired.fault};
+    if (std::holds_alternative<scenario::PowerLoss>(action->what) ||
+        std::holds_alternative<scenario::Crash>(action->what))
+        if (const auto node = nodes_.find(fired.target); node != nodes_.end() && !node->second.runs)
+            node->second.kept_down = mark;
     if (const scenario::NodeRefs* victims = doomed_by(*action)) {
         for (const trace::Name victim :
              is_drawn(*victims) ? std::vector{fired.target} : roles_.resolve(*victims, nullptr))
@@ -538,7 +542,12 @@ bool Situation::on_network_event(const trace::Event& event) {
     } else if (const auto* touched = std::get_if<trace::FaultTouched>(&event.payload)) {
         on_touch(event, *touched);
         return true;
-    } else if (std::holds_alternative<trace::FaultEnded>(event.payload)) {
+    } else if (const auto* ended = std::get_if<trace::FaultEnded>(&event.payload)) {
+        for (auto& [name, node] : nodes_) {
+            if (node.kept_down.fault == ended->fault) node.kept_down = {};
+            if (node.kept_down.fault && node.changed.fault == ended->fault)
+                node.changed = node.kept_down;
+        }
         std::erase_if(obstacles_,
                       [&](const Obstacle& one) { return one.mark.event == event.cause; });
         return true;

@@ -36,7 +36,8 @@ public:
     struct Node {
         bool runs = false;
         std::int32_t incarnation = 0;
-        Mark changed;  ///< its last start, stop or crash
+        Mark changed;    ///< its last start, stop or crash
+        Mark kept_down;  ///< by a second fault, which found it down
         std::optional<Mark> paused;
         std::optional<core::ErrorCode> stopped_by;
         trace::EventId disk_failure = trace::no_event;

@@ -112,6 +112,10 @@ MESSAGE(fact_polled_after_handover,
 MESSAGE(fact_polled_after_removal,
     "{node} polled {record} without knowing that its session had timed out",
     "{node} 拉取 {record} 时还不知道自己的会话已经超时")
+MESSAGE(fact_silent_in_fsyncs,
+    "{client} sent no heartbeats while it waited for the fsyncs of its database, so its "
+    "session timed out (a real client has a thread for heartbeats)",
+    "{client} 在等待数据库 fsync 期间没有发送心跳，会话因此超时（真实客户端有专门的心跳线程）")
 MESSAGE(fact_polled_after_leaving,
     "{node} had exceeded max.poll.interval.ms, and polled {record} on its old assignment "
     "before it rejoined the group",
@@ -442,6 +446,10 @@ MESSAGE(fact_commit_held_back,
     "The offset of {record} could not be committed while offset {failing} waited for a retry "
     "(on.error: park-key)",
     "偏移量 {failing} 还在等待重试，{record} 的偏移量因此无法提交（on.error: park-key）")
+MESSAGE(fact_own_commit_held_back,
+    "{record} had failed and was waiting for a retry, so its offset was not committed "
+    "(on.error: park-key)",
+    "{record} 处理失败后在等待重试，其偏移量因此没有提交（on.error: park-key）")
 MESSAGE(fact_commit_failed, "The commit of offset {offset} by {member} failed with {meaning}",
     "{member} 提交偏移量 {offset} 失败了：{meaning}")
 MESSAGE(fact_offsets_expired,

@@ -366,6 +366,10 @@ MESSAGE(tried_prevents,
     "Tried on this very run: with {change}, {measure} is {after} instead of {before}",
     "已在同一次运行上试过：改用 {change} 后，{measure} 从 {before} 变为 {after}")
 MESSAGE(tried_guaranteed, "That configuration guarantees it", "这个配置能保证这一点")
+MESSAGE(tried_guaranteed_if_retained,
+    "That configuration guarantees it, if the consumer reads each record before retention "
+    "deletes it",
+    "只要消费者在保留期内读到每条消息，这个配置就能保证这一点")
 MESSAGE(tried_not_guaranteed, "That is no guarantee for other runs: {reason}",
     "但对其他运行没有保证：{reason}")
 MESSAGE(tried_cost, "Cost: {costs}", "代价：{costs}")
@@ -655,6 +659,9 @@ MESSAGE(word_with_database,
 MESSAGE(word_with_either,
     "{faults}, together with either {first} or {second}",
     "{faults}，再加上{first}或{second}")
+MESSAGE(word_in_rebalance,
+    "in the rebalance after {client} joined",
+    "在 {client} 加入后的再均衡中")
 MESSAGE(word_beyond_session,
     "the pause outlasted its session, so it was removed from the group",
     "暂停时间超过了会话期限，它因此被移出了组")

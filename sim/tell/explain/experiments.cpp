@@ -129,6 +129,14 @@ void Experiments::try_changes() {
         [&](const cause::Change& change) {
             return follows_facts && change.rows.size() == 1 && is_in_facts(change);
         });
+    // No setting keeps a record that was fully replicated, and then wiped everywhere.
+    if (!are_all_wiped_ || facts_text_.contains("acks=") || facts_text_.contains("min.insync"))
+        return;
+    for (cause::Attempt& fix : preventions_.fixes)
+        if (fix.change.rows.size() == 1 &&
+            contains(fix.change.settings, "acks", &cause::Setting::key) &&
+            std::exchange(fix.guaranteed, false))
+            fix.reason.clear();
 }
 
 bool Experiments::needs_no_fault() const {

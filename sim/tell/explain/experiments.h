@@ -72,7 +72,10 @@ private:
     bool prefer_acting_set();
     bool prefer_involved(cause::Lab& lab);
     bool drop_late_faults();
+    bool is_of_consumer() const;
     bool drop_prolonging();
+    bool drop_incidental(cause::Lab& lab, Place start);
+    bool drop_spare(cause::Lab& lab);
     bool keep_cited(cause::Lab& lab);
     bool drop_amplifiers(cause::Lab& lab);
     bool is_in_facts(const cause::Change& change) const;
@@ -90,6 +93,7 @@ private:
     bool is_testable_ = false;
     bool is_alternative_idle_ = false;
     bool has_amplifiers_ = false;
+    bool are_all_wiped_ = false;  ///< the replicas of the record
     cause::Reruns reruns_;
     std::optional<cause::Excerpt> excerpt_;
     std::optional<cause::Lab> lab_;

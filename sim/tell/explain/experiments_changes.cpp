@@ -35,6 +35,16 @@ std::string cost_text(const cause::Cost& cost, const Words& words) {
            words.aside(cost.has_more_records ? words.say(Message::tried_more_records) : "");
 }
 
+bool sets_retention(const scenario::Scenario& scenario, std::string_view name) {
+    const auto is_limit = [](const auto& setting) {
+        return setting.first.starts_with("retention.") ||
+               setting.first.starts_with("log.retention.");
+    };
+    const scenario::Topic* topic = scenario.topic(name);
+    return std::ranges::any_of(scenario.cluster.config, is_limit) ||
+           (topic != nullptr && std::ranges::any_of(topic->config, is_limit));
+}
+
 }  // namespace
 
 std::string Experiments::setting_text(const cause::Setting& setting, bool as_it_was) const {
@@ -184,8 +194,12 @@ std::string Experiments::best_fix() const {
         rest = std::move(more);
         best = &part;
     }
-    const bool may_be_chance = harm_.stall && best->side_effects.empty() && !blamed().empty() &&
-                               !best->change.variant && !is_in_facts(best->change);
+    const bool is_lucky = harm_.name == Check::lost_acked && !best->guaranteed &&
+                          rest.settings.empty() &&
+                          contains(best->change.settings, "acks", &cause::Setting::key);
+    const bool may_be_chance = (harm_.stall || is_lucky) && best->side_effects.empty() &&
+                               !blamed().empty() && !best->change.variant &&
+                               !is_in_facts(best->change);
     const std::string effects = drawbacks(*best);
     Message message = effects.empty() ? Message::summary_fix : Message::summary_fix_but;
     if (effects.empty() && !rest.settings.empty()) message = Message::summary_fix_and_guarantee;
@@ -234,7 +248,10 @@ Sentence Experiments::tell_fix(const cause::Attempt& attempt) const {
     arguments.emplace_back("change", describe(attempt.change));
     words_.append(text, Message::tried_prevents, arguments);
     if (attempt.guaranteed)
-        words_.append(text, Message::tried_guaranteed);
+        words_.append(text, harm_.name.starts_with("lost-") && !harm_.who.empty() &&
+                                    sets_retention(words_.scenario, harm_.topic)
+                                ? Message::tried_guaranteed_if_retained
+                                : Message::tried_guaranteed);
     else if (!attempt.reason.empty())
         words_.append(text, Message::tried_not_guaranteed,
                       {{"reason", in_words({.because = attempt.reason, .subject = attempt.subject},

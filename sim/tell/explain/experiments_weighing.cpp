@@ -5,6 +5,7 @@
 #include "sim/tell/explain/experiments.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace brokerscope::sim::narrative {
@@ -217,9 +218,64 @@ bool Experiments::keep_cited(cause::Lab& lab) {
     return true;
 }
 
+/// Whether the story is about what happened to a consumer, which did not wait for the cluster.
+bool Experiments::is_of_consumer() const {
+    return harm_.kind == cause::Harm::Kind::check && !harm_.who.empty() && awaited_.empty();
+}
+
+/// Minimizes a set that the search has not. Faults that nothing waited long for go first.
+bool Experiments::drop_spare(cause::Lab& lab) {
+    cause::Harm harm = excerpt_ ? excerpt_->harm : harm_;
+    harm.example = needed_.example;
+    const std::size_t size = needed_.sufficient.size();
+    for (const bool is_cited : {false, true})
+        for (cause::FaultRole& one : needed_.faults | std::views::reverse) {
+            std::vector<std::int32_t> rest = needed_.sufficient;
+            if (contains(involved_, one.fault) != is_cited || (is_cited && !harm_.stall) ||
+                one.role == FaultRole::needed || one.spares_example ||
+                contains(needed_.repairs, one.fault) ||
+                (!awaited_.empty() && awaited_.front() == one.fault) ||
+                std::erase(rest, one.fault) == 0 || rest.empty() ||
+                !cause::faults_suffice(lab, harm, rest))
+                continue;
+            needed_.sufficient = std::move(rest);
+            if (one.role == FaultRole::untested) one.role = FaultRole::irrelevant;
+        }
+    needed_.is_minimal |= size > 1 && needed_.sufficient.size() == 1;
+    return needed_.sufficient.size() < size;
+}
+
+/// Drops the faults that only changed the timing or a random choice. The story begins at `start`.
+bool Experiments::drop_incidental(cause::Lab& lab, Place start) {
+    TraceReader& reader = findings_.what.reader;
+    std::vector<std::int32_t> over;
+    for (Place place = 0; place < start && place < reader.size() && needed_.sufficient.size() > 1;
+         ++place)
+        if (const auto* ended = std::get_if<trace::FaultEnded>(&reader.at(place).payload);
+            ended != nullptr && findings_.survey.firings.contains(ended->fault) &&
+            findings_.survey.firings.at(ended->fault).count == 1)
+            over.push_back(ended->fault);
+    incidental_ = cause::find_incidental_faults(lab, excerpt_ ? excerpt_->harm : harm_,
+                                                needed_.sufficient, involved_, over);
+    // Their removal from this very run says more than a rerun that lacks other faults too, unless
+    // the story is about a consumer alone.
+    if (incidental_.seed == words_.scenario.seed && !is_of_consumer() &&
+        std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
+            return one.role == FaultRole::needed && contains(incidental_.faults, one.fault);
+        }))
+        incidental_ = {};
+    if (incidental_.faults.empty()) return false;
+    std::erase_if(needed_.sufficient,
+                  [&](std::int32_t fault) { return contains(incidental_.faults, fault); });
+    needed_.is_minimal |= needed_.sufficient.size() == 1;
+    needed_.alternative.clear();
+    return true;
+}
+
 bool Experiments::weigh(const std::vector<Fact>& facts) {
     for (const Fact& fact : facts) {
         facts_text_ += fact.statement.text;
+        are_all_wiped_ |= fact.message == Message::fact_last_replica_wiped;
         if (fact.awaited_fault) {
             awaited_.push_back(*fact.awaited_fault);
             involved_.push_back(*fact.awaited_fault);
@@ -239,23 +295,19 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
                    excerpt_ ? excerpt_->outcome : findings_.outcome,
                    cause::Lab::default_budget / 3);
     if (!own().empty()) return drop_bystanders() || drop_amplifiers(lab) || keep_cited(lab);
-    const bool has_changed = prefer_acting_set() || drop_late_faults() || prefer_involved(lab);
+    const cause::NeededFaults found = needed_;
+    bool has_changed = prefer_acting_set() || drop_late_faults() || prefer_involved(lab);
     if (has_changed) drop_late_faults();
+    // The story may suggest a set, but a rerun has the last word.
+    if (needed_.sufficient != found.sufficient && needed_.sufficient != found.alternative &&
+        !is_of_consumer() &&
+        cause::faults_are_harmless(lab, excerpt_ ? excerpt_->harm : harm_, needed_.sufficient))
+        needed_ = found;
     if (drop_prolonging() || drop_amplifiers(lab)) return true;
-    incidental_ = cause::find_incidental_faults(lab, excerpt_ ? excerpt_->harm : harm_,
-                                                needed_.sufficient, involved_);
-    // Their removal from this very run says more than a rerun that lacks other faults too.
-    if (incidental_.seed == words_.scenario.seed &&
-        std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
-            return one.role == FaultRole::needed && contains(incidental_.faults, one.fault);
-        }))
-        incidental_ = {};
-    if (incidental_.faults.empty()) return has_changed || !needed_.is_minimal;
-    std::erase_if(needed_.sufficient,
-                  [&](std::int32_t fault) { return contains(incidental_.faults, fault); });
-    needed_.is_minimal |= needed_.sufficient.size() == 1;
-    needed_.alternative.clear();
-    return true;
+    if (needed_.sufficient != found.sufficient || !needed_.is_minimal)
+        has_changed |= drop_spare(lab);
+    const Place start = facts.empty() ? 0 : std::ranges::min(facts, {}, &Fact::place).place;
+    return drop_incidental(lab, start) || has_changed || !needed_.is_minimal;
 }
 
 }  // namespace brokerscope::sim::narrative

@@ -47,6 +47,11 @@ std::vector<Fact> for_summary(const std::vector<Fact>& facts) {
     return three.size() == 3 && length <= length_max ? three : weightiest(facts, 2);
 }
 
+bool is_broker_trouble(const Fact& fact) {
+    return fact.message == Message::fact_disk_error || fact.message == Message::past_halted ||
+           fact.message == Message::fact_replica_offline;
+}
+
 /// These reasons say why a key is in two partitions, which no event shows.
 bool is_mechanism(std::string_view reason) {
     constexpr std::string_view reasons[] = {
@@ -149,6 +154,11 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     made_.records.clear();
     for (const Fate& fate : slice_.trail.fates) made_.records.push_back(fate.label);
     std::vector<Fact> facts = slice_.facts;
+    // Trouble on a broker explains a stall only if something waited for a fault.
+    if (subject.focus.records.empty() && !waits.empty() &&
+        std::ranges::all_of(waits, [](const Fact& wait) { return wait.roots.empty(); }) &&
+        !subject.focus.consumer.empty())
+        std::erase_if(facts, is_broker_trouble);
     const bool is_of_transaction =
         waits.empty() && slice_.timed_out && !subject.focus.needed_faults.empty();
     if (is_of_transaction)
@@ -312,7 +322,7 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
     const Arguments cause{
         {"faults", faults}, {"others", others}, {"facts", in_one_sentence(facts, true)}};
 
-    if (harm.stall && !faults.empty() && !facts.empty() && needed.without_any > harm.amount / 3 * 2)
+    if (harm.stall && !faults.empty() && !facts.empty() && needed.without_any > harm.amount / 5 * 3)
         add_to_summary(Message::summary_longer_with_faults,
                        {{"faults", faults},
                         {"facts", in_one_sentence(facts, false)},

@@ -162,6 +162,7 @@ private:
     void on(const trace::NodePaused&);
     void on(const trace::NodeResumed&);
     void on(const trace::ApplicationStopped&);
+    void on(const trace::DiskSynced&);
     void on(const trace::DiskLost&);
     void on(const trace::DiskDamaged&);
     void on(const trace::DiskFailed&);
@@ -383,8 +384,10 @@ private:
     std::map<trace::Name, Place> starts_, joins_;  ///< the last of each node, and of each member ID
     std::set<trace::Name> expelled_;               ///< consumers that do not know it yet
     std::set<trace::Name> overdue_;  ///< consumers that polled too late, and have not rejoined
-    std::map<trace::Name, trace::EventId> pauses_;  ///< that still last
-    std::set<trace::Name> unusable_;                ///< producers that have had a fatal error
+    std::map<trace::Name, trace::EventId> pauses_;   ///< that still last
+    std::set<trace::Name> unusable_;                 ///< producers that have had a fatal error
+    std::map<trace::Name, std::string> rebalances_;  ///< by group: what started the current one
+    std::set<trace::Name> syncing_;  ///< clients that have sent nothing since an fsync
     std::set<trace::Partition> reassigned_;
     std::set<std::string> fenced_, registering_;
     /// Of real clients.

@@ -80,6 +80,8 @@ void Slicer::interrupt_reading(trace::Name node, const std::string& event,
             cursor.committed <= *cursor.parked.begin())
             note(aspect::reread, 3, Message::fact_commit_held_back,
                  {{"failing", *cursor.parked.begin()}});
+        if (!holder->second && cursor.parked.contains(state.offset))
+            note(aspect::reread, 3, Message::fact_own_commit_held_back);
         const std::size_t facts = slice_.facts.size();
         const bool is_unfinished = !holder->second && processes(node);
         if (is_unfinished)
@@ -405,7 +407,10 @@ void Slicer::on(const trace::PartitionRevoked& fact) {
     if (!concerns(fact.partition) || group_of(event_->node) == nullptr) return;
     tell(fact.lost ? Message::step_partition_lost : Message::step_revoked);
     const Message past = fact.lost ? Message::past_partition_lost : Message::past_revoked;
-    interrupt_reading(event_->node, words_.state(past, {}, event_).clause, fact.partition);
+    const auto trigger = rebalances_.find(fact.group);
+    const std::string why = fact.lost || trigger == rebalances_.end() ? "" : trigger->second;
+    interrupt_reading(event_->node, words_.state(past, {}, event_).clause + words_.aside(why),
+                      fact.partition);
 }
 
 void Slicer::on(const trace::CommitSent& fact) {

@@ -51,6 +51,10 @@ void Slicer::on(const trace::MemberLeft& fact) {
         contains(slice_.trail.fates.front().polled_by, fact.client))
         note(aspect::reread, 2, Message::fact_old_coordinator,
              {{"former", words_.name(last->second)}});
+    if (fact.departure == trace::Departure::expired && syncing_.contains(fact.client) &&
+        focus_.needed_faults.empty() && !progress_.empty() &&
+        contains(slice_.trail.fates.front().polled_by, fact.client))
+        note(aspect::reread | aspect::reordered, Fact::weight_max, Message::fact_silent_in_fsyncs);
     // A pause does no harm by itself. It and the end of the session are one fact.
     const auto pause = pauses_.find(fact.client);
     const auto told = std::ranges::find_if(slice_.facts, [&](const Fact& one) {
@@ -69,10 +73,13 @@ void Slicer::on(const trace::MemberLeft& fact) {
 void Slicer::on(const trace::GroupRebalancing& fact) {
     if (!is_our_group(fact.group) || is_former_coordinator(fact.group)) return;
     const std::string_view why = trace::name_of(fact.why);
+    rebalances_[fact.group] =
+        why == "joined" ? words_.state(Message::word_in_rebalance, {}, event_).clause : "";
     tell(find_message("step_rebalance", why).value_or(Message::step_rebalance_joined));
 }
 
 void Slicer::on(const trace::GroupRebalanced& fact) {
+    rebalances_.erase(fact.group);
     if (is_our_group(fact.group) && (aspects_ & aspect::delayed) != 0)
         tell(Message::step_rebalanced);
 }

@@ -224,6 +224,11 @@ void Slicer::on(const trace::LeaderStarted& fact) {
         note(aspect::erased | aspect::skipped | aspect::delayed, 3, Message::fact_damaged_leader);
     }
     for_each_record([&] {
+        // The record has survived the leaders that lacked it.
+        if (progress_.size() == 1 && fate().writes.size() == 1 &&
+            contains(progress().replicas, event_->node, &Replica::node))
+            for (const Message lack : {Message::fact_leader_lacks, Message::step_leader_lacks})
+                retract(lack);
         const Progress& writing = progress();
         if (!writing.first_write || writing.first_write->partition != fact.partition ||
             writing.was_removed || contains(writing.replicas, event_->node, &Replica::node))

@@ -317,7 +317,8 @@ void Slicer::about(const trace::BatchFailed& fact) {
     else if (own != nullptr && own->has_failed && !has_expired && sending.response != fact.error &&
              retries != std::to_string(sending.attempts - 1))
         why = Message::fact_failed_with_transaction;
-    else if (retries == std::to_string(sending.attempts - 1))
+    else if (retries == std::to_string(sending.attempts - 1) &&
+             !(has_expired && fact.error == ErrorCode::request_timed_out))
         why = Message::fact_no_retries_left;
     else if (fact.error == ErrorCode::request_timed_out || core::is_retriable(fact.error))
         why = sending.attempts == 0 ? Message::fact_expired_in_buffer : Message::fact_expired;
@@ -326,7 +327,8 @@ void Slicer::about(const trace::BatchFailed& fact) {
     note_database();
     const core::Duration close =
         producer != nullptr ? producer->close_timeout.value_or(core::Duration{}) : core::Duration{};
-    note(unwritten | unpaired | rewritten | reordered, (aspects_ & unwritten) != 0 ? 3 : 2, why,
+    note(unwritten | unpaired | rewritten | reordered,
+         (aspects_ & unwritten) != 0 || (has_expired && own == nullptr) ? 3 : 2, why,
          {{"retries", retries},
           {"close", duration_text(close)},
           {"meaning", words_.error(core::to_string(fact.error))},

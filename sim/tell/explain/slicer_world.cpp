@@ -225,6 +225,7 @@ void Slicer::on(const trace::MessageLost& fact) {
 }
 
 void Slicer::on(const trace::MessageSent& fact) {
+    syncing_.erase(fact.from);
     if (fact.api == core::ApiKey::fetch && (aspects_ & aspect::erased) != 0)
         fetches_[fact.message] = std::minmax(fact.from, fact.to);
     const bool is_request = fact.kind == trace::Kind::request;
@@ -307,6 +308,7 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
     tell_node(step);
     if (ends_process) down_[node] = event;
     heartbeats_.erase(node);
+    syncing_.erase(node);
     harmlessly_down_.erase(node);
     if (const Firing* firing = firing_behind();
         firing != nullptr && focus_.irrelevant_faults.contains(firing->fact.fault))
@@ -396,6 +398,10 @@ bool Slicer::is_our_log(trace::Name file) const {
                             partition.index)
             .has_value();
     });
+}
+
+void Slicer::on(const trace::DiskSynced&) {
+    if (members_.contains(event_->node)) syncing_.insert(event_->node);
 }
 
 void Slicer::on(const trace::DiskLost& fact) {

@@ -334,12 +334,14 @@ void Locator::find_wait() {
     using namespace aspect;
     const bool is_order = about.aspects == reordered;
     if (about.records.empty() ||
-        (!is_order && (about.aspects & (delayed | unwritten | rewritten)) == 0))
+        (!is_order && (about.aspects & (delayed | unwritten | rewritten | unpaired)) == 0))
         return;
     const Trail trail =
         follow_records(reader_, {is_order ? about.records.back() : about.records.front()});
     const Fate& fate = trail.fates.front();
-    if (trail.touches.empty() || (is_order && fate.attempts < 2)) return;
+    if (trail.touches.empty() || (about.aspects == unpaired && fate.acknowledged) ||
+        (is_order && fate.attempts < 2))
+        return;
     // If the log has the pair in order, their way into it is no reason.
     if (const std::vector<Placement> other =
             is_order ? follow_records(reader_, {about.records.front()}).fates.front().writes

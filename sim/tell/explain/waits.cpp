@@ -162,14 +162,19 @@ cause::Stall wait_for(const Placement& at, core::Instant from, const Focus& focu
 }
 
 /// The wait of a consumer that skipped a record because it got its first position too late.
-std::optional<cause::Stall> late_start(cause::Stall wait, core::Instant started,
-                                       core::Instant last_write, const Focus& focus) {
+std::optional<cause::Stall> late_start(TraceReader& reader, const Words& words, cause::Stall wait,
+                                       core::Instant started, core::Instant last_write,
+                                       const Focus& focus) {
     // No consumer would have been in time for a record that was written as it started.
     if (focus.needed_faults.empty() && started > wait.from - core::seconds(1)) return std::nullopt;
     // It has been late since it started, and being later than the last write skips no more.
     wait.from = started;
     wait.to = std::min(wait.to, std::max(last_write, started + core::seconds(1)));
-    return wait.length() >= core::seconds(1) ? std::optional(wait) : std::nullopt;
+    if (wait.length() < core::seconds(1)) return std::nullopt;
+    core::Duration explained;
+    for (const cause::Wait& one : cause::find_waits(reader, words.scenario, wait))
+        explained = explained + one.length();
+    return explained > wait.length() / 2 ? std::optional(wait) : std::nullopt;
 }
 
 struct WaitTeller {
@@ -383,9 +388,9 @@ std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus&
         const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
         if (reset && reset->partition == at.partition && is_ours(event.node)) {
             if (reset->to > at.offset)
-                return is_late_start
-                           ? late_start(wait, started.value_or(wait.from), last_write, focus)
-                           : std::nullopt;
+                return is_late_start ? late_start(reader, words, wait, started.value_or(wait.from),
+                                                  last_write, focus)
+                                     : std::nullopt;
             is_late_start = false;
         }
         const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);

@@ -1,5 +1,6 @@
 // How faults end. See injector_impl.h.
 
+#include "core/base/corrections.h"
 #include "sim/scenario/disk_size.h"
 #include "sim/scenario/draw.h"
 #include "sim/scenario/fault_end.h"
@@ -106,10 +107,12 @@ void Injector::Impl::start_on_mended(NodeId node, trace::EventId cause) {
 }
 
 void Injector::Impl::start_again(NodeId node, const FaultEffect& effect) {
+    const bool is_back = core::is_corrected(scenario_.cluster.fixes) &&
+                         last_starts_[world_.names().intern(world_.name(node))] > effect.fired;
     if (!world_.has_process(node))
         world_.start(node, effect.fired);
-    else if (std::holds_alternative<scenario::Shutdown>(
-                 armed_[static_cast<std::size_t>(effect.fault)].fault.action.what))
+    else if (!is_back && std::holds_alternative<scenario::Shutdown>(
+                             armed_[static_cast<std::size_t>(effect.fault)].fault.action.what))
         restarting_.insert(node.value);  // still on its way down
 }
 

@@ -222,7 +222,8 @@ private:
     std::vector<FaultRow> ledger_;
     std::map<core::trace::LinkId, std::pair<core::trace::Name, core::trace::Name>> connections_;
     std::map<std::int32_t, core::Offset> offsets_committed_;  // by partition of the offsets topic
-    std::set<std::uint32_t> restarting_;   // nodes that start again when their shutdown is over
+    std::set<std::uint32_t> restarting_;  // nodes that start again when their shutdown is over
+    std::map<core::trace::Name, core::trace::EventId> last_starts_;
     std::set<std::uint32_t> offline_;      // brokers that go on without one of their disks
     std::set<std::uint32_t> filled_;       // servers whose current process ran out of disk space
     std::set<std::uint32_t> supervised_;   // servers that start again whenever they end

@@ -177,6 +177,8 @@ void Injector::Impl::note_change(const trace::Event& event) {
             acting_bytes_ += synced->size;
     }
     note_space(event);
+    if (std::holds_alternative<trace::NodeStarted>(event.payload))
+        last_starts_[event.node] = event.id;
     // The shutdown that a restart was waiting for will never end. The crash has an end of its own.
     if (std::holds_alternative<trace::NodeCrashed>(event.payload) && !restarting_.empty() &&
         core::is_corrected(scenario_.cluster.fixes))
