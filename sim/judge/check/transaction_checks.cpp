@@ -138,7 +138,12 @@ void judge_hanging(const Evidence& evidence, CheckResults& results) {
         const trace::Name id = transactions.all()[index].as.transactional_id;
         const auto state = transactions.states().unfinished().find(id);
         if (state == transactions.states().unfinished().end() || !ids.insert(id).second) continue;
-        Witness witness = witness_of(evidence.history, index);
+        // The producer may have begun others since, which the coordinator never opened.
+        TransactionIndex stuck = index;
+        for (TransactionIndex earlier = index;
+             earlier-- > 0 && transactions.all()[stuck].begun > state->second.event;)
+            if (transactions.all()[earlier].as.transactional_id == id) stuck = earlier;
+        Witness witness = witness_of(evidence.history, stuck);
         witness.event = state->second.event;
         add(evidence, Check::hung_txn, std::move(witness), nullptr, results);
     }

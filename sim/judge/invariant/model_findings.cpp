@@ -117,6 +117,8 @@ std::optional<Invariants::Storage> Invariants::storage_of(trace::Partition parti
     const auto replica = model->second.replicas.find(node);
     if (replica == model->second.replicas.end()) return std::nullopt;
     const Replica& found = replica->second;
+    // A broker that crashes while it deletes a reassigned replica does not report the deletion.
+    if (!found.storage_open && !is_assigned(model->second, node)) return std::nullopt;
     return Storage{found.storage_open, found.storage_lost, found.log, model->second.clean_to,
                    found.synced};
 }
