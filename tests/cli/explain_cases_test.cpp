@@ -449,7 +449,7 @@ TEST_F(Explain, a_stop_is_told_through_its_fatal_error) {
 
 TEST_F(Explain, the_summary_has_each_step_of_the_mechanism) {
     expect_facts(sample("pause-outlasts-the-session.yaml"), {"the pause outlasted its session"});
-    expect_facts(sample("connecting-to-a-former-leader.yaml"), {"; payments/3 had no leader"});
+    expect_facts(sample("connecting-to-a-former-leader.yaml"), {"at T): payments/3 had no leader"});
     expect_facts(sample("one-long-transaction.yaml"), {"; shop kept its transaction open"},
                  {"No fault was needed"});
 }
@@ -475,6 +475,22 @@ TEST_F(Explain, a_timeout_is_told_with_its_reason) {
     expect_facts(sample("fsyncs-outlast-the-session.yaml"), {"sent no heartbeats"});
     expect_facts(sample("expired-without-a-failed-attempt.yaml"), {"delivery.timeout.ms"},
                  {"no retries left"});
+}
+
+TEST_F(Explain, a_hanging_transaction_is_told_through_what_its_coordinator_lacks) {
+    expect_facts(sample("abort-marker-for-a-dead-replica.yaml"), {"to write the markers"},
+                 {"web/201"});
+}
+
+TEST_F(Explain, a_fault_outside_the_story_is_not_called_its_cause) {
+    expect_facts(sample("lost-metadata-shifts-retention.yaml"), {"it happens without any fault"});
+    expect_facts(sample("crash-exposes-a-failing-record.yaml"), {"What led to this is fault 0"});
+    expect_facts(sample("shutdown-moves-a-pause.yaml"), {"The cause is fault 2"});
+}
+
+TEST_F(Explain, lost_state_and_a_new_topic_say_what_changed) {
+    expect_facts(sample("wipe-erases-the-membership.yaml"), {"no longer knew that billing-1"});
+    expect_facts(sample("recreation-moves-a-key.yaml"), {"(partitions: 1", "num.partitions=4"});
 }
 
 }  // namespace

@@ -61,7 +61,8 @@ void flush_all(Draft& d) {
 void topic_defaults(Draft& d) {
     if (!d.had({"delete-topic"})) return;
     for (const scenario::Topic* topic : d.topics) {
-        if (d.outcome.report.counts.failed + d.outcome.report.counts.unknown > 0)
+        if (d.outcome.report.counts.failed + d.outcome.report.counts.unknown > 0 ||
+            measure({.name = "order-key"}, d.outcome) > 0)
             d.set_brokers("num.partitions", std::to_string(topic->partitions));
         d.set_brokers("default.replication.factor", std::to_string(topic->replication_factor));
     }
@@ -76,7 +77,7 @@ void connect_timeout(Draft& d) {
 }
 
 constexpr ChangeRow placement_rows[] = {
-    {"topic-defaults", topic_defaults, {.loss = 8, .failure = 8}},
+    {"topic-defaults", topic_defaults, {.loss = 8, .key_order = 8, .failure = 8}},
     {"any-partition", any_partition, {.key_order = 9, .failure = 4}},
     {"connect-timeout", connect_timeout, {.failure = 3, .slow_write = 4, .slow_read = 4}},
     {"flush-all", flush_all, {.redelivery = 3, .atomicity = 7}},

@@ -186,6 +186,7 @@ Waits ClusterObstacles::of_high_watermark(trace::Name leader, trace::Partition p
     const Situation::Log& log = now_.log(partition);
     if (log.leader != leader || log.end <= log.hw || log.isr.size() >= log.replicas.size())
         return {};
+    if (Waits found = of_followers(partition); !found.empty()) return found;
     return {wait(For::high_watermark, leader, text(partition), {log.isr_changed, {}})};
 }
 

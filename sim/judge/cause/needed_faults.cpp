@@ -17,6 +17,7 @@ using Role = FaultRole::Role;
 constexpr std::size_t tested_singly_max = 8;
 /// So many reruns are saved for the search for preventions.
 constexpr std::size_t left_for_fixes = 1, left_after_example = 3;
+constexpr std::uint64_t other_seeds = 3;
 
 Faults minus(Faults all, const Faults& some) {
     std::erase_if(all, [&](std::int32_t fault) { return std::ranges::count(some, fault) > 0; });
@@ -499,6 +500,19 @@ bool faults_are_harmless(Lab& lab, const Harm& harm, const std::vector<std::int3
            measure(harm, rerun->outcome) == 0;
 }
 
+std::optional<std::uint64_t> find_seed_without_faults(Lab& lab, Harm harm) {
+    scenario::Scenario calm = without_faults(lab.scenario(), suspects_of(lab.scenario()));
+    harm.others = INT64_MAX;
+    for (std::uint64_t tried = 0; tried < other_seeds; ++tried) {
+        ++calm.seed;
+        const Rerun* rerun = lab.run(calm);
+        if (rerun != nullptr && rerun->end == Rerun::End::finished &&
+            measure(harm, rerun->outcome) > 0)
+            return calm.seed;
+    }
+    return std::nullopt;
+}
+
 std::vector<std::int32_t> faults_of_case(Lab& lab, const Harm& harm, const CheckRow::Seen& example,
                                          const std::vector<std::int32_t>& candidates) {
     Faults found;
@@ -534,7 +548,7 @@ Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::i
         found = {faults, seed};
     };
     try_without(doubtful, original.seed);
-    constexpr std::uint64_t other_seeds = 3;
+
     for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)
         for (const std::int32_t fault : minus(doubtful, found.faults) | std::views::reverse) {
             // With another seed, other nodes lead, so that says little about the failure of a node.

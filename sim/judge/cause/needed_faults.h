@@ -66,6 +66,9 @@ bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults
 /// Whether a rerun with only `faults` shows that they do no such harm at all.
 bool faults_are_harmless(Lab& lab, const Harm& harm, const std::vector<std::int32_t>& faults);
 
+/// Another seed with which such harm occurs without any fault, if one is found.
+std::optional<std::uint64_t> find_seed_without_faults(Lab& lab, Harm harm);
+
 /// Faults that may only have shifted the timing or a random choice.
 struct Incidental {
     std::vector<std::int32_t> faults;

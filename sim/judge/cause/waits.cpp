@@ -100,8 +100,11 @@ void find_failed_attempts(TraceReader& reader, const Stall& stall, Situation& si
         if (closed == nullptr || closed->reason != trace::CloseCause::timed_out) continue;
         const core::Instant contact =
             std::exchange(last_contact[{closed->from, closed->to}], event.time);
-        situation.failed_attempts[closed->from].push_back(
-            {closed->to, std::max(contact, event.time - longest), event.time, event.id});
+        const trace::EventId cause = event.cause;
+        auto& attempt = situation.failed_attempts[closed->from].emplace_back(
+            closed->to, std::max(contact, event.time - longest), event.time, event.id);
+        if (const std::size_t start = reader.lower_bound(cause); start < place)
+            attempt.from = std::max(attempt.from, reader.at(start).time);
     }
 }
 

@@ -112,6 +112,9 @@ MESSAGE(fact_polled_after_handover,
 MESSAGE(fact_polled_after_removal,
     "{node} polled {record} without knowing that its session had timed out",
     "{node} 拉取 {record} 时还不知道自己的会话已经超时")
+MESSAGE(fact_owner_forgotten,
+    "The coordinator no longer knew that {owner} had {partition}, and assigned it to {node} too",
+    "协调者已不知道 {owner} 持有 {partition}，又把它分配给了 {node}")
 MESSAGE(fact_silent_in_fsyncs,
     "{client} sent no heartbeats while it waited for the fsyncs of its database, so its "
     "session timed out (a real client has a thread for heartbeats)",

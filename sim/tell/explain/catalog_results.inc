@@ -181,6 +181,10 @@ MESSAGE(summary_acting,
 MESSAGE(summary_indirect,
     "{facts}. What led to this is {faults}",
     "{facts}。导致这一情况的是{faults}")
+MESSAGE(summary_by_timing,
+    "{facts}. With seed {seed} it happens without any fault, so {faults} may only have changed "
+    "the timing",
+    "{facts}。种子为 {seed} 时没有故障也会发生，因此{faults}可能只改变了时序")
 MESSAGE(summary_other_error,
     "{facts}. At least as many sends fail without any fault, and {faults} only changed the "
     "error",
@@ -659,6 +663,9 @@ MESSAGE(word_with_database,
 MESSAGE(word_with_either,
     "{faults}, together with either {first} or {second}",
     "{faults}，再加上{first}或{second}")
+MESSAGE(word_after_others,
+    "{faults}, after {others}",
+    "{faults}（此前还有{others}）")
 MESSAGE(word_in_rebalance,
     "in the rebalance after {client} joined",
     "在 {client} 加入后的再均衡中")

@@ -104,6 +104,10 @@ MESSAGE(fact_input_uncommitted,
 MESSAGE(fact_still_filling,
     "{owner} was still adding records to its transaction, {records} so far{limit}",
     "{owner} 仍在向事务添加消息，已有 {records} 条{limit}")
+MESSAGE(fact_markers_missing,
+    "The coordinator had decided a transaction of {owner}, but was unable to write the markers "
+    "and complete it",
+    "协调者已决定 {owner} 的一个事务，但未能写入标记并完成它")
 MESSAGE(fact_rejected_by_former_coordinator,
     "{node} rejected {api} from {client} with {error}, because it had not learned that "
     "{current} had replaced it as the coordinator",

@@ -130,7 +130,8 @@ void Experiments::try_changes() {
             return follows_facts && change.rows.size() == 1 && is_in_facts(change);
         });
     // No setting keeps a record that was fully replicated, and then wiped everywhere.
-    if (!are_all_wiped_ || facts_text_.contains("acks=") || facts_text_.contains("min.insync"))
+    if (!told_.contains(Message::fact_last_replica_wiped) || facts_text_.contains("acks=") ||
+        facts_text_.contains("min.insync"))
         return;
     for (cause::Attempt& fix : preventions_.fixes)
         if (fix.change.rows.size() == 1 &&
@@ -170,6 +171,15 @@ std::string Experiments::described(const std::vector<std::int32_t>& faults) cons
     for (const std::int32_t fault : faults)
         items.push_back(words_.fault(fault) + words_.aside(describe(fault)));
     return items.empty() ? std::string() : words_.list(items);
+}
+
+std::string Experiments::described_as_cause(const std::vector<std::int32_t>& faults) const {
+    std::vector<std::int32_t> acting, earlier;
+    for (const std::int32_t fault : faults)
+        (contains(over_, fault) && !contains(involved_, fault) ? earlier : acting).push_back(fault);
+    if (acting.empty() || earlier.empty()) return described(faults);
+    return words_.say(Message::word_after_others,
+                      {{"faults", described(acting)}, {"others", described(earlier)}});
 }
 
 std::vector<std::int32_t> Experiments::blamed() const {
@@ -214,7 +224,7 @@ std::string Experiments::main_faults() const {
     if (!needed_.is_minimal && first.size() > 1 && std::ranges::any_of(needed_.faults, is_guess))
         return words_.say(Message::word_one_or_more, {{"faults", described(blamed())}});
     if (common.empty() || first.size() != 1 || second.size() != 1 || is_alternative_idle_)
-        return described(blamed());
+        return described_as_cause(blamed());
     return words_.say(Message::word_with_either, {{"faults", described(common)},
                                                   {"first", described(first)},
                                                   {"second", described(second)}});
@@ -230,7 +240,7 @@ std::vector<std::int32_t> Experiments::own() const {
     return needed_.example_faults.value_or(needed_.example_needs);
 }
 
-std::string Experiments::own_faults() const { return described(own()); }
+std::string Experiments::own_faults() const { return described_as_cause(own()); }
 
 std::string Experiments::acting_faults() const {
     if (needed_.example_needs_no_fault) return {};
@@ -276,7 +286,8 @@ bool Experiments::names(std::int32_t fault) const {
 }
 
 bool Experiments::is_indirect() const {
-    return harm_.kind == cause::Harm::Kind::check && !harm_.who.empty() &&
+    const bool is_own_work = harm_.stall && told_.contains(Message::wait_failing_record);
+    return (harm_.kind == cause::Harm::Kind::check || is_own_work) && !harm_.who.empty() &&
            std::ranges::find_first_of(needed_.sufficient, involved_) == needed_.sufficient.end();
 }
 

@@ -37,6 +37,8 @@ public:
     std::string acting_faults() const;
     /// Whether a consumer's harm needed faults that appear nowhere in its story.
     bool is_indirect() const;
+    /// Given if no fact cites the blamed faults, and another seed has the harm without them.
+    std::optional<std::uint64_t> seed_without_faults() const { return calm_seed_; }
     /// Whether a good part of the harm is not due to the main faults.
     bool is_partial() const;
     /// Whether the summary may name this fault.
@@ -61,6 +63,8 @@ private:
     std::string settings_text(const cause::Change& change, bool as_they_were) const;
     std::string setting_text(const cause::Setting& setting, bool as_it_was) const;
     std::string described(const std::vector<std::int32_t>& faults) const;
+    /// The same, but faults that only led up to the story are set apart.
+    std::string described_as_cause(const std::vector<std::int32_t>& faults) const;
     std::string fault_list(const std::vector<std::int32_t>& faults) const;
     std::string side_effects(const cause::Attempt& attempt) const;
     /// Names the starts and heals that a rerun with only `faults` also has.
@@ -74,7 +78,7 @@ private:
     bool drop_late_faults();
     bool is_of_consumer() const;
     bool drop_prolonging();
-    bool drop_incidental(cause::Lab& lab, Place start);
+    bool drop_incidental(cause::Lab& lab);
     bool drop_spare(cause::Lab& lab);
     bool keep_cited(cause::Lab& lab);
     bool drop_amplifiers(cause::Lab& lab);
@@ -93,7 +97,7 @@ private:
     bool is_testable_ = false;
     bool is_alternative_idle_ = false;
     bool has_amplifiers_ = false;
-    bool are_all_wiped_ = false;  ///< the replicas of the record
+
     cause::Reruns reruns_;
     std::optional<cause::Excerpt> excerpt_;
     std::optional<cause::Lab> lab_;
@@ -102,8 +106,11 @@ private:
     cause::Incidental incidental_;
     std::vector<std::int32_t> involved_;  ///< the faults that the facts cite
     std::vector<std::int32_t> awaited_;
+    std::vector<std::int32_t> over_;  ///< faults that had ended before the first fact
+    std::optional<std::uint64_t> calm_seed_;
     core::Instant harm_done_ = core::Instant::never();  ///< by the last fact
     std::string facts_text_;
+    std::set<Message> told_;  ///< the kinds of the facts
 };
 
 /// Tries changes through `Explainable::try_out`, for callers that supply no `reruns`.

@@ -27,6 +27,18 @@ std::optional<std::int32_t> fault_behind(TraceReader& reader, trace::EventId id)
     return std::nullopt;
 }
 
+std::vector<std::int32_t> faults_over_before(const Findings& findings, Place start) {
+    TraceReader& reader = findings.what.reader;
+    const auto& firings = findings.survey.firings;
+    std::vector<std::int32_t> over;
+    for (Place place = 0; place < start && start < reader.size() && firings.size() > 1; ++place)
+        if (const auto* ended = std::get_if<trace::FaultEnded>(&reader.at(place).payload);
+            ended != nullptr && firings.contains(ended->fault) &&
+            firings.at(ended->fault).count == 1)
+            over.push_back(ended->fault);
+    return over;
+}
+
 /// A fault on a server can decide an election that no fact cites. One on a client cannot.
 bool is_on_client(const Words& words, std::int32_t fault, const Findings& findings) {
     const auto fired = findings.survey.firings.find(fault);
@@ -245,18 +257,12 @@ bool Experiments::drop_spare(cause::Lab& lab) {
     return needed_.sufficient.size() < size;
 }
 
-/// Drops the faults that only changed the timing or a random choice. The story begins at `start`.
-bool Experiments::drop_incidental(cause::Lab& lab, Place start) {
-    TraceReader& reader = findings_.what.reader;
-    std::vector<std::int32_t> over;
-    for (Place place = 0; place < start && place < reader.size() && needed_.sufficient.size() > 1;
-         ++place)
-        if (const auto* ended = std::get_if<trace::FaultEnded>(&reader.at(place).payload);
-            ended != nullptr && findings_.survey.firings.contains(ended->fault) &&
-            findings_.survey.firings.at(ended->fault).count == 1)
-            over.push_back(ended->fault);
+/// Drops the faults that only changed the timing or a random choice.
+bool Experiments::drop_incidental(cause::Lab& lab) {
+    if (is_indirect() && needed_.sufficient.size() == 1 && !harm_.stall && needed_.without_any == 0)
+        calm_seed_ = cause::find_seed_without_faults(lab, excerpt_ ? excerpt_->harm : harm_);
     incidental_ = cause::find_incidental_faults(lab, excerpt_ ? excerpt_->harm : harm_,
-                                                needed_.sufficient, involved_, over);
+                                                needed_.sufficient, involved_, over_);
     // Their removal from this very run says more than a rerun that lacks other faults too, unless
     // the story is about a consumer alone.
     if (incidental_.seed == words_.scenario.seed && !is_of_consumer() &&
@@ -275,7 +281,7 @@ bool Experiments::drop_incidental(cause::Lab& lab, Place start) {
 bool Experiments::weigh(const std::vector<Fact>& facts) {
     for (const Fact& fact : facts) {
         facts_text_ += fact.statement.text;
-        are_all_wiped_ |= fact.message == Message::fact_last_replica_wiped;
+        if (fact.message) told_.insert(*fact.message);
         if (fact.awaited_fault) {
             awaited_.push_back(*fact.awaited_fault);
             involved_.push_back(*fact.awaited_fault);
@@ -290,6 +296,8 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
             last < reader.size())
             harm_done_ = reader.at(last).time;
     if (!needed_.tested || is_unread(harm_)) return false;
+    if (!facts.empty())
+        over_ = faults_over_before(findings_, std::ranges::min(facts, {}, &Fact::place).place);
 
     cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
                    excerpt_ ? excerpt_->outcome : findings_.outcome,
@@ -306,8 +314,7 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
     if (drop_prolonging() || drop_amplifiers(lab)) return true;
     if (needed_.sufficient != found.sufficient || !needed_.is_minimal)
         has_changed |= drop_spare(lab);
-    const Place start = facts.empty() ? 0 : std::ranges::min(facts, {}, &Fact::place).place;
-    return drop_incidental(lab, start) || has_changed || !needed_.is_minimal;
+    return drop_incidental(lab) || has_changed || !needed_.is_minimal;
 }
 
 }  // namespace brokerscope::sim::narrative

@@ -169,7 +169,7 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     for (Fact& wait : waits) {
         if (is_background || is_of_transaction) wait.awaited_fault.reset();
         // A processor waits for its output topic, which is not in the slice of its group.
-        if (is_of_transaction && slice_.partitions.empty() && !wait.roots.empty() &&
+        if (is_of_transaction && (!slice_.partitions.empty() || !wait.roots.empty()) &&
             words_.consumer(subject.focus.consumer) != subject.focus.consumer)
             wait.events.clear();
         if (is_of_transaction ? is_minor || (made_.records.empty() && &wait != &waits.front())
@@ -327,6 +327,10 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
                        {{"faults", faults},
                         {"facts", in_one_sentence(facts, false)},
                         {"length", measure_text(harm, needed.without_any.value_or(0))}});
+    else if (const auto seed = experiments.seed_without_faults(); seed && !facts.empty())
+        add_to_summary(Message::summary_by_timing, {{"faults", faults},
+                                                    {"seed", std::to_string(*seed)},
+                                                    {"facts", in_one_sentence(facts, false)}});
     else if (needed.changes_only_the_error && !faults.empty() && !facts.empty())
         add_to_summary(Message::summary_other_error,
                        {{"faults", faults}, {"facts", in_one_sentence(facts, false)}});

@@ -61,7 +61,7 @@ struct Fact {
     std::vector<trace::EventId> events;
     std::optional<std::int32_t> awaited_fault = std::nullopt;  ///< behind one of the main waits
     std::vector<std::int32_t> roots = {};                      ///< of a wait: all faults behind it
-    std::optional<Message> message = std::nullopt;  ///< if a rule of the slicer has noted it
+    std::optional<Message> message = std::nullopt;
 };
 
 struct Slice {

@@ -168,6 +168,8 @@ void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
     slice_.facts.push_back(
         {place_, weight, words_.state(message, with_record(arguments), event_), {event_->id}});
     slice_.facts.back().message = message;
+    if (firing != nullptr && members_.contains(event_->node))
+        slice_.facts.back().roots = {firing->fact.fault};
 }
 
 void Slicer::retract(Message message) {
@@ -212,7 +214,10 @@ Slice Slicer::run() && {
             in_audit = phase->phase >= trace::Phase::audit;
         // A transaction that is still open has been waiting until now.
         if (in_audit && aspects_ == aspect::undecided && members_.empty() &&
-            !transactions_.empty() && !transactions_.back().has_ended)
+            !transactions_.empty() &&
+            (!transactions_.back().has_ended ||
+             (progress_.size() == 1 &&
+              preparing_.contains(transactions_.back().as.transactional_id))))
             note_open_at_end();
         if (const auto* audit = std::get_if<trace::AuditEnded>(&event.payload)) on(*audit);
         // A transaction can still time out during the final read.

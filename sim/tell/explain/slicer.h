@@ -86,6 +86,7 @@ private:
         core::Offset committed{-1};
         std::optional<Step> commit;  ///< the last one, if it has not been told
         trace::Name owner;
+        bool is_held = false;  ///< the owner has not given it up
         core::Offset position{-1};
         std::set<core::Offset> parked;  ///< records that have failed, and wait for a retry
     };
@@ -387,7 +388,8 @@ private:
     std::map<trace::Name, trace::EventId> pauses_;   ///< that still last
     std::set<trace::Name> unusable_;                 ///< producers that have had a fatal error
     std::map<trace::Name, std::string> rebalances_;  ///< by group: what started the current one
-    std::set<trace::Name> syncing_;  ///< clients that have sent nothing since an fsync
+    std::set<trace::Name> syncing_;    ///< clients that have sent nothing since an fsync
+    std::set<trace::Name> preparing_;  ///< transactional IDs whose markers are not all written
     std::set<trace::Partition> reassigned_;
     std::set<std::string> fenced_, registering_;
     /// Of real clients.

@@ -397,7 +397,14 @@ void Slicer::on(const trace::PartitionAcquired& fact) {
     const std::string* group = concerns(fact.partition) ? group_of(event_->node) : nullptr;
     if (group == nullptr) return;
     readers_.insert(event_->node);
-    cursors_[{*group, fact.partition}].owner = event_->node;
+    Cursor& cursor = cursors_[{*group, fact.partition}];
+    if (cursor.is_held && cursor.owner != trace::Name{} && cursor.owner != event_->node &&
+        !down_.contains(cursor.owner) &&
+        noted_.contains({Message::fact_state_lost, no_record, trace::Name{}}))
+        note(aspect::reread, 3, Message::fact_owner_forgotten,
+             {{"owner", words_.name(cursor.owner)}});
+    cursor.owner = event_->node;
+    cursor.is_held = true;
     overdue_.erase(event_->node);
     tell(Message::step_assigned);
     steps_.back().lasting = true;
@@ -405,6 +412,9 @@ void Slicer::on(const trace::PartitionAcquired& fact) {
 
 void Slicer::on(const trace::PartitionRevoked& fact) {
     if (!concerns(fact.partition) || group_of(event_->node) == nullptr) return;
+    if (Cursor& cursor = cursors_[{members_[event_->node], fact.partition}];
+        cursor.owner == event_->node)
+        cursor.is_held = false;
     tell(fact.lost ? Message::step_partition_lost : Message::step_revoked);
     const Message past = fact.lost ? Message::past_partition_lost : Message::past_revoked;
     const auto trigger = rebalances_.find(fact.group);

@@ -385,6 +385,12 @@ void Slicer::on(const trace::TopicCreated& fact) {
              aspects_ == aspect::erased && fact.replication_factor == 1 && is_written_later() ? 3
                                                                                               : 2,
              Message::fact_topic_recreated);
+    // Another number of partitions moves the keys.
+    if (deleted_topics_.contains(fact.topic) && !is_irrelevant_deletion(fact.topic) &&
+        aspects_ == aspect::reordered && slice_.partitions.size() > 1) {
+        retract(Message::fact_topic_deleted);
+        note(aspect::reordered, 3, Message::fact_topic_recreated);
+    }
 }
 
 void Slicer::on(const trace::ProducersExpired& fact) {

@@ -155,12 +155,11 @@ void Slicer::on(const trace::TxnBegun& fact) {
 }
 
 void Slicer::note_timeout(trace::Name client) {
-    if (slice_.timed_out || buffered_[client].empty() ||
-        (members_.contains(client) && !slice_.partitions.empty()))
-        return;
+    if (slice_.timed_out || buffered_[client].empty()) return;
     // A commit waits for the sends to all partitions.
-    trace::Partition awaited =
-        slice_.partitions.empty() ? buffered_[client].begin()->first : *slice_.partitions.begin();
+    trace::Partition awaited = slice_.partitions.empty() || members_.contains(client)
+                                   ? buffered_[client].begin()->first
+                                   : *slice_.partitions.begin();
     for (const auto& [partition, count] : buffered_[client])
         if (count > 0) awaited = partition;
     slice_.timed_out = {.subject = cause::Stall::Subject::producer,
@@ -188,9 +187,16 @@ bool Slicer::note_slow_filling(trace::Name client) {
 
 void Slicer::note_open_at_end() {
     const Followed& open = transactions_.back();
+    if (!slice_.partitions.empty()) buffered_[open.client].try_emplace(*slice_.partitions.begin());
     note_timeout(open.client);
     if (!noted_.insert({Message::fact_young_at_end, no_record, trace::Name{}}).second) return;
     const core::Duration age = event_->time - begun_at_[open.client];
+    if (preparing_.contains(open.as.transactional_id) && age > core::seconds(10))
+        slice_.facts.push_back(
+            {place_,
+             Fact::weight_max,
+             words_.state(Message::fact_markers_missing, arguments_of(open, words_)),
+             {}});
     if (open.is_orphan || age > core::seconds(10)) return;
     Arguments arguments = arguments_of(open, words_);
     arguments.emplace_back("length", duration_text(age));
@@ -344,7 +350,9 @@ void Slicer::on(const trace::TxnChanged& fact) {
         for (Followed& one : transactions_)
             one.is_decided |= one.as.transactional_id == fact.transactional_id;
     const bool commits = fact.state == trace::TxnState::prepare_commit;
+    preparing_.erase(fact.transactional_id);
     if (!commits && fact.state != trace::TxnState::prepare_abort) return;
+    preparing_.insert(fact.transactional_id);
     if (fact.cause == trace::TxnCause::loaded) return;  // an earlier decision
     const Message forced = fact.cause == trace::TxnCause::fenced
                                ? Message::fact_producer_fenced

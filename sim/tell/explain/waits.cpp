@@ -205,6 +205,8 @@ struct WaitTeller {
         // A registration that waits for the controller says less than that wait.
         const bool is_secondary =
             wait.reason == cause::Wait::For::registration && waits_mostly_for_others(wait);
+        // Without a quorum, a link to the controller is of no use either.
+        if (wait.reason == cause::Wait::For::quorum && !is_foreign) return wait.length().ns / 4 * 5;
         return is_foreign || is_secondary ? wait.length().ns / 3 * 2 : wait.length().ns;
     }
 
@@ -319,6 +321,7 @@ struct WaitTeller {
         // The slice has no events of a transaction coordinator's own log.
         if (wait.partition.starts_with("__transaction_state/")) facts.back().events.clear();
         collect_faults(wait, facts.back().roots);
+        facts.back().message = message;
         if (wait.length() >= whole / 4) facts.back().awaited_fault = wait.fault;
     }
 };
