@@ -75,6 +75,19 @@ Allowance why_resent(const RunRecord& run, const ProducerTerms& producer, Record
     return {because::application_resends_after_restart, producer.name};
 }
 
+/// A processor that continues after an abort emits the missing results only if it later goes back.
+bool rereads_aborted_input(const RunRecord& run, const GroupTerms& group, const Witness& witness) {
+    const auto continues = [](const scenario::Client* member) {
+        return member->consumer && !member->consumer->process.rewinds;
+    };
+    return std::ranges::any_of(group.members, continues) &&
+           std::ranges::any_of(
+               run.resets_of(group, witness.partition), [&](const PositionReset& reset) {
+                   return reset.to >= core::Offset{0} && reset.to <= witness.offsets[1] &&
+                          witness.earlier_event < reset.event && reset.event < witness.event;
+               });
+}
+
 }  // namespace
 
 Allowance Allowances::written_twice(const Case& one) const {
@@ -312,6 +325,7 @@ Allowance Allowances::processed_late(Check check, const GroupTerms& group, const
     // A former owner can still finish a record that was removed before the next owner came.
     if (witness.removed != Witness::Removed::no && group.members.size() > 1)
         return {because::revoked_work_finishes_late, group.name};
+    if (rereads_aborted_input(run_, group, witness)) return {because::no_rewind, group.name};
     // The group passed the record without processing it, and then went back.
     Allowance back = run_.offsets_reset(group, one.partition, false, witness.event);
     if (!back) back = commit_regress(group, one);

@@ -32,7 +32,8 @@ public:
     void settle(scenario::Settle how);
     bool matches(const scenario::EventMatch& match, const core::trace::Event& event);
     bool has_timed_work() const {
-        return !agenda_.empty() || !waiting_for_step_.empty() || !restarting_.empty();
+        return !agenda_.empty() || !waiting_for_step_.empty() || !restarting_.empty() ||
+               (!removed_.empty() && world_.now() < rejoin_by_);
     }
     bool has_lasting_effects() const;
     Impairments impairments() const;
@@ -76,6 +77,7 @@ private:
     void note_lost_offsets(const core::trace::Event& event);
     /// Keeps the run going until every group member has talked to its coordinator.
     void await_heartbeats();
+    void note_removed_members(const core::trace::Event& event);
     Verdict judge(const Hand& hand, const core::trace::Event& event);
     bool watches_messages(core::trace::KindIndex kind) const;
 
@@ -224,6 +226,9 @@ private:
     std::map<std::int32_t, core::Offset> offsets_committed_;  // by partition of the offsets topic
     std::set<std::uint32_t> restarting_;  // nodes that start again when their shutdown is over
     std::map<core::trace::Name, core::trace::EventId> last_starts_;
+    std::map<core::trace::Name, core::trace::Name> member_ids_;  // of running consumers
+    std::set<core::trace::Name> removed_;  // those that their coordinator has removed
+    core::Instant rejoin_by_;              // the run waits for them until then
     std::set<std::uint32_t> offline_;      // brokers that go on without one of their disks
     std::set<std::uint32_t> filled_;       // servers whose current process ran out of disk space
     std::set<std::uint32_t> supervised_;   // servers that start again whenever they end

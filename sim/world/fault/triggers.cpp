@@ -152,6 +152,26 @@ void Injector::Impl::note_lost_offsets(const trace::Event& event) {
     }
 }
 
+/// A member that was removed during a fault does not know it, and may read its old partitions.
+void Injector::Impl::note_removed_members(const trace::Event& event) {
+    if (const auto* joined = std::get_if<trace::MemberJoined>(&event.payload)) {
+        member_ids_[joined->client] = joined->member;
+        removed_.erase(joined->client);
+    } else if (const auto* left = std::get_if<trace::MemberLeft>(&event.payload)) {
+        if (member_ids_[left->client] == left->member &&
+            (left->departure == trace::Departure::expired ||
+             left->departure == trace::Departure::late))
+            removed_.insert(left->client);
+    } else if (std::holds_alternative<trace::NodeCrashed>(event.payload) ||
+               std::holds_alternative<trace::NodeStopped>(event.payload)) {
+        member_ids_.erase(event.node);
+        removed_.erase(event.node);
+    } else if (std::holds_alternative<trace::FaultEnded>(event.payload) && !removed_.empty() &&
+               scenario_.came.outside == nullptr) {
+        rejoin_by_ = world_.now() + heartbeat_wait;
+    }
+}
+
 void Injector::Impl::await_heartbeats() {
     plan(world_.now() + heartbeat_wait, {.kind = Work::Kind::wait});
 }
@@ -200,6 +220,7 @@ void Injector::Impl::note_change(const trace::Event& event) {
     }
     if (!story_) return;
     note_lost_offsets(event);
+    if (core::is_corrected(scenario_.cluster.fixes)) note_removed_members(event);
     note_silence(event);
     note_start(event);
     note_death(event);

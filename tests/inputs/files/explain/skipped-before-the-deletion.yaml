@@ -1,38 +1,24 @@
 scenario: skipped-before-the-deletion
 title: Skipped before the deletion
-seed: 39832670
+seed: 25353573
 cluster:
   brokers: 3
-  config: {min.insync.replicas: 2, log.roll.ms: 1000, log.roll.jitter.ms: 900, replica.lag.time.max.ms: 1000, offsets.topic.num.partitions: 1, transaction.state.log.num.partitions: 1, transaction.state.log.min.isr: 1}
-  disk: hdd
+  config: {log.segment.bytes: 2KiB, log.retention.bytes: 4KiB, log.initial.task.delay.ms: 0, log.retention.check.interval.ms: 500, replica.lag.time.max.ms: 1000, group.initial.rebalance.delay.ms: 0, offsets.topic.num.partitions: 1, log.dirs: "/data/1,/data/2", metadata.log.dir: /meta}
+  network: {latency: "40ms"}
   topics:
-    orders: {partitions: 2, replication.factor: 2, replicas: [[3, 1], [1, 2]]}
-    results: {partitions: 2, replication.factor: 3}
+    orders: {replication.factor: 3, replicas: [[3, 1, 2]]}
 clients:
   shop:
-    send: {topic: orders, count: 22, every: 500ms, partition: 0}
+    producer: {acks: all, partitioner.ignore.keys: true, request.timeout.ms: 1000, delivery.timeout.ms: 2000}
+    send: {topic: orders, count: 16, every: 500ms, start: 200ms, key: all, partition: 0, size: 100B}
   billing:
     profile: java-3.0
-    consumer: {group.id: billing, auto.offset.reset: earliest, fetch.max.wait.ms: 50, group.protocol: consumer, auto.commit.interval.ms: 1000, isolation.level: read_committed}
+    consumer: {auto.offset.reset: earliest}
     assign: [orders/0]
-    process: {takes: 20ms, threads: {count: 4, by: key}, effect: charge}
-  mailer:
-    consumer: {group.id: mailer, auto.offset.reset: latest, max.partition.fetch.bytes: 1KiB, group.protocol: consumer, isolation.level: read_committed}
-    subscribe: orders
-    process: {takes: 100ms, threads: 4, sink: {sqlite: payments, inbox: insert-first}, commit: after}
-  pipeline:
-    instances: 1
-    consumer: {group.id: pipeline, auto.offset.reset: earliest, isolation.level: read_committed, max.poll.interval.ms: 5000}
-    producer: {transactional.id: pipeline-tx, request.timeout.ms: 1500}
-    subscribe: orders
-    process: {emit: results, commit: after}
-  ledger:
-    consumer: {group.id: ledger, auto.offset.reset: earliest, isolation.level: read_committed}
-    subscribe: results
-    process: {effect: book, commit: before}
+    process: {takes: 100ms, effect: charge, sink: {sqlite: payments, inbox: check-first}, fails: [{record: shop/5, until: 9s}], on.error: skip}
 faults:
-  - {at: 4350ms, do: {delete-topic: orders}}
-  - {when: {message.sent: {api: WriteTxnMarkers, kind: request}}, do: {delay: 2s}}
-  - {when: {message.sent: {api: TxnOffsetCommit, kind: response}}, do: lose}
-  - {at: 7503ms, do: {reassign: {partition: orders/0, replicas: [1, 2], throttle: 1MB/s}}}
+  - {at: 2967ms, do: {crash-at: {node: broker-1, operation: 5, applied: part}}, for: 15659ms}
+  - {when: {message.sent: {api: AlterPartition, kind: request}}, do: {crash: broker-3}, for: 1304ms}
+  - {at: 12899ms, do: {delete-topic: orders}}
+  - {at: 17299ms, do: {create-topic: {topic: orders}}}
 expect: {}
