@@ -100,8 +100,8 @@ TEST_F(Explain, a_fault_that_hit_nothing_or_came_too_late_is_no_cause) {
                  {"fault 0 ("});
     expect_facts(sample("skipped-before-the-deletion.yaml"), {"No fault was needed"},
                  {"was deleted with its topic"});
-    expect_facts(sample("second-cause-comes-later.yaml"), {"What led to this is fault 2"},
-                 {"independently"});
+    expect_facts(sample("second-cause-comes-later.yaml"),
+                 {"What led to this is fault 4", "after fault 2"}, {"independently"});
     expect_facts(sample("fault-only-delays-the-retry.yaml"), {"This case comes from fault 3"});
 }
 
@@ -433,7 +433,8 @@ TEST_F(Explain, a_partial_fix_names_its_cost) {
 TEST_F(Explain, nothing_after_the_harm_or_long_repaired_is_a_reason) {
     expect_facts(sample("lost-in-the-buffer-before-the-abort.yaml"),
                  {"still in the producer's buffer, web lost power. A rerun"});
-    expect_facts(sample("skipped-before-the-deletion.yaml"), {"past shop/1 (offset 0). No rerun"});
+    expect_facts(sample("offsets-deleted-after-the-skip.yaml"),
+                 {"past shop/1 (offset 0). No rerun"});
     expect_facts(sample("committed-again-after-a-deletion.yaml"),
                  {"in this case, the commit of offset 42"});
     expect_facts(sample("leader-corrupted-after-replication.yaml"), {"does not repair"},
@@ -483,7 +484,8 @@ TEST_F(Explain, a_hanging_transaction_is_told_through_what_its_coordinator_lacks
 }
 
 TEST_F(Explain, a_fault_outside_the_story_is_not_called_its_cause) {
-    expect_facts(sample("lost-metadata-shifts-retention.yaml"), {"it happens without any fault"});
+    expect_facts(sample("lost-metadata-shifts-retention.yaml --seed 1"),
+                 {"it happens without any fault"});
     expect_facts(sample("crash-exposes-a-failing-record.yaml"), {"What led to this is fault 0"});
     expect_facts(sample("shutdown-moves-a-pause.yaml"), {"The cause is fault 2"});
 }
@@ -491,6 +493,31 @@ TEST_F(Explain, a_fault_outside_the_story_is_not_called_its_cause) {
 TEST_F(Explain, lost_state_and_a_new_topic_say_what_changed) {
     expect_facts(sample("wipe-erases-the-membership.yaml"), {"no longer knew that billing-1"});
     expect_facts(sample("recreation-moves-a-key.yaml"), {"(partitions: 1", "num.partitions=4"});
+}
+
+TEST_F(Explain, a_fact_cites_the_fault_that_led_to_it) {
+    expect_facts(sample("poll-after-a-long-pause.yaml"), {"cause is fault 1"},
+                 {"comes from fault 1"});
+    expect_facts(sample("election-among-many-faults.yaml"), {"The cause is fault 1"},
+                 {"one or more of"});
+    expect_facts(sample("second-deletion-of-a-smaller-topic.yaml"), {"had been deleted (fault 3)"});
+    expect_facts(sample("cuts-before-a-power-loss.yaml"), {"and fault 2 (a power loss"},
+                 {"after fault 2"});
+    expect_facts(sample("only-broker-halts.yaml"), {"was down for"}, {"had not fenced"});
+}
+
+TEST_F(Explain, an_error_belongs_to_its_own_request) {
+    expect_facts(sample("rejected-retry-after-a-late-write.yaml"), {"dup-log"},
+                 {"had written shop/144, but responded"});
+    expect_facts(sample("too-large-after-a-leader-change.yaml"),
+                 {"rejected app/1 with RECORD_LIST_TOO_LARGE"});
+}
+
+TEST_F(Explain, a_paused_client_and_a_stale_leader_are_their_own_reason) {
+    expect_facts(sample("paused-with-a-response-waiting.yaml"), {"billing was paused"},
+                 {"did not see its connection close"});
+    expect_facts(sample("stale-leader-before-an-unclean-election.yaml"),
+                 {"; broker-3 acknowledged shop/23"}, {"; broker-2 won an unclean"});
 }
 
 }  // namespace

@@ -113,7 +113,8 @@ Waits ClusterObstacles::of_failover(trace::Name who, trace::Name broker) {
     const bool is_silent =
         !node.runs || node.paused ||
         !of_link(broker, now_.controller(), core::ApiKey::broker_heartbeat).empty();
-    if (!found.empty() || node.is_fenced || !is_silent) return found;
+    if (!found.empty() || node.is_fenced || !is_silent || scenario_.cluster.brokers.size() == 1)
+        return found;
     Wait fencing = wait(For::fencing, who, text(broker));
     limit_by_brokers(fencing, "broker.session.timeout.ms");
     return {fencing};

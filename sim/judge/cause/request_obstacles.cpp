@@ -185,6 +185,9 @@ Waits RequestObstacles::of_response(trace::Name client, core::ConfigRole role,
 }
 
 Waits RequestObstacles::of_consumer_response(trace::Name consumer) {
+    // A paused process does not read the response, even if it has arrived.
+    if (now_.node(consumer).paused && !now_.node(consumer).unanswered.empty())
+        return of_process(subject_, consumer);
     return of_response(consumer, core::ConfigRole::consumer, consumer_settings(consumer));
 }
 

@@ -260,7 +260,8 @@ bool Situation::on_log_event(const trace::Event& event) {
             logs_[moved->partition].replicas.erase(broker(id));
     } else if (const auto* deleted = std::get_if<trace::TopicDeleted>(&event.payload)) {
         for (auto& [partition, log] : logs_)
-            if (partition.topic == deleted->topic)
+            if (partition.topic == deleted->topic &&
+                (!log.replicas.empty() || log.deleted.event == trace::no_event))
                 log = {.elected = event.id, .deleted = {event.id, last_deletion_}};
     } else {
         return false;

@@ -177,7 +177,14 @@ std::string Experiments::described_as_cause(const std::vector<std::int32_t>& fau
     std::vector<std::int32_t> acting, earlier;
     for (const std::int32_t fault : faults)
         (contains(over_, fault) && !contains(involved_, fault) ? earlier : acting).push_back(fault);
-    if (acting.empty() || earlier.empty()) return described(faults);
+    const auto start_of = [&](std::int32_t fault) {
+        const auto fired = findings_.survey.firings.find(fault);
+        return fired == findings_.survey.firings.end() ? core::Instant{} : fired->second.time;
+    };
+    if (acting.empty() || earlier.empty() ||
+        start_of(std::ranges::max(earlier, {}, start_of)) >=
+            start_of(std::ranges::min(acting, {}, start_of)))
+        return described(faults);
     return words_.say(Message::word_after_others,
                       {{"faults", described(acting)}, {"others", described(earlier)}});
 }

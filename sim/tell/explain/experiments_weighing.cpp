@@ -121,6 +121,8 @@ bool Experiments::prefer_acting_set() {
                                     return (contains(involved_, fault) || is_election(fault)) &&
                                            !contains(others, fault);
                                 }),
+            faults.size() > 1 && others.size() > 1 && !awaited_.empty() &&
+                contains(faults, awaited_.front()),
             std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
                 // Without a fault that had no part in this run, the count stays exactly the same.
                 return !harm_.stall && contains(faults, one.fault) &&

@@ -172,6 +172,13 @@ void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
         slice_.facts.back().roots = {firing->fact.fault};
 }
 
+void Slicer::cite(trace::EventId event) {
+    if (event == trace::no_event || slice_.facts.empty() || slice_.facts.back().place != place_)
+        return;
+    std::vector<trace::EventId>& events = slice_.facts.back().events;
+    events.insert(events.begin(), event);
+}
+
 void Slicer::retract(Message message) {
     std::erase_if(slice_.facts, [&](const Fact& fact) { return fact.message == message; });
     std::erase_if(noted_, [&](const auto& one) { return std::get<Message>(one) == message; });
@@ -273,6 +280,18 @@ void Slicer::drop_aftermath() {
 }
 
 void Slicer::finish() {
+    // Two results for one input are not explained by the retries of either.
+    if (noted_.contains({Message::fact_emitted_again, 1, trace::Name{}}) &&
+        slice_.trail.fates.front().is_aborted)
+        for (Fact& fact : slice_.facts) {
+            if (fact.message == Message::fact_error_after_write ||
+                fact.message == Message::fact_retried_unanswered)
+                fact.weight = 1;
+            if (fact.message == Message::fact_aborts && !slice_.timed_out &&
+                !contains(slice_.facts, std::optional(Message::fact_transaction_failed),
+                          &Fact::message))
+                fact.weight = 3;
+        }
     drop_aftermath();
     if (aspects_ == (aspect::undecided | aspect::reordered))
         note_interleaving();

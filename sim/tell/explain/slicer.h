@@ -58,9 +58,10 @@ private:
         std::map<trace::BatchNumber, std::pair<trace::Name, std::int32_t>> awaited;
         Place kept_at = no_place;  ///< the write of the first copy in the final log
         std::int32_t kept_request = 0;
-        Place last_write = 0;              ///< by a leader, in the whole run
-        std::int64_t queued_behind = 0;    ///< other records, at its last send
-        std::int64_t rows_meanwhile = 0;   ///< that its sender wrote
+        Place last_write = 0;             ///< by a leader, in the whole run
+        std::int64_t queued_behind = 0;   ///< other records, at its last send
+        std::int64_t rows_meanwhile = 0;  ///< that its sender wrote
+        bool last_request_wrote = false;
         bool ends_up_aborted = false;      ///< by the last marker for it in the whole run
         bool is_last_write_cut = false;    ///< its duplicates come from other writes
         std::set<core::ErrorCode> errors;  ///< of all responses in the run
@@ -76,6 +77,7 @@ private:
     struct Leadership {
         core::BrokerId last_leader = core::no_broker;
         trace::BrokerList isr;
+        trace::EventId elected = trace::no_event;
         std::map<core::ProducerId, core::Offset> last_batches;
         core::Instant too_few_at =
             core::Instant::never();            ///< the last append that lacked replicas
@@ -129,6 +131,8 @@ private:
     /// Adds a fact if the harm has one of `aspects`. Only the first of a kind counts.
     void note(unsigned aspects, std::int32_t weight, Message message,
               const Arguments& arguments = {});
+    /// Adds an earlier event to the fact that the current event has just given, if there is one.
+    void cite(trace::EventId event);
     /// Takes back the facts of a kind, which a later event has made irrelevant.
     void retract(Message message);
     /// Calls `visit` with each record as the current one.
@@ -390,6 +394,8 @@ private:
     std::map<trace::Name, std::string> rebalances_;  ///< by group: what started the current one
     std::set<trace::Name> syncing_;    ///< clients that have sent nothing since an fsync
     std::set<trace::Name> preparing_;  ///< transactional IDs whose markers are not all written
+    std::map<trace::Name, trace::EventId> power_losses_;      ///< the last of each node
+    std::map<trace::Name, trace::EventId> expired_in_pause_;  ///< members, with that pause
     std::set<trace::Partition> reassigned_;
     std::set<std::string> fenced_, registering_;
     /// Of real clients.

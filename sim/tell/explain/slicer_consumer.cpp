@@ -116,8 +116,10 @@ void Slicer::about(const trace::RecordPolled& fact) {
                                 2,
                                 {commit->sentence.text, commit->sentence.text},
                                 commit->sentence.events});
-    if (expelled_.contains(event_->node) && !is_again)
+    if (expelled_.contains(event_->node) && !is_again) {
         note(aspect::reread, 3, Message::fact_polled_after_removal);
+        if (expired_in_pause_.contains(event_->node)) cite(expired_in_pause_[event_->node]);
+    }
     if (overdue_.contains(event_->node))
         note(aspect::reread, 3, Message::fact_polled_after_leaving);
     if (const scenario::Client* client = words_.scenario.client(words_.name(event_->node));

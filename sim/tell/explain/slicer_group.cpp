@@ -18,6 +18,7 @@ void Slicer::on(const trace::MemberJoined& fact) {
     in_group_.insert(fact.client);
     joins_[fact.member] = place_;
     expelled_.erase(fact.client);
+    expired_in_pause_.erase(fact.client);
     overdue_.erase(fact.client);
     if (progress_.empty()) tell(Message::step_joined, {}, words_.name(fact.client));
 }
@@ -64,6 +65,11 @@ void Slicer::on(const trace::MemberLeft& fact) {
         for (std::string* text : {&told->statement.text, &told->statement.clause})
             *text += words_.aside(words_.say(Message::word_beyond_session));
         told->events.push_back(event_->id);
+    } else if (pause != pauses_.end() && fact.departure == trace::Departure::expired &&
+               !harmlessly_down_.contains(fact.client) && !progress_.empty() &&
+               progress_.front().readings.empty() &&
+               contains(slice_.trail.fates.front().polled_by, fact.client)) {
+        expired_in_pause_[fact.client] = pause->second;
     } else {
         interrupt_reading(fact.client, words_.state(past, {}, event_).clause);
     }

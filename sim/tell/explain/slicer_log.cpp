@@ -170,6 +170,9 @@ void Slicer::on(const trace::LogRecovered& fact) {
         why = Message::fact_lost_unsynced;
     if (wiped_.contains(event_->node)) why = Message::fact_lost_to_wipe;
     drop_from(fact.partition, fact.log_end_offset, Message::step_recovered_without, why);
+    if (why == Message::fact_lost_unsynced && power_losses_.contains(event_->node) &&
+        !harmlessly_down_.contains(event_->node))
+        cite(power_losses_[event_->node]);
 }
 
 void Slicer::on(const trace::FollowerStarted& fact) {
@@ -432,6 +435,7 @@ void Slicer::on(const trace::LeaderElected& fact) {
     if (fact.leader == core::no_broker) return tell(Message::step_no_leader);
     leadership.last_leader = fact.leader;
     if (fact.first) return;
+    leadership.elected = event_->id;
     tell(fact.unclean ? Message::step_elected_unclean : Message::step_elected, arguments,
          words_.broker(fact.leader));
     if (is_from_elr) steps_.back().sentence.text += words_.say(Message::word_from_elr);
@@ -441,7 +445,13 @@ void Slicer::on(const trace::LeaderElected& fact) {
         std::ranges::all_of(progress_.front().replicas,
                             [&](const Replica& one) { return lost_unsynced_.contains(one.node); });
     if (fact.unclean && is_written && slice_.trail.replicas[fact.partition].size() > 1)
-        note(aspect::erased, is_lost_anyway ? 2 : 3, Message::fact_elected_unclean, arguments);
+        note(aspect::erased,
+             is_lost_anyway ||
+                     noted_.contains({Message::fact_stale_leader, 0,
+                                      progress_.empty() ? trace::Name{} : progress_.front().writer})
+                 ? 2
+                 : 3,
+             Message::fact_elected_unclean, arguments);
 }
 
 void Slicer::on(const trace::IsrShrunk& fact) {

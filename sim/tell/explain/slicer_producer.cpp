@@ -158,6 +158,8 @@ bool Slicer::is_abandoned(std::int32_t correlation_id) {
 }
 
 void Slicer::about(const trace::ProduceHandled& fact) {
+    if (!is_abandoned(fact.correlation_id))
+        progress().last_request_wrote = fact.error == ErrorCode::none;
     if (fact.error == ErrorCode::none && !fact.duplicate &&
         progress().kept_at == last_leader_write_)
         progress().kept_request = fact.correlation_id;
@@ -174,6 +176,7 @@ void Slicer::about(const trace::ProduceHandled& fact) {
     tell(Message::step_rejected_silently);
     note(erased, 3, Message::fact_rejected,
          {{"meaning", words_.error(core::to_string(fact.error))}});
+    if (fact.error == ErrorCode::not_leader_or_follower) cite(leadership_[fact.partition].elected);
     note_missing_key(fact.partition, fact.error);
 }
 
@@ -191,7 +194,8 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     const Arguments arguments{{"meaning", words_.error(core::to_string(error))},
                               {"isr", words_.brokers(leadership.isr)},
                               {"min", words_.min_isr(partition)}};
-    const bool is_written = contains(progress().replicas, event_->node, &Replica::node);
+    const bool is_written = progress().last_request_wrote &&
+                            contains(progress().replicas, event_->node, &Replica::node);
     constexpr unsigned aspects = unwritten | reordered | delayed | unpaired;
     // ReplicaManager.handleProduceAppend also reports a failed verification with this error.
     if (error == ErrorCode::not_enough_replicas &&
@@ -208,6 +212,11 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
         error == ErrorCode::out_of_order_sequence_number && request &&
         leadership.forgotten.contains(request->producer_id))
         note(aspects, Fact::weight_max, Message::fact_sequence_lost);
+    // The error that ends the retries says more than those before it.
+    if (!core::is_retriable(error) && progress_.size() == 1 && (aspects_ & unwritten) != 0 &&
+        place_ <= focus_.failed_at && progress().rejections > 1 && progress().errors.size() > 1 &&
+        noted_.insert({Message::step_error_response, record_, trace::Name{}}).second)
+        retract(Message::fact_rejected);
     // These errors pass quickly, so they rarely are what makes a send fail.
     const bool is_detour = (error == ErrorCode::not_leader_or_follower ||
                             error == ErrorCode::concurrent_transactions) &&

@@ -339,6 +339,7 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
 
 void Slicer::on(const trace::NodeCrashed& fact) {
     lost_unsynced_.erase(event_->node);
+    if (fact.power) power_losses_[event_->node] = event_->id;
     if (fact.power) return interrupt(Message::step_power_lost, Message::past_power_lost, true);
     interrupt(Message::step_crashed, Message::past_crashed, true);
 }

@@ -245,7 +245,8 @@ struct WaitTeller {
             const bool is_repeat = contains(told, message_for(wait));
             told.push_back(message_for(wait));
             // That a node was down adds little to the wait that it explains.
-            const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down;
+            const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down &&
+                                    (facts.empty() || facts.back().message != Message::wait_commit);
             const std::size_t first_fact = facts.size();
             const cause::Wait& longest = waits.front();
             const bool is_second_phase = depth == 0 && wait.length().ns * 10 >= whole.ns * 3 &&
@@ -266,8 +267,10 @@ struct WaitTeller {
             // It added no time if a much longer wait held throughout.
             if (longest.from <= wait.from && wait.to <= longest.to &&
                 longest.gaps < wait.length() / 2 && wait.length().ns * 3 < longest.length().ns * 2)
-                for (std::size_t i = first_fact; i < facts.size(); ++i)
+                for (std::size_t i = first_fact; i < facts.size(); ++i) {
                     facts[i].awaited_fault.reset();
+                    facts[i].weight = std::min(facts[i].weight, 2);
+                }
         }
     }
 
