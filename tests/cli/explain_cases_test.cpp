@@ -100,8 +100,10 @@ TEST_F(Explain, a_fault_that_hit_nothing_or_came_too_late_is_no_cause) {
                  {"fault 0 ("});
     expect_facts(sample("skipped-before-the-deletion.yaml"), {"No fault was needed"},
                  {"was deleted with its topic"});
-    expect_facts(sample("second-cause-comes-later.yaml"),
-                 {"What led to this is fault 4", "after fault 2"}, {"independently"});
+    expect_facts(
+        sample("second-cause-comes-later.yaml"),
+        {"With isolation.level=read_uncommitted", "it happens without any fault, so fault 2"},
+        {"independently", "is fault 4"});
     expect_facts(sample("fault-only-delays-the-retry.yaml"), {"This case comes from fault 3"});
 }
 
