@@ -323,6 +323,7 @@ WorldOptions world_options(const scenario::Scenario& scenario) {
     options.time_zero = scenario.came.time_zero;
     options.network.latency = latency_of(scenario.cluster.network.latency);
     options.network.bandwidth = scenario.cluster.network.bandwidth;
+    options.network.resends_without_power = !core::is_corrected(scenario.cluster.fixes);
     for (const scenario::Link& link : scenario.cluster.network.links)
         options.network.links.push_back({link.a, link.b, latency_of(link.latency), link.bandwidth});
     for (const scenario::Choice& choice : scenario.choices)

@@ -7,7 +7,7 @@
 //   reset      a process died: what it had sent still arrives, then the other end learns it; what
 //              was on its way to it is lost
 //   silence    power loss, a cut: nobody learns anything. Under a cut nothing is dropped: what was
-//              sent waits, and arrives one latency after the cut is healed
+//              sent waits, and arrives one latency after the cut is healed, if its sender has power
 //   lose       a fault breaks the connection: all that is on its way is lost, each way
 //   socket     takes frames while at most two thirds of its buffer are in use, as on Linux. What
 //              it has not taken lies in the process: only matters for frames that may still change
@@ -92,6 +92,8 @@ public:
     void reset_all(NodeId node, core::trace::EventId cause);
     /// The machine fell silent.
     void silence_all(NodeId node);
+    /// Its power is gone, and with it what a cut has kept in its socket buffers.
+    void lose_blocked(NodeId node);
     /// A machine that was off is on again: who talks to processes of before learns that they are
     /// gone.
     void on_power(NodeId node, core::trace::EventId cause);
@@ -228,6 +230,7 @@ private:
 
     Kernel& kernel_;
     EventStream& events_;
+    bool resends_without_power_;
     Paths paths_;
     TargetId target_;
     struct HostEntry {

@@ -212,6 +212,20 @@ void SimNetwork::reset_all(NodeId node, trace::EventId cause) { detach_all(node,
 
 void SimNetwork::silence_all(NodeId node) { detach_all(node, trace::no_event, false); }
 
+void SimNetwork::lose_blocked(NodeId node) {
+    if (resends_without_power_) return;
+    for (const std::shared_ptr<Connection>& way : connections_)
+        for (std::uint32_t from = 0; from < 2; ++from) {
+            Flow& outbound = way->flows[other(from)];
+            if (way->sides[from].node != node || outbound.arrived == outbound.items.size() ||
+                !paths_.is_blocked(node, way->sides[other(from)].node))
+                continue;
+            lose_items(outbound, outbound.arrived);
+            // The peer has not seen the connection close either.
+            way->sides[from].closed_here = false;
+        }
+}
+
 void SimNetwork::on_power(NodeId node, trace::EventId cause) {
     for (std::uint32_t index = 0; index < connections_.size(); ++index)
         for (std::uint32_t side = 0; side < 2; ++side) {

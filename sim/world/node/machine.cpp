@@ -78,6 +78,7 @@ void Machine::power_loss(const PowerLoss& how, trace::EventId cause) {
         bury(NodeState::off);
         world_.network.silence_all(id_);
     }
+    world_.network.lose_blocked(id_);
     state_ = NodeState::off;
     if (!own_disk_) return;
     unschedule(writeback_);

@@ -113,6 +113,17 @@ TEST_F(FaultyNetwork, one_way_silence_lets_the_other_way_through) {
     EXPECT_GE(pinger().pongs.size(), ponger().pings.size() - 1);
 }
 
+TEST_F(FaultyNetwork, a_power_loss_drops_the_frames_that_a_cut_has_blocked) {
+    const auto cut = run.world.network().cut("pinger", "ponger");
+    run.world.run_for(milliseconds(200));
+    const std::size_t pings = ponger().pings.size();
+    run.power_loss("pinger");
+    run.world.network().heal(cut);
+    run.world.run_for(seconds(1));
+    EXPECT_EQ(ponger().pings.size(), pings);
+    EXPECT_GT(run.log.count<trace::MessageLost>(), 0);
+}
+
 TEST_F(FaultyNetwork, an_attempt_to_connect_hangs_under_a_cut) {
     run.world.network().isolate(node("ponger"));
     run.crash("pinger");
