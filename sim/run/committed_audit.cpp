@@ -93,6 +93,7 @@ CommittedAudit::CommittedAudit(World& world, const Invariants& invariants)
     if (topic == nullptr) return;
     for (std::int32_t i = 0; invariants.knows({*topic, i}); ++i) {
         began_.push_back(invariants.leaders_watermark({*topic, i}));
+        known_.push_back(invariants.watermarks({*topic, i}));
         deposed_[i] = invariants.deposed_leader_of({*topic, i});
     }
 }
@@ -110,7 +111,11 @@ std::vector<CommittedAudit::Difference> CommittedAudit::compare(
             continue;
         }
         const NodeId node = world_.node(world_.names().text(*leader));
-        replay(stored_files(world_, node, name), began_[i], invariants_.high_watermark(partition),
+        // A coordinator that has taken over since then starts from its own high watermark.
+        const auto own = known_[i].find(*leader);
+        const core::Offset oldest =
+            own == known_[i].end() ? began_[i] : std::min(began_[i], own->second);
+        replay(stored_files(world_, node, name), oldest, invariants_.high_watermark(partition),
                stored);
     }
     std::vector<Difference> found;

@@ -34,6 +34,7 @@ private:
     World& world_;
     const Invariants& invariants_;
     std::vector<core::Offset> began_;  ///< by partition: what its leader knew to be committed
+    std::vector<std::map<trace::Name, core::Offset>> known_;      ///< and each of its replicas
     std::map<std::int32_t, std::optional<trace::Name>> deposed_;  ///< by partition, at that time
 };
 

@@ -347,7 +347,8 @@ private:
             if (!scope_.rule.processes) add_gap(Check::lost_effect, Why::only_polls);
         }
         if (!scope_.rule.processes || !is_ours(Check::lost_effect)) return;
-        if (entry.offset >= settled_ && !was_skipped)
+        // No consumer can come back to a deleted record that a reset has moved it past.
+        if (entry.offset >= settled_ && !was_skipped && removed != Witness::Removed::by_retention)
             return note_unconsumed(entry, Why::unconsumed);
         const RecordSlot record = evidence_.history.origin(entry.record);
         if (!record || !effects_.mark(record)) return;

@@ -155,6 +155,12 @@ Allowance Allowances::lost_unheard(const Case& one) const {
         if (end->crashed) return {because::crash_loses_buffer, producer.name};
     if (!one.is_hypothetical && producer.emits && producer.is_transactional)
         if (Allowance gone = input_gone(one)) return gone;
+    // An application keeps retrying send() for a partition that its re-created topic lacks.
+    if (!one.is_hypothetical && !run_.history.state(one.record).batched &&
+        run_.history.state(one.record).sends > 1)
+        for (const auto& topic : producer.topics)
+            if (run_.incidents.topic_deletions.contains(run_.name_of(topic)))
+                return {because::topic_deleted, topic};
     // A consumer retries its output for as long as it is rejected.
     if (!one.is_hypothetical && run_.history.origin(one.record) != one.record &&
         run_.history.state(one.record).failed && run_.history.state(one.record).sends > 1)

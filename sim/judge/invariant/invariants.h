@@ -162,6 +162,8 @@ public:
     std::optional<trace::Name> deposed_leader_of(trace::Partition partition) const;
     /// How far its leader knows a partition to be committed at this moment; a new one learns it.
     core::Offset leaders_watermark(trace::Partition partition) const;
+    /// The same for each of its replicas.
+    std::map<trace::Name, core::Offset> watermarks(trace::Partition partition) const;
     /// How far a partition is committed, by its legitimate leader's word.
     core::Offset high_watermark(trace::Partition partition) const;
     /// Every partition has a running leader, all its running replicas end where it ends, and all of

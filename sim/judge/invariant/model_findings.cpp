@@ -174,6 +174,13 @@ core::Offset Invariants::leaders_watermark(trace::Partition partition) const {
     return leader ? models_.at(partition).replicas.at(*leader).hw : core::Offset{0};
 }
 
+std::map<trace::Name, core::Offset> Invariants::watermarks(trace::Partition partition) const {
+    std::map<trace::Name, core::Offset> found;
+    if (const auto model = models_.find(partition); model != models_.end())
+        for (const auto& [node, replica] : model->second.replicas) found[node] = replica.hw;
+    return found;
+}
+
 core::Offset Invariants::high_watermark(trace::Partition partition) const {
     const auto at = models_.find(partition);
     return at == models_.end() ? core::Offset{0} : at->second.true_hw;
