@@ -2,6 +2,7 @@
 
 #include "core/base/printable.h"
 #include "sim/session/journal.h"
+#include "sim/tell/explain/trail.h"
 
 #include <fmt/format.h>
 
@@ -141,8 +142,14 @@ bool know_nodes(TraceReader& reader, const std::vector<std::string>& nodes) {
 
 std::optional<std::vector<Place>> life_of(TraceReader& reader, const TraceIndex& index,
                                           const std::string& record) {
-    if (const auto id = parse_record(record, reader.names()))
-        if (auto life = index.life_of(*id); !life.empty()) return life;
+    if (const auto id = parse_record(record, reader.names())) {
+        std::vector<Place> life = index.life_of(*id);
+        if (!life.empty()) return life;
+        // The index knows only records that have left their producer.
+        const narrative::Trail trail = narrative::follow_records(reader, {*id});
+        for (const narrative::Touch& touch : trail.touches) life.push_back(touch.place);
+        if (!life.empty()) return life;
+    }
     const std::string all = records_in(reader);
     report_problem(
         fmt::format("the run has no record {}; it has {}", record, all.empty() ? "none" : all));
