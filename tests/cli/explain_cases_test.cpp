@@ -321,7 +321,7 @@ TEST_F(Explain, FollowsASendToItsRealEnd) {
     expect_facts(sample("send-fails-after-a-restart.yaml"),
                  {"retries=2147483647 for shop prevents it"}, {"shop was down"});
     expect_facts(sample("another-batch-fails-the-transaction.yaml"),
-                 {"Another batch of the same transaction"});
+                 {"A batch of that transaction, for"});
     expect_facts(sample("extra-records-only-renumber.yaml"), {"became the leader without"},
                  {"This case comes from"});
     expect_facts(sample("skip-before-the-blamed-crash.yaml"), {"It also happens without faults"},

@@ -168,6 +168,17 @@ bool sends_less(const Attempt& attempt, const scenario::Scenario& changed, const
     return missing * 10 > before.counts.sent;
 }
 
+/// By the harmed group, or else by all consumers.
+std::int64_t polled_by(const Harm& harm, const scenario::Scenario& scenario, const Report& report) {
+    std::optional<std::int64_t> own;
+    for (const ClientRow& row : report.clients)
+        if (const scenario::Client* client = scenario.client(row.name);
+            client != nullptr && client->consumer && !harm.who.empty() &&
+            client->consumer->group() == harm.who)
+            own = own.value_or(0) + row.counts.polled;
+    return own.value_or(report.counts.polled);
+}
+
 bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& after) {
     // Rejecting every write is a way to keep a guarantee, and it is reported as a cost.
     return !attempt.guaranteed &&
@@ -282,6 +293,8 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
          std::ranges::includes(before.report.unreadable, after.report.unreadable)) ||
         measure({.kind = Harm::Kind::not_judged, .name = harm.name}, before) > 0;
     const bool is_blind = has_row && row->status == Status::not_judged && !was_blind;
+    attempt.is_unjudged = has_row && row->status == Status::not_judged &&
+                          !after.report.unreadable.empty() && !is_excerpt;
     if (has_row) judge_guarantee(harm, *row, changed, after, attempt);
     attempt.guaranteed = attempt.guaranteed && left == 0 && !is_blind;
     attempt.missed_faults = missed_faults(attempt.change, needed, before.report, after.report);
@@ -293,7 +306,7 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
                                attempt.change.rows.size() == 1 &&
                                attempt.change.rows.front() == "read-committed";
     const bool stops_consumer =
-        after.report.counts.polled * 2 < before.report.counts.polled &&
+        polled_by(harm, changed, after.report) * 2 < polled_by(harm, changed, before.report) &&
         std::ranges::any_of(attempt.side_effects, [](const SideEffect& one) {
             return one.harm.kind == Harm::Kind::stopped;
         });

@@ -70,10 +70,13 @@ void topic_defaults(Draft& d) {
 
 void connect_timeout(Draft& d) {
     if (!d.had({"cut", "one-way", "partition", "isolate", "power-loss"})) return;
-    for (const auto& producer : d.producers)
-        d.lower(producer, "socket.connection.setup.timeout.ms", 1000);
-    for (const auto& consumer : d.consumers)
-        d.lower(consumer, "socket.connection.setup.timeout.ms", 1000);
+    for (const char* key :
+         {"socket.connection.setup.timeout.ms", "socket.connection.setup.timeout.max.ms"}) {
+        // Only refused connections raise the timeout quickly enough for its maximum to matter.
+        if (std::string_view(key).contains("max") && !d.had({"crash", "shutdown"})) return;
+        for (const auto& producer : d.producers) d.lower(producer, key, 1000);
+        for (const auto& consumer : d.consumers) d.lower(consumer, key, 1000);
+    }
 }
 
 constexpr ChangeRow placement_rows[] = {

@@ -136,12 +136,26 @@ Waits ClusterObstacles::of_metadata(trace::Name who, trace::Partition partition)
     return {stale};
 }
 
+Waits ClusterObstacles::of_lost_fetch(trace::Name follower, trace::Name leader) {
+    const auto& fetches = now_.node(follower).fetches;
+    const auto fetch = fetches.find(leader);
+    if (fetch == fetches.end() || fetch->second.incarnation == now_.node(leader).incarnation)
+        return {};
+    Wait lost = wait(For::response, follower, text(leader),
+                     {.fault = now_.ends[{leader, fetch->second.incarnation}].fault});
+    lost.request = "Fetch";
+    lost.is_lost = true;
+    limit_by_brokers(lost, "replica.socket.timeout.ms");
+    return {lost};
+}
+
 Waits ClusterObstacles::of_followers(trace::Partition partition) {
     const Situation::Log& log = now_.log(partition);
 
     const auto trouble_of = [&](trace::Name follower) {
         Waits found = of_broker(log.leader, follower);
         if (found.empty()) found = of_peer(log.leader, follower, core::ApiKey::fetch);
+        if (found.empty()) found = of_lost_fetch(follower, log.leader);
         return found.empty() ? of_metadata(follower, partition) : found;
     };
     const auto [key, least] = min_isr_setting(scenario_, now_.names().text(partition.topic));
@@ -232,7 +246,9 @@ Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition
     }
     Waits found = of_slowness(who, log.leader);
     append(found, of_metadata(log.leader, partition));
-    if (needs_commit) append(found, of_followers(partition));
+    // A broker that has not learned of its election waits for no follower.
+    if (needs_commit && (found.empty() || found.back().reason != For::stale_metadata))
+        append(found, of_followers(partition));
     return found;
 }
 

@@ -44,6 +44,9 @@ public:
     Waits of_partition(trace::Name who, trace::Partition partition, bool needs_commit);
 
 private:
+    /// A follower does not notice that the process that had its Fetch request lost power.
+    Waits of_lost_fetch(trace::Name follower, trace::Name leader);
+
     Situation& now_;
     const scenario::Scenario& scenario_;
 };

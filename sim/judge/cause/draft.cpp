@@ -15,8 +15,12 @@ namespace {
 
 using Topics = std::set<std::string, std::less<>>;
 
-Topics topics_written(const scenario::Client& client) {
+Topics topics_written(const scenario::Scenario& scenario, const scenario::Client& client) {
     Topics topics;
+    for (const scenario::Fault& fault : scenario.faults)
+        if (const auto* more = std::get_if<scenario::SendMore>(&fault.action.what);
+            more != nullptr && (more->client == client.id || more->client == client.family))
+            topics.insert(more->entry.topic);
     if (client.producer)
         for (const scenario::Send& send : client.producer->send) topics.insert(send.topic);
     return topics;
@@ -54,7 +58,7 @@ Topics topics_concerned(const scenario::Scenario& scenario, const Harm& harm) {
     Topics topics;
     for (const scenario::Client& client : scenario.clients) {
         if (!is_named(harm, client)) continue;
-        topics.merge(topics_written(client));
+        topics.merge(topics_written(scenario, client));
         topics.merge(topics_read(client));
     }
     if (harm.stall && !harm.stall->partition.empty())
@@ -85,7 +89,8 @@ Draft::Draft(const scenario::Scenario& original, const Outcome& result, const Ha
     std::set<std::string_view> producing, consuming;
     for (const scenario::Client& client : scenario.clients) {
         const bool named = is_named(harm, client);
-        if (client.producer && (names_producer ? named : touches(topics_written(client))) &&
+        if (client.producer &&
+            (names_producer ? named : touches(topics_written(scenario, client))) &&
             producing.insert(client.family).second)
             producers.push_back({&client, &*client.producer});
         if (client.consumer &&

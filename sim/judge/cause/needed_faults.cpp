@@ -38,8 +38,11 @@ bool acts_on_traffic(std::string_view action) {
     return std::ranges::count(words, action) > 0;
 }
 
-/// Whether a healthy cluster sees such an action every day.
-bool is_routine(const scenario::Action& action) {
+/// Whether a healthy cluster sees such an action every day, as far as `harm` is concerned.
+bool is_routine(const scenario::Action& action, const Harm& harm) {
+    if (const auto* deletion = std::get_if<scenario::DeleteTopic>(&action.what))
+        return harm.topic.empty() ? harm.name == Check::lost_unheard
+                                  : deletion->topic != harm.topic;
     constexpr std::string_view words[] = {scenario::Reassign::word, scenario::Elect::word,
                                           scenario::SendMore::word, scenario::Delay::word};
     return std::ranges::count(words, scenario::name_of(action)) > 0;
@@ -184,7 +187,13 @@ private:
         return measure(counted_in(outcome), outcome);
     }
     std::int64_t value_in(const Outcome& outcome) {
-        const std::int64_t value = value_of(counted_in(outcome), outcome);
+        std::int64_t value = value_of(counted_in(outcome), outcome);
+        // If all cases of the rerun have the other reason, none of them can be told apart.
+        if (harm_.kind == Harm::Kind::check && value > 0 && measure(harm_, outcome) == 0) {
+            Harm any = similar_;
+            any.others = 0;
+            value = measure(any, outcome);
+        }
         const Harm all{.kind = harm_.kind, .name = harm_.name};
         const bool is_count = all.kind == Harm::Kind::check || all.kind == Harm::Kind::stopped ||
                               all.kind == Harm::Kind::failed_sends;
@@ -552,7 +561,7 @@ Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::i
     for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)
         for (const std::int32_t fault : minus(doubtful, found.faults) | std::views::reverse) {
             // With another seed, other nodes lead, so that says little about the failure of a node.
-            if (!is_routine(original.faults[static_cast<std::size_t>(fault)].action) &&
+            if (!is_routine(original.faults[static_cast<std::size_t>(fault)].action, harm) &&
                 std::ranges::count(over, fault) == 0)
                 continue;
             Faults more = found.faults;

@@ -80,12 +80,16 @@ private:
     }
     Waits of_commit(trace::Name consumer) {
         const trace::EventId start = now_.node(consumer).committing;
-        if (start == trace::no_event) return {};
+        // Without a broker to ask for the coordinator, a commit shows in no event.
+        const Situation::Node& node = now_.node(consumer);
+        const bool is_due = node.owes_commit && node.jobs.empty() && node.failing.empty();
+        if (start == trace::no_event && !is_due) return {};
         Wait commit = wait(For::commit, consumer, text(consumer), {start, {}});
         limit(commit, core::ConfigRole::consumer, consumer_settings(consumer),
               "default.api.timeout.ms");
         commit.because = of_coordinator(now_.coordinator(stall_.name));
-        if (commit.because.empty()) commit.because = of_consumer_response(consumer);
+        if (commit.because.empty() && start != trace::no_event)
+            commit.because = of_consumer_response(consumer);
         return commit.because.empty() ? Waits{} : Waits{commit};
     }
     /// A processor does not poll until its transaction has ended.
@@ -245,14 +249,17 @@ private:
     /// Empty if the group has a running member.
     Waits of_members() {
         Wait nobody = wait(For::no_member, subject_, stall_.name);
+        Waits paused;
         for (const scenario::Client& client : scenario_.clients) {
             if (!client.consumer || client.consumer->group() != stall_.name) continue;
             const trace::Name name = now_.name(client.id);
             const Situation::Node& node = now_.node(name);
-            if (node.runs && !node.stopped_by) return {};
+            if (now_.is_closing(name) && awaits(name, core::ApiKey::leave_group)) continue;
+            if (node.runs && !node.stopped_by && !node.paused) return {};
+            if (node.paused) append(paused, of_process(subject_, name));
             if (node.incarnation > 0) append(nobody.because, of_process(subject_, name));
         }
-        return {nobody};
+        return paused.empty() ? Waits{nobody} : paused;
     }
     /// Without a coordinator, the offsets topic has no leader or too few brokers to be created.
     Waits of_coordinator(trace::Name coordinator) {
@@ -274,6 +281,19 @@ private:
                 if (Waits found = of_consumer_response(now_.name(client.id)); !found.empty())
                     return found;
         return {};
+    }
+    /// The hanging attempt that ends first, among the members that have no request under way.
+    Waits of_member_connections() {
+        Waits first;
+        for (const scenario::Client& client : scenario_.clients) {
+            if (!client.consumer || client.consumer->group() != stall_.name ||
+                !now_.node(now_.name(client.id)).unanswered.empty())
+                continue;
+            Waits found = of_connection(now_.name(client.id));
+            if (!found.empty() && (first.empty() || found.front().events < first.front().events))
+                first = std::move(found);
+        }
+        return first;
     }
     /// A member that missed its new epoch is fenced, and rejoins without a backoff. The coordinator
     /// fences it again each time, until its old session has expired.
@@ -316,7 +336,10 @@ private:
             group.members.empty() && !found.empty() && !found.front().because.empty() &&
             (found.front().whom != text(coordinator) || found.front().request == "FindCoordinator"))
             return found;
-        if (!has_coordinator) return {unavailable};
+        // Its attempt to connect can outlast the outage of the coordinator.
+        found = group.members.empty() ? of_member_connections() : Waits{};
+        if (!has_coordinator) found.push_back(std::move(unavailable));
+        if (!found.empty()) return found;
         if (found = of_fenced_member(group); !found.empty()) return found;
         if (group.rebalancing != trace::no_event) return of_rebalance(group, coordinator);
         const auto assigned = group.assigned.find(partition_);

@@ -53,6 +53,7 @@ struct Attempt {
     std::string subject = {};  ///< the client or topic that `reason` is about
     /// `value` includes sends that now fail with another error.
     bool has_other_errors = false;
+    bool is_unjudged = false;  ///< a partition could not be read at the end of the rerun
 };
 
 struct Preventions {

@@ -58,7 +58,10 @@ Waits RequestObstacles::of_connection(trace::Name client) {
         awaits(client, next->broker))
         return {};
     Wait connection = wait(For::connection, client, text(next->broker), {next->event, {}});
-    connection.setting = "socket.connection.setup.timeout.ms";
+    // The timeout starts at 10 s and doubles with each failure, up to the maximum of 30 s.
+    connection.setting = next->to - next->from > core::seconds(25)
+                             ? "socket.connection.setup.timeout.max.ms"
+                             : "socket.connection.setup.timeout.ms";
     connection.because = of_peer(client, next->broker);
     return {connection};
 }
@@ -156,9 +159,10 @@ Waits RequestObstacles::of_response(trace::Name client, core::ConfigRole role,
             response.because = of_peer(client, message.to, message.api);
         if (response.because.empty() && message.api == core::ApiKey::produce)
             response.because = of_metadata(message.to, partition_);
+        if (response.because.empty()) response.because = of_group_write(message);
         if (response.because.empty() && message.api != core::ApiKey::fetch)
             response.because = of_link(message.to, now_.controller());
-        if (response.because.empty()) response.because = of_group_write(message);
+
         if (response.because.empty() && message.api == core::ApiKey::produce)
             response.because = of_high_watermark(message.to, partition_);
         const bool is_held =

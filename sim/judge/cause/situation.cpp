@@ -41,6 +41,7 @@ const scenario::NodeRefs* doomed_by(const scenario::Action& action) {
     if (const auto* one = std::get_if<scenario::Shutdown>(&action.what)) return &one->node;
     if (const auto* one = std::get_if<scenario::CrashAt>(&action.what)) return &one->node;
     if (const auto* one = std::get_if<scenario::DiskError>(&action.what)) return &one->node;
+    if (const auto* one = std::get_if<scenario::DiskFull>(&action.what)) return &one->node;
     return nullptr;
 }
 
@@ -75,10 +76,12 @@ Situation::Situation(const scenario::Scenario& scenario, const trace::NameTable&
 bool Situation::on_event(const trace::Event& event) {
     const trace::Name active = controller();
     roles_.on_event(event);
+    on_replica_fetch(event);
     const bool is_request = on_request_event(event);
-    return on_network_event(event) || is_request || on_log_event(event) || on_client_event(event) ||
-           on_group_event(event) || on_transaction_event(event) || on_node_event(event) ||
-           active != controller() || std::holds_alternative<trace::ConnectionClosed>(event.payload);
+    return on_network_event(event) || is_request || on_log_event(event) ||
+           on_consumer_event(event) || on_client_event(event) || on_group_event(event) ||
+           on_transaction_event(event) || on_node_event(event) || active != controller() ||
+           std::holds_alternative<trace::ConnectionClosed>(event.payload);
 }
 
 std::optional<trace::Name> Situation::voter_missing_from_majority() {
@@ -159,7 +162,10 @@ void Situation::end_process(const trace::Event& event) {
     const bool was_told_why = node.stopped_by.has_value();
     Mark mark = mark_of(event);
     std::string_view action = scenario::Shutdown::word;
-    if (node.disk_failure != trace::no_event) action = scenario::DiskError::word;
+    if (node.disk_failure != trace::no_event)
+        action = doomed_.contains({event.node, scenario::DiskError::word})
+                     ? scenario::DiskError::word
+                     : scenario::DiskFull::word;
     if (std::holds_alternative<trace::NodeCrashed>(event.payload)) action = scenario::CrashAt::word;
     if (const auto doom = doomed_.find({event.node, action}); doom != doomed_.end() && !mark.fault)
         mark.fault = doom->second;
@@ -344,9 +350,11 @@ bool Situation::on_transaction_event(const trace::Event& event) {
     return true;
 }
 
-bool Situation::on_client_event(const trace::Event& event) {
+bool Situation::on_consumer_event(const trace::Event& event) {
     if (const auto* taken = std::get_if<trace::RecordTaken>(&event.payload)) {
-        nodes_[event.node].cursors[taken->partition].taken = taken->offset + 1;
+        // The retry of a parked record does not make the records after it new work.
+        core::Offset& next = nodes_[event.node].cursors[taken->partition].taken;
+        next = std::max(next, taken->offset + 1);
         nodes_[event.node].jobs[taken->worker] = {taken->partition, taken->offset.value, event.id};
     } else if (const auto* done = std::get_if<trace::RecordProcessed>(&event.payload)) {
         Node& node = nodes_[event.node];
@@ -375,11 +383,20 @@ bool Situation::on_client_event(const trace::Event& event) {
         if (!core::is_retriable(result->error)) nodes_[event.node].committing = trace::no_event;
     } else if (const auto* moved = std::get_if<trace::ReadReplicaChanged>(&event.payload)) {
         nodes_[event.node].read_replicas[moved->partition] = broker(moved->replica.value);
-    } else if (std::holds_alternative<trace::ProducerIdentified>(event.payload)) {
-        nodes_[event.node].asked_for_id = {};
+
     } else if (const auto* poll = std::get_if<trace::RecordPolled>(&event.payload)) {
-        nodes_[event.node].cursors[poll->partition].polled = poll->offset + poll->count;
+        Cursor& cursor = nodes_[event.node].cursors[poll->partition];
+        cursor = {poll->offset + poll->count, std::min(cursor.taken, poll->offset)};
         nodes_[event.node].committing = trace::no_event;
+    } else {
+        return false;
+    }
+    return true;
+}
+
+bool Situation::on_client_event(const trace::Event& event) {
+    if (std::holds_alternative<trace::ProducerIdentified>(event.payload)) {
+        nodes_[event.node].asked_for_id = {};
     } else if (const auto* learned = std::get_if<trace::LeaderLearned>(&event.payload)) {
         nodes_[event.node].known_leaders[learned->partition] = broker(learned->leader.value);
     } else if (const auto* sent = std::get_if<trace::RecordSent>(&event.payload)) {
@@ -431,6 +448,12 @@ void Situation::on_fault(const trace::Event& event, const trace::FaultFired& fir
         for (const trace::Name victim :
              is_drawn(*victims) ? std::vector{fired.target} : roles_.resolve(*victims, nullptr))
             if (node(victim).runs) doomed_[{victim, scenario::name_of(*action)}] = fired.fault;
+    } else if (const auto* scale = std::get_if<scenario::Scale>(&action->what)) {
+        std::int32_t instance = 0;
+        for (const scenario::Client& client : scenario_.clients)
+            if (client.family == scale->client && ++instance > scale->instances &&
+                node(name(client.id)).runs)
+                doomed_[{name(client.id), scenario::Shutdown::word}] = fired.fault;
     } else if (const auto filters = filters_messages(*action)) {
         obstacles_.push_back(
             {.kind = Obstacle::Kind::messages, .mark = mark, .is_single = !*filters});
@@ -480,6 +503,20 @@ void Situation::end_join_phase(trace::Name client) {
     for (const auto& [id, member] : group.members)
         group.is_syncing |=
             member.client == client && member.incarnation == nodes_[client].incarnation;
+}
+
+void Situation::on_replica_fetch(const trace::Event& event) {
+    if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload);
+        sent != nullptr && sent->api == core::ApiKey::fetch && sent->kind == trace::Kind::request)
+        nodes_[sent->from].fetches[sent->to] = {static_cast<const trace::Message&>(*sent), event.id,
+                                                nodes_[sent->to].incarnation};
+    if (const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload))
+        std::erase_if(nodes_[event.node].fetches, [&](const auto& one) {
+            return one.second.message.connection == closed->connection;
+        });
+    if (const auto* got = std::get_if<trace::MessageDelivered>(&event.payload);
+        got != nullptr && got->api == core::ApiKey::fetch && got->kind == trace::Kind::response)
+        nodes_[event.node].fetches.erase(got->from);
 }
 
 bool Situation::on_request_event(const trace::Event& event) {

@@ -58,6 +58,7 @@ public:
         std::map<std::int32_t, Job> jobs;             ///< by worker
         std::map<trace::Partition, Job> failing;
         std::set<trace::Partition> revoked;
+        std::map<trace::Name, Request> fetches;  ///< of a follower: unanswered, by leader
         std::map<trace::Partition, trace::Name> known_leaders, read_replicas;
         std::map<trace::Partition, core::LeaderEpoch> epochs;  ///< of a broker's replicas
         std::map<trace::Partition, std::pair<core::ErrorCode, trace::EventId>> retrying;
@@ -143,6 +144,9 @@ public:
     trace::Partition offsets_partition(std::string_view group);
     /// The fault that hinders requests between two nodes. `api`: none means any request.
     const Obstacle* between(trace::Name one, trace::Name other, core::ApiKey api) const;
+    bool is_closing(trace::Name node) const {
+        return doomed_.contains({node, scenario::Shutdown::word});
+    }
     const Obstacle* isolation(trace::Name node) const;
     const Obstacle* slowness(trace::Name node) const;
 
@@ -151,11 +155,13 @@ private:
     bool on_log_event(const trace::Event& event);
     bool on_group_event(const trace::Event& event);
     bool on_transaction_event(const trace::Event& event);
+    bool on_consumer_event(const trace::Event& event);
     bool on_client_event(const trace::Event& event);
     bool on_network_event(const trace::Event& event);
     void on_fault(const trace::Event& event, const trace::FaultFired& fired);
     void on_touch(const trace::Event& event, const trace::FaultTouched& touched);
     bool on_request_event(const trace::Event& event);
+    void on_replica_fetch(const trace::Event& event);
     void start_replica(trace::Name node, trace::Partition partition, core::LeaderEpoch epoch);
     void end_join_phase(trace::Name client);
     void end_process(const trace::Event& event);

@@ -70,6 +70,9 @@ MESSAGE(fact_split_in_vain,
 MESSAGE(fact_backlog,
     "When {node} sent {record}, {ahead} of its earlier records for {partition} had no result yet",
     "{node} 发送 {record} 时，它发往 {partition} 的消息还有 {ahead} 条没有结果")
+MESSAGE(fact_batch_grew,
+    "{record} had waited {length} in its producer, so its batch had grown to {count} records",
+    "{record} 在生产者中等待了 {length}，所以它的批次增长到了 {count} 条记录")
 MESSAGE(fact_isr_too_small,
     "{node} rejected {record} with {error}, because the ISR ({isr}) was smaller than "
     "min.insync.replicas={min}",

@@ -369,6 +369,10 @@ MESSAGE(why_shared_by_producers,
 MESSAGE(tried_prevents,
     "Tried on this very run: with {change}, {measure} is {after} instead of {before}",
     "已在同一次运行上试过：改用 {change} 后，{measure} 从 {before} 变为 {after}")
+MESSAGE(tried_unjudged,
+    "That rerun finds no case, but a partition is still unreadable at its end, so the check is "
+    "not judged",
+    "该次重跑没有发现这种情况，但结束时仍有分区无法读取，所以该检查未判定")
 MESSAGE(tried_guaranteed, "That configuration guarantees it", "这个配置能保证这一点")
 MESSAGE(tried_guaranteed_if_retained,
     "That configuration guarantees it, if the consumer reads each record before retention "
@@ -385,6 +389,9 @@ MESSAGE(tried_more_records,
     "拉取的消息更多")
 MESSAGE(tried_side_effects, "Side effect: {effects}", "附带影响：{effects}")
 MESSAGE(tried_rises, "{name} rises from {before} to {after}", "{name} 从 {before} 升到 {after}")
+MESSAGE(tried_now_judged,
+    "{name} is {after} (it was not judged before)",
+    "{name} 为 {after}（之前未判定）")
 MESSAGE(tried_avoids_fault,
     "With {change}, {measure} is {after}, but that rerun proves little: {faults} no longer had "
     "an effect",

@@ -40,6 +40,9 @@ MESSAGE(step_batch_retry,
     "{node} 将重试发往 {partition} 的一个批次：第 {attempt} 次尝试因 {error} 失败")
 MESSAGE(step_batch_acknowledged, "{node} receives an acknowledgment for {partition}",
     "{node} 收到 {partition} 的一个确认")
+MESSAGE(step_batch_reported_sent,
+    "{node} reports a batch for {partition} as sent (acks=0)",
+    "{node} 将发往 {partition} 的一个批次报告为已发送（acks=0）")
 MESSAGE(step_batch_failed, "{node} gives up on a batch for {partition} with {error}",
     "{node} 放弃发往 {partition} 的一个批次：{error}")
 MESSAGE(step_acknowledged, "{node} receives the acknowledgment for {record} (offset {at})",

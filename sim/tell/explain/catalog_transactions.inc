@@ -96,8 +96,8 @@ MESSAGE(fact_young_at_end,
     "Transaction {number} of {owner} had been open for only about {length} when the run ended",
     "运行结束时，{owner} 的事务 {number} 才开始了约 {length}")
 MESSAGE(fact_other_batch_expired,
-    "Another batch of the same transaction, for {partition}, timed out{limit}",
-    "同一事务中发往 {partition} 的另一个批次超时了{limit}")
+    "A batch of that transaction, for {partition}, timed out{limit}",
+    "该事务中发往 {partition} 的一个批次超时了{limit}")
 MESSAGE(fact_input_uncommitted,
     "Before the offset of the input was committed, {event}",
     "输入的偏移量提交之前，{event}")

@@ -220,6 +220,9 @@ std::string Experiments::kept_repairs(const std::vector<std::int32_t>& faults) c
 }
 
 std::string Experiments::main_faults() const {
+    if (const auto shown = evident(blamed());
+        needed_.is_minimal && own().empty() && !needed_.example_differs && shown != blamed())
+        return described_as_cause(shown);
     std::vector<std::int32_t> common, first, second = needed_.alternative;
     for (const std::int32_t fault : blamed())
         (std::erase(second, fault) > 0 ? common : first).push_back(fault);
@@ -247,7 +250,7 @@ std::vector<std::int32_t> Experiments::own() const {
     return needed_.example_faults.value_or(needed_.example_needs);
 }
 
-std::string Experiments::own_faults() const { return described_as_cause(own()); }
+std::string Experiments::own_faults() const { return described_as_cause(evident(own())); }
 
 std::string Experiments::acting_faults() const {
     if (needed_.example_needs_no_fault) return {};
@@ -270,8 +273,9 @@ std::string Experiments::acting_faults() const {
     std::vector<std::int32_t> acting;
     for (const cause::FaultRole& one : needed_.faults) {
         // It lasted during the wait, but a rerun without it has the same case.
-        if (is_cause_awaited && !harm_.stall && one.role == FaultRole::irrelevant && one.without &&
-            !one.spares_example && !contains(main, one.fault))
+        if (is_cause_awaited && (!harm_.stall || one.fault != awaited_.front()) &&
+            one.role == FaultRole::irrelevant && one.without && !one.spares_example &&
+            !contains(main, one.fault))
             continue;
         const bool matters = !harm_.stall || one.role == FaultRole::needed ||
                              one.role == FaultRole::contributes || one.spares_example ||
@@ -284,7 +288,8 @@ std::string Experiments::acting_faults() const {
 }
 
 bool Experiments::is_partial() const {
-    return has_amplifiers_ || (harm_.stall && needed_.without_any > harm_.amount / 3);
+    return has_amplifiers_ || evident(blamed()) != blamed() ||
+           (harm_.stall && needed_.without_any > harm_.amount / 3);
 }
 
 bool Experiments::names(std::int32_t fault) const {

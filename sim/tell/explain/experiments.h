@@ -63,6 +63,8 @@ private:
     std::string settings_text(const cause::Change& change, bool as_they_were) const;
     std::string setting_text(const cause::Setting& setting, bool as_it_was) const;
     std::string described(const std::vector<std::int32_t>& faults) const;
+    /// Without the faults that the story does not show, and that the harm can do without.
+    std::vector<std::int32_t> evident(const std::vector<std::int32_t>& faults) const;
     /// The same, but faults that only led up to the story are set apart.
     std::string described_as_cause(const std::vector<std::int32_t>& faults) const;
     std::string fault_list(const std::vector<std::int32_t>& faults) const;

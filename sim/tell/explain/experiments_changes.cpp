@@ -148,11 +148,19 @@ std::optional<Sentence> Experiments::settings_that_mattered() const {
 std::string Experiments::side_effects(const cause::Attempt& attempt) const {
     std::vector<std::string> items;
     items.reserve(attempt.side_effects.size());
+    // The original run may have had as many, in a partition that could not be read.
+    const auto was_unjudged = [&](const cause::SideEffect& effect) {
+        const Report& report = findings_.what.report;
+        const auto row = std::ranges::find(report.checks, effect.harm.name, &CheckRow::name);
+        return effect.harm.kind == cause::Harm::Kind::check && effect.before == 0 &&
+               row != report.checks.end() && row->status == Status::not_judged;
+    };
     for (const cause::SideEffect& effect : attempt.side_effects)
-        items.push_back(words_.say(Message::tried_rises,
-                                   {{"name", measure_name(effect.harm, words_)},
-                                    {"before", measure_text(effect.harm, effect.before)},
-                                    {"after", measure_text(effect.harm, effect.harm.amount)}}));
+        items.push_back(
+            words_.say(was_unjudged(effect) ? Message::tried_now_judged : Message::tried_rises,
+                       {{"name", measure_name(effect.harm, words_)},
+                        {"before", measure_text(effect.harm, effect.before)},
+                        {"after", measure_text(effect.harm, effect.harm.amount)}}));
     return words_.list(items);
 }
 
@@ -247,6 +255,7 @@ Sentence Experiments::tell_fix(const cause::Attempt& attempt) const {
     Arguments arguments = measured(attempt.value);
     arguments.emplace_back("change", describe(attempt.change));
     words_.append(text, Message::tried_prevents, arguments);
+    if (attempt.is_unjudged) words_.append(text, Message::tried_unjudged);
     if (attempt.guaranteed)
         words_.append(text, harm_.name.starts_with("lost-") && !harm_.who.empty() &&
                                     sets_retention(words_.scenario, harm_.topic)

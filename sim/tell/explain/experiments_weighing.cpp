@@ -100,6 +100,26 @@ bool Experiments::drop_bystanders() {
     return true;
 }
 
+std::vector<std::int32_t> Experiments::evident(const std::vector<std::int32_t>& faults) const {
+    std::vector<std::int32_t> kept = faults;
+    if (std::ranges::find_first_of(faults, involved_) == faults.end()) return kept;
+    const std::int64_t most = harm_.stall ? value_before() / 4 * 3 : (value_before() + 1) / 2;
+    for (const cause::FaultRole& one : needed_.faults) {
+        const scenario::Fault* spec = words_.scenario.fault(one.fault);
+        if (spec == nullptr || one.without < most || contains(involved_, one.fault)) continue;
+        // Which leader loses a record can depend on elections that no fact cites.
+        const bool may_decide =
+            harm_.name == Check::lost_acked && !is_on_client(words_, one.fault, findings_) &&
+            (one.spares_example || scenario::name_of(spec->action) == scenario::Elect::word);
+        const bool shares_a_broker = std::ranges::any_of(
+            words_.scenario.cluster.brokers, [&](const scenario::Broker& broker) {
+                return describe(one.fault).contains(broker.id) && facts_text_.contains(broker.id);
+            });
+        if (!may_decide && !shares_a_broker) std::erase(kept, one.fault);
+    }
+    return kept;
+}
+
 bool Experiments::is_late(std::int32_t fault) const {
     const auto fired = findings_.survey.firings.find(fault);
     return fired != findings_.survey.firings.end() && fired->second.time > harm_done_;
@@ -298,6 +318,10 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
             last < reader.size())
             harm_done_ = reader.at(last).time;
     if (!needed_.tested || is_unread(harm_)) return false;
+    // A run without faults has a similar stall, but this one is spent waiting for a fault.
+    if (harm_.stall && needs_no_fault() && !facts.empty() && !facts.front().roots.empty() &&
+        !awaited_.empty())
+        needed_.example_differs = true;
     if (!facts.empty())
         over_ = faults_over_before(findings_, std::ranges::min(facts, {}, &Fact::place).place);
 

@@ -27,7 +27,11 @@ std::vector<Fact> weightiest(const std::vector<Fact>& facts, std::size_t count,
         std::vector<std::size_t> equals;
         for (std::size_t i = 0; i < facts.size(); ++i)
             if (facts[i].weight == weight) equals.push_back(i);
-        const bool has_start = weight == Fact::weight_max - 1 && !chosen.empty();
+        // A timeout is not where things went off course.
+        const bool has_start =
+            weight == Fact::weight_max - 1 && !chosen.empty() &&
+            (facts[*chosen.begin()].message != Message::fact_transaction_timed_out ||
+             equals.empty() || equals.front() > *chosen.begin());
         if (!equals.empty() && chosen.size() < count && !has_start) chosen.insert(equals.front());
         for (; !equals.empty() && chosen.size() < count; equals.pop_back())
             chosen.insert(equals.back());
@@ -159,6 +163,9 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
         std::ranges::all_of(waits, [](const Fact& wait) { return wait.roots.empty(); }) &&
         !subject.focus.consumer.empty())
         std::erase_if(facts, is_broker_trouble);
+    // A record that had its result is sent again after a restart however long it had waited.
+    if (facts.size() == 1 && facts.front().message == Message::fact_sent_after_restart)
+        waits.clear();
     const bool is_of_transaction =
         waits.empty() && slice_.timed_out && !subject.focus.needed_faults.empty();
     if (is_of_transaction)
@@ -342,7 +349,9 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
                                                      {"facts", in_one_sentence(facts, true)}});
     else if (experiments.needs_no_fault() && needed.example_differs && !facts.empty())
         add_to_summary(Message::summary_similar_without_faults, cause);
-    else if (needed.example_needs_no_fault && !facts.empty())
+    else if (!facts.empty() &&
+             (needed.example_needs_no_fault ||
+              (harm.name == Check::write_cycle && needed.without_any > 0 && !faults.empty())))
         add_to_summary(Message::summary_more_with_faults, cause);
     else if (!facts.empty() && !faults.empty() && needed.example_differs)
         add_to_summary(Message::summary_similar_with_faults, cause);
@@ -407,6 +416,12 @@ void Explainer::tell_harm(const cause::Harm& harm) {
         facts = tell_story(subject);
     }
     experiments.try_changes();
+    // The headline has already said this.
+    if (harm.kind == cause::Harm::Kind::stopped && weightiest(facts, 4, 3).size() == 4)
+        for (Fact& fact : facts)
+            if (fact.message == Message::fact_stopped &&
+                !fact.statement.text.contains("on.failure"))
+                fact.weight = 2;
     if (harm.reason == because::members_differ || harm.reason == because::concurrent_calls ||
         (facts.empty() && harm.reason == because::dead_letters)) {
         const std::string reason = in_words({.because = harm.reason}, words_.language);

@@ -75,6 +75,7 @@ private:
         std::map<trace::Name, std::int32_t> calls;
     };
     struct Leadership {
+        bool was_passed_over = false;  ///< the first record, by the last clean election
         core::BrokerId last_leader = core::no_broker;
         trace::BrokerList isr;
         trace::EventId elected = trace::no_event;
@@ -220,6 +221,8 @@ private:
     // slicer_log.cpp
     bool is_skipped_already() const;
     bool is_written_later() const;
+    void note_lost_while_down();
+    void tell_once(Message message, const Arguments& arguments);
     void note_hindrance(trace::Name source);
     void note_lost_state(const trace::LeaderStarted& fact);
     void note_rewrite(const trace::BatchAppended& fact);

@@ -530,6 +530,12 @@ void Slicer::reject_commit(trace::Name client, trace::Partition partition, core:
     const Arguments arguments{{"member", words_.name(client)},
                               {"meaning", words_.error(core::to_string(error))}};
     bool matters = progress_.empty();
+    // Without a stored offset, the next owner starts where auto.offset.reset says.
+    if (aspects_ == aspect::skipped && cursors_[{*group, partition}].committed < core::Offset{0} &&
+        !core::is_retriable(error) &&
+        words_.setting(words_.name(client), "auto.offset.reset", "latest") == "latest" &&
+        progress_.size() == 1 && progress_.front().polls.empty())
+        note(aspect::skipped, 2, Message::fact_commit_failed, arguments);
     for_each_record([&] {
         const std::optional<core::Offset> at = offset_in(partition, *group);
         if (!at || offset <= *at || cursors_[{*group, partition}].committed > *at) return;

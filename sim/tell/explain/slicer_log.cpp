@@ -326,6 +326,13 @@ void Slicer::on(const trace::RecordsCompacted& fact) {
            {});
 }
 
+/// A controller that restarts applies the same metadata records again.
+void Slicer::tell_once(Message message, const Arguments& arguments) {
+    Step next = step(message, arguments);
+    if (!contains(steps_, next.sentence.text, [](const Step& one) { return one.sentence.text; }))
+        steps_.push_back(std::move(next));
+}
+
 /// A move competes with all other replication of its brokers, so any partition's may delay a
 /// record.
 void Slicer::on(const trace::ReassignmentStarted& fact) {
@@ -340,7 +347,7 @@ void Slicer::on(const trace::ReassignmentStarted& fact) {
     });
     if (!adds || event_->node != roles_.active_controller()) return;
     const Arguments arguments{{"brokers", words_.brokers(fact.adding)}};
-    if (concerns(fact.partition)) tell(Message::step_reassignment_started, arguments);
+    if (concerns(fact.partition)) tell_once(Message::step_reassignment_started, arguments);
     const bool is_needed = std::ranges::any_of(firings_, [&](const auto& entry) {
         return focus_.needed_faults.contains(entry.first) &&
                words_.name(entry.second.fact.action) == scenario::Reassign::word;
@@ -352,8 +359,9 @@ void Slicer::on(const trace::ReassignmentEnded& fact) {
     if (!concerns(fact.partition)) return;
     reassigned_.insert(fact.partition);
     if (event_->node != roles_.active_controller()) return;
-    tell(fact.canceled ? Message::step_reassignment_canceled : Message::step_reassignment_completed,
-         {{"brokers", words_.brokers(fact.replicas)}});
+    tell_once(
+        fact.canceled ? Message::step_reassignment_canceled : Message::step_reassignment_completed,
+        {{"brokers", words_.brokers(fact.replicas)}});
 }
 
 void Slicer::on(const trace::LogDeleted& fact) {
@@ -435,6 +443,12 @@ void Slicer::on(const trace::LeaderElected& fact) {
     if (fact.leader == core::no_broker) return tell(Message::step_no_leader);
     leadership.last_leader = fact.leader;
     if (fact.first) return;
+    // A clean election has already chosen a leader without the record.
+    if (!fact.unclean && progress_.size() == 1 && progress_.front().first_write)
+        leadership.was_passed_over =
+            std::ranges::none_of(progress_.front().replicas, [&](const Replica& one) {
+                return words_.name(one.node) == words_.broker(fact.leader);
+            });
     leadership.elected = event_->id;
     tell(fact.unclean ? Message::step_elected_unclean : Message::step_elected, arguments,
          words_.broker(fact.leader));
@@ -446,7 +460,7 @@ void Slicer::on(const trace::LeaderElected& fact) {
                             [&](const Replica& one) { return lost_unsynced_.contains(one.node); });
     if (fact.unclean && is_written && slice_.trail.replicas[fact.partition].size() > 1)
         note(aspect::erased,
-             is_lost_anyway ||
+             is_lost_anyway || leadership.was_passed_over ||
                      noted_.contains({Message::fact_stale_leader, 0,
                                       progress_.empty() ? trace::Name{} : progress_.front().writer})
                  ? 2
@@ -492,6 +506,25 @@ void Slicer::on(const trace::BrokerUnfenced& fact) {
     tell_broker(fact.broker, Message::step_unfenced);
 }
 
+/// A broker that never restarts shows no recovery, but the verdict has found the record on no disk.
+void Slicer::note_lost_while_down() {
+    if (focus_.aspects != aspect::erased) return;
+    for_each_record([&] {
+        for (const Replica& replica : progress().replicas) {
+            if (!lost_unsynced_.contains(replica.node) || !down_.contains(replica.node) ||
+                ever_damaged_.contains(replica.node) || !power_losses_.contains(replica.node))
+                continue;
+            const trace::EventId loss = power_losses_.at(replica.node);
+            slice_.facts.push_back(
+                {.place = static_cast<Place>(reader_.lower_bound(loss)),
+                 .weight = 3,
+                 .statement = words_.state(Message::fact_lost_unsynced,
+                                           with_record({{"node", words_.name(replica.node)}})),
+                 .events = {loss}});
+        }
+    });
+}
+
 void Slicer::on(const trace::AuditEnded& fact) {
     if (!concerns(fact.partition) || focus_.until != no_place) return;
     const auto conclude = [&](Message message, const Arguments& arguments) {
@@ -500,6 +533,7 @@ void Slicer::on(const trace::AuditEnded& fact) {
     };
     if (fact.leader == core::no_broker) {
         conclude(Message::end_unreadable, {});
+        note_lost_while_down();
         std::vector<std::string> down;
         for (const trace::Name replica : slice_.trail.replicas[fact.partition])
             if (down_.contains(replica)) down.push_back(words_.name(replica));

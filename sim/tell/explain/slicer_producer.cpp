@@ -129,6 +129,11 @@ void Slicer::about(const trace::BatchSent& fact) {
     sending.request = fact;
     sending.awaited[fact.batch] = {fact.to, fact.correlation_id};
     sending.response = ErrorCode::none;
+    if (const core::Duration waited = event_->time - sending.sent;
+        sending.attempts == 1 && fact.count > 1 && waited > core::milliseconds(500) &&
+        sending.errors.contains(ErrorCode::record_list_too_large))
+        note(unwritten | unpaired, 3, Message::fact_batch_grew,
+             {{"length", duration_text(waited)}});
     if (!tells_log_) return;
     tell(fact.attempt > 1 ? Message::step_request_again : Message::step_request,
          {{"acks", words_.setting_aside(event_->node, "acks", "all")}}, words_.name(fact.to));
@@ -406,12 +411,14 @@ void Slicer::on(const trace::BatchRetried& fact) {
 void Slicer::on(const trace::BatchAcknowledged& fact) {
     buffered_[event_->node][fact.partition] -= fact.count;
     if (is_stalled_producer(fact.partition) && place_ == focus_.until)
-        tell(Message::step_batch_acknowledged);
+        tell(words_.setting(words_.name(event_->node), "acks", "all") == "0"
+                 ? Message::step_batch_reported_sent
+                 : Message::step_batch_acknowledged);
 }
 
 void Slicer::on(const trace::BatchFailed& fact) {
-    buffered_[event_->node][fact.partition] -= fact.count;
     note_other_batch(fact);
+    buffered_[event_->node][fact.partition] -= fact.count;
     if (is_stalled_producer(fact.partition)) tell(Message::step_batch_failed);
 }
 

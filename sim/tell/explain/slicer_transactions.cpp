@@ -217,6 +217,7 @@ void Slicer::note_other_batch(const trace::BatchFailed& fact) {
         return;
     for_own_transaction(open->second.transaction, [&](const Followed& own) {
         const std::size_t known = slice_.facts.size();
+        if (!own.is_decided) note_timeout(event_->node);
         if (!own.is_decided)
             note(
                 of_outcome, 2, Message::fact_other_batch_expired,
@@ -408,13 +409,15 @@ void Slicer::on(const trace::TxnRejected& fact) {
         tell(fact.current_epoch.value < 0 || fact.current_epoch == fact.producer_epoch
                  ? Message::step_transaction_request_failed
                  : Message::step_transaction_request_rejected);
-    if (!focus_.nodes.contains(fact.client) || core::is_retriable(fact.error)) return;
+    if ((!is_followed && !focus_.nodes.contains(fact.client)) || core::is_retriable(fact.error))
+        return;
     const std::vector<trace::Name> current =
         roles_.resolve({{.kind = scenario::NodeRef::Kind::transaction_coordinator,
                          .name = words_.name(fact.transactional_id)}},
                        nullptr);
     if (!current.empty() && current.front() != event_->node)
-        note(aspect::all, Fact::weight_max, Message::fact_rejected_by_former_coordinator,
+        note(aspect::all, focus_.nodes.contains(fact.client) ? Fact::weight_max : 2,
+             Message::fact_rejected_by_former_coordinator,
              {{"current", words_.name(current.front())}});
 }
 

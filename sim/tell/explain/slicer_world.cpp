@@ -297,6 +297,11 @@ void Slicer::on(const trace::ConnectionClosed& fact) {
         tell(is_refused ? Message::step_connection_refused : Message::step_connection_timed_out, {},
              words_.name(fact.to));
         if (is_refused && harmlessly_down_.contains(fact.to)) return;
+        // The record has already gone to a leader, and needs no other broker.
+        if (sending.request && sending.request->to != fact.to &&
+            words_.broker(leadership_[sending.request->partition].last_leader) !=
+                words_.name(fact.to))
+            return;
         note(aspect::unwritten, 1,
              is_refused ? Message::fact_connection_refused : Message::fact_connection_timed_out);
     });

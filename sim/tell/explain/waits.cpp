@@ -141,6 +141,25 @@ bool waits_mostly_for_others(const cause::Wait& wait) {
     return !wait.because.empty() && wait.because.front().length() > wait.length() / 2;
 }
 
+/// Any eligible replica can end a time without a leader, so only the one that did was waited for.
+void keep_next_leader(TraceReader& reader, const Words& words, cause::Wait& wait) {
+    for (std::size_t place = reader.lower_bound(wait.to);
+         place < reader.size() && reader.at(place).time == wait.to; ++place) {
+        const auto* elected = std::get_if<trace::LeaderElected>(&reader.at(place).payload);
+        if (elected == nullptr || words.partition(elected->partition) != wait.partition) continue;
+        const std::string leader = words.broker(elected->leader);
+        const auto registers = [](const cause::Wait& one) {
+            return one.reason == cause::Wait::For::registration;
+        };
+        if (std::ranges::none_of(wait.because, [&](const auto& one) {
+                return registers(one) && one.whom == leader;
+            }))
+            return;
+        std::erase_if(wait.because,
+                      [&](const cause::Wait& one) { return registers(one) && one.whom != leader; });
+    }
+}
+
 /// The first group that subscribes to the topic in focus; empty if there is none.
 std::string first_subscriber(const Focus& focus, const Words& words) {
     if (focus.partitions.empty()) return {};
@@ -169,8 +188,8 @@ std::optional<cause::Stall> late_start(TraceReader& reader, const Words& words, 
     if (focus.needed_faults.empty() && started > wait.from - core::seconds(1)) return std::nullopt;
     // It has been late since it started, and being later than the last write skips no more.
     wait.from = started;
-    wait.to = std::min(wait.to, std::max(last_write, started + core::seconds(1)));
-    if (wait.length() < core::seconds(1)) return std::nullopt;
+    if (wait.length() < core::seconds(1) || last_write <= started) return std::nullopt;
+    wait.to = std::min(wait.to, last_write);
     core::Duration explained;
     for (const cause::Wait& one : cause::find_waits(reader, words.scenario, wait))
         explained = explained + one.length();
@@ -227,6 +246,8 @@ struct WaitTeller {
                 contains(wait.because, cause::Wait::For::fencing, &cause::Wait::reason) &&
                 wait.length() < core::milliseconds(cause::number_in(wait.value) / 2))
                 wait.setting = wait.value = "";
+        for (cause::Wait& wait : waits)
+            if (wait.reason == cause::Wait::For::no_leader) keep_next_leader(reader, words, wait);
         std::vector<Message> told;
         for (const cause::Wait& wait : waits) {
             // An ordinary round trip is no wait.
@@ -304,6 +325,12 @@ struct WaitTeller {
                 end > wait.to)
                 details.push_back(words.say(Message::word_timed_out_at,
                                             {{"time", duration_text(end - core::Instant{})}}));
+        // Only its timeout ends a client's wait for a message that was lost without a trace.
+        if (wait.reason == cause::Wait::For::network && wait.is_lost &&
+            words.scenario.client(wait.who) != nullptr)
+            if (const std::string limit = words.setting(wait.who, "request.timeout.ms", "30000");
+                wait.length() >= core::milliseconds(cause::number_in(limit) / 10 * 9))
+                details.push_back("request.timeout.ms=" + limit);
         if (wait.fault) details.push_back(words.fault(*wait.fault));
         Message message = message_for(wait);
         if (message == Message::wait_first_rebalance &&

@@ -1,0 +1,78 @@
+// Which of several faults, waits and results the summary of an explanation names.
+
+#include "tests/cli/explain_fixture.h"
+
+namespace brokerscope::test {
+namespace {
+
+TEST_F(Explain, a_fault_that_is_neither_needed_nor_in_the_story_is_left_out) {
+    expect_facts(sample("only-replica-wiped-among-others.yaml"), {"main cause is fault 1"},
+                 {"together with either"});
+    expect_facts(sample("earlier-loss-advances-a-counter.yaml"),
+                 {"comes from fault 0 (the loss of one Produce response at T):"});
+    expect_facts(sample("restart-wakes-the-sender.yaml"),
+                 {"main cause is fault 2", "request.timeout.ms=30000, fault 2"});
+    expect_facts(sample("failover-within-a-longer-wait.yaml"),
+                 {"The cause is fault 2 (a pause of leader(orders/2) at T):"});
+}
+
+TEST_F(Explain, a_stall_is_told_by_the_wait_that_ended_last) {
+    expect_facts(sample("first-replica-back-leads.yaml"), {"after its restart, broker-3 waited"});
+    expect_facts(sample("isolated-with-a-parked-record.yaml"),
+                 {"traffic between mailer and broker-3"}, {"No fault was needed"});
+    expect_facts(sample("scaled-to-zero-while-cut-off.yaml"), {"no running member"},
+                 {"waiting for LeaveGroup"});
+    expect_facts(sample("only-member-paused.yaml"), {": billing was paused for"});
+    expect_facts(sample("connect-timeout-at-its-maximum.yaml"),
+                 {"(socket.connection.setup.timeout.max.ms)"}, {"receives an acknowledgment"});
+    expect_facts(sample("transaction-outlasts-an-outage.yaml"), {": payments/1 had no leader"});
+}
+
+TEST_F(Explain, a_check_that_was_not_judged_is_not_reported_as_zero) {
+    expect_facts(sample("duplicates-in-an-unreadable-log.yaml"), {"(it was not judged before)"},
+                 {"dup-log rises from 0"});
+    expect_facts(sample("power-never-returns.yaml"),
+                 {"only in its page cache", "so the check is not judged"});
+}
+
+TEST_F(Explain, a_record_is_explained_by_its_own_history) {
+    expect_facts(sample("resent-after-its-acknowledgment.yaml"),
+                 {"): after its restart, web sent"});
+    expect_facts(sample("lost-extra-records.yaml"), {"acks=all for shop prevents it"});
+    expect_facts(sample("backlog-outgrows-a-segment.yaml"), {"so its batch had grown"});
+}
+
+TEST_F(Explain, a_wait_that_no_request_shows_is_found) {
+    expect_facts(sample("commit-without-a-broker.yaml"),
+                 {"): billing was blocked in a synchronous offset commit"});
+    expect_facts(sample("follower-waits-on-a-dead-connection.yaml"),
+                 {"still in the ISR of __transaction_state/0", "replica.socket.timeout.ms=30000"});
+    expect_facts(sample("transaction-log-below-its-minimum.yaml"), {"needed a coordinator"});
+}
+
+TEST_F(Explain, a_wait_that_never_happened_or_came_too_late_is_not_told) {
+    expect_facts(sample("elected-while-isolated.yaml"), {"had not learned"},
+                 {"still in the ISR of orders/0"});
+    expect_facts(sample("crash-after-the-last-write.yaml"), {"auto.offset.reset=latest started"},
+                 {"remained the leader"});
+    expect_facts(sample("unused-topic-deleted.yaml"), {"may only have changed the timing"});
+}
+
+TEST_F(Explain, a_record_that_never_left_its_producer_can_be_followed_in_the_trace) {
+    const Output output =
+        run_brokerscope("trace --follow shop/1 " BROKERSCOPE_SOURCE_DIR
+                        "/tests/inputs/files/explain/record-never-leaves-the-buffer.yaml",
+                        folder_.path());
+    EXPECT_EQ(output.exit, 0);
+    expect_facts(output.text, {"record.sent"}, {"batch.sent"});
+}
+
+TEST_F(Explain, a_change_that_hides_the_harm_is_no_fix) {
+    expect_facts(sample("aborted-input-expires.yaml"), {"A rerun with retention.ms=-1"},
+                 {"commit: after for pipeline prevents"});
+    expect_facts(sample("static-member-stops-instead.yaml"),
+                 {"No change that was tried prevents it"});
+}
+
+}  // namespace
+}  // namespace brokerscope::test
