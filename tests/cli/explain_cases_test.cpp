@@ -125,7 +125,7 @@ TEST_F(Explain, a_late_consumer_is_explained_from_its_start) {
 
 TEST_F(Explain, a_loss_is_told_as_it_happened) {
     expect_facts(sample("power-loss-after-a-wipe.yaml"),
-                 {"and fault 3 (a power loss on broker-2 at T): shop counted"});
+                 {"and fault 3 (a power loss on broker-2 at T), with fault 2", ": shop counted"});
     expect_facts(sample("recreated-with-one-replica.yaml"),
                  {"replication factor: 1", "default.replication.factor=2"});
     expect_facts(sample("fsynced-write-lost.yaml"), {"torn-txn"}, {"not fsynced"});
@@ -216,7 +216,8 @@ TEST_F(Explain, a_wait_for_the_controller_says_what_it_had_to_do) {
 TEST_F(Explain, another_set_of_faults_is_no_cause_if_it_spares_the_record) {
     expect_facts(sample("other-set-loses-other-records.yaml"), {"fault 0"},
                  {"together with either"});
-    expect_facts(sample("cut-fills-the-requests-in-flight.yaml"), {"it came from fault 0"});
+    expect_facts(sample("cut-fills-the-requests-in-flight.yaml"),
+                 {"it came from fault 1", ", with fault 0"});
 }
 
 TEST_F(Explain, an_abort_is_told_with_its_reason) {
@@ -436,7 +437,7 @@ TEST_F(Explain, nothing_after_the_harm_or_long_repaired_is_a_reason) {
     expect_facts(sample("lost-in-the-buffer-before-the-abort.yaml"),
                  {"still in the producer's buffer, web lost power. A rerun"});
     expect_facts(sample("offsets-deleted-after-the-skip.yaml"),
-                 {"past shop/1 (offset 0). No rerun"});
+                 {"past shop/1 (offset 0). A rerun"});
     expect_facts(sample("committed-again-after-a-deletion.yaml"),
                  {"in this case, the commit of offset 42"});
     expect_facts(sample("leader-corrupted-after-replication.yaml"), {"does not repair"},
@@ -461,7 +462,7 @@ TEST_F(Explain, a_rerun_confirms_the_faults_that_the_story_suggests) {
     expect_facts(sample("first-power-loss-changes-a-draw.yaml"), {"The cause is fault 1"});
     expect_facts(sample("isolation-moves-the-first-rebalance.yaml"), {"The cause is fault 2"});
     expect_facts(sample("power-loss-on-a-crashed-broker.yaml"),
-                 {"The cause is fault 0", "and fault 1"});
+                 {"The cause is fault 1", ", with fault 0"});
     expect_facts(sample("committed-and-wiped-everywhere.yaml"), {"perhaps only by changing"},
                  {"configuration that mattered: acks"});
 }
@@ -504,7 +505,7 @@ TEST_F(Explain, a_fact_cites_the_fault_that_led_to_it) {
                  {"one or more of"});
     expect_facts(sample("second-deletion-of-a-smaller-topic.yaml"), {"had been deleted (fault 3)"});
     expect_facts(sample("cuts-before-a-power-loss.yaml"), {"and fault 2 (a power loss"},
-                 {"after fault 2"});
+                 {", with fault 2"});
     expect_facts(sample("only-broker-halts.yaml"), {"was down for"}, {"had not fenced"});
 }
 

@@ -27,6 +27,7 @@ inline std::string part(const std::string& text, const std::string& from, const 
     const std::size_t start = text.find(from);
     return start == std::string::npos ? "" : text.substr(start, text.find(to, start) - start);
 }
+inline std::string opening_of(const std::string& text) { return part(text, "", " What happened "); }
 inline std::string story_of(const std::string& text) {
     return part(text, " What happened ", " Why ");
 }

@@ -9,9 +9,9 @@ TEST_F(Explain, a_fault_that_is_neither_needed_nor_in_the_story_is_left_out) {
     expect_facts(sample("only-replica-wiped-among-others.yaml"), {"main cause is fault 1"},
                  {"together with either"});
     expect_facts(sample("earlier-loss-advances-a-counter.yaml"),
-                 {"comes from fault 0 (the loss of one Produce response at T):"});
+                 {"comes from fault 0 (the loss of one Produce response at T), with fault 1"});
     expect_facts(sample("restart-wakes-the-sender.yaml"),
-                 {"main cause is fault 2", "request.timeout.ms=30000, fault 2"});
+                 {"main cause is fault 2", "request.timeout.ms=30000, noticed only"});
     expect_facts(sample("failover-within-a-longer-wait.yaml"),
                  {"The cause is fault 2 (a pause of leader(orders/2) at T):"});
 }
@@ -44,7 +44,7 @@ TEST_F(Explain, a_record_is_explained_by_its_own_history) {
 
 TEST_F(Explain, a_wait_that_no_request_shows_is_found) {
     expect_facts(sample("commit-without-a-broker.yaml"),
-                 {"): billing was blocked in a synchronous offset commit"});
+                 {": billing was blocked in a synchronous offset commit"});
     expect_facts(sample("follower-waits-on-a-dead-connection.yaml"),
                  {"still in the ISR of __transaction_state/0", "replica.socket.timeout.ms=30000"});
     expect_facts(sample("transaction-log-below-its-minimum.yaml"), {"needed a coordinator"});
@@ -72,6 +72,77 @@ TEST_F(Explain, a_change_that_hides_the_harm_is_no_fix) {
                  {"commit: after for pipeline prevents"});
     expect_facts(sample("static-member-stops-instead.yaml"),
                  {"No change that was tried prevents it"});
+}
+
+TEST_F(Explain, keeps_waits_that_decided_nothing_out_of_the_summary) {
+    expect_facts(opening_of(sample("timeout-noticed-late.yaml")), {"woke up at T"}, {"not fenced"});
+    expect_facts(opening_of(sample("expires-before-the-new-leader-is-known.yaml")),
+                 {"remained the leader"}, {"too small"});
+    expect_facts(opening_of(sample("quick-rejections-in-a-loop.yaml")), {"MESSAGE_TOO_LARGE"},
+                 {"request.timeout.ms"});
+    expect_facts(opening_of(sample("leader-paused-behind-a-dead-follower.yaml")),
+                 {"T for broker-1"}, {"remained the leader"});
+    expect_facts(opening_of(sample("one-member-is-enough.yaml")), {"coordinator, broker-1"},
+                 {"billing-2"});
+}
+
+TEST_F(Explain, tells_what_a_needed_fault_did) {
+    expect_facts(opening_of(sample("connect-outlasts-the-coordinator.yaml")),
+                 {"trying to connect to broker-1 for at least T"});
+    expect_facts(opening_of(sample("fenced-after-a-lost-quorum.yaml")), {"no majority"});
+    expect_facts(opening_of(sample("queued-behind-a-paused-follower.yaml")), {"T for broker-3"});
+    expect_facts(opening_of(sample("position-lookup-is-lost.yaml")), {"ListOffsets"},
+                 {"No fault was needed"});
+    expect_facts(opening_of(sample("crash-within-the-first-write.yaml")), {"offsets 16 and 54"});
+    expect_facts(opening_of(sample("followers-miss-an-election.yaml")), {"fault 2"});
+}
+
+TEST_F(Explain, blames_no_fault_or_setting_that_had_no_part) {
+    expect_facts(opening_of(sample("drift-prolongs-the-run.yaml")), {"busy processing"},
+                 {"clock drift"});
+    expect_facts(opening_of(sample("error-that-no-retry-helps.yaml")), {"does not retry after"},
+                 {"no retries left"});
+    expect_facts(opening_of(sample("one-key-in-two-topics.yaml")), {"only within a partition"},
+                 {"no explicit partition"});
+    expect_facts(opening_of(sample("other-group-never-finishes.yaml")),
+                 {"auto.offset.reset=earliest for mailer prevents it"});
+}
+
+TEST_F(Explain, the_named_faults_reproduce_the_case) {
+    expect_facts(opening_of(sample("two-cuts-isolate-the-coordinator.yaml")),
+                 {"fault 2", "fault 3"});
+    expect_facts(opening_of(sample("reelected-before-truncating.yaml")), {"fault 6"},
+                 {"received no response"});
+    expect_facts(opening_of(sample("crash-after-the-deciding-election.yaml")),
+                 {"fault 7", ", with fault 0"});
+}
+
+TEST_F(Explain, a_fault_that_only_moves_the_harm_is_set_apart) {
+    expect_facts(opening_of(sample("crash-reorders-two-lookups.yaml")), {", with fault 1"});
+    expect_facts(opening_of(sample("transaction-hangs-elsewhere.yaml")), {"fault 0"}, {"fault 2"});
+    expect_facts(opening_of(sample("crash-before-both-effects.yaml")), {"billing paused"},
+                 {"crash of"});
+    expect_facts(opening_of(sample("isolated-while-failing-anyway.yaml")), {"No fault was needed"});
+}
+
+TEST_F(Explain, names_the_node_and_setting_that_decided) {
+    expect_facts(opening_of(sample("caught-up-follower-is-cut-off.yaml")), {"for broker-2"},
+                 {"for broker-1"});
+    expect_facts(opening_of(sample("cuts-leave-no-majority.yaml")), {"no majority"});
+    expect_facts(opening_of(sample("old-session-outlasts-an-outage.yaml")), {"previous session"});
+    expect_facts(opening_of(sample("input-revoked-before-its-commit.yaml")), {"gave up orders/2"});
+    expect_facts(opening_of(sample("other-producer-ignores-keys.yaml")), {"ignore"},
+                 {"explicitly"});
+}
+
+TEST_F(Explain, counts_retries_for_each_send) {
+    expect_facts(why_of(sample("resend-has-no-retries.yaml")), {"no retries left"},
+                 {"when its batch was"});
+}
+
+TEST_F(Explain, one_request_in_flight_is_no_guarantee_against_an_abandoned_one) {
+    expect_facts(sample("abandoned-request-with-one-in-flight.yaml"),
+                 {"had given up on was written late"});
 }
 
 }  // namespace

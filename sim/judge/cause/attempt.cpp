@@ -179,6 +179,14 @@ std::int64_t polled_by(const Harm& harm, const scenario::Scenario& scenario, con
     return own.value_or(report.counts.polled);
 }
 
+/// A group that now polls the records has not skipped them, even if a consumer has yet to finish.
+bool reads_what_it_skipped(const Harm& harm, const scenario::Scenario& changed,
+                           const Report& before, const Report& after) {
+    return (harm.name == Check::lost_effect || harm.name == Check::lost_delivery) &&
+           harm.reason == because::reset_not_earliest && after.unreadable.empty() &&
+           polled_by(harm, changed, after) >= polled_by(harm, changed, before) + harm.amount;
+}
+
 bool avoids_work(const Attempt& attempt, const Counts& before, const Counts& after) {
     // Rejecting every write is a way to keep a guarantee, and it is reported as a cost.
     return !attempt.guaranteed &&
@@ -292,7 +300,8 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
         (!before.report.unreadable.empty() &&
          std::ranges::includes(before.report.unreadable, after.report.unreadable)) ||
         measure({.kind = Harm::Kind::not_judged, .name = harm.name}, before) > 0;
-    const bool is_blind = has_row && row->status == Status::not_judged && !was_blind;
+    const bool is_blind = has_row && row->status == Status::not_judged && !was_blind &&
+                          !reads_what_it_skipped(harm, changed, before.report, after.report);
     attempt.is_unjudged = has_row && row->status == Status::not_judged &&
                           !after.report.unreadable.empty() && !is_excerpt;
     if (has_row) judge_guarantee(harm, *row, changed, after, attempt);

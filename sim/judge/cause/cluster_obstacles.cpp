@@ -80,6 +80,8 @@ Waits ClusterObstacles::of_peer(trace::Name who, trace::Name whom, core::ApiKey 
 Waits ClusterObstacles::of_controller(trace::Name who) {
     const std::optional<trace::Name> voter = now_.voter_missing_from_majority();
     const trace::Name whom = voter.value_or(now_.controller());
+    if (const Situation::Obstacle* split = voter ? nullptr : now_.cut_between_voters())
+        return {wait(For::quorum, who, text(whom), split->mark)};
     Waits trouble = of_process(who, whom);
     const Situation::Obstacle* cut = trouble.empty() ? now_.isolation(whom) : nullptr;
     if (trouble.empty() && cut == nullptr)
@@ -176,7 +178,8 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
         limit_of("replica.lag.time.max.ms") < limit_of("broker.session.timeout.ms");
     Waits found;
     for (const trace::Name member : log.isr) {
-        if (member == log.leader || log.end <= log.hw) continue;
+        if (member == log.leader || log.end <= log.hw || now_.has_reported(member, partition))
+            continue;
         Wait follower = wait(For::follower, log.leader, text(member));
         follower.because = trouble_of(member);
         // A restarted broker replicates as soon as it has the metadata, even before it registers.
@@ -242,13 +245,21 @@ Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition
         leader.partition = text(partition);
 
         append(leader.because, of_failover(who, log.leader));
-        return {leader};
+        Waits found{leader};
+        // A pause does not end the wait for a follower that is gone.
+        if (needs_commit && now_.node(log.leader).paused) append(found, of_followers(partition));
+        return found;
     }
     Waits found = of_slowness(who, log.leader);
     append(found, of_metadata(log.leader, partition));
     // A broker that has not learned of its election waits for no follower.
     if (needs_commit && (found.empty() || found.back().reason != For::stale_metadata))
         append(found, of_followers(partition));
+    else if (needs_commit)  // But one that has missed the election too delays the record just as
+                            // long.
+        for (Wait& one : of_followers(partition))
+            if (one.reason == For::follower && one.because.front().reason == For::stale_metadata)
+                found.push_back(std::move(one.because.front()));
     return found;
 }
 

@@ -45,6 +45,8 @@ Topics topics_concerned(const scenario::Scenario& scenario, const Harm& harm) {
     if (!harm.topic.empty()) {
         // A processor passes on the duplicates and the order of its input.
         Topics upstream{harm.topic};
+        if (harm.example && !harm.example->first_partition.empty())
+            upstream.emplace(topic_of(harm.example->first_partition));
         for (const scenario::Client& client : scenario.clients)
             if (client.consumer && client.consumer->process.emit == harm.topic &&
                 (harm.name.starts_with("dup-") || harm.name == Check::order_key))
@@ -98,6 +100,10 @@ Draft::Draft(const scenario::Scenario& original, const Outcome& result, const Ha
             consuming.insert(client.family).second)
             consumers.push_back({&client, &*client.consumer});
     }
+    // No setting of a producer orders the records of two topics.
+    if (harm.name == Check::order_key && harm.example && !harm.example->first_partition.empty() &&
+        topic_of(harm.example->first_partition) != harm.topic)
+        producers.clear();
 }
 
 std::string Draft::Producer::get(std::string_view key) const {

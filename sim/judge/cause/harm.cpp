@@ -40,13 +40,20 @@ std::vector<std::reference_wrapper<const CheckRow::Kind>> kinds_of(const Report&
     return kinds;
 }
 
+/// A transaction that hangs is reported under any one of its partitions.
+bool is_same_transaction(const Harm& harm, const CheckRow::Kind& kind) {
+    return harm.name == Check::hung_txn && harm.example && !kind.first.records.empty() &&
+           kind.first.records == harm.example->records;
+}
+
 /// The violations within the harm's limits: those with its reason, and all of them.
 std::pair<std::int64_t, std::int64_t> count_violations(const Harm& harm, const Report& report) {
     std::int64_t same = 0, all = 0;
     for (const CheckRow::Kind& kind : kinds_of(report, harm.name)) {
         if ((!harm.scope.empty() && kind.scope != harm.scope) ||
             (!harm.who.empty() && kind.first.consumer != harm.who) ||
-            (!harm.topic.empty() && topic_of(kind.first.partition) != harm.topic))
+            (!harm.topic.empty() && topic_of(kind.first.partition) != harm.topic &&
+             !is_same_transaction(harm, kind)))
             continue;
         all += kind.count;
         if (harm.reason.empty() || kind.promise.because == harm.reason) same += kind.count;
@@ -293,7 +300,8 @@ bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& ou
     return std::ranges::any_of(
         kinds_of(outcome.report, harm.name), [&](const CheckRow::Kind& kind) {
             if (kind.first.consumer != example.consumer ||
-                topic_of(kind.first.partition) != topic_of(example.partition) ||
+                (topic_of(kind.first.partition) != topic_of(example.partition) &&
+                 !is_same_transaction(harm, kind)) ||
                 (has_specific_reason(harm) && kind.promise.because != harm.reason &&
                  (!example.event || kind.first.event != example.event)))
                 return false;

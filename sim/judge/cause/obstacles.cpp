@@ -274,10 +274,17 @@ private:
         append(found, of_controller(subject_));
         return found;
     }
+    /// An empty group needs only one member, so it waits for the one that joins next.
+    bool is_awaited_member(const scenario::Client& client) {
+        if (!client.consumer || client.consumer->group() != stall_.name) return false;
+        const auto next = now_.joins.upper_bound(time_);
+        return !now_.group(subject_).members.empty() || next == now_.joins.end() ||
+               next->second == now_.name(client.id) || !now_.node(next->second).runs;
+    }
     /// With no owner in sight, the members may be waiting for another broker.
     Waits of_member_responses() {
         for (const scenario::Client& client : scenario_.clients)
-            if (client.consumer && client.consumer->group() == stall_.name)
+            if (is_awaited_member(client))
                 if (Waits found = of_consumer_response(now_.name(client.id)); !found.empty())
                     return found;
         return {};
@@ -286,8 +293,7 @@ private:
     Waits of_member_connections() {
         Waits first;
         for (const scenario::Client& client : scenario_.clients) {
-            if (!client.consumer || client.consumer->group() != stall_.name ||
-                !now_.node(now_.name(client.id)).unanswered.empty())
+            if (!is_awaited_member(client) || !now_.node(now_.name(client.id)).unanswered.empty())
                 continue;
             Waits found = of_connection(now_.name(client.id));
             if (!found.empty() && (first.empty() || found.front().events < first.front().events))
@@ -337,7 +343,7 @@ private:
             (found.front().whom != text(coordinator) || found.front().request == "FindCoordinator"))
             return found;
         // Its attempt to connect can outlast the outage of the coordinator.
-        found = group.members.empty() ? of_member_connections() : Waits{};
+        found = group.members.empty() || !has_coordinator ? of_member_connections() : Waits{};
         if (!has_coordinator) found.push_back(std::move(unavailable));
         if (!found.empty()) return found;
         if (found = of_fenced_member(group); !found.empty()) return found;

@@ -101,7 +101,7 @@ Waits RequestObstacles::of_requests(trace::Name client, core::ApiKey api, bool n
     const bool is_held =
         leader != trace::Name{} && !stale.empty() && awaits(client, now_.name(stale.front().whom));
     if (!is_held && (found.empty() || !of_broker(client, leader).empty()))
-        append(found, of_partition(client, partition_, needs_commit));
+        append(found, of_partition(client, partition_, needs_commit && stale.empty()));
     // A leader that does not know of its successor keeps serving its old log.
     if (api == core::ApiKey::fetch && !stale.empty()) {
         const trace::Name former = now_.name(stale.front().whom);
@@ -114,6 +114,7 @@ Waits RequestObstacles::of_requests(trace::Name client, core::ApiKey api, bool n
         why = of_connection(client);
         if (why.empty() || why.front().whom != stale.front().whom)
             why = of_peer(client, now_.name(stale.front().whom), api);
+        if (why.empty()) why = of_broker(client, now_.name(stale.front().whom));
         if (!stale.front().because.empty()) found = std::move(stale);
     }
     // A hanging attempt to connect can outlast the leader's outage and its replacement.

@@ -84,16 +84,6 @@ bool Situation::on_event(const trace::Event& event) {
            std::holds_alternative<trace::ConnectionClosed>(event.payload);
 }
 
-std::optional<trace::Name> Situation::voter_missing_from_majority() {
-    const std::vector<trace::Name>& voters = roles_.controllers();
-    std::vector<trace::Name> missing;
-    for (const trace::Name voter : voters)
-        if (!node(voter).runs || node(voter).paused || isolation(voter) != nullptr)
-            missing.push_back(voter);
-    if (voters.size() < 2 || missing.size() * 2 < voters.size()) return std::nullopt;
-    return missing.back();
-}
-
 trace::Name Situation::coordinator(std::string_view group) const {
     const std::vector<trace::Name> found = roles_.resolve(
         {{.kind = scenario::NodeRef::Kind::coordinator, .name = std::string(group)}}, nullptr);
@@ -503,20 +493,6 @@ void Situation::end_join_phase(trace::Name client) {
     for (const auto& [id, member] : group.members)
         group.is_syncing |=
             member.client == client && member.incarnation == nodes_[client].incarnation;
-}
-
-void Situation::on_replica_fetch(const trace::Event& event) {
-    if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload);
-        sent != nullptr && sent->api == core::ApiKey::fetch && sent->kind == trace::Kind::request)
-        nodes_[sent->from].fetches[sent->to] = {static_cast<const trace::Message&>(*sent), event.id,
-                                                nodes_[sent->to].incarnation};
-    if (const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload))
-        std::erase_if(nodes_[event.node].fetches, [&](const auto& one) {
-            return one.second.message.connection == closed->connection;
-        });
-    if (const auto* got = std::get_if<trace::MessageDelivered>(&event.payload);
-        got != nullptr && got->api == core::ApiKey::fetch && got->kind == trace::Kind::response)
-        nodes_[event.node].fetches.erase(got->from);
 }
 
 bool Situation::on_request_event(const trace::Event& event) {

@@ -58,7 +58,9 @@ public:
         std::map<std::int32_t, Job> jobs;             ///< by worker
         std::map<trace::Partition, Job> failing;
         std::set<trace::Partition> revoked;
-        std::map<trace::Name, Request> fetches;  ///< of a follower: unanswered, by leader
+        std::map<trace::Name, Request> fetches;          ///< of a follower: unanswered, by leader
+        std::map<trace::Name, trace::EventId> heard_by;  ///< the last fetch that each leader got
+        std::map<trace::Partition, std::pair<core::Offset, trace::EventId>> appended;  ///< last
         std::map<trace::Partition, trace::Name> known_leaders, read_replicas;
         std::map<trace::Partition, core::LeaderEpoch> epochs;  ///< of a broker's replicas
         std::map<trace::Partition, std::pair<core::ErrorCode, trace::EventId>> retrying;
@@ -116,6 +118,8 @@ public:
     std::map<trace::Name, std::vector<Connecting>> failed_attempts;
     /// Likewise, when each client waited for its own disk: the start of each time, by its end.
     std::map<trace::Name, std::map<core::Instant, core::Instant>> syncing;
+    /// Likewise, the clients that join the group that waits.
+    std::map<core::Instant, trace::Name> joins;
 
     /// How each process ended, by node and incarnation.
     std::map<std::pair<trace::Name, std::int32_t>, Mark> ends;
@@ -138,6 +142,10 @@ public:
     trace::Name controller() const { return roles_.active_controller(); }
     /// If there are several controllers and no majority is available: one of those that are not.
     std::optional<trace::Name> voter_missing_from_majority();
+    /// One of the cuts that leave no controller in reach of a majority; null if one is.
+    const Obstacle* cut_between_voters();
+    /// Whether the leader knows that this follower is past the high watermark.
+    bool has_reported(trace::Name follower, trace::Partition partition);
     /// Empty if the group has none.
     trace::Name coordinator(std::string_view group) const;
     /// The partition of __consumer_offsets that stores the group.

@@ -30,6 +30,10 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
     for (Wait& wait : current) {
         Waits because = std::exchange(wait.because, {});
         const auto same = std::find_if(all.rbegin(), all.rend(), [&](const Wait& one) {
+            // A client that sends again as soon as it has a response is not kept waiting.
+            if (one.reason == For::response && one.events != wait.events && one.because.empty() &&
+                one.length() < core::milliseconds(20))
+                return false;
             // It does not matter which voters are missing from a majority.
             if (one.reason == For::quorum && wait.reason == For::quorum)
                 return may_continue(one, from, gap_max);
@@ -108,6 +112,18 @@ void find_failed_attempts(TraceReader& reader, const Stall& stall, Situation& si
     }
 }
 
+void find_joins(TraceReader& reader, const Stall& stall, Situation& situation) {
+    if (stall.subject != Stall::Subject::group) return;
+    const trace::Name group = situation.name(stall.name);
+    for (std::size_t place = reader.lower_bound(stall.from); place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        const auto* joined = std::get_if<trace::MemberJoined>(&event.payload);
+        if (joined == nullptr || joined->group != group) continue;
+        situation.joins.emplace(event.time, joined->client);
+        if (event.time > stall.to) break;
+    }
+}
+
 /// The events of one input all have its time, except for messages, which leave after its fsyncs.
 void find_syncs(TraceReader& reader, const Stall& stall, Situation& situation) {
     std::map<trace::Name, std::pair<trace::EventId, core::Instant>> last_rows;
@@ -134,6 +150,7 @@ std::vector<Wait> find_waits(TraceReader& reader, const scenario::Scenario& scen
     Situation situation(scenario, reader.names());
     find_failed_attempts(reader, stall, situation);
     find_syncs(reader, stall, situation);
+    find_joins(reader, stall, situation);
     const auto obstacles_at = obstacles_of(stall, situation, scenario);
     const core::Duration shortest = stall.length() / 50;
     const core::Duration gap_max = stall.length() / 2;

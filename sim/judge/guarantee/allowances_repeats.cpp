@@ -240,6 +240,11 @@ Allowance Allowances::spread_over_partitions(Check check, const GroupTerms& grou
     const ProducerTerms* other = producer_of(one.witness.records.front());
     const bool hashes_differ =
         one.producer != nullptr && other != nullptr && one.producer->key_hash != other->key_hash;
+    // An explicit partition may be the key's own, but a producer that ignores keys uses them all.
+    for (const ProducerTerms* producer : {one.producer, other})
+        if (producer != nullptr &&
+            producer->keeps_keys_together == because::partitioner_ignores_keys)
+            return {producer->keeps_keys_together, producer->name};
     for (const ProducerTerms* producer : {one.producer, other})
         if (producer != nullptr && !producer->keeps_keys_together.empty() &&
             !(hashes_differ &&

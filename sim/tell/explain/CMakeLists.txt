@@ -1,5 +1,6 @@
 brokerscope_library(sim/tell/explain
-    SOURCES catalog.cpp compatibility.cpp experiments.cpp experiments_changes.cpp
+    SOURCES catalog.cpp compatibility.cpp experiments.cpp experiments_attribution.cpp
+            experiments_changes.cpp
             experiments_weighing.cpp explanation.cpp
             explanation_text.cpp headline.cpp kafka_client_logs.cpp kafka_facts.cpp kafka_logs.cpp
             findings.cpp kafka_metrics.cpp slicer.cpp slicer_consumer.cpp slicer_group.cpp

@@ -331,6 +331,12 @@ MESSAGE(why_kind_alone,
 MESSAGE(word_timed_out_at,
     "which expired only at {time}",
     "到 {time} 才超时")
+MESSAGE(word_noticed_late,
+    "noticed only when the client woke up at {time}",
+    "客户端到 {time} 被唤醒时才发现超时")
+MESSAGE(word_session_restarted,
+    "counted again from the activation of a controller at {time}",
+    "从 {time} 控制器激活时重新计时")
 MESSAGE(wait_own_disk,
     "{whom} was blocked for {length} by the fsyncs of its own database",
     "{whom} 被自己数据库的 fsync 阻塞了 {length}")
@@ -670,9 +676,9 @@ MESSAGE(word_with_database,
 MESSAGE(word_with_either,
     "{faults}, together with either {first} or {second}",
     "{faults}，再加上{first}或{second}")
-MESSAGE(word_after_others,
-    "{faults}, after {others}",
-    "{faults}（此前还有{others}）")
+MESSAGE(word_with_others,
+    "{faults}, with {others} contributing directly or through timing",
+    "{faults}，{others}也直接或通过改变时序起了作用")
 MESSAGE(word_in_rebalance,
     "in the rebalance after {client} joined",
     "在 {client} 加入后的再均衡中")

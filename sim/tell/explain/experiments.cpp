@@ -1,5 +1,6 @@
 #include "sim/tell/explain/experiments.h"
 
+#include "sim/judge/guarantee/because.h"
 #include "sim/scenario/check_table.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/tell/explain/contains.h"
@@ -129,6 +130,12 @@ void Experiments::try_changes() {
         [&](const cause::Change& change) {
             return follows_facts && change.rows.size() == 1 && is_in_facts(change);
         });
+    // Only sequence numbers stop a request that the producer has given up.
+    for (cause::Attempt& fix : preventions_.fixes)
+        if (told_.contains(Message::order_abandoned) && !fix.change.variant &&
+            !contains(fix.change.settings, "enable.idempotence", &cause::Setting::key) &&
+            std::exchange(fix.guaranteed, false))
+            fix.reason = because::abandoned_request;
     // No setting keeps a record that was fully replicated, and then wiped everywhere.
     if (!told_.contains(Message::fact_last_replica_wiped) || facts_text_.contains("acks=") ||
         facts_text_.contains("min.insync"))
@@ -171,22 +178,6 @@ std::string Experiments::described(const std::vector<std::int32_t>& faults) cons
     for (const std::int32_t fault : faults)
         items.push_back(words_.fault(fault) + words_.aside(describe(fault)));
     return items.empty() ? std::string() : words_.list(items);
-}
-
-std::string Experiments::described_as_cause(const std::vector<std::int32_t>& faults) const {
-    std::vector<std::int32_t> acting, earlier;
-    for (const std::int32_t fault : faults)
-        (contains(over_, fault) && !contains(involved_, fault) ? earlier : acting).push_back(fault);
-    const auto start_of = [&](std::int32_t fault) {
-        const auto fired = findings_.survey.firings.find(fault);
-        return fired == findings_.survey.firings.end() ? core::Instant{} : fired->second.time;
-    };
-    if (acting.empty() || earlier.empty() ||
-        start_of(std::ranges::max(earlier, {}, start_of)) >=
-            start_of(std::ranges::min(acting, {}, start_of)))
-        return described(faults);
-    return words_.say(Message::word_after_others,
-                      {{"faults", described(acting)}, {"others", described(earlier)}});
 }
 
 std::vector<std::int32_t> Experiments::blamed() const {
@@ -252,13 +243,22 @@ std::vector<std::int32_t> Experiments::own() const {
 
 std::string Experiments::own_faults() const { return described_as_cause(evident(own())); }
 
+std::string Experiments::listed_faults() const {
+    return needed_.is_minimal ? described(evident(blamed())) : main_faults();
+}
+
 std::string Experiments::acting_faults() const {
+    const std::vector<std::int32_t> faults = acting();
+    return faults.empty() ? std::string() : described_as_cause(faults);
+}
+
+std::vector<std::int32_t> Experiments::acting() const {
     if (needed_.example_needs_no_fault) return {};
     const std::vector<std::int32_t> main = own().empty() ? blamed() : own();
     if (!main.empty() && own().empty() && needed_.example_differs && !involved_.empty() &&
         std::ranges::find_first_of(involved_, main) == involved_.end()) {
         const std::set<std::int32_t> cited(involved_.begin(), involved_.end());
-        return described({cited.begin(), cited.end()});
+        return {cited.begin(), cited.end()};
     }
     if (main.empty() || std::ranges::all_of(awaited_, [&](std::int32_t fault) {
             return contains(main, fault) ||
@@ -284,7 +284,8 @@ std::string Experiments::acting_faults() const {
             (contains(main, one.fault) && matters && !is_late(one.fault)))
             acting.push_back(one.fault);
     }
-    return acting == main ? std::string() : described(acting);
+    if (acting == main) acting.clear();
+    return acting;
 }
 
 bool Experiments::is_partial() const {
@@ -294,7 +295,8 @@ bool Experiments::is_partial() const {
 
 bool Experiments::names(std::int32_t fault) const {
     return contains(blamed(), fault) || contains(own(), fault) ||
-           (contains(awaited_, fault) && !needed_.example_needs_no_fault && !needs_no_fault());
+           (contains(awaited_, fault) && !needed_.example_needs_no_fault &&
+            (!needs_no_fault() || needed_.example_differs));
 }
 
 bool Experiments::is_indirect() const {
@@ -400,9 +402,10 @@ std::vector<Sentence> Experiments::fault_sentences() const {
             untested.push_back(one.fault);
         if (!is_main && one.role == FaultRole::irrelevant &&
             !contains(needed_.alternative, one.fault))
-            (contains(awaited_, one.fault)                          ? awaited
-             : one.spares_example || contains(involved_, one.fault) ? shifting
-                                                                    : irrelevant)
+            (contains(awaited_, one.fault) ? awaited
+             : one.spares_example || one.fault == missing_ || contains(involved_, one.fault)
+                 ? shifting
+                 : irrelevant)
                 .push_back(one.fault);
         const bool mitigates = !is_main && one.role == FaultRole::mitigates && !needs_no_fault();
         if (!is_main && !mitigates && one.role != FaultRole::contributes &&

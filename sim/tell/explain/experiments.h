@@ -17,6 +17,8 @@ public:
     /// Compares the results with the facts of the story. Faults and settings that they name come
     /// first. Returns whether that has cleared a fault, which changes the story.
     bool weigh(const std::vector<Fact>& facts);
+    /// Reruns the faults that the summary names, and adds one if they do not reproduce the case.
+    void confirm(const std::vector<Fact>& facts);
     /// Call after `weigh`.
     void try_changes();
 
@@ -28,6 +30,8 @@ public:
     std::vector<std::int32_t> blamed() const;
     /// `fault 0 (a crash of broker-1)`, for each of them; empty if there is none.
     std::string main_faults() const;
+    /// The same as a plain list.
+    std::string listed_faults() const;
     /// The same for another set of faults that is enough too; empty if none was found.
     std::string other_faults() const;
     /// The faults that the case being told needs; empty unless they differ from the main ones.
@@ -65,8 +69,11 @@ private:
     std::string described(const std::vector<std::int32_t>& faults) const;
     /// Without the faults that the story does not show, and that the harm can do without.
     std::vector<std::int32_t> evident(const std::vector<std::int32_t>& faults) const;
-    /// The same, but faults that only led up to the story are set apart.
-    std::string described_as_cause(const std::vector<std::int32_t>& faults) const;
+    /// The same, but faults that the story does not show are set apart.
+    std::string described_as_cause(std::vector<std::int32_t> faults) const;
+    std::vector<std::int32_t> acting() const;
+    bool is_shown(std::int32_t fault) const;
+    bool shares_a_node(std::int32_t fault) const;
     std::string fault_list(const std::vector<std::int32_t>& faults) const;
     std::string side_effects(const cause::Attempt& attempt) const;
     /// Names the starts and heals that a rerun with only `faults` also has.
@@ -108,7 +115,9 @@ private:
     cause::Incidental incidental_;
     std::vector<std::int32_t> involved_;  ///< the faults that the facts cite
     std::vector<std::int32_t> awaited_;
-    std::vector<std::int32_t> over_;  ///< faults that had ended before the first fact
+    std::set<std::int32_t> rooted_;        ///< behind a wait that the summary may tell
+    std::optional<std::int32_t> missing_;  ///< without it, the named faults do not cause the case
+    std::vector<std::int32_t> over_;       ///< faults that had ended before the first fact
     std::optional<std::uint64_t> calm_seed_;
     core::Instant harm_done_ = core::Instant::never();  ///< by the last fact
     std::string facts_text_;

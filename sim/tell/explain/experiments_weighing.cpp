@@ -318,9 +318,17 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
             last < reader.size())
             harm_done_ = reader.at(last).time;
     if (!needed_.tested || is_unread(harm_)) return false;
-    // A run without faults has a similar stall, but this one is spent waiting for a fault.
-    if (harm_.stall && needs_no_fault() && !facts.empty() && !facts.front().roots.empty() &&
-        !awaited_.empty())
+    // A node that has missed a new leader has missed an election.
+    for (const cause::FaultRole& one : needed_.faults)
+        if (const scenario::Fault* spec = words_.scenario.fault(one.fault);
+            spec != nullptr &&
+            (one.role == FaultRole::needed || one.role == FaultRole::contributes) &&
+            told_.contains(Message::wait_stale_metadata) &&
+            scenario::name_of(spec->action) == scenario::Elect::word)
+            involved_.push_back(one.fault);
+    // A run without faults has similar harm, but this case is spent waiting for a fault.
+    if ((harm_.stall || told_.contains(Message::fact_moved_past)) && needs_no_fault() &&
+        !facts.empty() && !facts.front().roots.empty() && !awaited_.empty())
         needed_.example_differs = true;
     if (!facts.empty())
         over_ = faults_over_before(findings_, std::ranges::min(facts, {}, &Fact::place).place);

@@ -43,8 +43,10 @@ std::vector<Fact> weightiest(const std::vector<Fact>& facts, std::size_t count,
 }
 
 /// Two facts, or three if they are all decisive and still make a readable sentence.
-std::vector<Fact> for_summary(const std::vector<Fact>& facts) {
+std::vector<Fact> for_summary(std::vector<Fact> facts) {
     constexpr std::size_t length_max = 340;
+    if (!std::ranges::all_of(facts, &Fact::is_side_wait))
+        std::erase_if(facts, [](const Fact& fact) { return fact.is_side_wait; });
     std::vector<Fact> three = weightiest(facts, 3, 3);
     std::size_t length = 0;
     for (const Fact& fact : three) length += fact.statement.clause.size();
@@ -79,6 +81,16 @@ std::vector<Fact> of_named_faults(const std::vector<Fact>& facts, const Experime
                : facts;
 }
 
+bool is_rejected(const Subject& subject) {
+    return subject.failure != nullptr && !core::is_retriable(subject.failure->error);
+}
+
+/// A wait is the story of a stall, but only the background of a duplicate or a rejection.
+bool waits_in_background(const Subject& subject) {
+    return is_rejected(subject) ||
+           (subject.focus.aspects & (aspect::rewritten | aspect::reordered)) != 0;
+}
+
 class Explainer {
 public:
     Explainer(const Explainable& what, std::string_view language)
@@ -101,6 +113,7 @@ private:
     }
     std::string in_one_sentence(const std::vector<Fact>& facts, bool as_clause) const;
     std::vector<Fact> tell_story(Subject& subject);
+    std::vector<Fact> with_waits(const Subject& subject, std::vector<Fact> waits) const;
     void tell_facts(const std::vector<Fact>& facts);
     std::optional<Fact> shared_client_id(const Subject& subject) const;
     void tell_guarantee(const cause::Harm& harm, bool in_summary);
@@ -108,8 +121,11 @@ private:
     void tell_logs();
     bool tell_life(std::string_view label);
     void tell_vacuous();
+    bool tell_minor_role(const cause::Harm& harm, const Experiments& experiments,
+                         const std::string& facts);
     void tell_cause(const cause::Harm& harm, const Experiments& experiments,
                     const std::vector<Fact>& facts);
+    void complete(std::vector<Fact>& facts, const cause::Harm& harm) const;
     void tell_harm(const cause::Harm& harm);
 
     Findings findings_;
@@ -132,18 +148,25 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     if (!subject.has_story) return {};
     if (subject.focus.aspects == aspect::skipped)
         subject.waiting = wait_until_skipped(what_.reader, subject.focus, words_);
-    // A wait is the story of a stall, but only the background of a duplicate or a rejection.
-    const bool is_background =
-        (subject.focus.aspects & (aspect::rewritten | aspect::reordered)) != 0 ||
-        (subject.failure != nullptr && !core::is_retriable(subject.failure->error));
+    const bool is_background = waits_in_background(subject);
     std::vector<Fact> waits;
     if (subject.waiting)
         // A fault that is not needed, because another would do, may still be what was waited for.
-        waits = wait_facts(what_.reader, *subject.waiting, words_, subject.focus.needed_faults,
-                           is_background || (subject.focus.needed_faults.empty() &&
-                                             subject.focus.aspects != aspect::delayed)
-                               ? subject.focus.irrelevant_faults
-                               : std::set<std::int32_t>{});
+        waits = wait_facts(
+            what_.reader, *subject.waiting, words_, subject.focus.needed_faults,
+            is_background ||
+                    (subject.focus.needed_faults.empty() &&
+                     (subject.focus.aspects != aspect::delayed || subject.is_same_without_faults) &&
+                     (subject.focus.aspects != aspect::skipped || subject.waiting->offset))
+                ? subject.focus.irrelevant_faults
+                : std::set<std::int32_t>{});
+    // A short wait of a record is ordinary, unless it is for a needed fault.
+    if (subject.waiting && subject.waiting->subject == cause::Stall::Subject::producer &&
+        subject.waiting->length() < core::seconds(1) && !subject.focus.records.empty())
+        std::erase_if(waits, [&](const Fact& wait) {
+            return std::ranges::find_first_of(wait.roots, subject.focus.needed_faults) ==
+                   wait.roots.end();
+        });
     for (Fact& wait : waits) {
         // Other records have no place in the story of one.
         if (!subject.focus.records.empty())
@@ -157,6 +180,12 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     made_.story = slice_.steps;
     made_.records.clear();
     for (const Fate& fate : slice_.trail.fates) made_.records.push_back(fate.label);
+    return with_waits(subject, std::move(waits));
+}
+
+/// The facts of the slice, with the waits in their place and weighed against them.
+std::vector<Fact> Explainer::with_waits(const Subject& subject, std::vector<Fact> waits) const {
+    const bool is_background = waits_in_background(subject);
     std::vector<Fact> facts = slice_.facts;
     // Trouble on a broker explains a stall only if something waited for a fault.
     if (subject.focus.records.empty() && !waits.empty() &&
@@ -166,8 +195,8 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
     // A record that had its result is sent again after a restart however long it had waited.
     if (facts.size() == 1 && facts.front().message == Message::fact_sent_after_restart)
         waits.clear();
-    const bool is_of_transaction =
-        waits.empty() && slice_.timed_out && !subject.focus.needed_faults.empty();
+    const bool is_of_transaction = (waits.empty() || is_rejected(subject)) && slice_.timed_out &&
+                                   !subject.focus.needed_faults.empty();
     if (is_of_transaction)
         waits = wait_facts(what_.reader, *slice_.timed_out, words_, subject.focus.needed_faults,
                            subject.focus.irrelevant_faults);
@@ -183,6 +212,11 @@ std::vector<Fact> Explainer::tell_story(Subject& subject) {
                               : is_background)
             --wait.weight;
     }
+    // That a fenced producer gives up says less than what its transaction had waited for.
+    for (Fact& fact : facts)
+        if (is_of_transaction && !is_minor &&
+            (fact.message == Message::fact_not_retriable || fact.message == Message::fact_rejected))
+            fact.weight = 2;
     const Place start = waits.empty() ? 0 : waits.front().place;
     // What delayed the write does not explain why the record was never consumed.
     if (subject.focus.aspects == aspect::delayed && !subject.focus.consumer.empty())
@@ -321,6 +355,32 @@ void Explainer::tell_vacuous() {
                                    {{"first", made_.summary}, {"second", made_.why.front().text}});
 }
 
+/// Starts with the facts if the faults are not the main cause. Returns whether it did.
+bool Explainer::tell_minor_role(const cause::Harm& harm, const Experiments& experiments,
+                                const std::string& facts) {
+    const cause::NeededFaults& needed = experiments.needed();
+    const std::string faults = experiments.listed_faults();
+    if (faults.empty()) return false;
+    const Arguments arguments{
+        {"faults", faults},
+        {"facts", facts},
+        {"length", measure_text(harm, needed.without_any.value_or(0))},
+        {"seed", std::to_string(experiments.seed_without_faults().value_or(0))}};
+    // To name untested faults that the story does not show would be a guess.
+    if (experiments.is_indirect() && !needed.is_minimal && experiments.own().empty() &&
+        experiments.blamed().size() > 2 && experiments.acting_faults().empty())
+        add_to_summary(Message::summary_facts, arguments);
+    else if (harm.stall && needed.without_any > harm.amount / 5 * 3)
+        add_to_summary(Message::summary_longer_with_faults, arguments);
+    else if (experiments.seed_without_faults())
+        add_to_summary(Message::summary_by_timing, arguments);
+    else if (needed.changes_only_the_error)
+        add_to_summary(Message::summary_other_error, arguments);
+    else
+        return false;
+    return true;
+}
+
 void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experiments,
                            const std::vector<Fact>& facts) {
     const cause::NeededFaults& needed = experiments.needed();
@@ -328,20 +388,9 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
     const std::string others = experiments.other_faults();
     const Arguments cause{
         {"faults", faults}, {"others", others}, {"facts", in_one_sentence(facts, true)}};
-
-    if (harm.stall && !faults.empty() && !facts.empty() && needed.without_any > harm.amount / 5 * 3)
-        add_to_summary(Message::summary_longer_with_faults,
-                       {{"faults", faults},
-                        {"facts", in_one_sentence(facts, false)},
-                        {"length", measure_text(harm, needed.without_any.value_or(0))}});
-    else if (const auto seed = experiments.seed_without_faults(); seed && !facts.empty())
-        add_to_summary(Message::summary_by_timing, {{"faults", faults},
-                                                    {"seed", std::to_string(*seed)},
-                                                    {"facts", in_one_sentence(facts, false)}});
-    else if (needed.changes_only_the_error && !faults.empty() && !facts.empty())
-        add_to_summary(Message::summary_other_error,
-                       {{"faults", faults}, {"facts", in_one_sentence(facts, false)}});
-    else if (const std::string acting = experiments.acting_faults(); !acting.empty())
+    const Arguments facts_first{{"faults", faults}, {"facts", in_one_sentence(facts, false)}};
+    if (!facts.empty() && tell_minor_role(harm, experiments, in_one_sentence(facts, false))) return;
+    if (const std::string acting = experiments.acting_faults(); !acting.empty())
         add_to_summary(Message::summary_acting,
                        {{"faults", acting}, {"facts", in_one_sentence(facts, true)}});
     else if (!experiments.own().empty() && !facts.empty())
@@ -354,7 +403,9 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
               (harm.name == Check::write_cycle && needed.without_any > 0 && !faults.empty())))
         add_to_summary(Message::summary_more_with_faults, cause);
     else if (!facts.empty() && !faults.empty() && needed.example_differs)
-        add_to_summary(Message::summary_similar_with_faults, cause);
+        add_to_summary(
+            Message::summary_similar_with_faults,
+            {{"faults", experiments.listed_faults()}, {"facts", in_one_sentence(facts, true)}});
     else if (experiments.blamed() != needed.sufficient)
         add_to_summary(
             facts.empty() ? Message::summary_some_faults : Message::summary_some_faults_and_facts,
@@ -375,20 +426,38 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
     else if (is_unread(harm) && !faults.empty() && !facts.empty() &&
              !contains(needed.faults, cause::FaultRole::Role::needed, &cause::FaultRole::role) &&
              contains(needed.faults, cause::FaultRole::Role::contributes, &cause::FaultRole::role))
-        add_to_summary(Message::summary_more_records,
-                       {{"faults", faults}, {"facts", in_one_sentence(facts, false)}});
+        add_to_summary(Message::summary_more_records, facts_first);
     else if (experiments.is_partial() && !faults.empty() && !facts.empty())
         add_to_summary(Message::summary_mainly, cause);
     else if (!faults.empty() && !facts.empty() && experiments.is_indirect())
-        add_to_summary(Message::summary_indirect,
-                       {{"faults", faults}, {"facts", in_one_sentence(facts, false)}});
+        add_to_summary(Message::summary_indirect, facts_first);
     else if (!faults.empty())
         add_to_summary(facts.empty() ? Message::summary_faults : Message::summary_faults_and_facts,
                        cause);
     else if (experiments.needs_no_fault())
         add_to_summary(facts.empty() ? Message::why_no_fault : Message::summary_no_fault, cause);
     else if (!facts.empty())
-        add_to_summary(Message::summary_facts, {{"facts", in_one_sentence(facts, false)}});
+        add_to_summary(Message::summary_facts, facts_first);
+}
+
+/// Adds what only the verdict knows.
+void Explainer::complete(std::vector<Fact>& facts, const cause::Harm& harm) const {
+    // The headline has already said this.
+    if (harm.kind == cause::Harm::Kind::stopped && weightiest(facts, 4, 3).size() == 4)
+        for (Fact& fact : facts)
+            if (fact.message == Message::fact_stopped &&
+                !fact.statement.text.contains("on.failure"))
+                fact.weight = 2;
+    if (harm.reason == because::members_differ || harm.reason == because::concurrent_calls ||
+        (facts.empty() && harm.reason == because::dead_letters)) {
+        const std::string reason = in_words({.because = harm.reason}, words_.language);
+        facts.push_back({.weight = 3, .statement = {reason, reason}});
+    }
+    if (!facts.empty() && is_mechanism(harm.reason))
+        facts.push_back({.weight = 3,
+                         .statement = words_.state(
+                             Message::fact_reason,
+                             {{"reason", in_words({.because = harm.reason}, words_.language)}})});
 }
 
 void Explainer::tell_harm(const cause::Harm& harm) {
@@ -407,6 +476,8 @@ void Explainer::tell_harm(const cause::Harm& harm) {
             (experiments.needs_no_fault() ||
              (one.role == cause::FaultRole::Role::irrelevant && !one.spares_example)))
             subject.focus.irrelevant_faults.insert(one.fault);
+    subject.is_same_without_faults =
+        harm.stall && std::abs(needed.without_any.value_or(0) - harm.amount) <= harm.amount / 100;
     std::vector<Fact> facts = tell_story(subject);
     if (experiments.weigh(facts)) {
         const std::vector<std::int32_t> kept =
@@ -415,23 +486,9 @@ void Explainer::tell_harm(const cause::Harm& harm) {
         for (const std::int32_t fault : kept) subject.focus.irrelevant_faults.erase(fault);
         facts = tell_story(subject);
     }
+    experiments.confirm(facts);
     experiments.try_changes();
-    // The headline has already said this.
-    if (harm.kind == cause::Harm::Kind::stopped && weightiest(facts, 4, 3).size() == 4)
-        for (Fact& fact : facts)
-            if (fact.message == Message::fact_stopped &&
-                !fact.statement.text.contains("on.failure"))
-                fact.weight = 2;
-    if (harm.reason == because::members_differ || harm.reason == because::concurrent_calls ||
-        (facts.empty() && harm.reason == because::dead_letters)) {
-        const std::string reason = in_words({.because = harm.reason}, words_.language);
-        facts.push_back({.weight = 3, .statement = {reason, reason}});
-    }
-    if (!facts.empty() && is_mechanism(harm.reason))
-        facts.push_back({.weight = 3,
-                         .statement = words_.state(
-                             Message::fact_reason,
-                             {{"reason", in_words({.because = harm.reason}, words_.language)}})});
+    complete(facts, harm);
     if (const std::optional<Fact> warning = shared_client_id(subject)) facts = {*warning};
     made_.summary = made_.headline = headline_of(findings_, harm, subject, slice_);
 

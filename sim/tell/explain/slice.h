@@ -62,6 +62,7 @@ struct Fact {
     std::optional<std::int32_t> awaited_fault = std::nullopt;  ///< behind one of the main waits
     std::vector<std::int32_t> roots = {};                      ///< of a wait: all faults behind it
     std::optional<Message> message = std::nullopt;
+    bool is_side_wait = false;  ///< short, or within a longer one: no part of a summary
 };
 
 struct Slice {

@@ -185,6 +185,12 @@ void Slicer::finish_reading(Reading& state, std::int32_t worker) {
     if (state.finished) {
         note_inbox(event_->time - state.finished->sentence.time.value_or(event_->time));
     } else {
+        // A poll that came to nothing does not explain a second side effect.
+        if (aspects_ == aspect::reread && state.holders.size() == 1 && polls_again() &&
+            noted_.contains({Message::fact_moved_back, record_, trace::Name{}}))
+            for (const Message early :
+                 {Message::fact_interrupted_unprocessed, Message::fact_moved_back})
+                retract(early);
         state.finished = steps_.back();
         state.worker = worker;
     }
@@ -413,12 +419,18 @@ void Slicer::on(const trace::PartitionAcquired& fact) {
 }
 
 void Slicer::on(const trace::PartitionRevoked& fact) {
+    const Message past = fact.lost ? Message::past_partition_lost : Message::past_revoked;
+    if (fact.partition == first_input_.first) {
+        const std::size_t facts = slice_.facts.size();
+        interrupt_input(words_.state(past, {}, event_).clause);
+        // The slice has no events of the input partition.
+        if (slice_.facts.size() > facts) slice_.facts.back().events.clear();
+    }
     if (!concerns(fact.partition) || group_of(event_->node) == nullptr) return;
     if (Cursor& cursor = cursors_[{members_[event_->node], fact.partition}];
         cursor.owner == event_->node)
         cursor.is_held = false;
     tell(fact.lost ? Message::step_partition_lost : Message::step_revoked);
-    const Message past = fact.lost ? Message::past_partition_lost : Message::past_revoked;
     const auto trigger = rebalances_.find(fact.group);
     const std::string why = fact.lost || trigger == rebalances_.end() ? "" : trigger->second;
     interrupt_reading(event_->node, words_.state(past, {}, event_).clause + words_.aside(why),

@@ -21,7 +21,10 @@ void Slicer::note_order() {
         {"limit",
          words_.setting_aside(late.id.client, "max.in.flight.requests.per.connection", "5")}};
     const auto add = [&](Message message) {
-        slice_.facts.push_back({place_, 3, words_.state(message, arguments), {}});
+        slice_.facts.push_back({.place = place_,
+                                .weight = 3,
+                                .statement = words_.state(message, arguments),
+                                .message = message});
     };
     // A send that was complete before the other one started cannot have been overtaken by it.
     for (const Touch& touch : slice_.trail.touches)

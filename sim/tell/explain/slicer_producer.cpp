@@ -225,7 +225,7 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     // These errors pass quickly, so they rarely are what makes a send fail.
     const bool is_detour = (error == ErrorCode::not_leader_or_follower ||
                             error == ErrorCode::concurrent_transactions) &&
-                           (aspects_ & unwritten) != 0;
+                           (aspects_ & (unwritten | unpaired)) != 0;
     note(aspects | (is_written && !progress().is_last_write_cut ? rewritten : 0), is_detour ? 2 : 3,
          is_written ? Message::fact_error_after_write : Message::fact_rejected, arguments);
 }
@@ -274,6 +274,10 @@ void Slicer::about(const trace::BatchRetried& fact) {
     // A retry that wrote nothing, or never left the producer, duplicates nothing.
     if (fate().sends > 1 && std::ssize(fate().writes) <= fate().sends) return;
     if (fate().attempts == fate().sends && !words_.is_real(event_->node)) return;
+    // An earlier attempt is why a record that was written is being retried.
+    if (!sending.last_request_wrote &&
+        noted_.contains({Message::fact_error_after_write, record_, trace::Name{}}))
+        return;
     if (sending.response == ErrorCode::none && !sending.replicas.empty())
         note(rewritten, 3, Message::fact_retried_unanswered, {{"holders", holders()}});
     else if (sending.response == ErrorCode::none)
@@ -318,6 +322,9 @@ void Slicer::about(const trace::BatchFailed& fact) {
     const core::Duration age =
         event_->time - (start == batch_starts_.end() ? sending.sent : start->second);
     const bool has_expired = age.ns / 1'000'000 >= scenario::parse_integer(timeout).value_or(0);
+    const std::string retried = std::to_string(
+        sending.request && sending.request->batch == fact.batch ? sending.request->attempt - 1
+                                                                : -1);
     const Followed* own = latest_transaction();
     // The batch would have expired whatever became of its transaction.
     for (Fact& earlier : slice_.facts)
@@ -329,9 +336,11 @@ void Slicer::about(const trace::BatchFailed& fact) {
         fact.error == ErrorCode::unknown_server_error)
         why = Message::fact_closed;
     else if (own != nullptr && own->has_failed && !has_expired && sending.response != fact.error &&
-             retries != std::to_string(sending.attempts - 1))
+             retries != retried)
         why = Message::fact_failed_with_transaction;
-    else if (retries == std::to_string(sending.attempts - 1) &&
+    else if (retries == retried &&
+             (core::is_retriable(fact.error) ||
+              fact.error == ErrorCode::out_of_order_sequence_number) &&
              !(has_expired && fact.error == ErrorCode::request_timed_out))
         why = Message::fact_no_retries_left;
     else if (fact.error == ErrorCode::request_timed_out || core::is_retriable(fact.error))

@@ -363,8 +363,11 @@ void Locator::find_wait() {
         wait.name = about.consumer;
         wait.from = wait.to;
         wait.to = findings_.survey.end;
-    } else if (wait.length() < core::seconds(1) || (fate.acknowledged && fate.writes.size() < 2 &&
-                                                    about.aspects != unwritten && !is_order)) {
+    } else if (wait.length() < core::milliseconds(fate.writes.empty() && subject_.failure == nullptr
+                                                      ? 100
+                                                      : 1000) ||
+               (fate.acknowledged && fate.writes.size() < 2 && about.aspects != unwritten &&
+                !is_order)) {
         return;
     }
     subject_.waiting = wait;

@@ -44,6 +44,7 @@ struct Subject {
     CheckRow::Seen example;                 ///< of a check
     const FailureGroup* failure = nullptr;  ///< whose example is told
     std::optional<cause::Stall> waiting;    ///< the time in which to look for who waited for whom
+    bool is_same_without_faults = false;    ///< of a stall: it is just as long
     bool has_story = false;
 };
 

@@ -136,10 +136,11 @@ private:
     }
     void on(const trace::MessageDelivered& fact) {
         unclaimed_.reset();
+        arrived_.reset();
         if (fact.api != core::ApiKey::produce || fact.from != fate().id.client) return;
         // A restarted producer uses the same correlation IDs again.
         if (const auto ours = in_flight_.find(fact.message); ours != in_flight_.end())
-            delivered_[{fact.to, fact.correlation_id}] = ours->second;
+            arrived_.emplace(fact.to, delivered_[{fact.to, fact.correlation_id}] = ours->second);
         else
             delivered_.erase({fact.to, fact.correlation_id});
     }
@@ -178,6 +179,7 @@ private:
         const std::optional<Placement> last = std::exchange(unclaimed_, std::nullopt);
         const Slot* in = request_of(fact);
         if (in == nullptr) return;
+        arrived_.reset();
         core::Offset offset = fact.base_offset + in->index;
         // A batch stays in the log if only the fsync after its append fails.
         if (fact.error == core::ErrorCode::kafka_storage_error && last &&
@@ -185,14 +187,22 @@ private:
             offset = last->offset + in->index;
         else if (fact.error != core::ErrorCode::none)
             return touch();
-        if (!fact.duplicate) {
-            // The append directly precedes the event that says whose batch it was.
-            placements_.push_back({fact.partition, offset, appended_.epoch});
-            written_by_.emplace_back(placements_.back(), appended_.producer);
-            fate().writes.push_back(placements_.back());
-            trail_.touches.push_back({appended_.place, record_, offset});
-        }
+        if (!fact.duplicate) claim(fact.partition, offset);
         touch(offset);
+    }
+    /// A broker can crash in the write itself, before any event says whose batch it was.
+    void on(const trace::NodeCrashed&) {
+        const auto arrived = std::exchange(arrived_, std::nullopt);
+        if (arrived && arrived->first == node_ && unclaimed_ &&
+            unclaimed_->partition == arrived->second.partition)
+            claim(unclaimed_->partition, unclaimed_->offset + arrived->second.index);
+    }
+    /// The last append has written the record.
+    void claim(trace::Partition partition, core::Offset offset) {
+        placements_.push_back({partition, offset, appended_.epoch});
+        written_by_.emplace_back(placements_.back(), appended_.producer);
+        fate().writes.push_back(placements_.back());
+        trail_.touches.push_back({appended_.place, record_, offset});
     }
     void on(const trace::ProduceAnswered& fact) {
         if (const Slot* in = request_of(fact)) touch(fact.base_offset + in->index);
@@ -257,6 +267,7 @@ private:
     std::map<RequestAt, Slot> leaving_;
     std::map<trace::MessageId, Slot> in_flight_;
     std::map<RequestAt, Slot> delivered_;
+    std::optional<std::pair<trace::Name, Slot>> arrived_;  // in the last message, at this broker
     std::set<std::pair<trace::LinkId, std::int32_t>> awaited_;
     struct Append {
         Place place{};

@@ -3,6 +3,8 @@
 #include "sim/judge/cause/settings_in_force.h"
 #include "sim/tell/explain/contains.h"
 
+#include <span>
+
 namespace brokerscope::sim::narrative {
 
 namespace {
@@ -132,6 +134,45 @@ std::optional<core::Duration> outage_of(TraceReader& reader, const Words& words,
     return std::nullopt;
 }
 
+/// Why a wait outlasted the timeout that limits it, if it did.
+std::optional<std::string> overrun_of(TraceReader& reader, const Words& words,
+                                      const cause::Wait& wait) {
+    using For = cause::Wait::For;
+    const auto at = [&](Message message, core::Instant time) {
+        return words.say(message, {{"time", duration_text(time - core::Instant{})}});
+    };
+    if (wait.reason == For::fencing) {
+        for (std::size_t place = reader.lower_bound(wait.from);
+             place < reader.size() && reader.at(place).time < wait.to; ++place)
+            if (std::holds_alternative<trace::ControllerActivated>(reader.at(place).payload))
+                return at(Message::word_session_restarted, reader.at(place).time);
+        return std::nullopt;
+    }
+    const bool is_request = wait.reason == For::network ? wait.is_lost && wait.request == "Produce"
+                                                        : wait.reason == For::response &&
+                                                              wait.setting == "request.timeout.ms";
+    if (!is_request || words.scenario.client(wait.who) == nullptr) return std::nullopt;
+    const core::Instant overdue =
+        wait.from + core::seconds(1) +
+        core::milliseconds(cause::number_in(
+            wait.value.empty() ? words.setting(wait.who, "request.timeout.ms", "30000")
+                               : wait.value));
+    for (std::size_t place = reader.lower_bound(wait.from);
+         wait.to > overdue && place < reader.size() && reader.at(place).time <= wait.to; ++place) {
+        const trace::Event& event = reader.at(place);
+        const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload);
+        const auto* got = std::get_if<trace::MessageDelivered>(&event.payload);
+        if (got && event.time > wait.from && words.name(got->to) == wait.who &&
+            words.name(got->from) == wait.whom)
+            break;
+        if (!closed || words.name(event.node) != wait.who || words.name(closed->to) != wait.whom)
+            continue;
+        if (event.time <= overdue) break;
+        return at(Message::word_noticed_late, event.time);
+    }
+    return std::nullopt;
+}
+
 void collect_faults(const cause::Wait& wait, std::vector<std::int32_t>& faults) {
     if (wait.fault) faults.push_back(*wait.fault);
     for (const cause::Wait& reason : wait.because) collect_faults(reason, faults);
@@ -192,8 +233,83 @@ std::optional<cause::Stall> late_start(TraceReader& reader, const Words& words, 
     wait.to = std::min(wait.to, last_write);
     core::Duration explained;
     for (const cause::Wait& one : cause::find_waits(reader, words.scenario, wait))
-        explained = explained + one.length();
+        if (one.length() >= core::milliseconds(500)) explained = explained + one.length();
     return explained > wait.length() / 2 ? std::optional(wait) : std::nullopt;
+}
+
+bool may_be_due_to_faults(const Focus& focus, const Words& words) {
+    return !focus.needed_faults.empty() ||
+           (focus.irrelevant_faults.empty() && !words.scenario.faults.empty() &&
+            !words.scenario.came.outside);
+}
+
+std::optional<cause::Stall> wait_of_consumer(TraceReader& reader, const Focus& focus,
+                                             const Words& words) {
+    const Trail trail = follow_records(reader, {focus.records.front()});
+    const Fate& fate = trail.fates.front();
+    const auto is_ours = [&](trace::Name node) {
+        return words.name(node) == focus.consumer || words.group_of(node) == focus.consumer;
+    };
+    const bool may_need_faults = may_be_due_to_faults(focus, words);
+    if (fate.writes.empty() || std::ranges::any_of(fate.polled_by, is_ours)) return std::nullopt;
+    const Placement& at = fate.writes.back();
+    cause::Stall wait = wait_for(at, reader.at(fate.first).time, focus, words);
+    // A consumer that starts again without a committed offset skips records however soon it is
+    // back.
+    bool is_late_start = true;
+    std::optional<core::Instant> assigned;
+    std::optional<core::Instant> started;
+    core::Instant last_write;  // that became visible
+    core::Offset visible{0};
+    for (Place place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        wait.to = event.time;
+        if (!started && std::holds_alternative<trace::NodeStarted>(event.payload) &&
+            is_ours(event.node))
+            started = event.time;
+        if (const auto* got = std::get_if<trace::PartitionAcquired>(&event.payload);
+            got && got->partition == at.partition && is_ours(event.node))
+            assigned = event.time;
+        const bool is_long = wait.length() >= core::seconds(1);
+        // A consumer is not late for a record that is not in the log yet.
+        if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload);
+            batch && batch->role == trace::Role::leader && batch->partition == at.partition &&
+            batch->base_offset <= at.offset)
+            wait.from = event.time;
+        if (const auto* end = std::get_if<trace::HwAdvanced>(&event.payload);
+            end && end->partition == at.partition && end->hw > visible)
+            std::tie(visible, last_write) = std::tie(end->hw, event.time);
+        // The offset was used before, so the consumer was past it before the record was written.
+        if (const auto* poll = std::get_if<trace::RecordPolled>(&event.payload);
+            poll && poll->partition == at.partition && is_ours(event.node) &&
+            poll->offset <= at.offset && at.offset < poll->offset + poll->count)
+            return std::nullopt;
+        // After an offset reset, it no longer matters when the group starts.
+        if (const auto* commit = std::get_if<trace::OffsetsCommitted>(&event.payload);
+            commit && commit->partition == at.partition && commit->offset > at.offset &&
+            words.name(commit->group) == focus.consumer)
+            return is_long && (may_need_faults || fate.readable.empty()) ? std::optional(wait)
+                                                                         : std::nullopt;
+        const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
+        if (reset && reset->partition == at.partition && is_ours(event.node)) {
+            // It owned the partition long before the write, but could not look up its position.
+            const bool was_held = assigned && wait.from - *assigned > core::seconds(2) &&
+                                  !words.scenario.came.outside;
+            if (!may_need_faults) started = assigned;
+            if (reset->to > at.offset)
+                return is_late_start && (may_need_faults || was_held)
+                           ? late_start(reader, words, wait, started.value_or(wait.from),
+                                        last_write, focus)
+                           : std::nullopt;
+            is_late_start = false;
+        }
+        const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);
+        if (start && start->partition == at.partition && start->log_start_offset > at.offset) {
+            wait.offset = at.offset;
+            return is_long ? std::optional(wait) : std::nullopt;
+        }
+    }
+    return std::nullopt;
 }
 
 struct WaitTeller {
@@ -229,6 +345,28 @@ struct WaitTeller {
         return is_foreign || is_secondary ? wait.length().ns / 3 * 2 : wait.length().ns;
     }
 
+    /// Removes the limits and reasons that did not decide how long it took.
+    void simplify(cause::Wait& wait) const {
+        using For = cause::Wait::For;
+        if (wait.reason == For::registration && waits_mostly_for_others(wait)) {
+            std::vector<std::int32_t> roots;
+            collect_faults(wait.because.front(), roots);
+            if (needed_faults.empty() ||
+                std::ranges::find_first_of(roots, needed_faults) != roots.end() ||
+                wait.length() >
+                    core::milliseconds(cause::number_in(wait.value)) + core::seconds(2)) {
+                wait.setting = wait.value = "";
+                if (!roots.empty()) wait.fault = roots.front();
+            }
+        }
+        // The controller has fenced the follower long before it could lag out of the ISR.
+        if (wait.reason == For::follower &&
+            contains(wait.because, For::fencing, &cause::Wait::reason) &&
+            wait.length() < core::milliseconds(cause::number_in(wait.value) / 2))
+            wait.setting = wait.value = "";
+        if (wait.reason == For::no_leader) keep_next_leader(reader, words, wait);
+    }
+
     /// `waits` explain the time from `from` to `to`. `is_main`: that is the stall, its longest
     /// wait, or the longest reason for that.
     void add(std::vector<cause::Wait> waits, core::Instant from, core::Instant to, bool is_main,
@@ -237,17 +375,7 @@ struct WaitTeller {
         constexpr int depth_max = 3;
         std::ranges::stable_sort(waits, std::greater{},
                                  [&](const cause::Wait& one) { return rank_of(one); });
-        for (cause::Wait& wait : waits)
-            if (wait.reason == cause::Wait::For::registration && waits_mostly_for_others(wait))
-                wait.setting = wait.value = "";
-        // The controller has fenced the follower long before it could lag out of the ISR.
-        for (cause::Wait& wait : waits)
-            if (wait.reason == cause::Wait::For::follower &&
-                contains(wait.because, cause::Wait::For::fencing, &cause::Wait::reason) &&
-                wait.length() < core::milliseconds(cause::number_in(wait.value) / 2))
-                wait.setting = wait.value = "";
-        for (cause::Wait& wait : waits)
-            if (wait.reason == cause::Wait::For::no_leader) keep_next_leader(reader, words, wait);
+        for (cause::Wait& wait : waits) simplify(wait);
         std::vector<Message> told;
         for (const cause::Wait& wait : waits) {
             // An ordinary round trip is no wait.
@@ -286,12 +414,16 @@ struct WaitTeller {
                  wait.from <= from || wait.to >= to || !has_own_limits(wait));
             add(wait.because, wait.from, wait.to, is_first, depth + 1);
             // It added no time if a much longer wait held throughout.
-            if (longest.from <= wait.from && wait.to <= longest.to &&
-                longest.gaps < wait.length() / 2 && wait.length().ns * 3 < longest.length().ns * 2)
-                for (std::size_t i = first_fact; i < facts.size(); ++i) {
-                    facts[i].awaited_fault.reset();
-                    facts[i].weight = std::min(facts[i].weight, 2);
-                }
+            const bool is_covered = longest.from <= wait.from && wait.to <= longest.to &&
+                                    longest.gaps < wait.length() / 2 &&
+                                    wait.length().ns * 3 < longest.length().ns * 2;
+            for (Fact& fact : std::span(facts).subspan(first_fact)) {
+                fact.is_side_wait |= depth == 0 && !is_first &&
+                                     (is_covered || (!is_decisive && wait.length() < whole / 4));
+                if (!is_covered) continue;
+                fact.awaited_fault.reset();
+                fact.weight = std::min(fact.weight, 2);
+            }
         }
     }
 
@@ -331,6 +463,7 @@ struct WaitTeller {
             if (const std::string limit = words.setting(wait.who, "request.timeout.ms", "30000");
                 wait.length() >= core::milliseconds(cause::number_in(limit) / 10 * 9))
                 details.push_back("request.timeout.ms=" + limit);
+        if (const auto why = overrun_of(reader, words, wait)) details.push_back(*why);
         if (wait.fault) details.push_back(words.fault(*wait.fault));
         Message message = message_for(wait);
         if (message == Message::wait_first_rebalance &&
@@ -368,71 +501,10 @@ std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, con
 
 std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus& focus,
                                                const Words& words) {
-    if (focus.records.empty()) return std::nullopt;
-    if (focus.consumer.empty()) {
-        Focus first = focus;
-        first.consumer = first_subscriber(focus, words);
-        return first.consumer.empty() ? std::nullopt : wait_until_skipped(reader, first, words);
-    }
-    const Trail trail = follow_records(reader, {focus.records.front()});
-    const Fate& fate = trail.fates.front();
-    const auto is_ours = [&](trace::Name node) {
-        return words.name(node) == focus.consumer || words.group_of(node) == focus.consumer;
-    };
-    const bool may_need_faults = !focus.needed_faults.empty() ||
-                                 (focus.irrelevant_faults.empty() &&
-                                  !words.scenario.faults.empty() && !words.scenario.came.outside);
-    if ((!fate.readable.empty() && !may_need_faults) || fate.writes.empty() ||
-        std::ranges::any_of(fate.polled_by, is_ours))
-        return std::nullopt;
-    const Placement& at = fate.writes.back();
-    cause::Stall wait = wait_for(at, reader.at(fate.first).time, focus, words);
-    // A consumer that starts again without a committed offset skips records however soon it is
-    // back.
-    bool is_late_start = may_need_faults;
-    std::optional<core::Instant> started;
-    core::Instant last_write;  // that became visible
-    core::Offset visible{0};
-    for (Place place = 0; place < reader.size(); ++place) {
-        const trace::Event& event = reader.at(place);
-        wait.to = event.time;
-        if (!started && std::holds_alternative<trace::NodeStarted>(event.payload) &&
-            is_ours(event.node))
-            started = event.time;
-        const bool is_long = wait.length() >= core::seconds(1);
-        // A consumer is not late for a record that is not in the log yet.
-        if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload);
-            batch && batch->role == trace::Role::leader && batch->partition == at.partition &&
-            batch->base_offset <= at.offset)
-            wait.from = event.time;
-        if (const auto* end = std::get_if<trace::HwAdvanced>(&event.payload);
-            end && end->partition == at.partition && end->hw > visible)
-            std::tie(visible, last_write) = std::tie(end->hw, event.time);
-        // The offset was used before, so the consumer was past it before the record was written.
-        if (const auto* poll = std::get_if<trace::RecordPolled>(&event.payload);
-            poll && poll->partition == at.partition && is_ours(event.node) &&
-            poll->offset <= at.offset && at.offset < poll->offset + poll->count)
-            return std::nullopt;
-        // After an offset reset, it no longer matters when the group starts.
-        if (const auto* commit = std::get_if<trace::OffsetsCommitted>(&event.payload);
-            commit && commit->partition == at.partition && commit->offset > at.offset &&
-            words.name(commit->group) == focus.consumer)
-            return is_long ? std::optional(wait) : std::nullopt;
-        const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
-        if (reset && reset->partition == at.partition && is_ours(event.node)) {
-            if (reset->to > at.offset)
-                return is_late_start ? late_start(reader, words, wait, started.value_or(wait.from),
-                                                  last_write, focus)
-                                     : std::nullopt;
-            is_late_start = false;
-        }
-        const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);
-        if (start && start->partition == at.partition && start->log_start_offset > at.offset) {
-            wait.offset = at.offset;
-            return is_long ? std::optional(wait) : std::nullopt;
-        }
-    }
-    return std::nullopt;
+    Focus first = focus;
+    if (first.consumer.empty()) first.consumer = first_subscriber(focus, words);
+    if (first.records.empty() || first.consumer.empty()) return std::nullopt;
+    return wait_of_consumer(reader, first, words);
 }
 
 }  // namespace brokerscope::sim::narrative
