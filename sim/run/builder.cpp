@@ -450,7 +450,14 @@ void set_groups(const scenario::Scenario& scenario, trace::NameTable& names,
         const trace::Name node = names.intern(client.id);
         if (!client.consumer->group().empty())
             history.set_group(node, names.intern(client.consumer->group()));
-        if (!client.consumer->process.given) history.set_only_polls(node);
+        const scenario::Process& process = client.consumer->process;
+        if (!process.given) history.set_only_polls(node);
+        if (!process.fails.empty() && process.rewinds &&
+            process.on_error != scenario::OnError::skip &&
+            process.on_error != scenario::OnError::dead_letter)
+            history.set_keeps_failures(node);
+        if (process.on_error == scenario::OnError::skip && process.emit.empty())
+            history.set_skips_failures(node);
     }
 }
 

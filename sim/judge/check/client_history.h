@@ -161,6 +161,8 @@ struct ScopeState {
         OffsetSet open;
         /// What is committed beyond which open record, until the coordinator's word: by offset.
         std::map<core::Offset, core::Offset> ahead;
+        /// Failed, and skipped by the application.
+        std::set<core::Offset> given_up = {};
         /// Was its position ever at or before this offset, and later set past it? In between, the
         /// scope may have had no position, as when its committed offset has expired.
         bool passed_over(core::Offset offset) const {
@@ -213,6 +215,10 @@ public:
     void set_group(trace::Name node, trace::Name group) { group_of_[node] = group; }
     /// `node` does nothing with what it polls: no record of it waits to be processed.
     void set_only_polls(trace::Name node) { only_polls_.insert(node); }
+    /// `node` does not give up a record that it fails to process, so that record is unfinished.
+    void set_keeps_failures(trace::Name node) { keeps_failures_.insert(node); }
+    /// `node` never retries such a record.
+    void set_skips_failures(trace::Name node) { skips_failures_.insert(node); }
 
     /// `node` will probably send `count` more records. Reserving room for them halves the memory.
     void expect_records(trace::Name node, std::int64_t count) { expected_records_[node] += count; }
@@ -389,7 +395,7 @@ private:
     Coordinators coordinators_;
     bool is_over_ = false;  ///< what clients do while the logs are read out is no part of the run
     std::map<trace::Name, trace::Name> group_of_;
-    std::set<trace::Name> only_polls_;
+    std::set<trace::Name> only_polls_, keeps_failures_, skips_failures_;
     std::map<trace::Name, std::int64_t> expected_records_;
     /// What compaction left of batches, and where they lie.
     struct Left {

@@ -154,10 +154,12 @@ public:
             judge_compacted(*progress);
         if (evidence_.history.is_deleted(partition))
             evidence_.for_each_written(partition, [&](const LogEntry& entry) {
-                if (entry.offset < position_ &&
-                    (was_polled(entry.offset) ||
-                     (progress != nullptr && (was_read_past(*progress, entry.offset) ||
-                                              was_skipped_at_start(*progress, entry.offset)))))
+                // The deletion takes the position away from a group that has not committed it.
+                if (progress != nullptr &&
+                    (was_skipped_at_start(*progress, entry.offset) ||
+                     progress->given_up.contains(entry.offset) ||
+                     (entry.offset < position_ &&
+                      (was_polled(entry.offset) || was_read_past(*progress, entry.offset)))))
                     judge_passed(entry, Witness::Removed::no);
                 note_unconsumed(entry, Why::deleted_unconsumed);
             });
@@ -347,8 +349,11 @@ private:
             if (!scope_.rule.processes) add_gap(Check::lost_effect, Why::only_polls);
         }
         if (!scope_.rule.processes || !is_ours(Check::lost_effect)) return;
+        const auto* progress = progress_of(scope_, partition_);
+        const bool is_given_up = progress != nullptr && progress->given_up.contains(entry.offset);
         // No consumer can come back to a deleted record that a reset has moved it past.
-        if (entry.offset >= settled_ && !was_skipped && removed != Witness::Removed::by_retention)
+        if (entry.offset >= settled_ && !was_skipped && !is_given_up &&
+            removed != Witness::Removed::by_retention)
             return note_unconsumed(entry, Why::unconsumed);
         const RecordSlot record = evidence_.history.origin(entry.record);
         if (!record || !effects_.mark(record)) return;
