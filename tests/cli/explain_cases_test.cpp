@@ -325,7 +325,8 @@ TEST_F(Explain, FollowsASendToItsRealEnd) {
                  {"A batch of that transaction, for"});
     expect_facts(sample("extra-records-only-renumber.yaml"), {"became the leader without"},
                  {"This case comes from"});
-    expect_facts(sample("skip-before-the-blamed-crash.yaml"), {"It also happens without faults"},
+    expect_facts(sample("skip-before-the-blamed-crash.yaml"),
+                 {"billing crashed; the group had been", "also occur without faults"},
                  {"it came from"});
 }
 

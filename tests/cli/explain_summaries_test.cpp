@@ -145,5 +145,77 @@ TEST_F(Explain, one_request_in_flight_is_no_guarantee_against_an_abandoned_one) 
                  {"had given up on was written late"});
 }
 
+TEST_F(Explain, tells_the_step_that_ended_a_transaction) {
+    expect_facts(opening_of(sample("crash-leaves-a-transaction-to-time-out.yaml")),
+                 {"pipeline-1 crashed"}, {"was down"});
+    expect_facts(opening_of(sample("rejected-long-after-the-abort.yaml")), {"had not asked"},
+                 {"broker-1 rejected"});
+    expect_facts(opening_of(sample("producer-fences-itself.yaml")), {"asked for a new epoch"});
+    expect_facts(opening_of(sample("second-owner-does-not-rewind.yaml")), {"pipeline-2 aborted"},
+                 {"pipeline-1"});
+    expect_facts(opening_of(sample("output-times-out-before-the-reset.yaml")),
+                 {"Transaction 1 of pipeline failed"});
+}
+
+TEST_F(Explain, finds_a_reason_behind_another) {
+    expect_facts(opening_of(sample("behind-an-oversized-batch.yaml")), {"earlier batch"});
+    expect_facts(opening_of(sample("parked-behind-a-slow-link.yaml")), {"kept failing"});
+    expect_facts(opening_of(sample("two-followers-then-a-small-isr.yaml")),
+                 {"min.insync.replicas=2"});
+    expect_facts(opening_of(sample("no-position-and-stale-metadata.yaml")), {"had not learned"});
+    expect_facts(opening_of(sample("shutdown-elects-a-lagging-replica.yaml")),
+                 {"shutdown of broker-2"});
+    expect_facts(opening_of(sample("crash-before-the-first-commit.yaml")),
+                 {"main cause is fault 2"});
+    expect_facts(opening_of(sample("written-before-the-first-rebalance.yaml")),
+                 {"auto.offset.reset=latest"}, {"first rebalance of"});
+}
+
+TEST_F(Explain, a_log_check_is_not_measured_in_an_excerpt) {
+    expect_facts(opening_of(sample("duplicate-in-a-long-run.yaml")), {"on.restart: next"},
+                 {"reruns cover only"});
+}
+
+TEST_F(Explain, prefers_a_reason_to_its_consequence) {
+    expect_facts(opening_of(sample("slow-poll-then-a-failed-commit.yaml")),
+                 {"exceeded max.poll.interval.ms"});
+    expect_facts(opening_of(sample("slow-poll-forgets-the-position.yaml")),
+                 {"exceeded max.poll.interval.ms"});
+    expect_facts(opening_of(sample("stop-after-both-attempts.yaml")), {"retried shop/2"},
+                 {"shut down"});
+    expect_facts(opening_of(sample("last-commit-is-slow.yaml")), {"no running member"});
+    expect_facts(opening_of(sample("late-heartbeat-delays-the-assignment.yaml")),
+                 {"high watermark"});
+    expect_facts(opening_of(sample("former-leader-is-cut-off.yaml")),
+                 {"traffic between broker-1 and broker-3"});
+    expect_facts(opening_of(sample("replaced-before-it-registers.yaml")),
+                 {"had not fenced broker-1"}, {"registered and"});
+    expect_facts(opening_of(sample("earlier-crash-starts-the-stall.yaml")), {"fault 3"});
+    expect_facts(opening_of(sample("another-owner-pauses.yaml")), {"which was billing-2"});
+}
+
+TEST_F(Explain, a_stall_of_another_instance_is_no_fix) {
+    expect_facts(opening_of(sample("marker-stalls-every-instance.yaml")),
+                 {"No change that was tried"});
+}
+
+TEST_F(Explain, says_why_two_members_had_one_record) {
+    expect_facts(opening_of(sample("busy-during-a-rejoin.yaml")), {"sends no heartbeats"});
+    expect_facts(opening_of(sample("new-instance-rescans.yaml")), {"rescan: true"}, {"fault 0"});
+    expect_facts(opening_of(sample("prefetched-before-a-pause.yaml")), {"session had timed out"});
+    expect_facts(opening_of(sample("crash-among-other-duplicates.yaml")), {"pipeline-1 crashed"});
+}
+
+TEST_F(Explain, names_the_first_obstacle_on_the_way) {
+    expect_facts(opening_of(sample("isolated-through-an-election.yaml")),
+                 {"could not reach any broker"}, {"new leader"});
+    expect_facts(opening_of(sample("bootstrap-connections-hang.yaml")), {"trying to connect"},
+                 {"no coordinator"});
+    expect_facts(opening_of(sample("cut-then-power-loss-without-acks.yaml")),
+                 {"fault 0", "fault 1"});
+    expect_facts(opening_of(sample("shutdown-aborts-first.yaml")), {"asked to abort"},
+                 {"scenario tells"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

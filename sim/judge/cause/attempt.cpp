@@ -106,14 +106,20 @@ void judge_guarantee(const Harm& harm, const CheckRow& row, const scenario::Scen
 }
 
 /// The records wait just as long, only somewhere else.
-bool moves_stall(const Harm& harm, const Outcome& before, const Outcome& after) {
+bool moves_stall(const Harm& harm, const scenario::Scenario& changed, const Outcome& before,
+                 const Outcome& after) {
+    const auto is_sibling = [&](const Stall& stall) {
+        const scenario::Client *own = changed.client(harm.who), *other = changed.client(stall.name);
+        return own != nullptr && other != nullptr && own->family == other->family;
+    };
     const bool reads = harm.stall && (harm.stall->subject == Stall::Subject::group ||
                                       harm.stall->subject == Stall::Subject::consumer);
     return harm.stall && std::ranges::any_of(after.stalls, [&](const Stall& stall) {
                return (stall.partition == harm.stall->partition ||
                        (reads && stall.subject == Stall::Subject::producer)) &&
                       stall.length().ns * 2 > harm.amount &&
-                      (value_of(harm_of(stall), before) * 2 < stall.length().ns ||
+                      (is_sibling(stall) ||
+                       value_of(harm_of(stall), before) * 2 < stall.length().ns ||
                        (reads && stall.subject == Stall::Subject::partition));
            });
 }
@@ -291,7 +297,7 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
     }
     const bool is_excerpt = before.report.verdict == RunVerdict::incomplete &&
                             after.report.verdict == RunVerdict::incomplete;
-    if (left * 2 > harm.amount || moves_stall(harm, before, after)) return attempt;
+    if (left * 2 > harm.amount || moves_stall(harm, changed, before, after)) return attempt;
     const auto row = std::ranges::find(after.report.checks, harm.name, &CheckRow::name);
     const bool has_row = harm.kind == Harm::Kind::check && row != after.report.checks.end();
     // No violations in a log that can no longer be read prove nothing.

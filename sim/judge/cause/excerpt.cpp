@@ -18,9 +18,9 @@ std::uint64_t weight_of(const Report& report) {
 
 /// The event at which a violation first shows.
 std::optional<trace::EventId> first_violation(const Harm& harm, const Report& report) {
-    // Only the final read decides whether a record is lost.
-    if (harm.kind == Harm::Kind::check && !harm.name.starts_with("lost-") && harm.example &&
-        harm.example->event)
+    // Only the final read decides whether a record is lost, and what is in a log.
+    if (harm.kind == Harm::Kind::check && !harm.name.starts_with("lost-") &&
+        !harm.name.ends_with("-log") && harm.example && harm.example->event)
         return trace::EventId{*harm.example->event};
     for (const InvariantRow& row : report.invariants)
         if (harm.kind == Harm::Kind::invariant && row.name == harm.name && row.first)

@@ -109,6 +109,15 @@ private:
                    ? Waits{}
                    : Waits{commit};
     }
+    /// The first leader that a client knows has no event, but its correction has.
+    Waits of_unknown_leader(trace::Name consumer) {
+        const auto& news = now_.leaders_learned[consumer];
+        const auto next = news.upper_bound(time_);
+        if (next == news.end() || next->second != now_.log(partition_).leader) return {};
+        Wait stale = wait(For::stale_metadata, consumer, "");
+        stale.partition = stall_.partition;
+        return {stale};
+    }
     Waits of_consumer(trace::Name consumer) {
         Waits found = of_process(subject_, consumer);
         if (found.empty()) found = of_own_disk(consumer);
@@ -117,7 +126,10 @@ private:
         // Retries of one record block the thread for all partitions.
         if (const scenario::Client* client = scenario_.client(text(consumer));
             found.empty() && !now_.node(consumer).failing.empty() && client != nullptr &&
-            client->consumer && client->consumer->process.on_error == scenario::OnError::retry)
+            client->consumer &&
+            (client->consumer->process.on_error == scenario::OnError::retry ||
+             (now_.node(consumer).failing.contains(partition_) &&
+              of_partition(consumer, partition_, false).empty())))
             return of_work(subject_, consumer);
         const auto& cursors = now_.node(consumer).cursors;
         const auto cursor = cursors.find(partition_);
@@ -132,7 +144,8 @@ private:
         if (cursor == cursors.end() && awaits(consumer, core::ApiKey::list_offsets))
             for (const Situation::Request& request : now_.node(consumer).unanswered)
                 if (Waits held = of_link(consumer, request.message.to, core::ApiKey::list_offsets);
-                    !held.empty() && !held.front().request.empty() && !held.front().is_lost &&
+                    !held.empty() && !held.front().request.empty() &&
+                    (!held.front().is_lost || !now_.node(consumer).jobs.empty()) &&
                     request.message.api == core::ApiKey::list_offsets)
                     return held;
         found = of_requests(consumer, core::ApiKey::fetch, false);
@@ -153,6 +166,9 @@ private:
             found = of_connection(consumer);
         if (found.empty()) found = of_work(subject_, consumer);
         if (found.empty()) found = of_consumer_response(consumer);
+        if (cursor == cursors.end() && (found.empty() || (found.front().reason == For::response &&
+                                                          found.front().because.empty())))
+            append(found, of_unknown_leader(consumer));
         if (found.empty()) found = of_stable_offset(consumer);
         // ListOffsets fails until a new leader's high watermark has caught up (KIP-207).
         if (found.empty() && cursor == cursors.end()) found = of_followers(partition_);
@@ -254,7 +270,10 @@ private:
             if (!client.consumer || client.consumer->group() != stall_.name) continue;
             const trace::Name name = now_.name(client.id);
             const Situation::Node& node = now_.node(name);
-            if (now_.is_closing(name) && awaits(name, core::ApiKey::leave_group)) continue;
+            if (now_.is_closing(name) &&
+                (awaits(name, core::ApiKey::leave_group) ||
+                 (awaits(name, core::ApiKey::offset_commit) && node.jobs.empty() && !node.paused)))
+                continue;
             if (node.runs && !node.stopped_by && !node.paused) return {};
             if (node.paused) append(paused, of_process(subject_, name));
             if (node.incarnation > 0) append(nobody.because, of_process(subject_, name));
@@ -344,7 +363,10 @@ private:
             return found;
         // Its attempt to connect can outlast the outage of the coordinator.
         found = group.members.empty() || !has_coordinator ? of_member_connections() : Waits{};
-        if (!has_coordinator) found.push_back(std::move(unavailable));
+        // The offsets topic is created only when a member gets through to ask for it.
+        const bool is_unasked =
+            !found.empty() && now_.log(now_.offsets_partition(stall_.name)).replicas.empty();
+        if (!has_coordinator && !is_unasked) found.push_back(std::move(unavailable));
         if (!found.empty()) return found;
         if (found = of_fenced_member(group); !found.empty()) return found;
         if (group.rebalancing != trace::no_event) return of_rebalance(group, coordinator);

@@ -135,7 +135,8 @@ Waits RequestObstacles::of_group_write(const trace::Message& request) {
         in_force(core::ConfigRole::consumer, consumer_settings(request.from), "group.id"));
     if (std::ranges::count(writes, request.api) == 0 || now_.log(offsets).leader != request.to)
         return {};
-    return of_followers(offsets);
+    Waits found = of_followers(offsets);
+    return found.empty() ? of_high_watermark(request.to, offsets) : found;
 }
 
 Waits RequestObstacles::of_response(trace::Name client, core::ConfigRole role,
@@ -158,8 +159,14 @@ Waits RequestObstacles::of_response(trace::Name client, core::ConfigRole role,
         // Once a restart has lost the request, nothing else is a reason.
         if (request.incarnation == now_.node(message.to).incarnation)
             response.because = of_peer(client, message.to, message.api);
-        if (response.because.empty() && message.api == core::ApiKey::produce)
+        if (response.because.empty() && message.api == core::ApiKey::produce) {
             response.because = of_metadata(message.to, partition_);
+            // A former leader holds the request because it waits for a follower.
+            for (const trace::Name replica : now_.log(partition_).replicas)
+                if (!response.because.empty() && replica != message.to &&
+                    replica != now_.controller())
+                    append(response.because, of_link(message.to, replica, core::ApiKey::fetch));
+        }
         if (response.because.empty()) response.because = of_group_write(message);
         if (response.because.empty() && message.api != core::ApiKey::fetch)
             response.because = of_link(message.to, now_.controller());
@@ -305,6 +312,13 @@ Waits RequestObstacles::of_producer(trace::Name producer) {
     if (now_.node(producer).paused && !now_.log(partition_).replicas.empty())
         append(found, of_partition(producer, partition_, false));
     if (found.empty()) found = of_own_disk(producer);
+    // What an isolated producer knows or tries does not matter, but an outage would hold it too.
+    if (const Situation::Obstacle* cut = now_.isolation(producer);
+        cut != nullptr && found.empty()) {
+        found = {wait(For::network, producer, "", cut->mark)};
+        if (!now_.log(partition_).replicas.empty())
+            append(found, of_partition(producer, partition_, false));
+    }
     if (!found.empty()) return found;
     const scenario::Client* client = scenario_.client(text(producer));
     const scenario::Settings& settings = producer_settings(producer);

@@ -120,6 +120,8 @@ public:
     std::map<trace::Name, std::map<core::Instant, core::Instant>> syncing;
     /// Likewise, the clients that join the group that waits.
     std::map<core::Instant, trace::Name> joins;
+    /// Likewise, by client: when it learns of which leader for the partition of the stall.
+    std::map<trace::Name, std::map<core::Instant, trace::Name>> leaders_learned;
 
     /// How each process ended, by node and incarnation.
     std::map<std::pair<trace::Name, std::int32_t>, Mark> ends;
@@ -132,6 +134,7 @@ public:
 
     const trace::NameTable& names() const { return names_; }
     trace::Name name(std::string_view text) { return names_.intern(text); }
+    trace::Name broker(std::int32_t id);
     const Node& node(trace::Name name) { return nodes_[name]; }
     const Log& log(trace::Partition partition) { return logs_[partition]; }
     const Group& group(trace::Name name) { return groups_[name]; }
@@ -174,7 +177,7 @@ private:
     void end_join_phase(trace::Name client);
     void end_process(const trace::Event& event);
     Mark mark_of(const trace::Event& event) const;
-    trace::Name broker(std::int32_t id);
+
     void set_isr(const trace::Event& event, trace::Partition partition,
                  const trace::BrokerList& isr);
 

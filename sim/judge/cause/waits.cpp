@@ -124,6 +124,19 @@ void find_joins(TraceReader& reader, const Stall& stall, Situation& situation) {
     }
 }
 
+void find_learned_leaders(TraceReader& reader, const Stall& stall, Situation& situation) {
+    for (std::size_t place = reader.lower_bound(stall.from); place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        if (event.time > stall.to) break;
+        const auto* news = std::get_if<trace::LeaderLearned>(&event.payload);
+        if (news != nullptr &&
+            stall.partition == std::string(reader.names().text(news->partition.topic)) + '/' +
+                                   std::to_string(news->partition.index))
+            situation.leaders_learned[event.node][event.time] =
+                situation.broker(news->leader.value);
+    }
+}
+
 /// The events of one input all have its time, except for messages, which leave after its fsyncs.
 void find_syncs(TraceReader& reader, const Stall& stall, Situation& situation) {
     std::map<trace::Name, std::pair<trace::EventId, core::Instant>> last_rows;
@@ -151,6 +164,7 @@ std::vector<Wait> find_waits(TraceReader& reader, const scenario::Scenario& scen
     find_failed_attempts(reader, stall, situation);
     find_syncs(reader, stall, situation);
     find_joins(reader, stall, situation);
+    find_learned_leaders(reader, stall, situation);
     const auto obstacles_at = obstacles_of(stall, situation, scenario);
     const core::Duration shortest = stall.length() / 50;
     const core::Duration gap_max = stall.length() / 2;

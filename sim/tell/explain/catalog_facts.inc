@@ -67,6 +67,11 @@ MESSAGE(fact_split_in_vain,
     "Splitting did not get the batch below max.message.bytes={limit}, and the producer kept "
     "trying{size}",
     "拆分没能让批次小于 max.message.bytes={limit}，生产者不断重试{size}")
+MESSAGE(fact_behind_oversized,
+    "An earlier batch for {partition} exceeded max.message.bytes, and {node} kept splitting "
+    "and retrying it ahead of {record}",
+    "{partition} 的一个更早的批次超过了 max.message.bytes，{node} 不断拆分并重试它，{record} 只"
+    "能排在后面")
 MESSAGE(fact_backlog,
     "When {node} sent {record}, {ahead} of its earlier records for {partition} had no result yet",
     "{node} 发送 {record} 时，它发往 {partition} 的消息还有 {ahead} 条没有结果")
@@ -122,6 +127,14 @@ MESSAGE(fact_silent_in_fsyncs,
     "{client} sent no heartbeats while it waited for the fsyncs of its database, so its "
     "session timed out (a real client has a thread for heartbeats)",
     "{client} 在等待数据库 fsync 期间没有发送心跳，会话因此超时（真实客户端有专门的心跳线程）")
+MESSAGE(fact_rescanned,
+    "{node} never polled {record}, but found it unfinished in the database and processed it "
+    "(rescan: true)",
+    "{node} 从未拉取 {record}，而是在数据库里发现它尚未完成，于是处理了它（rescan: true）")
+MESSAGE(fact_busy_in_rejoin,
+    "{client} kept processing records in the middle of a rejoin, when it sends no heartbeats, "
+    "until its session expired",
+    "{client} 在重新加入消费组的中途一直处理消息，这期间不发心跳，直到会话过期")
 MESSAGE(fact_polled_after_leaving,
     "{node} had exceeded max.poll.interval.ms, and polled {record} on its old assignment "
     "before it rejoined the group",
@@ -583,6 +596,9 @@ MESSAGE(wait_paused, "{whom} was paused for {length}{details}", "{whom} 暂停�
 MESSAGE(wait_network,
     "Traffic between {who} and {whom} was blocked or delayed for {length}{details}",
     "{who} 与 {whom} 之间的通信有 {length} 被阻断或延迟{details}")
+MESSAGE(wait_isolated,
+    "{who} could not reach any broker for {length}{details}",
+    "{who} 有 {length} 连不上任何 broker{details}")
 MESSAGE(wait_network_for_api,
     "{request} traffic between {who} and {whom} was dropped or delayed for {length}{details}",
     "{who} 与 {whom} 之间的 {request} 报文有 {length} 被丢弃或延迟{details}")

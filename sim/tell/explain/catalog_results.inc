@@ -211,6 +211,9 @@ MESSAGE(summary_some_faults_and_facts,
 MESSAGE(summary_more_with_faults,
     "It also happens without faults, but more often with {faults}; in this case, {facts}",
     "没有故障时也会出现，但有{faults}时更多；在这一例中，{facts}")
+MESSAGE(summary_others_without_faults,
+    "Some such cases occur without faults, and more with {faults}; in this case, {facts}",
+    "没有故障时也有一些这样的情况，有{faults}时更多；这一次，{facts}")
 MESSAGE(summary_similar_with_faults,
     "In this case, {facts}. For harm of this kind, {faults} would be enough",
     "这一次，{facts}。只要有{faults}，就会出现这类问题")
@@ -679,6 +682,9 @@ MESSAGE(word_with_either,
 MESSAGE(word_with_others,
     "{faults}, with {others} contributing directly or through timing",
     "{faults}，{others}也直接或通过改变时序起了作用")
+MESSAGE(word_victim,
+    ", which was {who},",
+    "（即 {who}）")
 MESSAGE(word_in_rebalance,
     "in the rebalance after {client} joined",
     "在 {client} 加入后的再均衡中")

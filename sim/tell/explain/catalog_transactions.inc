@@ -92,6 +92,10 @@ MESSAGE(fact_producer_fenced,
     "{owner} (epoch {own_epoch}) and aborted its transaction {number}",
     "{client} 上的新生产者初始化了 transactional.id {id}，从而隔离了 {owner} 上的生产者（epoch "
     "{own_epoch}）并中止了它的事务 {number}")
+MESSAGE(fact_fenced_itself,
+    "{client} asked for a new epoch while its coordinator still had its transaction open, so "
+    "the coordinator aborted that and fenced the old epoch",
+    "{client} 请求新的 epoch 时，协调者上它的事务仍未结束，于是协调者中止该事务并隔离了旧 epoch")
 MESSAGE(fact_young_at_end,
     "Transaction {number} of {owner} had been open for only about {length} when the run ended",
     "运行结束时，{owner} 的事务 {number} 才开始了约 {length}")

@@ -152,6 +152,21 @@ bool Experiments::needs_no_fault() const {
     return needed_.tested ? needed_.sufficient.empty() : findings_.survey.firings.empty();
 }
 
+/// `, which was billing-2,` for the node that a role stood for.
+std::string Experiments::victim_of(trace::EventId fired) const {
+    TraceReader& reader = findings_.what.reader;
+    const std::size_t first = reader.lower_bound(fired);
+    const core::Instant time = reader.at(first).time;
+    for (std::size_t place = first; place < reader.size() && reader.at(place).time == time;
+         ++place) {
+        const trace::Event& event = reader.at(place);
+        const scenario::Client* client = words_.scenario.client(words_.name(event.node));
+        if (event.cause == fired && client != nullptr && client->id != client->family)
+            return words_.say(Message::word_victim, {{"who", client->id}});
+    }
+    return {};
+}
+
 std::string Experiments::describe(std::int32_t fault) const {
     const auto found = findings_.survey.firings.find(fault);
     if (found == findings_.survey.firings.end()) return {};
@@ -166,6 +181,8 @@ std::string Experiments::describe(std::int32_t fault) const {
     const bool is_armed = spec != nullptr && (scenario::name_of(spec->action) == "crash-at" ||
                                               scenario::name_of(spec->action) == "disk.error");
     const Message once = is_armed ? Message::word_armed : Message::word_fired_once;
+    if (firings.count == 1 && actions.size() == 1 && actions.front().contains("owner("))
+        actions.front() += victim_of(firings.first);
     return words_.say(firings.count == 1 ? once : Message::word_fired_often,
                       {{"what", words_.list(actions)},
                        {"count", firings.count},
@@ -185,7 +202,7 @@ std::vector<std::int32_t> Experiments::blamed() const {
     for (const cause::FaultRole& one : needed_.faults)
         if (contains(needed_.sufficient, one.fault) &&
             (one.role == FaultRole::needed || one.role == FaultRole::contributes ||
-             contains(involved_, one.fault)))
+             contains(involved_, one.fault) || hands_over_leadership(one.fault)))
             known.push_back(one.fault);
     const bool has_result =
         contains(needed_.faults, FaultRole::needed, &cause::FaultRole::role) ||
@@ -220,11 +237,17 @@ std::string Experiments::main_faults() const {
     // The reruns have not shown that each of them matters.
     const auto is_guess = [&](const cause::FaultRole& one) {
         return contains(first, one.fault) && one.role == FaultRole::untested &&
-               !contains(involved_, one.fault);
+               !contains(involved_, one.fault) && !hands_over_leadership(one.fault);
     };
     if (!needed_.is_minimal && first.size() > 1 && std::ranges::any_of(needed_.faults, is_guess))
         return words_.say(Message::word_one_or_more, {{"faults", described(blamed())}});
-    if (common.empty() || first.size() != 1 || second.size() != 1 || is_alternative_idle_)
+    // Two unlike faults that each lift a stall over the threshold do not replace each other.
+    const auto action_of = [&](std::int32_t fault) {
+        const scenario::Fault* spec = words_.scenario.fault(fault);
+        return spec == nullptr ? std::string_view() : scenario::name_of(spec->action);
+    };
+    if (common.empty() || first.size() != 1 || second.size() != 1 || is_alternative_idle_ ||
+        (harm_.stall && action_of(first.front()) != action_of(second.front())))
         return described_as_cause(blamed());
     return words_.say(Message::word_with_either, {{"faults", described(common)},
                                                   {"first", described(first)},
@@ -252,6 +275,16 @@ std::string Experiments::acting_faults() const {
     return faults.empty() ? std::string() : described_as_cause(faults);
 }
 
+/// Whether it had fired when the stall started, and none of the blamed faults had.
+bool Experiments::starts_the_stall(std::int32_t fault) const {
+    const auto is_early = [&](std::int32_t one) {
+        const auto fired = findings_.survey.firings.find(one);
+        return harm_.stall && fired != findings_.survey.firings.end() &&
+               fired->second.time <= harm_.stall->from + core::seconds(1);
+    };
+    return is_early(fault) && std::ranges::none_of(blamed(), is_early);
+}
+
 std::vector<std::int32_t> Experiments::acting() const {
     if (needed_.example_needs_no_fault) return {};
     const std::vector<std::int32_t> main = own().empty() ? blamed() : own();
@@ -274,8 +307,8 @@ std::vector<std::int32_t> Experiments::acting() const {
     for (const cause::FaultRole& one : needed_.faults) {
         // It lasted during the wait, but a rerun without it has the same case.
         if (is_cause_awaited && (!harm_.stall || one.fault != awaited_.front()) &&
-            one.role == FaultRole::irrelevant && one.without && !one.spares_example &&
-            !contains(main, one.fault))
+            !starts_the_stall(one.fault) && one.role == FaultRole::irrelevant && one.without &&
+            !one.spares_example && !contains(main, one.fault))
             continue;
         const bool matters = !harm_.stall || one.role == FaultRole::needed ||
                              one.role == FaultRole::contributes || one.spares_example ||
@@ -295,6 +328,7 @@ bool Experiments::is_partial() const {
 
 bool Experiments::names(std::int32_t fault) const {
     return contains(blamed(), fault) || contains(own(), fault) ||
+           (needs_no_fault() && needed_.example_differs && contains(involved_, fault)) ||
            (contains(awaited_, fault) && !needed_.example_needs_no_fault &&
             (!needs_no_fault() || needed_.example_differs));
 }

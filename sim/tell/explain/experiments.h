@@ -73,6 +73,9 @@ private:
     std::string described_as_cause(std::vector<std::int32_t> faults) const;
     std::vector<std::int32_t> acting() const;
     bool is_shown(std::int32_t fault) const;
+    bool starts_the_stall(std::int32_t fault) const;
+    std::string victim_of(trace::EventId fired) const;
+    bool hands_over_leadership(std::int32_t fault) const;
     bool shares_a_node(std::int32_t fault) const;
     std::string fault_list(const std::vector<std::int32_t>& faults) const;
     std::string side_effects(const cause::Attempt& attempt) const;

@@ -17,7 +17,8 @@ void Experiments::confirm(const std::vector<Fact>& facts) {
     if (!needed_.tested || !needed_.is_minimal || named.empty() || has_amplifiers_ ||
         !incidental_.faults.empty() || (!needed_.example && !harm_.stall) ||
         needed_.example_needs_no_fault ||
-        named == needed_.example_faults.value_or(needed_.sufficient))
+        (named == needed_.example_faults.value_or(needed_.sufficient) &&
+         harm_.name != Check::dup_log))
         return;
     cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
                    excerpt_ ? excerpt_->outcome : findings_.outcome,
@@ -51,9 +52,27 @@ bool Experiments::is_shown(std::int32_t fault) const {
         return told_.contains(Message::fact_topic_deleted) ||
                told_.contains(Message::fact_topic_recreated) ||
                told_.contains(Message::fact_log_deleted);
+    if (action == scenario::Reassign::word)
+        return told_.contains(Message::fact_replica_removed) ||
+               told_.contains(Message::fact_leader_lacks);
+    if (hands_over_leadership(fault)) return true;
     if (action == scenario::Elect::word) return !is_of_consumer();
-    if (harm_.name == Check::lost_acked) return one->spares_example || !one->without;
-    return one->role == cause::FaultRole::Role::needed && shares_a_node(fault);
+    if (harm_.name == Check::lost_acked)
+        return !one->without ||
+               (one->spares_example && one->without != value_before() &&
+                std::ranges::none_of(words_.scenario.clients, [&](const scenario::Client& client) {
+                    return describe(fault).contains(client.id) && !facts_text_.contains(client.id);
+                }));
+    return (one->role == cause::FaultRole::Role::needed ||
+            (harm_.stall && told_.contains(Message::wait_connection))) &&
+           shares_a_node(fault);
+}
+
+/// A controlled shutdown moves the leadership before the broker stops, so no fact cites it.
+bool Experiments::hands_over_leadership(std::int32_t fault) const {
+    const scenario::Fault* spec = words_.scenario.fault(fault);
+    return spec != nullptr && scenario::name_of(spec->action) == scenario::Shutdown::word &&
+           told_.contains(Message::fact_leader_lacks) && !is_late(fault) && shares_a_node(fault);
 }
 
 /// Whether the facts mention a node that the fault has hit.

@@ -205,9 +205,18 @@ std::string Experiments::best_fix() const {
     const bool is_lucky = harm_.name == Check::lost_acked && !best->guaranteed &&
                           rest.settings.empty() &&
                           contains(best->change.settings, "acks", &cause::Setting::key);
-    const bool may_be_chance = (harm_.stall || is_lucky) && best->side_effects.empty() &&
-                               !blamed().empty() && !best->change.variant &&
-                               !is_in_facts(best->change);
+    // These change who owns a partition or when a record arrives, but not how it is committed.
+    constexpr std::string_view shuffles[] = {"partition.assignment.strategy", "group.instance.id",
+                                             "max.in.flight.requests.per.connection",
+                                             "enable.idempotence"};
+    const bool moves_the_record =
+        !best->guaranteed && rest.settings.empty() &&
+        (told_.contains(Message::fact_moved_back) || told_.contains(Message::fact_emitted_again)) &&
+        std::ranges::any_of(best->change.settings,
+                            [&](const cause::Setting& one) { return contains(shuffles, one.key); });
+    const bool may_be_chance = (harm_.stall || is_lucky || moves_the_record) &&
+                               best->side_effects.empty() && !blamed().empty() &&
+                               !best->change.variant && !is_in_facts(best->change);
     const std::string effects = drawbacks(*best);
     Message message = effects.empty() ? Message::summary_fix : Message::summary_fix_but;
     if (effects.empty() && !rest.settings.empty()) message = Message::summary_fix_and_guarantee;

@@ -135,7 +135,13 @@ bool Experiments::prefer_acting_set() {
     const auto fit = [&](const std::vector<std::int32_t>& faults,
                          const std::vector<std::int32_t>& others) {
         return std::tuple(
-            std::ranges::none_of(faults, [&](std::int32_t fault) { return is_late(fault); }),
+            std::ranges::none_of(faults,
+                                 [&](std::int32_t fault) {
+                                     return is_late(fault) ||
+                                            findings_.what.report.faults
+                                                .at(static_cast<std::size_t>(fault))
+                                                .vacuous();
+                                 }),
             std::ranges::any_of(faults,
                                 [&](std::int32_t fault) {
                                     return (contains(involved_, fault) || is_election(fault)) &&
@@ -225,7 +231,14 @@ bool Experiments::drop_amplifiers(cause::Lab& lab) {
     }
     cause::Harm any = excerpt_ ? excerpt_->harm : harm_;
     any.example.reset();
-    any.amount = 1;
+    // Without a cut, a leader takes only its last few records with it.
+    const auto is_dropped_cut = [&](std::int32_t fault) {
+        const scenario::Fault* spec = words_.scenario.fault(fault);
+        return !contains(core, fault) && spec != nullptr &&
+               scenario::name_of(spec->action) == "cut";
+    };
+    if (harm_.name != Check::lost_acked || std::ranges::none_of(all, is_dropped_cut))
+        any.amount = 1;
     if (harm_.stall || harm_.kind == cause::Harm::Kind::figure || !has_evident_cause ||
         core.empty() || core == all || !cause::faults_suffice(lab, any, core))
         return false;
@@ -322,7 +335,8 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
     for (const cause::FaultRole& one : needed_.faults)
         if (const scenario::Fault* spec = words_.scenario.fault(one.fault);
             spec != nullptr &&
-            (one.role == FaultRole::needed || one.role == FaultRole::contributes) &&
+            (one.role == FaultRole::needed || one.role == FaultRole::contributes ||
+             one.role == FaultRole::redundant || one.spares_example) &&
             told_.contains(Message::wait_stale_metadata) &&
             scenario::name_of(spec->action) == scenario::Elect::word)
             involved_.push_back(one.fault);

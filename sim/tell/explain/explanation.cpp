@@ -44,7 +44,7 @@ std::vector<Fact> weightiest(const std::vector<Fact>& facts, std::size_t count,
 
 /// Two facts, or three if they are all decisive and still make a readable sentence.
 std::vector<Fact> for_summary(std::vector<Fact> facts) {
-    constexpr std::size_t length_max = 340;
+    constexpr std::size_t length_max = 400;
     if (!std::ranges::all_of(facts, &Fact::is_side_wait))
         std::erase_if(facts, [](const Fact& fact) { return fact.is_side_wait; });
     std::vector<Fact> three = weightiest(facts, 3, 3);
@@ -189,7 +189,8 @@ std::vector<Fact> Explainer::with_waits(const Subject& subject, std::vector<Fact
     std::vector<Fact> facts = slice_.facts;
     // Trouble on a broker explains a stall only if something waited for a fault.
     if (subject.focus.records.empty() && !waits.empty() &&
-        std::ranges::all_of(waits, [](const Fact& wait) { return wait.roots.empty(); }) &&
+        std::ranges::all_of(
+            waits, [](const Fact& wait) { return wait.roots.empty() || wait.is_side_wait; }) &&
         !subject.focus.consumer.empty())
         std::erase_if(facts, is_broker_trouble);
     // A record that had its result is sent again after a restart however long it had waited.
@@ -398,9 +399,10 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
                                                      {"facts", in_one_sentence(facts, true)}});
     else if (experiments.needs_no_fault() && needed.example_differs && !facts.empty())
         add_to_summary(Message::summary_similar_without_faults, cause);
-    else if (!facts.empty() &&
-             (needed.example_needs_no_fault ||
-              (harm.name == Check::write_cycle && needed.without_any > 0 && !faults.empty())))
+    else if (!facts.empty() && (needed.example_needs_no_fault ||
+                                ((harm.name == Check::write_cycle ||
+                                  (harm.name == Check::dirty_read && experiments.is_indirect())) &&
+                                 needed.without_any > 0 && !faults.empty())))
         add_to_summary(Message::summary_more_with_faults, cause);
     else if (!facts.empty() && !faults.empty() && needed.example_differs)
         add_to_summary(
@@ -420,9 +422,9 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
     else if (!faults.empty() && !facts.empty() &&
              (contains(check_names, made_.check) || made_.check == "failed") &&
              needed.without_any > 0)
-        add_to_summary(
-            experiments.is_indirect() ? Message::summary_more_with_faults : Message::summary_mainly,
-            cause);
+        add_to_summary(experiments.is_indirect() ? Message::summary_others_without_faults
+                                                 : Message::summary_mainly,
+                       cause);
     else if (is_unread(harm) && !faults.empty() && !facts.empty() &&
              !contains(needed.faults, cause::FaultRole::Role::needed, &cause::FaultRole::role) &&
              contains(needed.faults, cause::FaultRole::Role::contributes, &cause::FaultRole::role))

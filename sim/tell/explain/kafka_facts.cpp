@@ -83,8 +83,10 @@ std::int32_t KafkaFacts::replication_factor(trace::Partition partition) const {
 std::int32_t KafkaFacts::min_isr(trace::Partition partition) const {
     const std::int32_t initial = words_.min_isr(partition);
     const auto moved = moved_.find(partition);
-    if (moved == moved_.end() || !words_.scenario.cluster.fixes.has(core::Fix::kafka_15583))
-        return initial;
+    if (!words_.scenario.cluster.fixes.has(core::Fix::kafka_15583)) return initial;
+    // A re-created topic may have fewer replicas than the scenario declares.
+    if (const std::int32_t factor = replication_factor(partition); moved == moved_.end())
+        return factor > 0 ? std::min(initial, factor) : initial;
     const std::string topic = words_.name(partition.topic);
     if (words_.scenario.topic(topic) == nullptr) return std::min(initial, moved->second.all);
     const auto configured =

@@ -150,6 +150,10 @@ void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
     if ((aspects & aspects_) == aspect::rewritten && (aspects & aspect::reread) == 0 &&
         record_ != no_record && place_ > progress().last_write && !members_.contains(event_->node))
         return;
+    // Nor does its stop, unless it sends the record again.
+    if (message == Message::fact_stopped && aspects_ == aspect::rewritten &&
+        progress_.size() == 1 && slice_.trail.fates.front().last_send < place_)
+        return;
     // An aborted record is still in the log, whatever has happened to some of its replicas.
     if ((aspects & aspects_) == aspect::erased && (aspects & aspect::undecided) == 0 &&
         record_ != no_record && fate().is_aborted)
@@ -162,6 +166,11 @@ void Slicer::note(unsigned aspects, std::int32_t weight, Message message,
         ((aspects_ & aspect::unwritten) != 0 ||
          noted_.contains({Message::fact_leader_lacks, record_, trace::Name{}})))
         weight = std::min(weight, 2);
+    // The retry of a record that is already aborted only brings the news.
+    if ((message == Message::fact_rejected || message == Message::fact_not_retriable) &&
+        (aspects_ & aspect::erased) != 0 &&
+        noted_.contains({Message::fact_abort_marker, record_, trace::Name{}}))
+        weight = 1;
     // The loss of a replica is worth noting for each broker.
     const trace::Name node = aspects == aspect::erased ? event_->node : trace::Name{};
     if (!noted_.insert({message, record_, node}).second) return;

@@ -58,9 +58,10 @@ private:
         std::map<trace::BatchNumber, std::pair<trace::Name, std::int32_t>> awaited;
         Place kept_at = no_place;  ///< the write of the first copy in the final log
         std::int32_t kept_request = 0;
-        Place last_write = 0;             ///< by a leader, in the whole run
-        std::int64_t queued_behind = 0;   ///< other records, at its last send
-        std::int64_t rows_meanwhile = 0;  ///< that its sender wrote
+        Place last_write = 0;               ///< by a leader, in the whole run
+        std::int64_t queued_behind = 0;     ///< other records, at its last send
+        std::int64_t rows_meanwhile = 0;    ///< that its sender wrote
+        std::int64_t splits_meanwhile = 0;  ///< of batches for its partition
         bool last_request_wrote = false;
         bool ends_up_aborted = false;      ///< by the last marker for it in the whole run
         bool is_last_write_cut = false;    ///< its duplicates come from other writes
@@ -91,7 +92,8 @@ private:
         trace::Name owner;
         bool is_held = false;  ///< the owner has not given it up
         core::Offset position{-1};
-        std::set<core::Offset> parked;  ///< records that have failed, and wait for a retry
+        std::optional<Fact> interrupted;  ///< why its last owner lost it
+        std::set<core::Offset> parked;    ///< records that have failed, and wait for a retry
     };
     struct Firing {
         trace::FaultFired fact;
@@ -211,6 +213,7 @@ private:
     void about(const trace::ServiceEffect&);
     void on(const trace::BatchAppended&);
     void on(const trace::BatchRejected&);
+    void on(const trace::BatchSplit&);
     void on(const trace::ProducerIdentified&);
     void on(const trace::RecordSent&);
     bool is_stalled_producer(trace::Partition partition) const;
@@ -254,7 +257,7 @@ private:
     void on(const trace::BrokerUnfenced&);
     void on(const trace::AuditEnded&);
 
-    // slicer_consumer.cpp
+    // slicer_consumer.cpp and slicer_commits.cpp
     /// The group that `node` reads for; null if that group is not in the slice.
     const std::string* group_of(trace::Name node) const;
     bool is_our_group(trace::Name group) const;
@@ -271,6 +274,7 @@ private:
                        core::ErrorCode error);
     void note_input_commit(const trace::OffsetsCommitted& fact);
     bool polls_again();
+    void note_forgotten(const Cursor& cursor, bool goes_past);
     void note_inbox(core::Duration since_first);
     void about(const trace::RecordPolled&);
     void about(const trace::RecordTaken&);
@@ -312,6 +316,7 @@ private:
     static Arguments arguments_of(const Followed& transaction, const Words& words);
     Followed* latest_transaction();
     void note_late_write();
+    void note_self_fencing(const trace::TxnChanged& fact);
     void note_timeout(trace::Name client);
     void note_isolation();
     void extend_transactions(const trace::BatchAppended& fact);
@@ -404,6 +409,8 @@ private:
     /// Of real clients.
     std::map<trace::Name, std::int32_t> connections_;
     std::set<trace::Name> in_group_;
+    /// Members that owe a SyncGroup request, and when they last processed a record.
+    std::map<trace::Name, core::Instant> rejoining_;
 };
 
 }  // namespace brokerscope::sim::narrative

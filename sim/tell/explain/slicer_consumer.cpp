@@ -1,8 +1,6 @@
-// The rules for consumers: polls, processing, positions and commits.
+// The rules for consumers: polls, processing and positions.
 
 #include "sim/tell/explain/slicer.h"
-
-#include "sim/scenario/client_config.h"
 
 #include <algorithm>
 
@@ -64,6 +62,10 @@ void Slicer::interrupt_reading(trace::Name node, const std::string& event,
                                std::optional<trace::Partition> partition) {
     const std::string* group = group_of(node);
     if (group == nullptr) return;
+    for (auto& [key, cursor] : cursors_)
+        if (cursor.owner == node && cursor.is_held && !partition &&
+            (!cursor.interrupted || firing_behind() != nullptr))
+            cursor.interrupted = {place_, 3, {event, event}, {event_->id}};
     for_each_record([&] {
         const auto read = progress().readings.find(*group);
         if (read == progress().readings.end()) return;
@@ -86,9 +88,14 @@ void Slicer::interrupt_reading(trace::Name node, const std::string& event,
         const bool is_unfinished = !holder->second && processes(node);
         if (is_unfinished)
             note(aspect::skipped | aspect::reordered | aspect::reread | aspect::delayed,
-                 partition ? 2 : 3, Message::fact_interrupted_unprocessed, arguments);
+                 partition || unusable_.contains(node) ||
+                         noted_.contains(
+                             {Message::fact_aborts_without_rewind, record_, trace::Name{}})
+                     ? 2
+                     : 3,
+                 Message::fact_interrupted_unprocessed, arguments);
         else if (cursor.committed <= state.offset)
-            note(aspect::reread, 3,
+            note(aspect::reread, unusable_.contains(node) ? 2 : 3,
                  cursor.committed < core::Offset{0}
                      ? (holder->second ? Message::fact_interrupted_no_commit
                                        : Message::fact_interrupted_polled_no_commit)
@@ -108,6 +115,11 @@ void Slicer::about(const trace::RecordPolled& fact) {
         is_again && (state->offset != offset_ || state->partition != fact.partition);
     tell(is_again && !is_other_copy ? Message::step_polled_again : Message::step_polled);
     note_isolation();
+    // The record has another chance, so the end of its last delivery did not lose it.
+    if (is_again && aspects_ == aspect::skipped)
+        for (const Message earlier :
+             {Message::fact_aborts_without_rewind, Message::fact_interrupted_unprocessed})
+            retract(earlier);
     if (const std::optional<Step>& commit = state->unstored_commit;
         commit && is_again && !is_other_copy && aspects_ == aspect::reread &&
         !noted_.contains({Message::fact_commit_failed, record_, trace::Name{}}) &&
@@ -116,7 +128,7 @@ void Slicer::about(const trace::RecordPolled& fact) {
                                 2,
                                 {commit->sentence.text, commit->sentence.text},
                                 commit->sentence.events});
-    if (expelled_.contains(event_->node) && !is_again) {
+    if (expelled_.contains(event_->node) && !state->holders.contains(event_->node)) {
         note(aspect::reread, 3, Message::fact_polled_after_removal);
         if (expired_in_pause_.contains(event_->node)) cite(expired_in_pause_[event_->node]);
     }
@@ -167,6 +179,8 @@ void Slicer::on(const trace::RecordTaken&) {
 }
 
 void Slicer::on(const trace::RecordProcessed& fact) {
+    if (const auto join = rejoining_.find(event_->node); join != rejoining_.end())
+        join->second = event_->time;
     if (const std::string* group = concerns(fact.partition) ? group_of(event_->node) : nullptr) {
         const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
         std::set<core::Offset>& parked = cursors_[{*group, fact.partition}].parked;
@@ -181,6 +195,8 @@ void Slicer::on(const trace::RecordProcessed& fact) {
 }
 
 void Slicer::finish_reading(Reading& state, std::int32_t worker) {
+    if (!contains(fate().polled_by, event_->node))
+        note(aspect::reread | aspect::reordered, Fact::weight_max, Message::fact_rescanned);
     state.holders[event_->node] = true;
     if (state.finished) {
         note_inbox(event_->time - state.finished->sentence.time.value_or(event_->time));
@@ -252,7 +268,8 @@ void Slicer::about(const trace::RecordProcessed& fact) {
 void Slicer::about(const trace::RecordParked&) {
     if (reading() == nullptr) return;
     tell(Message::step_parked);
-    note(aspect::skipped | aspect::reordered | aspect::delayed, 2, Message::fact_parked);
+    note(aspect::skipped | aspect::reordered | aspect::delayed,
+         aspects_ == aspect::skipped && focus_.until != no_place ? 3 : 2, Message::fact_parked);
 }
 
 /// The current record is a processor's output for the input that `fact` names.
@@ -315,6 +332,25 @@ bool Slicer::polls_again() {
     });
 }
 
+/// The group had a position, but has no committed offset to return to.
+void Slicer::note_forgotten(const Cursor& cursor, bool goes_past) {
+    // A stored offset would not have brought back a record that is deleted.
+    if (progress().was_removed || cursor.position < core::Offset{0} ||
+        cursor.committed >= core::Offset{0})
+        return;
+    const unsigned aspects = goes_past ? aspect::skipped : aspect::reread;
+    if (goes_past && cursor.position <= offset_) {
+        if (cursor.interrupted && (aspects & aspects_) != 0 &&
+            !contains(slice_.facts, cursor.interrupted->place, &Fact::place))
+            slice_.facts.push_back(*cursor.interrupted);
+        note(aspects, 3, Message::fact_position_forgotten, {{"before", cursor.position}});
+    }
+    const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
+    if (client != nullptr && client->consumer &&
+        client->consumer->process.commit.when == scenario::Commit::When::never)
+        note(aspects, goes_past ? 3 : Fact::weight_max, Message::fact_never_commits);
+}
+
 void Slicer::note_reset(const trace::PositionReset& fact, const std::string& group) {
     const std::optional<core::Offset> offset = offset_in(fact.partition, group);
     if (!offset) return;
@@ -357,15 +393,8 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
         committed >= core::Offset{0} && (is_automatic || fact.to < committed))
         note(aspects, 3, Message::fact_commit_missing, {{"committed", committed}});
     const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
-    const core::Offset before = cursors_[{group, fact.partition}].position;
-    // A stored offset would not have brought back a record that is deleted.
-    const bool forgets = !progress().was_removed && how == Message::moved_without_commit &&
-                         before >= core::Offset{0} && committed < core::Offset{0};
-    if (forgets && goes_past && before <= offset_)
-        note(aspects, 3, Message::fact_position_forgotten, {{"before", before}});
-    if (forgets && client != nullptr && client->consumer &&
-        client->consumer->process.commit.when == scenario::Commit::When::never)
-        note(aspects, Fact::weight_max, Message::fact_never_commits);
+    if (how == Message::moved_without_commit)
+        note_forgotten(cursors_[{group, fact.partition}], goes_past);
     if (how == Message::moved_out_of_range && fact.from == committed && client != nullptr &&
         client->profile == "sarama" && !words_.scenario.cluster.fixes.has(core::Fix::kip_207))
         note(aspects, 3, Message::fact_latest_behind, {{"committed", committed}});
@@ -392,6 +421,7 @@ void Slicer::on(const trace::PositionReset& fact) {
     const std::size_t facts = slice_.facts.size();
     for_each_record([&] { note_reset(fact, *group); });
     cursor.position = fact.to;
+    cursor.interrupted.reset();
     if (slice_.facts.size() > facts) tell_commit(cursor);
     const std::string policy = words_.name(fact.policy);
     Message message = Message::step_position_set;
@@ -435,152 +465,6 @@ void Slicer::on(const trace::PartitionRevoked& fact) {
     const std::string why = fact.lost || trigger == rebalances_.end() ? "" : trigger->second;
     interrupt_reading(event_->node, words_.state(past, {}, event_).clause + words_.aside(why),
                       fact.partition);
-}
-
-void Slicer::on(const trace::CommitSent& fact) {
-    if (fact.automatic)
-        auto_committing_.insert(event_->node);
-    else
-        auto_committing_.erase(event_->node);
-    const std::string* group = group_of(event_->node);
-    if (group == nullptr) return;
-    for_each_record([&] {
-        const auto read = progress().readings.find(*group);
-        if (read == progress().readings.end()) return;
-        Reading& state = read->second;
-        if (state.partition != fact.partition || state.offset >= fact.offset) return;
-        if (!state.unstored_commit) state.unstored_commit = step(Message::fact_commit_unstored);
-        if (state.finished || aspects_ != aspect::skipped) return;
-        const Arguments how{{"how", words_.aside(fact.automatic ? "enable.auto.commit" : "")}};
-        state.early_step = step(Message::fact_commit_sent_early, how);
-        state.early_commit = {
-            place_,
-            3,
-            words_.state(Message::fact_commit_sent_early, with_record(how), event_),
-            {event_->id}};
-    });
-}
-
-void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
-    const std::string group = words_.name(fact.group);
-    const std::optional<core::Offset> offset = offset_in(fact.partition, group);
-    if (!offset) return;
-    offset_ = *offset;
-    const Cursor& cursor = cursors_[{group, fact.partition}];
-    if (fact.offset <= offset_ || cursor.committed > offset_) return;
-    tells = true;
-    noted_.insert({Message::fact_commit_unstored, record_, trace::Name{}});
-    if (noted_.contains({Message::fact_moved_past, record_, trace::Name{}}) &&
-        !progress().readings.contains(group))
-        return;
-    const auto read = progress().readings.find(group);
-    const scenario::Client* client = words_.scenario.client(words_.name(fact.client));
-    std::string how;
-    if (client != nullptr && client->consumer) {
-        const scenario::Commit::When when = client->consumer->process.commit.when;
-        if (when == scenario::Commit::When::before) how = "commit: before";
-        if (when == scenario::Commit::When::stored) how = "commit: stored";
-        if (when == scenario::Commit::When::automatic &&
-            client->profile.starts_with("librdkafka") &&
-            scenario::stores_offsets_when_polled(client->consumer->config))
-            how = words_.say(Message::word_stored_when_polled);
-    }
-    const Arguments arguments{
-        {"how", words_.aside(auto_committing_.contains(fact.client) ? "enable.auto.commit" : "")},
-        {"mode", words_.aside(how)}};
-    if (read == progress().readings.end())
-        note(aspect::skipped, members_.contains(fact.client) ? 1 : 3,
-             Message::fact_committed_unpolled, arguments);
-    else if (!read->second.finished && processes(fact.client))
-        note(aspect::skipped, 3, Message::fact_committed_unprocessed, arguments);
-    else if (const Reading& state = read->second;
-             state.finished && state.early_commit && state.early_step) {
-        slice_.facts.push_back(*state.early_commit);
-        steps_.push_back(*state.early_step);
-    }
-}
-
-void Slicer::on(const trace::OffsetsCommitted& fact) {
-    note_input_commit(fact);
-    if (!concerns(fact.partition) || !is_our_group(fact.group)) return;
-    brokers_.insert(event_->node);
-    Cursor& cursor = cursors_[{words_.name(fact.group), fact.partition}];
-    bool tells = focus_.decisive.contains(event_->id);
-    if (fact.offset == cursor.committed && !tells) return;
-    for_each_record([&] { note_commit(fact, tells); });
-    // A coordinator that loads a commit from its log does not know who sent it.
-    const bool is_loaded = fact.client == trace::Name{};
-    bool goes_back = fact.offset < cursor.committed;
-    if (goes_back && !progress_.empty()) {
-        record_ = 0;
-        const auto offset = offset_in(fact.partition, words_.name(fact.group));
-        goes_back = offset && fact.offset <= *offset && *offset < cursor.committed;
-        record_ = no_record;
-    }
-    if (goes_back && (!progress_.empty() || tells)) {
-        tell_commit(cursor);
-        if (!steps_.empty()) steps_.back().lasting = true;
-        note(aspect::reread, 3,
-             is_loaded ? Message::fact_commit_reloaded : Message::fact_commit_lower,
-             {{"before", cursor.committed}});
-    }
-    // The group has a committed offset again, and has not gone back for the lack of one.
-    if (aspects_ == aspect::reread && progress_.size() == 1 && cursor.committed < core::Offset{0} &&
-        progress_.front().readings.empty()) {
-        retract(Message::fact_offsets_deleted);
-        retract(Message::fact_offsets_expired);
-    }
-    cursor.committed = fact.offset;
-    cursor.commit = step(is_loaded ? Message::step_commit_loaded : Message::step_commit);
-    if (tells || goes_back) tell_commit(cursor);
-}
-
-void Slicer::reject_commit(trace::Name client, trace::Partition partition, core::Offset offset,
-                           core::ErrorCode error) {
-    const std::string* group = concerns(partition) ? group_of(client) : nullptr;
-    if (group == nullptr || error == core::ErrorCode::none) return;
-    const Arguments arguments{{"member", words_.name(client)},
-                              {"meaning", words_.error(core::to_string(error))}};
-    bool matters = progress_.empty();
-    // Without a stored offset, the next owner starts where auto.offset.reset says.
-    if (aspects_ == aspect::skipped && cursors_[{*group, partition}].committed < core::Offset{0} &&
-        !core::is_retriable(error) &&
-        words_.setting(words_.name(client), "auto.offset.reset", "latest") == "latest" &&
-        progress_.size() == 1 && progress_.front().polls.empty())
-        note(aspect::skipped, 2, Message::fact_commit_failed, arguments);
-    for_each_record([&] {
-        const std::optional<core::Offset> at = offset_in(partition, *group);
-        if (!at || offset <= *at || cursors_[{*group, partition}].committed > *at) return;
-        matters = true;
-        // An error that ends the retries says more than the one that started them.
-        if (!core::is_retriable(error) &&
-            noted_.insert({Message::step_commit_failed, record_, trace::Name{}}).second)
-            noted_.erase({Message::fact_commit_failed, record_, trace::Name{}});
-        note(aspect::reread, 3, Message::fact_commit_failed, arguments);
-    });
-    if (matters) tell(Message::step_commit_failed, arguments, std::string(core::to_string(error)));
-}
-
-/// A simulated consumer reports the response itself.
-void Slicer::on(const trace::CommitRejected& fact) {
-    if (words_.is_real(fact.client))
-        reject_commit(fact.client, fact.partition, fact.offset, fact.error);
-}
-
-void Slicer::on(const trace::CommitAnswered& fact) {
-    if (fact.error != core::ErrorCode::none) failed_commits_[event_->node] = event_->time;
-    reject_commit(event_->node, fact.partition, fact.offset, fact.error);
-}
-
-void Slicer::on(const trace::OffsetsExpired& fact) {
-    if (!concerns(fact.partition) || !is_our_group(fact.group)) return;
-    Cursor& cursor = cursors_[{words_.name(fact.group), fact.partition}];
-    tell_commit(cursor);
-    cursor.committed = core::Offset{-1};
-    tell(Message::step_offsets_expired);
-    note(aspect::reread | aspect::skipped, 3,
-         deleted_topics_.contains(fact.partition.topic) ? Message::fact_offsets_deleted
-                                                        : Message::fact_offsets_expired);
 }
 
 }  // namespace brokerscope::sim::narrative

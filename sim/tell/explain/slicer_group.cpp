@@ -56,6 +56,11 @@ void Slicer::on(const trace::MemberLeft& fact) {
         focus_.needed_faults.empty() && !progress_.empty() &&
         contains(slice_.trail.fates.front().polled_by, fact.client))
         note(aspect::reread | aspect::reordered, Fact::weight_max, Message::fact_silent_in_fsyncs);
+    if (const auto join = rejoining_.find(fact.client);
+        join != rejoining_.end() && event_->time - join->second < core::seconds(1) &&
+        fact.departure == trace::Departure::expired && !progress_.empty() &&
+        contains(slice_.trail.fates.front().polled_by, fact.client))
+        note(aspect::reread | aspect::reordered, Fact::weight_max, Message::fact_busy_in_rejoin);
     // A pause does no harm by itself. It and the end of the session are one fact.
     const auto pause = pauses_.find(fact.client);
     const auto told = std::ranges::find_if(slice_.facts, [&](const Fact& one) {
@@ -67,7 +72,10 @@ void Slicer::on(const trace::MemberLeft& fact) {
         told->events.push_back(event_->id);
     } else if (pause != pauses_.end() && fact.departure == trace::Departure::expired &&
                !harmlessly_down_.contains(fact.client) && !progress_.empty() &&
-               progress_.front().readings.empty() &&
+               std::ranges::none_of(progress_.front().polls,
+                                    [&](const auto& poll) {
+                                        return poll.first < place_ && poll.second == fact.client;
+                                    }) &&
                contains(slice_.trail.fates.front().polled_by, fact.client)) {
         expired_in_pause_[fact.client] = pause->second;
     } else {

@@ -36,7 +36,7 @@ void Slicer::interrupt_sends(const std::string& event, bool ends_process) {
             !words_.is_real(event_->node))
             note(unwritten | erased | unpaired, 3, Message::fact_never_left, {{"event", event}});
         else if (sending.pending)
-            note(rewritten | reordered | (place_ < fate().last_send ? 0 : unwritten | unpaired), 3,
+            note(reordered | (place_ < fate().last_send ? rewritten : unwritten | unpaired), 3,
                  sending.attempts == 0 ? Message::fact_ended_in_buffer
                                        : Message::fact_ended_in_flight,
                  {{"event", event}});
@@ -152,6 +152,20 @@ void Slicer::about(const trace::BatchSplit&) {
     note(unwritten | reordered, 2, Message::fact_split);
 }
 
+void Slicer::on(const trace::BatchSplit& fact) {
+    for_each_record([&] {
+        if (progress().pending && fate().id.client == event_->node &&
+            fate().partition == fact.partition && fate().writes.empty() &&
+            !progress().errors.contains(ErrorCode::message_too_large) &&
+            ++progress().splits_meanwhile == 20) {
+            const std::size_t facts = slice_.facts.size();
+            note(unwritten | unpaired, Fact::weight_max, Message::fact_behind_oversized);
+            // The event is about other records.
+            if (slice_.facts.size() > facts) slice_.facts.back().events.clear();
+        }
+    });
+}
+
 void Slicer::about(const trace::MessageSent& fact) {
     watched_[fact.message] = {fact, record_};
     progress().has_left = true;
@@ -223,9 +237,10 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
         noted_.insert({Message::step_error_response, record_, trace::Name{}}).second)
         retract(Message::fact_rejected);
     // These errors pass quickly, so they rarely are what makes a send fail.
-    const bool is_detour = (error == ErrorCode::not_leader_or_follower ||
-                            error == ErrorCode::concurrent_transactions) &&
-                           (aspects_ & (unwritten | unpaired)) != 0;
+    const bool is_detour =
+        (error == ErrorCode::not_leader_or_follower ||
+         error == ErrorCode::concurrent_transactions) &&
+        ((aspects_ & (unwritten | unpaired)) != 0 || (aspects_ == reordered && record_ == 0));
     note(aspects | (is_written && !progress().is_last_write_cut ? rewritten : 0), is_detour ? 2 : 3,
          is_written ? Message::fact_error_after_write : Message::fact_rejected, arguments);
 }
@@ -281,7 +296,13 @@ void Slicer::about(const trace::BatchRetried& fact) {
     if (sending.response == ErrorCode::none && !sending.replicas.empty())
         note(rewritten, 3, Message::fact_retried_unanswered, {{"holders", holders()}});
     else if (sending.response == ErrorCode::none)
-        note(rewritten, 2, Message::fact_retried);
+        note(rewritten,
+             fate().sends == 1 &&
+                     !noted_.contains({Message::fact_retried_unanswered, record_, trace::Name{}}) &&
+                     std::ssize(fate().writes) == fate().attempts
+                 ? 3
+                 : 2,
+             Message::fact_retried);
 }
 
 void Slicer::about(const trace::BatchAcknowledged&) {

@@ -266,8 +266,8 @@ void Slicer::on(const trace::TxnOffsetSent& fact) {
 
 void Slicer::on(const trace::TxnEnding& fact) {
     const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
-    const bool is_scripted = !failing_.contains(event_->node) && client != nullptr &&
-                             is_told_to_abort(*client, fact.transaction);
+    const bool is_scripted = firing_behind() == nullptr && !failing_.contains(event_->node) &&
+                             client != nullptr && is_told_to_abort(*client, fact.transaction);
     std::string why = is_scripted ? words_.say(Message::word_as_scripted) : "";
     if (const auto failed = failing_.find(event_->node); failed != failing_.end())
         why = words_.say(Message::word_failed_with, {{"error", core::to_string(failed->second)}});
@@ -325,7 +325,12 @@ void Slicer::on(const trace::TxnFailed& fact) {
         Arguments arguments = arguments_of(own, words_);
         arguments.emplace_back("meaning", words_.error(core::to_string(fact.error)));
         if ((aspects_ & aspect::unwritten) == 0 && !own.is_decided)
-            note(of_outcome, 3, Message::fact_transaction_failed, arguments);
+            note(of_outcome,
+                 own.is_output && aspects_ == aspect::reread && !fact.fatal &&
+                         !overdue_.contains(own.client) && core::is_retriable(fact.error)
+                     ? Fact::weight_max
+                     : 3,
+                 Message::fact_transaction_failed, arguments);
     });
     if (steps_.size() == told && focus_.nodes.contains(event_->node)) tell(message);
     const scenario::Client* client = words_.scenario.client(words_.names.text(event_->node));
@@ -336,6 +341,16 @@ void Slicer::on(const trace::TxnFailed& fact) {
         expired_ids_.contains(scenario::transactional_id_of(*client)))
         note(aspect::all & ~aspect::erased, Fact::weight_max,
              Message::fact_transactional_id_expired);
+}
+
+/// A producer that bumps its epoch after an abort can meet a transaction that it has given up.
+void Slicer::note_self_fencing(const trace::TxnChanged& fact) {
+    const bool is_its_own = std::ranges::any_of(transactions_, [&](const Followed& one) {
+        return one.client == fact.client && one.has_failed && !one.is_orphan;
+    });
+    if (fact.cause == trace::TxnCause::fenced && is_its_own && focus_.nodes.contains(fact.client) &&
+        !begun_.contains(fact.client))
+        note(aspect::all, Fact::weight_max, Message::fact_fenced_itself);
 }
 
 void Slicer::on(const trace::TxnChanged& fact) {
@@ -360,6 +375,7 @@ void Slicer::on(const trace::TxnChanged& fact) {
                                : Message::fact_transaction_timed_out;
     const bool is_forced =
         fact.cause == trace::TxnCause::fenced || fact.cause == trace::TxnCause::timeout;
+    note_self_fencing(fact);
     // A client that stops is told why, whichever records it had.
     for (const auto& [client, open] : begun_) {
         if (!is_forced || open.transactional_id != fact.transactional_id) continue;
@@ -390,9 +406,12 @@ void Slicer::on(const trace::TxnChanged& fact) {
                     !note_slow_filling(own.client))
                     note(of_outcome | aspect::delayed, own.is_output ? 2 : 3,
                          Message::fact_not_ended, arguments);
-                if (fact.cause == trace::TxnCause::timeout) note_timeout(own.client);
+                // Nobody can commit for a process that has ended, however soon it is back.
+                if (fact.cause == trace::TxnCause::timeout && !own.is_orphan)
+                    note_timeout(own.client);
+                const std::int32_t weight = own.is_orphan && aspects_ == aspect::reread ? 2 : 3;
                 return note(of_outcome | aspect::delayed,
-                            aspects_ == aspect::unwritten ? Fact::weight_max : 3, forced,
+                            aspects_ == aspect::unwritten ? Fact::weight_max : weight, forced,
                             arguments);
             }
             tell(commits ? Message::step_decides_commit : Message::step_decides_abort, arguments);
@@ -428,7 +447,8 @@ void Slicer::on(const trace::MarkerRejected& fact) {
         (!members_.empty() || (aspects_ & aspect::reordered) != 0))
         return;
     tell(Message::fact_marker_rejected);
-    note(aspect::undecided | aspect::delayed, 3, Message::fact_marker_rejected);
+    note(aspect::undecided | aspect::delayed,
+         aspects_ == aspect::delayed && progress_.empty() ? 1 : 3, Message::fact_marker_rejected);
 }
 
 void Slicer::on(const trace::LsoChanged& fact) {

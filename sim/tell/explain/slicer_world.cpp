@@ -234,6 +234,10 @@ void Slicer::on(const trace::MessageSent& fact) {
     if (is_request &&
         (fact.api == core::ApiKey::heartbeat || fact.api == core::ApiKey::consumer_group_heartbeat))
         heartbeats_[fact.from] = fact.to;
+    if (fact.api == core::ApiKey::join_group && !is_request) rejoining_[fact.to] = {};
+    if (is_request &&
+        (fact.api == core::ApiKey::sync_group || fact.api == core::ApiKey::join_group))
+        rejoining_.erase(fact.from);
     if (fact.api == core::ApiKey::leave_group) in_group_.erase(fact.from);
     if (fact.api == core::ApiKey::offset_commit) {
         const trace::Name client = is_request ? fact.from : fact.to;

@@ -63,7 +63,15 @@ private:
     }
     /// Touches an event of a consumer whose last poll of that offset returned the record.
     bool touch_polled(trace::Partition partition, core::Offset offset) {
-        if (!polled_.contains({node_, partition, offset})) return false;
+        // An application can also take it from the table in which another one has stored it.
+        const bool is_stored = !readers_.contains(node_) &&
+                               std::ranges::any_of(polled_,
+                                                   [&](const auto& one) {
+                                                       return std::get<1>(one) == partition &&
+                                                              std::get<2>(one) == offset;
+                                                   }) &&
+                               placements_.size() == 1;
+        if (!polled_.contains({node_, partition, offset}) && !is_stored) return false;
         touch(offset);
         return true;
     }
@@ -216,6 +224,10 @@ private:
     }
 
     void on(const trace::RecordPolled& fact) {
+        // Before the write, any poll may be of another record at its future offset.
+        if (placements_.empty() || (placements_.front().partition == fact.partition &&
+                                    fact.offset <= placements_.front().offset))
+            readers_.insert(node_);
         std::erase_if(polled_, [&](const auto& earlier) {
             const auto& [node, partition, offset] = earlier;
             return node == node_ && partition == fact.partition && fact.offset <= offset &&
@@ -276,6 +288,7 @@ private:
     } appended_;                          // the last one by any leader
     std::optional<Placement> unclaimed_;  // its start, until an event says whose batch it was
     std::vector<Placement> placements_;
+    std::set<trace::Name> readers_;  // that may have polled its offset
     std::vector<std::pair<Placement, core::ProducerId>> written_by_;
     std::map<std::tuple<trace::Partition, core::Offset, core::LeaderEpoch>, bool> aborted_;
     std::set<std::tuple<trace::Name, trace::Partition, core::Offset>> polled_;

@@ -4,6 +4,7 @@
 #include "sim/tell/explain/contains.h"
 
 #include <span>
+#include <utility>
 
 namespace brokerscope::sim::narrative {
 
@@ -39,6 +40,7 @@ Message message_for(const cause::Wait& wait) {
         case For::stopped: return Message::wait_stopped;
         case For::paused: return Message::wait_paused;
         case For::network:
+            if (wait.whom.empty()) return Message::wait_isolated;
             if (wait.who == wait.whom) return Message::wait_network_to_itself;
             if (wait.is_lost) return Message::wait_one_message;
             return wait.request.empty() ? Message::wait_network : Message::wait_network_for_api;
@@ -112,6 +114,7 @@ std::optional<core::Duration> outage_of(TraceReader& reader, const Words& words,
     std::size_t place = reader.lower_bound(wait.events.front());
     if (place >= reader.size()) return std::nullopt;
     const trace::Event start = reader.at(place);
+    core::Instant ended = core::Instant::never();
     while (++place < reader.size()) {
         const trace::Event& event = reader.at(place);
         const auto* phase = std::get_if<trace::RunPhase>(&event.payload);
@@ -120,6 +123,11 @@ std::optional<core::Duration> outage_of(TraceReader& reader, const Words& words,
             back != nullptr && wait.reason == For::registration &&
             words.broker(back->broker) == wait.whom)
             return event.time >= wait.to ? std::optional(event.time - start.time) : std::nullopt;
+        // Another fault may keep it down after the end of this one.
+        if (const auto* over = std::get_if<trace::FaultEnded>(&event.payload);
+            over && over->fault == wait.fault && wait.reason == For::down)
+            ended = event.time;
+        if (event.time > ended) break;
         if (event.node != start.node) continue;
         if (wait.reason == For::registration) {
             if (std::holds_alternative<trace::NodeStarted>(event.payload)) break;
@@ -201,6 +209,26 @@ void keep_next_leader(TraceReader& reader, const Words& words, cause::Wait& wait
     }
 }
 
+/// If a wait for a restarted broker ends when it is fenced, its registration was not waited for.
+void wait_for_fencing(TraceReader& reader, const Words& words, cause::Wait& wait) {
+    using For = cause::Wait::For;
+    for (cause::Wait& one : wait.because) {
+        if (one.reason != For::registration || one.setting.empty() || !wait.value.empty() ||
+            waits_mostly_for_others(one))
+            continue;
+        bool is_fenced = false, is_replaced = wait.reason == For::follower;
+        for (std::size_t place = reader.lower_bound(one.to - core::milliseconds(600));
+             place < reader.size() && reader.at(place).time <= one.to; ++place) {
+            const trace::Payload& fact = reader.at(place).payload;
+            if (const auto* fenced = std::get_if<trace::BrokerFenced>(&fact))
+                is_fenced |= words.broker(fenced->broker) == one.whom;
+            if (const auto* elected = std::get_if<trace::LeaderElected>(&fact))
+                is_replaced |= elected->leader != core::no_broker;
+        }
+        if (is_fenced && is_replaced) one.reason = For::fencing;
+    }
+}
+
 /// The first group that subscribes to the topic in focus; empty if there is none.
 std::string first_subscriber(const Focus& focus, const Words& words) {
     if (focus.partitions.empty()) return {};
@@ -228,12 +256,16 @@ std::optional<cause::Stall> late_start(TraceReader& reader, const Words& words, 
     // No consumer would have been in time for a record that was written as it started.
     if (focus.needed_faults.empty() && started > wait.from - core::seconds(1)) return std::nullopt;
     // It has been late since it started, and being later than the last write skips no more.
-    wait.from = started;
+    const core::Instant written = std::exchange(wait.from, started);
     if (wait.length() < core::seconds(1) || last_write <= started) return std::nullopt;
     wait.to = std::min(wait.to, last_write);
     core::Duration explained;
     for (const cause::Wait& one : cause::find_waits(reader, words.scenario, wait))
-        if (one.length() >= core::milliseconds(500)) explained = explained + one.length();
+        // The usual delay is no reason if the record was written before it started.
+        if (one.length() >= core::milliseconds(500) &&
+            (one.reason != cause::Wait::For::rebalance || one.from < written ||
+             one.from > started + core::seconds(1)))
+            explained = explained + one.length();
     return explained > wait.length() / 2 ? std::optional(wait) : std::nullopt;
 }
 
@@ -364,6 +396,9 @@ struct WaitTeller {
             contains(wait.because, For::fencing, &cause::Wait::reason) &&
             wait.length() < core::milliseconds(cause::number_in(wait.value) / 2))
             wait.setting = wait.value = "";
+        if (wait.reason == For::leader || wait.reason == For::coordinator ||
+            wait.reason == For::commit || wait.reason == For::follower)
+            wait_for_fencing(reader, words, wait);
         if (wait.reason == For::no_leader) keep_next_leader(reader, words, wait);
     }
 
@@ -392,14 +427,17 @@ struct WaitTeller {
                 break;
             const bool is_first = is_main && told.empty();
             const bool is_repeat = contains(told, message_for(wait));
-            told.push_back(message_for(wait));
+            if (!is_repeat || depth > 0 || wait.from != waits.front().from)
+                told.push_back(message_for(wait));
             // That a node was down adds little to the wait that it explains.
             const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down &&
                                     (facts.empty() || facts.back().message != Message::wait_commit);
             const std::size_t first_fact = facts.size();
             const cause::Wait& longest = waits.front();
-            const bool is_second_phase = depth == 0 && wait.length().ns * 10 >= whole.ns * 3 &&
-                                         (wait.from >= longest.to || wait.to <= longest.from);
+            const bool is_second_phase =
+                depth == 0 && wait.length().ns * 10 >= whole.ns * 3 &&
+                std::min(wait.to, longest.to) - std::max(wait.from, longest.from) <=
+                    wait.length() / 10;
             // No setting of a client gets past these.
             const bool is_outage = depth == 0 && wait.length() >= whole / 6 &&
                                    (wait.reason == cause::Wait::For::no_leader ||
@@ -431,6 +469,9 @@ struct WaitTeller {
         // One outage can be behind several waits.
         if (wait.reason == cause::Wait::For::quorum &&
             !conditions.emplace(wait.reason, "", trace::no_event).second)
+            return;
+        if (wait.reason == cause::Wait::For::fencing &&
+            !conditions.emplace(wait.reason, wait.whom, trace::no_event).second)
             return;
         if (wait.reason == cause::Wait::For::stale_metadata &&
             !conditions.emplace(wait.reason, wait.who + wait.partition, trace::no_event).second)

@@ -18,7 +18,7 @@ struct ApplicationSentences : SentenceWriter {
             node(), fact.offset.value, in(fact.partition), own(fact.record, 1));
     }
     std::string operator()(const trace::RecordParked& fact) const {
-        return say({"{} parks offset {} of {} until an earlier record with the same key is done",
+        return say({"{} parks offset {} of {} until the record that failed with this key succeeds",
                     "{} 搁置 offset {}（{}），等这个键恢复处理"},
                    node(), fact.offset.value, in(fact.partition));
     }
