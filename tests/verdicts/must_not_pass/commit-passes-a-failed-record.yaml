@@ -1,3 +1,4 @@
+# commit-ahead 1
 scenario: commit-passes-a-failed-record
 title: A commit passes a failed record
 cluster: {brokers: 1, topics: {orders: {}}}
