@@ -447,10 +447,10 @@ void set_groups(const scenario::Scenario& scenario, trace::NameTable& names,
                 history.expect_records(names.intern(client.id),
                                        scenario::planned_records(send, scenario.duration));
         if (!client.consumer) continue;
+        const scenario::Process& process = client.consumer->process;
         const trace::Name node = names.intern(client.id);
         if (!client.consumer->group().empty())
             history.set_group(node, names.intern(client.consumer->group()));
-        const scenario::Process& process = client.consumer->process;
         if (!process.given) history.set_only_polls(node);
         if (!process.fails.empty() && process.rewinds &&
             process.on_error != scenario::OnError::skip &&

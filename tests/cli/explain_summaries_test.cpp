@@ -217,5 +217,10 @@ TEST_F(Explain, names_the_first_obstacle_on_the_way) {
                  {"scenario tells"});
 }
 
+TEST_F(Explain, the_replicas_that_stay_down_are_those_of_the_record) {
+    expect_facts(why_of(sample("all-replicas-stay-without-power.yaml")),
+                 {"replicas of orders/0 were down"}, {"__consumer_offsets"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

@@ -523,6 +523,7 @@ void Slicer::note_lost_while_down() {
                  .events = {loss}});
         }
     });
+    event_ = &reader_.at(place_);
 }
 
 void Slicer::on(const trace::AuditEnded& fact) {
@@ -533,14 +534,14 @@ void Slicer::on(const trace::AuditEnded& fact) {
     };
     if (fact.leader == core::no_broker) {
         conclude(Message::end_unreadable, {});
-        note_lost_while_down();
         std::vector<std::string> down;
         for (const trace::Name replica : slice_.trail.replicas[fact.partition])
             if (down_.contains(replica)) down.push_back(words_.name(replica));
         if (!down.empty())
             note(aspect::erased | aspect::delayed, 2, Message::fact_down_at_end,
                  {{"brokers", words_.list(down)}});
-        return;
+        // Last, because it moves the reader away from the current event.
+        return note_lost_while_down();
     }
     for_each_record([&] {
         std::vector<core::Offset> offsets;
