@@ -446,8 +446,9 @@ void set_groups(const scenario::Scenario& scenario, trace::NameTable& names,
             for (const scenario::Send& send : client.producer->send)
                 history.expect_records(names.intern(client.id),
                                        scenario::planned_records(send, scenario.duration));
-        if (!client.consumer) continue;
-        const scenario::Process& process = client.consumer->process;
+        const auto& consumer = client.consumer;
+        if (!consumer) continue;
+        const scenario::Process& process = consumer->process;
         const trace::Name node = names.intern(client.id);
         if (!client.consumer->group().empty())
             history.set_group(node, names.intern(client.consumer->group()));
