@@ -87,6 +87,9 @@ void Consumer::store_polled(const std::vector<PolledRecords>& polled) {
 
 /// What stays keeps its position, and what was fetched of it.
 void Consumer::own(const std::set<TopicPartition>& owned) {
+    // ConsumerCoordinator.onJoinComplete. Without a generation, nothing fences a transactional
+    // commit that is sent during the next rebalance.
+    if (group_) last_identity_ = group_metadata();
     const auto is_gone = [&](const Partition* partition) { return !owned.contains(partition->id); };
     std::erase_if(order_, is_gone);
     std::erase_if(available_, is_gone);
