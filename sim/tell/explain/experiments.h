@@ -77,6 +77,7 @@ private:
     std::string victim_of(trace::EventId fired) const;
     bool hands_over_leadership(std::int32_t fault) const;
     bool shares_a_node(std::int32_t fault) const;
+    bool shares_a_broker(std::int32_t fault) const;
     std::string fault_list(const std::vector<std::int32_t>& faults) const;
     std::string side_effects(const cause::Attempt& attempt) const;
     /// Names the starts and heals that a rerun with only `faults` also has.

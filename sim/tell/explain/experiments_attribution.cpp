@@ -87,6 +87,11 @@ bool Experiments::shares_a_node(std::int32_t fault) const {
             !std::holds_alternative<trace::FaultTouched>(event.payload) &&
             facts_text_.contains(words_.name(event.node)))
             return true;
+    return shares_a_broker(fault);
+}
+
+/// Whether they mention a broker that its description names.
+bool Experiments::shares_a_broker(std::int32_t fault) const {
     return std::ranges::any_of(words_.scenario.cluster.brokers, [&](const scenario::Broker& one) {
         return describe(fault).contains(one.id) && facts_text_.contains(one.id);
     });

@@ -111,11 +111,7 @@ std::vector<std::int32_t> Experiments::evident(const std::vector<std::int32_t>& 
         const bool may_decide =
             harm_.name == Check::lost_acked && !is_on_client(words_, one.fault, findings_) &&
             (one.spares_example || scenario::name_of(spec->action) == scenario::Elect::word);
-        const bool shares_a_broker = std::ranges::any_of(
-            words_.scenario.cluster.brokers, [&](const scenario::Broker& broker) {
-                return describe(one.fault).contains(broker.id) && facts_text_.contains(broker.id);
-            });
-        if (!may_decide && !shares_a_broker) std::erase(kept, one.fault);
+        if (!may_decide && !shares_a_broker(one.fault)) std::erase(kept, one.fault);
     }
     return kept;
 }
