@@ -125,6 +125,8 @@ std::expected<AppendInfo, LogError> Log::append_one(const BatchView& batch, Offs
     const WallTime latest = stamps_time ? env_.clock().wall() : batch.max_timestamp();
     const Offset last = first + batch.last_offset_delta();
     const auto bytes = static_cast<std::int64_t>(batch.size());
+    if (bytes > options_.config.segment_bytes)
+        return std::unexpected(LogError::too_large_for_segment);
     if (auto room = make_room(bytes, last, latest); !room) return std::unexpected(room.error());
     const auto written =
         write_one((stamps_time ? with_time(batch, latest) : batch).stamped(first, epoch));
@@ -152,6 +154,11 @@ std::expected<AppendInfo, LogError> Log::append_as_follower(BytesView batches,
     if (accepted->bytes.empty())
         return AppendInfo{.base_offset = log_end_, .last_offset = log_end_ - 1};
     const auto bytes = static_cast<std::int64_t>(accepted->bytes.size());
+    // Kafka's smallest segment holds a whole fetch of the default size (LogConfig). Ours can be
+    // smaller, and compaction can grow it, which must not stop a follower.
+    constexpr std::int64_t smallest_in_kafka = 1 << 20;
+    if (bytes > std::max<std::int64_t>(options_.config.segment_bytes, smallest_in_kafka))
+        return std::unexpected(LogError::too_large_for_segment);
     if (auto room = make_room(bytes, accepted->last, accepted->latest); !room)
         return std::unexpected(room.error());
     const auto written = write_copies(accepted->bytes);
@@ -166,7 +173,7 @@ std::expected<AppendInfo, LogError> Log::append_as_follower(BytesView batches,
 /// of `latest` (LogSegment.shouldRoll): one append is never split.
 Log::Done Log::make_room(std::int64_t bytes, Offset last, WallTime latest) {
     const TopicConfig& config = options_.config;
-    if (bytes > config.segment_bytes) return std::unexpected(LogError::too_large_for_segment);
+
     if (active().size() == 0) return {};
     // Only what is not appended to any more is compacted (LogConfig.maxSegmentMs).
     const Duration span = config.compacted

@@ -10,33 +10,57 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 
 namespace brokerscope::sim {
 
 /// `member` is empty for a consumer without a group, everywhere.
 struct ReaderProgress {
-    core::Offset position{-1};   ///< where it would read next; -1: it has none
-    core::Offset committed{-1};  ///< by a group; -1: no commit yet
-    core::trace::Name owner;     ///< the member that reads it; empty: nobody
+    core::Offset position{-1};    ///< where it would read next; -1: it has none
+    core::Offset committed{-1};   ///< by a group; -1: no commit yet
+    core::trace::Name owner;      ///< the member that reads it; empty: nobody
+    std::int32_t generation = 0;  ///< in which the owner got it
+    struct Claim {
+        core::trace::Name member;
+        std::int32_t generation = 0;
+        core::Offset position;
+    };
+    /// The owner of a later generation, while another member acts on an outdated assignment.
+    std::optional<Claim> displaced = std::nullopt;
 
     void poll(core::trace::Name member, core::Offset next) {
         // Who was assigned its partitions by hand claims them by reading.
         if (owner == core::trace::Name{}) owner = member;
         if (owner == member) position = next;
+        if (displaced && displaced->member == member) displaced->position = next;
     }
     void reset(core::trace::Name member, core::Offset to) {
+        if (displaced && displaced->member == member) displaced->position = to;
         if (owner == member)
             position = to;
         else if (owner == core::trace::Name{})
             position = std::max(position, to);
     }
     void acquire(core::trace::Name member) { owner = member; }
+    void acquire(core::trace::Name member, std::int32_t in_generation) {
+        if (displaced && (displaced->member == member || displaced->generation <= in_generation))
+            displaced.reset();
+        if (!displaced && owner != core::trace::Name{} && owner != member &&
+            in_generation < generation)
+            displaced = Claim{owner, generation, position};
+        owner = member;
+        generation = in_generation;
+    }
     /// False: it was not its own. Pre: there is a group.
     bool give_up(core::trace::Name member) {
         ASSERT(member != core::trace::Name{});
+        if (displaced && displaced->member == member) displaced.reset();
         if (owner != member) return false;
-        owner = {};
-        position = committed;
+        const Claim next = displaced.value_or(Claim{.position = committed});
+        displaced.reset();
+        owner = next.member;
+        generation = next.generation;
+        position = next.position;
         return true;
     }
     /// `member` is empty where a new coordinator tells again, one after the other, what it has

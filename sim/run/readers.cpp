@@ -155,8 +155,9 @@ void Readers::on(const trace::Event& event, const trace::PositionReset& fact) {
 }
 
 void Readers::on(const trace::Event& event, const trace::PartitionAcquired& fact) {
-    update(event.node, fact.partition,
-           [](Progress& progress, trace::Name member) { progress.reader.acquire(member); });
+    update(event.node, fact.partition, [&](Progress& progress, trace::Name member) {
+        progress.reader.acquire(member, fact.generation);
+    });
 }
 
 void Readers::on(const trace::Event& event, const trace::PartitionRevoked& fact) {
@@ -176,7 +177,8 @@ void Readers::leave(trace::Name node) {
     if (!scope.is_group) return;
     scope.was_met = true;
     for (auto& [partition, progress] : scope.partitions)
-        if (progress.reader.owner == node) change(scope, partition).reader.give_up(node);
+        if (progress.reader.owner == node || progress.reader.displaced)
+            change(scope, partition).reader.give_up(node);
 }
 
 void Readers::on(const trace::Event& event, const trace::CoordinatorStarted&) {

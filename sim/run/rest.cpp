@@ -1,5 +1,6 @@
 #include "sim/run/rest.h"
 
+#include "core/base/corrections.h"
 #include "sim/run/process_of.h"
 #include "sim/world/app/service.h"
 
@@ -26,7 +27,8 @@ Rest::Rest(World& world, const scenario::Scenario& scenario, const AdminTasks& t
       tasks_(tasks),
       injector_(injector),
       replication_(world.names()),
-      readers_(scenario, world.names(), replication_) {
+      readers_(scenario, world.names(), replication_),
+      awaits_unread_requests_(core::is_corrected(scenario.cluster.fixes)) {
     for (const scenario::Client& client : scenario.clients)
         clients_.push_back({client, world.node(client.id), commits_itself(client)});
     for (const scenario::Service& service : scenario.services)
@@ -38,6 +40,11 @@ void Rest::on_event(const core::trace::Event& event) {
     readers_.on_event(event);
     if (const auto* change = std::get_if<core::trace::TxnChanged>(&event.payload))
         transactions_.on_change(event, *change);
+    else if (std::holds_alternative<core::trace::NodePaused>(event.payload))
+        paused_.insert(event.node);
+    else if (std::holds_alternative<core::trace::NodeResumed>(event.payload) ||
+             std::holds_alternative<core::trace::NodeStarted>(event.payload))
+        paused_.erase(event.node);
 }
 
 const Application* Rest::application(const Client& client) const {
@@ -68,7 +75,11 @@ bool Rest::clients_are_done() {
 /// Who does not wait for answers (acks=0) is done before its records are written.
 /// This visits every connection that the run ever had, so callers test it last.
 bool Rest::records_have_arrived() const {
-    return !world_.network().carries_request(core::ApiKey::produce);
+    if (world_.network().carries_request(core::ApiKey::produce)) return false;
+    // A broker that waits for its disk reads the next request only after that.
+    return !awaits_unread_requests_ ||
+           std::ranges::all_of(world_.network().with_unread_request(core::ApiKey::produce),
+                               [&](core::trace::Name broker) { return paused_.contains(broker); });
 }
 
 bool Rest::consumers_have_caught_up() {

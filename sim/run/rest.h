@@ -15,6 +15,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -59,6 +60,8 @@ private:
     TransactionStates transactions_;
     std::vector<Client> clients_;
     std::vector<NodeId> services_;
+    std::set<core::trace::Name> paused_;
+    bool awaits_unread_requests_;
     std::size_t at_work_ = 0;                  ///< who had work at the last question
     std::optional<core::Instant> idle_since_;  ///< clients have nothing to do, a group may have
 };

@@ -466,7 +466,7 @@ void ClientHistory::on(const trace::Event&, const trace::GroupRebalanced&) { ++c
 
 void ClientHistory::on(const trace::Event& event, const trace::PartitionAcquired& fact) {
     auto& progress = scope(event.node).partitions[partition(fact.partition)];
-    progress.reader.acquire(event.node);
+    progress.reader.acquire(event.node, fact.generation);
     progress.open.clear();
     progress.resets.push_back(
         {event.node, progress.reader.position, core::Offset{-1}, event.id, {}});

@@ -55,6 +55,16 @@ trace::EventId completed_at(const RunRecord& run, Check check, const Witness& wi
     return std::min(completed, run.dropped_at(witness.records.back(), witness.partition));
 }
 
+/// `partition` is given by name, because clients see nothing of an internal topic.
+Allowance diverged(const RunRecord& run, const std::string& partition) {
+    const bool has_damaged_replica = std::ranges::any_of(
+        run.incidents.damaged_replicas,
+        [&](const auto& one) { return run.partition_name(one.first) == partition; });
+    // A controller that has lost metadata can give two leaders the same epoch.
+    if (!has_damaged_replica && !run.incidents.damaged_controller) return {};
+    return {because::disk_broke_contract, partition};
+}
+
 }  // namespace
 
 bool is_about_consumers(Check check) {
@@ -165,6 +175,10 @@ Allowance Allowances::by_record(Check check, const std::string& scope, const Cas
         case Check::lost_unheard: return lost_unheard(one);
         case Check::dup_effect: return dup_effect(one);
         case Check::ghost_effect: return ghost_effect(scope, one);
+        case Check::divergent:
+            return diverged(run_, one.partition == core::FlatMap::none
+                                      ? scope
+                                      : run_.partition_name(name_of(one.partition)));
         case Check::order_key:
         case Check::order_global:
             if (one.record && run_.history.state(one.record).called)
@@ -182,12 +196,6 @@ Allowance Allowances::by_record(Check check, const std::string& scope, const Cas
         case Check::failed_but_visible:
             return one.is_hypothetical ? Allowance{}
                                        : was_misinformed(run_, one.record, one.partition);
-        case Check::divergent:
-            // A controller that has lost metadata can give two leaders the same epoch.
-            if (!run_.incidents.damaged_replicas.contains(partition) &&
-                !run_.incidents.damaged_controller)
-                return {};
-            return {because::disk_broke_contract, run_.partition_name(partition)};
         case Check::phantom:
             if (const auto damaged = run_.incidents.damaged_leaders.find(partition);
                 damaged != run_.incidents.damaged_leaders.end() &&

@@ -78,6 +78,27 @@ bool is_told_to_fail(const RunRecord& run, const GroupTerms& group, RecordSlot r
     });
 }
 
+/// An application keeps retrying send() for a partition that its re-created topic lacks. No event
+/// names the topic of a record that never got into a batch, except for its row in an outbox.
+Allowance waits_for_deleted_topic(const RunRecord& run, const ProducerTerms& producer,
+                                  RecordSlot record) {
+    const RecordState& state = run.history.state(record);
+    if (state.batched || state.sends < 2) return {};
+    for (const auto& topic : producer.topics) {
+        const trace::Name name = run.name_of(topic);
+        const bool is_deleted = run.incidents.topic_deletions.contains(name);
+        if (run.history.own_rows().contains(
+                {run.history.clients()[record.client].name, name, record.n}))
+            return is_deleted ? Allowance{because::topic_deleted, topic} : Allowance{};
+    }
+    const bool are_all_deleted =
+        !producer.topics.empty() && std::ranges::all_of(producer.topics, [&](const auto& topic) {
+            return run.incidents.topic_deletions.contains(run.name_of(topic));
+        });
+    return are_all_deleted ? Allowance{because::topic_deleted, *producer.topics.begin()}
+                           : Allowance{};
+}
+
 /// The partitions that a producer's transactions have written to.
 std::set<PartitionIndex> partitions_of(const RunRecord& run, trace::Name producer) {
     std::set<PartitionIndex> partitions;
@@ -155,12 +176,8 @@ Allowance Allowances::lost_unheard(const Case& one) const {
         if (end->crashed) return {because::crash_loses_buffer, producer.name};
     if (!one.is_hypothetical && producer.emits && producer.is_transactional)
         if (Allowance gone = input_gone(one)) return gone;
-    // An application keeps retrying send() for a partition that its re-created topic lacks.
-    if (!one.is_hypothetical && !run_.history.state(one.record).batched &&
-        run_.history.state(one.record).sends > 1)
-        for (const auto& topic : producer.topics)
-            if (run_.incidents.topic_deletions.contains(run_.name_of(topic)))
-                return {because::topic_deleted, topic};
+    if (!one.is_hypothetical)
+        if (Allowance deleted = waits_for_deleted_topic(run_, producer, one.record)) return deleted;
     // A consumer retries its output for as long as it is rejected.
     if (!one.is_hypothetical && run_.history.origin(one.record) != one.record &&
         run_.history.state(one.record).failed && run_.history.state(one.record).sends > 1)

@@ -59,6 +59,28 @@ bool was_passed_over(const RunRecord& run, const GroupTerms& group, PartitionInd
            });
 }
 
+/// A batch that fails during a commit does not bump the epoch
+/// (TransactionManager.maybeTransitionToErrorState). The leader can then take a later batch for a
+/// retry, and acknowledge it without writing it.
+Allowance taken_for_retry(const RunRecord& run, const Terms& terms, RecordSlot record,
+                          PartitionIndex partition) {
+    if (run.incidents.sequences_reused.empty() || !record || partition == core::FlatMap::none)
+        return {};
+    const trace::Name client = run.history.clients()[record.client].name;
+    const ProducerTerms* producer = terms.producer(run.names.text(client));
+    const auto reused =
+        run.incidents.sequences_reused.find({client, run.history.partitions()[partition]});
+    if (producer == nullptr || producer->ignores_late_requests != because::old_transactions ||
+        reused == run.incidents.sequences_reused.end())
+        return {};
+    const RecordState& state = run.history.state(record);
+    const auto next = std::ranges::upper_bound(reused->second, state.sent);
+    if (next == reused->second.end() || *next > state.acked ||
+        !run.writes_of(record, partition).empty())
+        return {};
+    return {because::sequences_reused, producer->name};
+}
+
 }  // namespace
 
 trace::Partition Allowances::state_partition(const Transaction& transaction) const {
@@ -280,6 +302,9 @@ Allowance Allowances::by_transactions(Check check, const Case& one) const {
         return {one.group->reads_committed, one.group->name};
     if (check == Check::dirty_read)
         return logs_damaged(run_.history.transactions().all()[one.witness.transaction], one.until);
+    for (const RecordSlot record : one.witness.records)
+        if (Allowance dropped = taken_for_retry(run_, terms_, record, one.partition))
+            return dropped;
     return broken(one.witness.transaction, one.until);
 }
 
@@ -289,6 +314,10 @@ Allowance Allowances::by_transactions_of_record(Check check, const Case& one) co
     if (check == Check::unseen && one.witness.transaction != no_transaction)
         return {because::behind_open_transaction,
                 std::string(run_.names.text(all[one.witness.transaction].client))};
+    if (check == Check::lost_acked || check == Check::inconsistent_offset)
+        for (const RecordSlot record : one.witness.records)
+            if (Allowance dropped = taken_for_retry(run_, terms_, record, one.partition))
+                return dropped;
     constexpr std::array checks{Check::lost_acked, Check::lost_delivery, Check::lost_effect,
                                 Check::poll_skip,  Check::dup_log,       Check::dup_effect,
                                 Check::order_log,  Check::order_key,     Check::order_global};

@@ -224,6 +224,8 @@ inline constexpr std::string_view not_isolated =
     "Kafka's transactions are atomic, but not isolated from each other";
 inline constexpr std::string_view old_transactions =
     "without transaction version 2 (KIP-890), a late request can hit the next transaction";
+inline constexpr std::string_view sequences_reused =
+    "without transaction version 2 (KIP-890), a producer can reuse sequence numbers after an abort";
 inline constexpr std::string_view late_marker =
     "before Kafka 4.2 (KIP-1228), a late marker can decide the next transaction";
 inline constexpr std::string_view unverified_append =

@@ -103,6 +103,10 @@ struct Incidents {
     std::map<trace::Partition, std::vector<LeaderStart>> leader_starts;
     std::map<trace::Partition, std::vector<Leadership>> leaderships;
     std::map<trace::Partition, std::vector<SequenceBreak>> sequence_breaks;
+    /// By client and partition: when it sent a new batch with a sequence number that was already in
+    /// the log, after a failed batch of the same epoch.
+    std::map<std::pair<trace::Name, trace::Partition>, std::vector<trace::EventId>>
+        sequences_reused = {};
 
     std::vector<DamagedFile> damaged_files;
     std::map<trace::Partition, Hit> damaged_replicas;  ///< the first of each partition

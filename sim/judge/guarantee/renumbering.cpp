@@ -73,6 +73,11 @@ void RenumberingFinder::on_sent(const trace::Event& event, const trace::BatchSen
     const trace::BatchSent before = std::exchange(known->second, sent);
     const Producer producer{sent.partition, sent.producer_id};
     const auto gap = gap_in_.find(producer);
+    if (const auto written = written_.find(producer);
+        sent.attempt == 1 && gap != gap_in_.end() && gap->second == sent.producer_epoch &&
+        written != written_.end() && written->second.first.epoch == sent.producer_epoch &&
+        written->second.first.sequence.value > 0)
+        circumstances.incidents.sequences_reused[{client, sent.partition}].push_back(event.id);
     const bool is_for_gap = before.producer_id == sent.producer_id &&
                             before.producer_epoch < sent.producer_epoch && gap != gap_in_.end() &&
                             gap->second >= before.producer_epoch;

@@ -111,6 +111,9 @@ private:
                     : "?");
         if (witness.partition != core::FlatMap::none)
             seen.partition = partition_name(witness.partition);
+        else if (witness.records.empty() && !witness.offsets.empty() && witness.scope.contains('/'))
+            seen.partition = witness.scope;  // of an internal topic
+
         if (witness.earlier_partition != core::FlatMap::none &&
             witness.earlier_partition != witness.partition)
             seen.first_partition = partition_name(witness.earlier_partition);

@@ -37,6 +37,8 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::committed_records_lost, "已提交的消息没了"},
     {because::first_batch_overtaken, "对不认识的生产者，Leader 把收到的任何一批都当作第一批"},
     {because::only_last_batch_known, "重新启动的 broker 只记得每个生产者的最后一批"},
+    {because::sequences_reused,
+     "没有事务版本 2（KIP-890）时，生产者在中止事务后可能重复使用序列号"},
     {because::epoch_bump, "生产者换了 epoch，还没有回应的批次都重新编号"},
     {because::deleted_before_read, "还没读到，日志就已经清除了消息"},
     {because::request_from_before_crash, "宕机之前发出的请求后来才写入"},

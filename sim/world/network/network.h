@@ -121,6 +121,8 @@ public:
     std::optional<Flying> flying(core::trace::MessageId message) const;
     /// Is a request of this kind travelling? Not where a fault keeps it, or the way is cut.
     bool carries_request(core::ApiKey api) const;
+    /// The nodes at which such a request has arrived, but whose process has not read it yet.
+    std::vector<core::trace::Name> with_unread_request(core::ApiKey api) const;
     /// Does to it what `verdict` says, wherever it is on its way. A hold keeps it where it is.
     /// Pre: `flying` knows it; one that is held is not to be delayed or held again.
     void interfere(core::trace::MessageId message, const Verdict& verdict);

@@ -123,6 +123,18 @@ bool SimNetwork::carries_request(core::ApiKey api) const {
     });
 }
 
+std::vector<trace::Name> SimNetwork::with_unread_request(core::ApiKey api) const {
+    std::vector<trace::Name> nodes;
+    for (const auto& connection : connections_)
+        for (const Flow& flow : connection->flows)
+            for (std::size_t i = 0; i < flow.arrived; ++i)
+                if (const Item& item = flow.items[i]; item.kind == Item::Kind::frame &&
+                                                      item.message.api == api &&
+                                                      item.message.kind == trace::Kind::request)
+                    nodes.push_back(item.message.to);
+    return nodes;
+}
+
 void SimNetwork::release(trace::MessageId message) {
     const auto place = find_message(message);
     if (place && connections_[place->index]->flows[place->to].items[place->at].held)
