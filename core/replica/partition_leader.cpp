@@ -1,5 +1,6 @@
 // What a leader does for clients and followers: append, acknowledge, read.
 #include "core/base/assert.h"
+#include "core/base/corrections.h"
 #include "core/base/mutant.h"
 #include "core/record/record.h"
 #include "core/replica/partition.h"
@@ -73,6 +74,9 @@ AppendAnswer Partition::append_as_leader(const AppendQuestion& question) {
         news_.appended = true;
         advance_hw();
         count_append();
+    } else if (is_corrected(context_.fixes)) {
+        // Partition.appendRecordsToLeader does so after every append.
+        advance_hw();
     }
     // A duplicate waits as its first copy does: that it is in our log does not mean it is
     // committed.

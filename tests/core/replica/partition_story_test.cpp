@@ -316,7 +316,8 @@ INSTANTIATE_TEST_SUITE_P(Stories, PartitionStories,
                          testing::Values("partition_acks", "partition_high_watermark",
                                          "partition_isr_shrink", "partition_isr_expand",
                                          "partition_idempotence", "partition_epochs",
-                                         "partition_truncation", "partition_restart"),
+                                         "partition_truncation", "partition_restart",
+                                         "partition_duplicate"),
                          [](const auto& story) { return std::string(story.param); });
 
 }  // namespace
