@@ -41,7 +41,8 @@ void ClientHistory::on_event(const trace::Event& event) {
     std::visit(
         [&]<class Fact>(const Fact& fact) {
             if constexpr (!is_work<Fact>) desk_.reset();
-            if (!is_over_ || tells_of_logs<Fact>) on(event, fact);
+            if (!is_over_ || tells_of_logs<Fact> || std::is_same_v<Fact, trace::AlarmRaised>)
+                on(event, fact);
         },
         event.payload);
     // A delayed request may open a transaction during the audit, too late for it to time out.

@@ -35,6 +35,12 @@ public:
     /// Numbers of records that were sent and have no answer, ascending, as [from, to).
     const std::map<std::int64_t, std::int64_t>& unanswered() const { return open_; }
 
+    /// Records that were made, but that send() has not accepted yet.
+    struct Waiting {
+        std::int64_t first = 0, count = 0;
+    };
+    Waiting& waiting(std::uint32_t entry) { return waiting_[entry]; }
+
     /// Everything is sent once more.
     void forget();
 
@@ -51,6 +57,8 @@ private:
     std::vector<std::vector<Stretch>> before_;
     std::vector<std::int64_t> made_before_;
     std::int64_t made_in_all_ = 0;
+    std::map<std::uint32_t, Waiting> waiting_;  ///< by entry
+
     std::map<std::int64_t, std::int64_t> open_;
 };
 

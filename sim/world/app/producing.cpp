@@ -1,5 +1,6 @@
 #include "sim/world/app/producing.h"
 
+#include "core/base/corrections.h"
 #include "core/base/hash.h"
 
 #include <algorithm>
@@ -49,6 +50,8 @@ public:
             const std::int64_t accepted = send(first, count);
             waiting_first_ = first + accepted;
             waiting_count_ = count - accepted;
+            if (table_ == nullptr)
+                application_.outbox_.waiting(index_) = {waiting_first_, waiting_count_};
             if (spec_.wait && accepted == 0) awaited_ = 0;
             end_transaction();
         }
@@ -100,6 +103,14 @@ public:
         for (std::int64_t record = first; record < first + count; ++record)
             application_.caller_.call(record, spec_.calls, spec_.parallel);
         return count;
+    }
+
+    /// Continues with the records that a blocked send() of the previous process never accepted.
+    void resume() {
+        Outbox::Waiting& left = application_.outbox_.waiting(index_);
+        if (std::ranges::binary_search(application_.resend_, left.first)) left = {};
+        waiting_first_ = left.first;
+        waiting_count_ = left.count;
     }
 
     void unblock() { blocked_ = false; }
@@ -300,6 +311,8 @@ ProducingApplication::ProducingApplication(core::Env& env, core::ProducerOptions
     if (spec.on_restart == scenario::OnRestart::resend)
         for (const auto& [from, to] : outbox_.unanswered())
             for (std::int64_t number = from; number < to; ++number) resend_.push_back(number);
+    if (spec.on_restart != scenario::OnRestart::again && core::is_corrected(fixes))
+        for (const auto& entry : entries_) entry->resume();
 }
 
 ProducingApplication::~ProducingApplication() = default;

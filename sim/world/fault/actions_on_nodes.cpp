@@ -32,6 +32,7 @@ Verdict Injector::Impl::act(const scenario::Crash& crash, const Doing& doing) {
     return each_node(crash.node, doing, [&](NodeId node) {
         if (!world_.has_process(node)) return;
         touch_process(doing);
+        touch_attempts_of(node);
         world_.crash(node, doing.effect.fired);
         doing.effect.down.push_back(node);
     });
@@ -40,6 +41,7 @@ Verdict Injector::Impl::act(const scenario::Crash& crash, const Doing& doing) {
 Verdict Injector::Impl::act(const scenario::PowerLoss& power, const Doing& doing) {
     return each_node(power.node, doing, [&](NodeId node) {
         touch_process(doing);
+        touch_attempts_of(node);
         world_.power_loss(node, power_loss_of(power), doing.effect.fired);
         doing.effect.down.push_back(node);
     });
@@ -58,6 +60,7 @@ Verdict Injector::Impl::act(const scenario::Shutdown& shutdown, const Doing& doi
     return each_node(shutdown.node, doing, [&](NodeId node) {
         if (!world_.has_process(node)) return;
         touch_process(doing);
+        touch_attempts_of(node);
         world_.shutdown(node, doing.effect.fired);
         doing.effect.down.push_back(node);
     });

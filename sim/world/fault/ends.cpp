@@ -66,12 +66,23 @@ void Injector::Impl::note_space(const trace::Event& event) {
     if (const NodeId node = node_id(event.node); !is_kept_full(node)) filled_.insert(node.value);
 }
 
+/// A cut can do nothing but delay an attempt to connect, which no other event shows.
+void Injector::Impl::touch_attempts(FaultEffect& effect, std::optional<NodeId> only_of) {
+    if (effect.changes.empty() || !row(effect.fault).vacuous()) return;
+    for (const auto& [from, to] : world_.network().connecting())
+        if ((!only_of || node_id(from) == *only_of) &&
+            (effect.coverage.covers(from, to) || effect.coverage.covers(to, from)))
+            touch(effect, trace::Touched::connection, 1);
+}
+
+void Injector::Impl::touch_attempts_of(NodeId ending) {
+    if (!core::is_corrected(scenario_.cluster.fixes)) return;
+    for (const std::shared_ptr<FaultEffect>& effect : effects_)
+        if (effect->active) touch_attempts(*effect, ending);
+}
+
 void Injector::Impl::end(FaultEffect& effect) {
-    // A cut can do nothing but delay an attempt to connect, which no other event shows.
-    if (!effect.changes.empty() && row(effect.fault).vacuous())
-        for (const auto& [from, to] : world_.network().connecting())
-            if (effect.coverage.covers(from, to) || effect.coverage.covers(to, from))
-                touch(effect, trace::Touched::connection, 1);
+    touch_attempts(effect, std::nullopt);
     effect.active = false;
     const trace::EventId ended = world_.emit(trace::FaultEnded{effect.fault}, effect.fired);
     for (const NetworkChange change : effect.changes) world_.network().heal(change);

@@ -188,6 +188,8 @@ private:
 
     // Until when (ends.cpp).
     void set_end(Armed& armed, const std::shared_ptr<FaultEffect>& effect);
+    void touch_attempts(FaultEffect& effect, std::optional<NodeId> only_of);
+    void touch_attempts_of(NodeId ending);
     void end(FaultEffect& effect);
     void start_again(NodeId node, const FaultEffect& effect);
     void keep_running(const std::set<core::trace::Name>& core);
