@@ -24,7 +24,8 @@ TEST_F(Explain, a_stall_is_told_by_the_wait_that_ended_last) {
                  {"waiting for LeaveGroup"});
     expect_facts(sample("only-member-paused.yaml"), {": billing was paused for"});
     expect_facts(sample("connect-timeout-at-its-maximum.yaml"),
-                 {"(socket.connection.setup.timeout.max.ms)"}, {"receives an acknowledgment"});
+                 {"(socket.connection.setup.timeout.max.ms, fault 4)"},
+                 {"receives an acknowledgment"});
     expect_facts(sample("transaction-outlasts-an-outage.yaml"), {": payments/1 had no leader"});
 }
 
@@ -154,7 +155,7 @@ TEST_F(Explain, tells_the_step_that_ended_a_transaction) {
     expect_facts(opening_of(sample("second-owner-does-not-rewind.yaml")), {"pipeline-2 aborted"},
                  {"pipeline-1"});
     expect_facts(opening_of(sample("output-times-out-before-the-reset.yaml")),
-                 {"Transaction 1 of pipeline failed"});
+                 {"transaction 1 of pipeline failed"});
 }
 
 TEST_F(Explain, finds_a_reason_behind_another) {
@@ -220,6 +221,91 @@ TEST_F(Explain, names_the_first_obstacle_on_the_way) {
 TEST_F(Explain, the_replicas_that_stay_down_are_those_of_the_record) {
     expect_facts(why_of(sample("all-replicas-stay-without-power.yaml")),
                  {"replicas of orders/0 were down"}, {"__consumer_offsets"});
+}
+
+TEST_F(Explain, a_wait_that_a_longer_one_covers_is_no_cause) {
+    expect_facts(opening_of(sample("crash-behind-a-cut.yaml")), {"fault 2"}, {"fault 4"});
+    expect_facts(opening_of(sample("pause-behind-an-isolation.yaml")), {"The cause is fault 0"},
+                 {"fault 1"});
+    expect_facts(opening_of(sample("successor-cannot-store-an-assignment.yaml")),
+                 {"could not store an assignment", "min.insync.replicas=2"}, {"trying to connect"});
+    expect_facts(opening_of(sample("outage-outlasts-a-commit.yaml")), {"mails/2 had no leader"},
+                 {"synchronous offset commit"});
+    expect_facts(opening_of(sample("busy-next-to-a-slow-broker.yaml")), {"busy processing"},
+                 {"slow or stalled"});
+    expect_facts(opening_of(sample("lost-request-outlasts-a-pause.yaml")),
+                 {"request.timeout.ms=30000"}, {"the only replica"});
+    expect_facts(opening_of(sample("shutdown-after-a-lost-request.yaml")), {"The cause is fault 0"},
+                 {"fault 1"});
+}
+
+TEST_F(Explain, an_attempt_to_connect_hangs_because_of_the_fault_at_its_start) {
+    expect_facts(opening_of(sample("attempt-outlasts-the-run.yaml")),
+                 {"trying to connect to broker-5"}, {"had not fenced"});
+    expect_facts(opening_of(sample("halt-during-a-doomed-attempt.yaml")), {"The cause is fault 3"},
+                 {"fault 2"});
+    expect_facts(opening_of(sample("broker-cannot-create-the-offsets-topic.yaml")),
+                 {"broker-1 was trying to connect to controller-1"});
+    expect_facts(opening_of(sample("producer-ids-from-a-former-controller.yaml")),
+                 {"broker-2 was trying to connect to controller-3"});
+}
+
+TEST_F(Explain, says_why_a_client_or_a_rebalance_got_no_further) {
+    expect_facts(opening_of(sample("known-brokers-refuse-metadata.yaml")),
+                 {"brokers that it asked refused connections"});
+    expect_facts(opening_of(sample("rebalance-on-a-former-coordinator.yaml")),
+                 {"no longer the coordinator"}, {"JoinGroup"});
+    expect_facts(opening_of(sample("member-id-that-nobody-received.yaml")),
+                 {"lost JoinGroup response (session.timeout.ms=45000"});
+    expect_facts(opening_of(sample("metadata-before-the-id.yaml")), {"Metadata"}, {"producer ID"});
+    expect_facts(opening_of(sample("later-send-blocks.yaml")), {"The cause is fault 1"},
+                 {"fault 0"});
+}
+
+TEST_F(Explain, names_the_step_that_sealed_the_fate_of_a_record) {
+    expect_facts(opening_of(sample("shutdown-discards-a-buffer.yaml")),
+                 {"the abort of its transaction discarded it"}, {"does not retry"});
+    expect_facts(opening_of(sample("power-loss-reopens-a-transaction.yaml")),
+                 {"had lost the commit marker"});
+    expect_facts(opening_of(sample("clock-step-ages-a-transaction.yaml")),
+                 {"a clock error made transaction 14"}, {"outlasted"});
+    expect_facts(opening_of(sample("reset-skips-a-failing-record.yaml")),
+                 {"an offset reset moved group mailer"}, {"through timing"});
+    expect_facts(opening_of(sample("former-leader-writes-a-pair-late.yaml")),
+                 {"a retry of web/32 was written first"});
+}
+
+TEST_F(Explain, a_fault_on_an_unrelated_node_is_set_apart) {
+    expect_facts(opening_of(sample("pauses-change-what-a-power-loss-keeps.yaml")),
+                 {"The cause is fault 0"}, {"fault 1"});
+    expect_facts(opening_of(sample("broker-crash-sizes-a-poll.yaml")),
+                 {"The cause is fault 1", "with fault 0"});
+    expect_facts(opening_of(sample("isolated-member-among-other-faults.yaml")), {"is fault 4"});
+    expect_facts(opening_of(sample("controller-pause-decides-a-race.yaml")), {"with fault 3"});
+    expect_facts(opening_of(sample("shutdown-after-a-reassignment.yaml")), {"fault 3"},
+                 {"fault 2"});
+}
+
+TEST_F(Explain, a_client_waits_for_the_request_that_has_its_work) {
+    expect_facts(opening_of(sample("handshake-with-a-paused-leader.yaml")),
+                 {"ApiVersions responses from broker-1"}, {"Produce responses"});
+    expect_facts(opening_of(sample("response-sent-before-a-crash.yaml")),
+                 {"traffic between billing and broker-1"}, {"did not see"});
+    expect_facts(opening_of(sample("isolation-within-a-held-id.yaml")), {"producer ID"},
+                 {"fault 0"});
+    expect_facts(opening_of(sample("leader-misses-a-smaller-isr.yaml")),
+                 {"the leader waited", "broker-2"});
+}
+
+TEST_F(Explain, leaves_out_what_took_nothing_away) {
+    expect_facts(opening_of(sample("unclean-winner-never-leads.yaml")), {"a bit flipped"},
+                 {"unclean election"});
+    expect_facts(opening_of(sample("quick-reassignment-before-a-stall.yaml")),
+                 {"remained the leader"}, {"competed"});
+    expect_facts(opening_of(sample("another-stall-without-faults.yaml")), {"main cause is fault 0"},
+                 {"made it longer"});
+    expect_facts(opening_of(sample("restart-changes-the-sticky-partition.yaml")),
+                 {"The cause is fault 0"});
 }
 
 }  // namespace

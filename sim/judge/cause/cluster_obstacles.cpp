@@ -52,9 +52,40 @@ Waits ClusterObstacles::of_process(trace::Name who, trace::Name whom) {
     return {};
 }
 
+Waits ClusterObstacles::of_server_connection(trace::Name one, trace::Name other) {
+    for (const auto& [from, to] : {std::pair(one, other), std::pair(other, one)}) {
+        const Situation::Connecting* attempt = now_.doomed_attempt(from, to);
+        if (attempt == nullptr || !attempt->fault || !now_.node(from).runs || !now_.node(to).runs ||
+            scenario_.client(text(from)) != nullptr)
+            continue;
+        Wait connection = wait(For::connection, from, text(to), {.fault = attempt->fault});
+        connection.setting = "socket.connection.setup.timeout.ms";
+        return {connection};
+    }
+    return {};
+}
+
+Waits ClusterObstacles::of_forwarding(trace::Name broker) {
+    for (const scenario::Controller& controller : scenario_.cluster.controllers)
+        if (const auto* attempt = now_.doomed_attempt(broker, now_.name(controller.id))) {
+            Wait connection =
+                wait(For::connection, broker, controller.id,
+                     {.fault = attempt->fault ? attempt->fault : attempt->earlier_fault});
+            connection.setting = "socket.connection.setup.timeout.ms";
+            return {connection};
+        }
+    return {};
+}
+
 Waits ClusterObstacles::of_link(trace::Name who, trace::Name whom, core::ApiKey api) {
     const Situation::Obstacle* obstacle = now_.between(who, whom, api);
-    if (obstacle == nullptr) return {};
+    if (obstacle == nullptr) return of_server_connection(who, whom);
+    // No message is sent to a process that is gone.
+    if (obstacle->message && !obstacle->is_single && !now_.node(whom).runs &&
+        std::ranges::none_of(now_.node(who).unanswered, [&](const auto& one) {
+            return one.message.to == whom && one.message.api == obstacle->message->api;
+        }))
+        return {};
     Wait network = wait(For::network, who, text(whom), obstacle->mark);
     if (obstacle->message) network.request = core::to_string(obstacle->message->api);
     network.is_lost = obstacle->is_single;
@@ -72,7 +103,7 @@ Waits ClusterObstacles::of_peer(trace::Name who, trace::Name whom, core::ApiKey 
     // A lost request stays lost, whatever happens to the node afterward.
     if (!link.empty() && link.front().is_lost) return link;
     Waits found = of_process(who, whom);
-    if (found.empty()) found = std::move(link);
+    append(found, std::move(link));
     if (found.empty()) found = of_slowness(who, whom);
     return found;
 }
@@ -156,12 +187,15 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
 
     const auto trouble_of = [&](trace::Name follower) {
         Waits found = of_broker(log.leader, follower);
-        if (found.empty()) found = of_peer(log.leader, follower, core::ApiKey::fetch);
+        append(found, of_link(log.leader, follower, core::ApiKey::fetch));
+        if (found.empty()) found = of_slowness(log.leader, follower);
         if (found.empty()) found = of_lost_fetch(follower, log.leader);
         return found.empty() ? of_metadata(follower, partition) : found;
     };
     const auto [key, least] = min_isr_setting(scenario_, now_.names().text(partition.topic));
-    if (std::ssize(log.isr) < std::min<std::int64_t>(number_in(least), std::ssize(log.replicas))) {
+    std::vector<trace::Name> isr = log.isr;
+    isr.insert(isr.end(), log.removed_unheard.begin(), log.removed_unheard.end());
+    if (std::ssize(isr) < std::min<std::int64_t>(number_in(least), std::ssize(log.replicas))) {
         Wait few = wait(For::min_isr, log.leader, text(partition), {log.isr_changed, {}});
         few.partition = text(partition);
         few.setting = key;
@@ -177,7 +211,7 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
     const bool lags_out_first =
         limit_of("replica.lag.time.max.ms") < limit_of("broker.session.timeout.ms");
     Waits found;
-    for (const trace::Name member : log.isr) {
+    for (const trace::Name member : isr) {
         if (member == log.leader || log.end <= log.hw || now_.has_reported(member, partition))
             continue;
         Wait follower = wait(For::follower, log.leader, text(member));
@@ -194,6 +228,8 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
         if (failover.empty() || lags_out_first)
             limit_by_brokers(follower, "replica.lag.time.max.ms");
         append(follower.because, std::move(failover));
+        if (log.removed_unheard.contains(member))
+            append(follower.because, of_link(log.leader, now_.controller()));
         found.push_back(std::move(follower));
     }
     return found;
@@ -205,7 +241,12 @@ Waits ClusterObstacles::of_high_watermark(trace::Name leader, trace::Partition p
     if (log.leader != leader || log.end <= log.hw || log.isr.size() >= log.replicas.size())
         return {};
     if (Waits found = of_followers(partition); !found.empty()) return found;
-    return {wait(For::high_watermark, leader, text(partition), {log.isr_changed, {}})};
+    Wait held = wait(For::high_watermark, leader, text(partition), {log.isr_changed, {}});
+    held.offset = log.hw.value;
+    for (const trace::Name replica : log.replicas)
+        if (std::ranges::count(log.isr, replica) == 0)
+            append(held.because, of_peer(leader, replica, core::ApiKey::fetch));
+    return {held};
 }
 
 Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition,
@@ -228,6 +269,9 @@ Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition
         const trace::Name waiting = now_.name(none.partition);
         for (const trace::Name replica : log.replicas) {
             Waits trouble = of_broker(waiting, replica);
+            if (trouble.empty() && now_.node(replica).is_fenced &&
+                !now_.silencer(replica, now_.controller()))
+                trouble = of_forwarding(replica);
             append(none.because,
                    trouble.empty() ? of_link(now_.controller(), replica) : std::move(trouble));
         }
@@ -247,7 +291,12 @@ Waits ClusterObstacles::of_partition(trace::Name who, trace::Partition partition
         append(leader.because, of_failover(who, log.leader));
         Waits found{leader};
         // A pause does not end the wait for a follower that is gone.
-        if (needs_commit && now_.node(log.leader).paused) append(found, of_followers(partition));
+        if (needs_commit && now_.node(log.leader).paused)
+            for (Wait& one : of_followers(partition)) {
+                const auto& appended = now_.node(now_.name(one.whom)).appended;
+                if (!appended.contains(partition) || appended.at(partition).first < log.end)
+                    found.push_back(std::move(one));
+            }
         return found;
     }
     Waits found = of_slowness(who, log.leader);

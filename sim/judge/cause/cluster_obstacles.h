@@ -31,6 +31,8 @@ public:
     /// Why `who` gets no response from `whom`.
     Waits of_peer(trace::Name who, trace::Name whom, core::ApiKey api = core::ApiKey::none);
     Waits of_controller(trace::Name who);
+    /// A broker has a separate connection for the requests that it passes on to a controller.
+    Waits of_forwarding(trace::Name broker);
     /// Why a broker cannot serve as a replica.
     Waits of_broker(trace::Name who, trace::Name broker);
     /// Why the controller has not replaced an unavailable broker.
@@ -44,6 +46,8 @@ public:
     Waits of_partition(trace::Name who, trace::Partition partition, bool needs_commit);
 
 private:
+    /// An attempt to connect that outlasts its fault.
+    Waits of_server_connection(trace::Name one, trace::Name other);
     /// A follower does not notice that the process that had its Fetch request lost power.
     Waits of_lost_fetch(trace::Name follower, trace::Name leader);
 

@@ -167,6 +167,11 @@ void Draft::set(const Producer& producer, std::string_view key, std::string_view
     const std::string& family = producer.client->family;
     set_key(Setting::Owner::producer, family,
             fmt::format("clients.{}.producer.", path_part(family)), key, value, producer.get(key));
+    // librdkafka refuses a delivery timeout above the transaction timeout (rd_kafka_conf_finalize).
+    if (key == "delivery.timeout.ms" && producer.client->profile.starts_with("librdkafka") &&
+        !scenario::transactional_id_of(*producer.client).empty() &&
+        !changes(family, "transaction.timeout.ms"))
+        raise(producer, "transaction.timeout.ms", number_in(value));
 }
 
 void Draft::set(const Consumer& consumer, std::string_view key, std::string_view value) {

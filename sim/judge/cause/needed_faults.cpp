@@ -1,5 +1,6 @@
 #include "sim/judge/cause/needed_faults.h"
 
+#include "sim/judge/cause/fault_sets.h"
 #include "sim/judge/cause/settings_in_force.h"
 #include "sim/scenario/check_table.h"
 
@@ -10,50 +11,18 @@ namespace brokerscope::sim::cause {
 
 namespace {
 
-using Faults = std::vector<std::int32_t>;
 using Role = FaultRole::Role;
 
 /// With more faults than this, they are dropped in groups first.
 constexpr std::size_t tested_singly_max = 8;
 /// So many reruns are saved for the search for preventions.
 constexpr std::size_t left_for_fixes = 1, left_after_example = 3;
-constexpr std::uint64_t other_seeds = 3;
-
-Faults minus(Faults all, const Faults& some) {
-    std::erase_if(all, [&](std::int32_t fault) { return std::ranges::count(some, fault) > 0; });
-    return all;
-}
-
-/// Dropping such a fault makes a run harsher, or takes a topic away, instead of making it calmer.
-bool is_repair_or_setup(const scenario::Action& action) {
-    return std::holds_alternative<scenario::Start>(action.what) ||
-           std::holds_alternative<scenario::Heal>(action.what) ||
-           std::holds_alternative<scenario::CreateTopic>(action.what);
-}
 
 /// Such a fault has changed nothing unless it hit a message.
 bool acts_on_traffic(std::string_view action) {
     constexpr std::string_view words[] = {scenario::Lose::word, scenario::Delay::word,
                                           scenario::Hold::word, scenario::Answer::word};
     return std::ranges::count(words, action) > 0;
-}
-
-/// Whether a healthy cluster sees such an action every day, as far as `harm` is concerned.
-bool is_routine(const scenario::Action& action, const Harm& harm) {
-    if (const auto* deletion = std::get_if<scenario::DeleteTopic>(&action.what))
-        return harm.topic.empty() ? harm.name == Check::lost_unheard
-                                  : deletion->topic != harm.topic;
-    constexpr std::string_view words[] = {scenario::Reassign::word, scenario::Elect::word,
-                                          scenario::SendMore::word, scenario::Delay::word};
-    return std::ranges::count(words, scenario::name_of(action)) > 0;
-}
-
-Faults suspects_of(const scenario::Scenario& original) {
-    Faults suspects;
-    for (std::size_t i = 0; i < original.faults.size(); ++i)
-        if (!is_repair_or_setup(original.faults[i].action))
-            suspects.push_back(static_cast<std::int32_t>(i));
-    return suspects;
 }
 
 /// Notes in the topics what `action` may do to them.
@@ -69,35 +38,6 @@ void note_topic_changes(const scenario::Action& action, std::vector<scenario::To
     }
 }
 
-/// A consumer's stall that lasts until the end is the same stall in a shorter run.
-bool is_endless_too(const Outcome& outcome, const Stall& stall) {
-    const bool reads =
-        stall.subject == Stall::Subject::group || stall.subject == Stall::Subject::consumer;
-    return reads && stall.is_endless &&
-           std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
-               return other.name == stall.name && other.is_endless &&
-                      std::abs((other.from - stall.from).ns) < stall.length().ns / 4 &&
-                      other.length() > stall.length() / 4;
-           });
-}
-
-/// Does the run have this very stall: of the same partition, for most of the same time?
-bool has_stall(const Outcome& outcome, const Stall& stall) {
-    return is_endless_too(outcome, stall) ||
-           std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
-               const auto same = other.by_partition.find(stall.partition);
-               if (other.name != stall.name || same == other.by_partition.end()) return false;
-               const auto [from, to] = same->second;
-               return std::min(to, stall.to) - std::max(from, stall.from) >= stall.length() / 2;
-           });
-}
-
-/// Half of the violations are still violations, but half of a stall may be an ordinary pause, such
-/// as a group's first rebalance.
-std::int64_t enough_of(const Harm& harm) {
-    return std::max<std::int64_t>(harm.amount - harm.amount / (harm.stall ? 5 : 2), 1);
-}
-
 bool cuts_a_fault_short(const Report& rerun, const Report& original) {
     return rerun.virtual_time_ns < original.virtual_time_ns &&
            std::ranges::any_of(
@@ -107,6 +47,13 @@ bool cuts_a_fault_short(const Report& rerun, const Report& original) {
                        std::ranges::find(original.faults, row.fault, &FaultRow::fault);
                    return row.is_cut_short && same != original.faults.end() && !same->is_cut_short;
                });
+}
+
+bool starts_alike(const Outcome& outcome, const Stall& stall) {
+    return std::ranges::any_of(outcome.stalls, [&](const Stall& other) {
+        return other.name == stall.name &&
+               std::abs((other.from - stall.from).ns) < stall.length().ns / 4;
+    });
 }
 
 class FaultSearch {
@@ -145,6 +92,8 @@ public:
         const Outcome* calm = with_only({});
         if (calm != nullptr) found_.without_any = value_in(*calm);
         const bool needs_faults = !keeps_harm(calm);
+        found_.calm_stall_differs =
+            calm != nullptr && harm_.stall && !starts_alike(*calm, *harm_.stall);
         found_.changes_only_the_error = needs_faults && calm != nullptr && fails_anyway(*calm);
         const bool adds_nothing =
             calm != nullptr && amount_in(*calm) >= harm_.amount - harm_.amount / 10;
@@ -415,6 +364,12 @@ private:
         for (const std::int32_t fault : faults)
             if (const Outcome* outcome = with_only(minus(faults, {fault}), left_after_example))
                 smaller.push_back(outcome);
+        for (const std::int32_t fault : faults)
+            if (const Outcome* outcome =
+                    role_of(fault).without && !harm_.who.empty() && harm_.name.starts_with("lost-")
+                        ? with_only(minus(suspects_, {fault}), left_after_example)
+                        : nullptr)
+                smaller.push_back(outcome);
         if (const Outcome* calm = with_only({}); calm != nullptr && faults.size() > 1)
             smaller.push_back(calm);
         std::ptrdiff_t best = -1;
@@ -490,85 +445,6 @@ private:
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm) {
     return FaultSearch(lab, harm).search();
-}
-
-bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults) {
-    const Rerun* rerun =
-        lab.run(without_faults(lab.scenario(), minus(suspects_of(lab.scenario()), faults)));
-    if (rerun == nullptr || rerun->end != Rerun::End::finished) return false;
-    harm.others = INT64_MAX;
-    return measure(harm, rerun->outcome) >= enough_of(harm) &&
-           (!harm.stall || has_stall(rerun->outcome, *harm.stall)) &&
-           (!harm.example || has_case(harm, *harm.example, rerun->outcome));
-}
-
-bool faults_are_harmless(Lab& lab, const Harm& harm, const std::vector<std::int32_t>& faults) {
-    const Rerun* rerun =
-        lab.run(without_faults(lab.scenario(), minus(suspects_of(lab.scenario()), faults)));
-    return rerun != nullptr && rerun->end == Rerun::End::finished &&
-           measure(harm, rerun->outcome) == 0;
-}
-
-std::optional<std::uint64_t> find_seed_without_faults(Lab& lab, Harm harm) {
-    scenario::Scenario calm = without_faults(lab.scenario(), suspects_of(lab.scenario()));
-    harm.others = INT64_MAX;
-    for (std::uint64_t tried = 0; tried < other_seeds; ++tried) {
-        ++calm.seed;
-        const Rerun* rerun = lab.run(calm);
-        if (rerun != nullptr && rerun->end == Rerun::End::finished &&
-            measure(harm, rerun->outcome) > 0)
-            return calm.seed;
-    }
-    return std::nullopt;
-}
-
-std::vector<std::int32_t> faults_of_case(Lab& lab, const Harm& harm, const CheckRow::Seen& example,
-                                         const std::vector<std::int32_t>& candidates) {
-    Faults found;
-    for (const std::int32_t fault : candidates) {
-        if (is_repair_or_setup(lab.scenario().faults[static_cast<std::size_t>(fault)].action))
-            continue;
-        const Rerun* rerun = lab.run(without_faults(lab.scenario(), Faults{fault}));
-        if (rerun != nullptr && rerun->end == Rerun::End::finished &&
-            !has_case(harm, example, rerun->outcome))
-            found.push_back(fault);
-    }
-    return found;
-}
-
-Incidental find_incidental_faults(Lab& lab, const Harm& harm, std::vector<std::int32_t> blamed,
-                                  const std::vector<std::int32_t>& involved,
-                                  const std::vector<std::int32_t>& over) {
-    const scenario::Scenario& original = lab.scenario();
-    const Faults suspects = suspects_of(original);
-    blamed = minus(blamed, minus(blamed, suspects));
-    const Faults doubtful = minus(blamed, involved);
-    Incidental found;
-    if (doubtful.empty() || doubtful == blamed) return found;
-    Harm same = harm;
-    same.others = INT64_MAX;
-    const auto try_without = [&](const Faults& faults, std::uint64_t seed) {
-        scenario::Scenario fewer = without_faults(original, minus(suspects, minus(blamed, faults)));
-        fewer.seed = seed;
-        const Rerun* rerun = lab.run(fewer);
-        if (rerun == nullptr || rerun->end != Rerun::End::finished ||
-            measure(same, rerun->outcome) < enough_of(harm))
-            return;
-        found = {faults, seed};
-    };
-    try_without(doubtful, original.seed);
-
-    for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)
-        for (const std::int32_t fault : minus(doubtful, found.faults) | std::views::reverse) {
-            // With another seed, other nodes lead, so that says little about the failure of a node.
-            if (!is_routine(original.faults[static_cast<std::size_t>(fault)].action, harm) &&
-                std::ranges::count(over, fault) == 0)
-                continue;
-            Faults more = found.faults;
-            more.insert(std::ranges::lower_bound(more, fault), fault);
-            try_without(more, original.seed + seed);
-        }
-    return found;
 }
 
 scenario::Scenario without_faults(scenario::Scenario scenario,

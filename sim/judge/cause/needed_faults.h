@@ -56,12 +56,17 @@ struct NeededFaults {
     std::vector<std::int32_t> repairs = {};  ///< starts, heals and new topics, which reruns keep
     /// Without faults, at least as many sends fail, but with another error.
     bool changes_only_the_error = false;
+    /// The longest stall without faults starts at another time than the one that is told.
+    bool calm_stall_differs = false;
 };
 
 NeededFaults find_needed_faults(Lab& lab, const Harm& harm);
 
 /// Whether a rerun with only `faults` has most of the harm, and its example.
 bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults);
+
+/// Whether they alone do most of such harm with two of three other seeds.
+bool faults_usually_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults);
 
 /// Whether a rerun with only `faults` shows that they do no such harm at all.
 bool faults_are_harmless(Lab& lab, const Harm& harm, const std::vector<std::int32_t>& faults);

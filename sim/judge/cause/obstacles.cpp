@@ -27,6 +27,17 @@ public:
             if (found.empty()) found = of_connection(now_.name(client.id));
             if (found.empty()) found = of_any_link(now_.name(client.id));
         }
+        if (is_group && holder == trace::Name{}) append(found, of_assignment());
+        if (is_group && holder == trace::Name{} && (found.empty() || found.front().because.empty()))
+            if (Waits lookup = of_lookup(); !lookup.empty()) found = std::move(lookup);
+        // Whatever else a consumer waits for, it cannot fetch from a partition without a leader.
+        if ((is_group || stall_.subject == Stall::Subject::consumer) &&
+            now_.log(partition_).leader == trace::Name{} &&
+            !now_.log(partition_).replicas.empty() && !has_polled_records(holder))
+            for (Wait& outage :
+                 of_partition(holder == trace::Name{} ? subject_ : holder, partition_, false))
+                if (std::ranges::count(found, outage.reason, &Wait::reason) == 0)
+                    found.push_back(std::move(outage));
         return found;
     }
 
@@ -39,6 +50,47 @@ private:
             case Stall::Subject::partition: return of_writes();
         }
         return {};
+    }
+
+    bool has_polled_records(trace::Name consumer) {
+        const auto& cursors = now_.node(consumer).cursors;
+        const auto cursor = cursors.find(partition_);
+        return cursor != cursors.end() && (cursor->second.taken < cursor->second.polled ||
+                                           now_.node(consumer).failing.contains(partition_));
+    }
+    /// A broker without contact to the controller can neither create the offsets topic nor learn of
+    /// its leaders.
+    Waits of_lookup() {
+        for (const scenario::Client& client : scenario_.clients) {
+            if (!now_.group(subject_).members.empty() || !is_awaited_member(client)) continue;
+            const trace::Name member = now_.name(client.id);
+            const trace::Name asked = now_.node(member).asked_for_coordinator;
+            if (asked == trace::Name{} || now_.node(member).paused ||
+                !of_peer(member, asked).empty() || !of_connection(member).empty())
+                continue;
+            Wait lookup = wait(For::coordinator_lookup, member, text(asked));
+            lookup.because = of_link(asked, now_.controller());
+            if (lookup.because.empty() &&
+                now_.log(now_.offsets_partition(stall_.name)).replicas.empty())
+                lookup.because = of_forwarding(asked);
+            if (!lookup.because.empty()) return {lookup};
+        }
+        return {};
+    }
+    /// Whatever its members wait for, a group gets no new assignment until its coordinator can
+    /// store one.
+    Waits of_assignment() {
+        const trace::Partition offsets = now_.offsets_partition(stall_.name);
+        const trace::Name coordinator = now_.log(offsets).leader;
+        if (coordinator == trace::Name{} || !of_members().empty() ||
+            !of_broker(subject_, coordinator).empty())
+            return {};
+        Wait store = wait(For::assignment, subject_, stall_.name);
+        store.because = of_followers(offsets);
+        const bool is_needed =
+            !store.because.empty() &&
+            (store.because.front().reason == For::min_isr || now_.group(subject_).is_syncing);
+        return is_needed ? Waits{store} : Waits{};
     }
 
     /// While the record is behind an open transaction, the state of the group does not matter.
@@ -116,6 +168,7 @@ private:
         if (next == news.end() || next->second != now_.log(partition_).leader) return {};
         Wait stale = wait(For::stale_metadata, consumer, "");
         stale.partition = stall_.partition;
+        stale.because = of_connection(consumer);
         return {stale};
     }
     Waits of_consumer(trace::Name consumer) {
@@ -141,6 +194,12 @@ private:
         // Until it has reached a broker, the state of the leader does not matter.
         if (cursors.empty() && now_.node(consumer).unanswered.empty())
             if (found = of_connection(consumer); !found.empty()) return found;
+        // Nor until it knows where to start.
+        if (cursor == cursors.end() && awaits(consumer, core::ApiKey::offset_fetch))
+            if (found =
+                    of_link(consumer, now_.coordinator(stall_.name), core::ApiKey::offset_fetch);
+                !found.empty())
+                return found;
         if (cursor == cursors.end() && awaits(consumer, core::ApiKey::list_offsets))
             for (const Situation::Request& request : now_.node(consumer).unanswered)
                 if (Waits held = of_link(consumer, request.message.to, core::ApiKey::list_offsets);
@@ -149,6 +208,9 @@ private:
                     request.message.api == core::ApiKey::list_offsets)
                     return held;
         found = of_requests(consumer, core::ApiKey::fetch, false);
+        // A slow leader delays only a consumer that has nothing else to do.
+        if (!now_.node(consumer).jobs.empty())
+            std::erase_if(found, [](const Wait& one) { return one.reason == For::slow_node; });
         if (const auto replica = now_.node(consumer).read_replicas.find(partition_);
             replica != now_.node(consumer).read_replicas.end() &&
             replica->second != trace::Name{} && !found.empty()) {
@@ -200,6 +262,14 @@ private:
         else
             limit(session, core::ConfigRole::consumer, settings, "session.timeout.ms");
         return {session};
+    }
+    /// The join phase also waits for every member ID that was handed out (KIP-394).
+    Waits of_pending_member(const Situation::Group& group) {
+        if (group.is_syncing || !group.lost_handshake.fault || group.members.empty()) return {};
+        Wait pending = wait(For::pending_member, subject_, stall_.name, group.lost_handshake);
+        limit(pending, core::ConfigRole::consumer,
+              consumer_settings(group.members.begin()->second.client), "session.timeout.ms");
+        return {pending};
     }
     Waits of_rebalance(const Situation::Group& group, trace::Name coordinator) {
         Waits found;
@@ -259,6 +329,7 @@ private:
             found.push_back(std::move(late));
         }
         if (rebalance.value == "0") rebalance.setting = rebalance.value = "";
+        if (found.empty() && !is_first) found = of_pending_member(group);
         if (found.empty()) found.push_back(std::move(rebalance));
         return found;
     }

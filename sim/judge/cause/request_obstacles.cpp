@@ -51,18 +51,53 @@ Waits RequestObstacles::of_own_disk(trace::Name client) {
     return {wait(For::slow_node, client, text(client))};
 }
 
+Waits RequestObstacles::of_endless_connection(trace::Name client) {
+    const Situation::Node& node = now_.node(client);
+    const auto known = node.known_leaders.find(partition_);
+    if (client != subject_ || stall_.subject != Stall::Subject::producer || node.pending == 0 ||
+        known == node.known_leaders.end() || known->second == trace::Name{} ||
+        now_.disconnected[known->second] > time_ ||
+        stall_.to - time_ > Situation::Connecting::first)
+        return {};
+    if (const auto fault = now_.silencer(client, known->second);
+        fault && node.asked_for_id == trace::Name{})
+        silenced_.try_emplace(known->second, *fault);
+    if (!silenced_.contains(known->second)) return {};
+    Wait connection =
+        wait(For::connection, client, text(known->second), {.fault = silenced_.at(known->second)});
+    connection.setting = "socket.connection.setup.timeout.ms";
+    return {connection};
+}
+
+Waits RequestObstacles::of_missed_election(trace::Name client) {
+    const Situation::Node& node = now_.node(client);
+    const auto known = node.known_leaders.find(partition_);
+    if (known == node.known_leaders.end() || known->second != trace::Name{} ||
+        node.refused_by.empty() || !node.unanswered.empty() || !of_connection(client).empty())
+        return {};
+    Wait stale = wait(For::stale_metadata, client, "");
+    stale.partition = stall_.partition;
+    stale.request = "Metadata";
+    for (const trace::Name broker : node.refused_by)
+        append(stale.because, of_broker(client, broker));
+    return stale.because.empty() ? Waits{} : Waits{stale};
+}
+
 Waits RequestObstacles::of_connection(trace::Name client) {
     const auto& attempts = now_.failed_attempts[client];
     const auto next = std::ranges::upper_bound(attempts, time_, {}, &Situation::Connecting::to);
     if (next == attempts.end() || next->from > time_ || !now_.node(client).runs ||
         awaits(client, next->broker))
-        return {};
-    Wait connection = wait(For::connection, client, text(next->broker), {next->event, {}});
+        return of_endless_connection(client);
+    Wait connection = wait(For::connection, client, text(next->broker), {next->event, next->fault});
     // The timeout starts at 10 s and doubles with each failure, up to the maximum of 30 s.
     connection.setting = next->to - next->from > core::seconds(25)
                              ? "socket.connection.setup.timeout.max.ms"
                              : "socket.connection.setup.timeout.ms";
     connection.because = of_peer(client, next->broker);
+    if (next->fault)
+        std::erase_if(connection.because,
+                      [&](const Wait& one) { return one.fault != next->fault; });
     return {connection};
 }
 
@@ -97,6 +132,19 @@ Waits RequestObstacles::of_requests(trace::Name client, core::ApiKey api, bool n
                              !node.unanswered.empty() && !awaits(client, leader);
     if (leader != trace::Name{} && stale.empty() && !is_starting)
         found = of_link(client, leader, api);
+    // A request in flight is waited for, whoever leads the partition meanwhile.
+    const auto sent = node.sent_to.find(partition_);
+    if (api == core::ApiKey::produce && sent != node.sent_to.end() && sent->second != leader &&
+        std::ranges::any_of(node.unanswered,
+                            [&](const auto& one) {
+                                return one.message.to == sent->second && one.message.api == api;
+                            }) &&
+        awaits(client, sent->second)) {
+        if (leader == trace::Name{})
+            found = of_link(client, sent->second, api);
+        else if (stale.empty())
+            return {};
+    }
     // While a former leader holds the request, the state of the new one does not matter.
     const bool is_held =
         leader != trace::Name{} && !stale.empty() && awaits(client, now_.name(stale.front().whom));
@@ -117,6 +165,7 @@ Waits RequestObstacles::of_requests(trace::Name client, core::ApiKey api, bool n
         if (why.empty()) why = of_broker(client, now_.name(stale.front().whom));
         if (!stale.front().because.empty()) found = std::move(stale);
     }
+    if (found.empty()) found = of_missed_election(client);
     // A hanging attempt to connect can outlast the leader's outage and its replacement.
     if (Waits hanging = api == core::ApiKey::produce ? of_connection(client) : Waits{};
         !hanging.empty() && !found.empty() && node.known_leaders.contains(partition_) &&
@@ -139,26 +188,47 @@ Waits RequestObstacles::of_group_write(const trace::Message& request) {
     return found.empty() ? of_high_watermark(request.to, offsets) : found;
 }
 
+bool RequestObstacles::is_background(const trace::Message& message,
+                                     const scenario::Settings& settings) {
+    const trace::Name client = message.from;
+    // Other brokers do not delay a consumer that is fetching from the leader.
+    if (const trace::Name leader = now_.log(partition_).leader;
+        message.api == core::ApiKey::fetch && message.to != leader &&
+        of_metadata(client, partition_).empty() && !settings.contains("client.rack"))
+        return true;
+    if (const trace::Name leader = now_.log(partition_).leader;
+        message.to != leader && awaits(client, leader) &&
+        (message.api == core::ApiKey::metadata || message.api == core::ApiKey::list_offsets))
+        return true;
+    // A metadata refresh runs in the background, but the application waits for a commit.
+    if (message.api == core::ApiKey::metadata && awaits(client, core::ApiKey::end_txn)) return true;
+    if (client != subject_ || stall_.subject != Stall::Subject::producer ||
+        (message.api != core::ApiKey::produce && message.api != core::ApiKey::metadata))
+        return false;
+    // A producer waits for the broker that has its batch, or is to get it.
+    const Situation::Node& node = now_.node(client);
+    for (const auto* targets : {&node.sent_to, &node.known_leaders})
+        for (const Situation::Request& other : node.unanswered)
+            if (targets->contains(partition_) && other.message.to == targets->at(partition_) &&
+                (other.message.api == core::ApiKey::api_versions ||
+                 (other.message.api == core::ApiKey::produce &&
+                  in_force(core::ConfigRole::producer, settings, "acks") != "0")))
+                return message.to != other.message.to ||
+                       (message.api == core::ApiKey::metadata &&
+                        of_link(client, message.to, message.api).empty());
+    return false;
+}
+
 Waits RequestObstacles::of_response(trace::Name client, core::ConfigRole role,
                                     const scenario::Settings& settings) {
     for (const Situation::Request& request : now_.node(client).unanswered) {
         const trace::Message& message = request.message;
-        // Other brokers do not delay a consumer that is fetching from the leader.
-        if (const trace::Name leader = now_.log(partition_).leader;
-            message.api == core::ApiKey::fetch && message.to != leader &&
-            of_metadata(client, partition_).empty() && !settings.contains("client.rack"))
-            continue;
-        if (const trace::Name leader = now_.log(partition_).leader;
-            message.to != leader && awaits(client, leader) &&
-            (message.api == core::ApiKey::metadata || message.api == core::ApiKey::list_offsets))
-            continue;
-        // A metadata refresh runs in the background, but the application waits for a commit.
-        if (message.api == core::ApiKey::metadata && awaits(client, core::ApiKey::end_txn))
-            continue;
+        if (is_background(message, settings)) continue;
         Wait response = wait(For::response, client, text(message.to), {request.event, {}});
-        // Once a restart has lost the request, nothing else is a reason.
-        if (request.incarnation == now_.node(message.to).incarnation)
-            response.because = of_peer(client, message.to, message.api);
+        // Once a restart has lost the request, nothing else is a reason, unless it was lost before.
+        const Waits link = of_link(client, message.to, message.api);
+        const bool is_forgotten = now_.is_lost(request) && (link.empty() || !link.front().is_lost);
+        if (!is_forgotten) response.because = of_peer(client, message.to, message.api);
         if (response.because.empty() && message.api == core::ApiKey::produce) {
             response.because = of_metadata(message.to, partition_);
             // A former leader holds the request because it waits for a follower.
@@ -175,12 +245,23 @@ Waits RequestObstacles::of_response(trace::Name client, core::ConfigRole role,
             response.because = of_high_watermark(message.to, partition_);
         const bool is_held =
             (message.api == core::ApiKey::fetch || message.api == core::ApiKey::join_group) &&
-            request.incarnation == now_.node(message.to).incarnation;
+            !now_.is_lost(request);
         if ((is_held && response.because.empty()) ||
             (message.api == core::ApiKey::produce && in_force(role, settings, "acks") == "0"))
             continue;
+        if (const trace::Name coordinator =
+                message.api == core::ApiKey::join_group || message.api == core::ApiKey::sync_group
+                    ? now_.coordinator(in_force(role, settings, "group.id"))
+                    : message.to;
+            coordinator != message.to && coordinator != trace::Name{} &&
+            now_.node(message.to).runs &&
+            request.incarnation == now_.node(message.to).incarnation && !response.because.empty() &&
+            response.because.front().who == response.whom) {
+            response.reason = For::former_coordinator;
+            return {response};
+        }
         response.request = core::to_string(message.api);
-        response.is_lost = request.incarnation != now_.node(message.to).incarnation;
+        response.is_lost = is_forgotten;
         // AbstractCoordinator.sendJoinGroupRequest waits for the longer of the two.
         if (message.api == core::ApiKey::join_group &&
             number_in(in_force(role, settings, "max.poll.interval.ms")) + 5000 >
@@ -236,6 +317,10 @@ Waits RequestObstacles::of_transaction(const scenario::Client& client) {
          !of_link(producer, now_.log(partition_).leader, core::ApiKey::produce).empty()) &&
         !awaits(producer, core::ApiKey::end_txn) &&
         !awaits(producer, core::ApiKey::add_partitions_to_txn);
+    // Nobody asks the coordinator until the batch has reached the leader.
+    if (!is_decided && only_produces && stall_.subject == Stall::Subject::producer &&
+        !of_link(producer, now_.log(partition_).leader, core::ApiKey::produce).empty())
+        return {};
     if (!is_decided && !only_produces)
         why = of_link(producer, coordinator, core::ApiKey::add_partitions_to_txn);
     // A leader asks the coordinator before the first append of each transaction.
@@ -300,8 +385,14 @@ Waits RequestObstacles::of_producer_id(trace::Name producer, const scenario::Set
     if (id.because.empty()) id.because = of_controller(producer);
     if (id.because.empty())
         id.because = of_link(broker, now_.controller(), core::ApiKey::allocate_producer_ids);
+    if (id.because.empty() || id.because.front().reason != For::connection)
+        append(id.because, of_forwarding(broker));
     if (id.because.empty())
         id.because = of_response(producer, core::ConfigRole::producer, settings);
+    // send() is still waiting for metadata, so no batch needs the ID yet.
+    if (now_.node(producer).pending == 0 && !id.because.empty() &&
+        id.because.front().request == "Metadata")
+        return id.because;
     if (id.because.empty()) id.because = of_peer(producer, broker);
     return {id};
 }
@@ -316,6 +407,10 @@ Waits RequestObstacles::of_producer(trace::Name producer) {
     if (const Situation::Obstacle* cut = now_.isolation(producer);
         cut != nullptr && found.empty()) {
         found = {wait(For::network, producer, "", cut->mark)};
+        if (Waits id = of_producer_id(producer, producer_settings(producer));
+            !id.empty() && !id.front().because.empty() && id.front().because.front().is_lost &&
+            !producer_settings(producer).contains("transactional.id"))
+            append(found, std::move(id));
         if (!now_.log(partition_).replicas.empty())
             append(found, of_partition(producer, partition_, false));
     }
@@ -348,14 +443,19 @@ Waits RequestObstacles::of_producer(trace::Name producer) {
         client == nullptr || transaction.empty() ||
         (!is_adding &&
          now_.transaction(scenario::transactional_id_of(*client)).partitions.contains(partition_));
-    found = of_requests(producer, core::ApiKey::produce, needs_all && can_append);
+    // A batch that the leader rejects does not wait for followers.
+    const auto& retrying = now_.node(producer).retrying;
+    const bool is_rejected =
+        retrying.contains(partition_) &&
+        retrying.at(partition_).first == core::ErrorCode::out_of_order_sequence_number &&
+        !awaits(producer, core::ApiKey::produce);
+    found = of_requests(producer, core::ApiKey::produce, needs_all && can_append && !is_rejected);
     // These hold at the same time as the trouble of a leader. The longest one is the reason.
     if (found.empty() || (!can_append && transaction.front().reason != For::markers))
         append(found, std::move(transaction));
     if (client != nullptr && scenario::transactional_id_of(*client).empty())
         append(found, of_producer_id(producer, settings));
     if (found.empty()) found = of_response(producer, core::ConfigRole::producer, settings);
-    const auto& retrying = now_.node(producer).retrying;
     if (const auto last = retrying.find(partition_); found.empty() && last != retrying.end()) {
         found = {wait(For::retries, producer, stall_.partition, {last->second.second, {}})};
         found.front().partition = stall_.partition;

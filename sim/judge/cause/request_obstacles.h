@@ -14,6 +14,10 @@ protected:
     const scenario::Settings& consumer_settings(trace::Name node) const;
     const scenario::Settings& producer_settings(trace::Name node) const;
     Waits of_connection(trace::Name client);
+    /// An attempt to reach the leader that outlasts the producer or the run, and so has no event.
+    Waits of_endless_connection(trace::Name client);
+    /// The partition has a leader again, but the client still knows of none.
+    Waits of_missed_election(trace::Name client);
     /// An application does nothing else while it waits for the fsyncs of its database.
     Waits of_own_disk(trace::Name client);
     /// The last resort: a fault that hits any request of a client, such as Metadata or ListOffsets.
@@ -24,6 +28,8 @@ protected:
     Waits of_requests(trace::Name client, core::ApiKey api, bool needs_commit);
     /// A coordinator responds to these requests once it has replicated what they changed.
     Waits of_group_write(const trace::Message& request);
+    /// Whether the client's work on the partition goes on without a response to this request.
+    bool is_background(const trace::Message& message, const scenario::Settings& settings);
     /// The client's oldest unanswered request, except those that a healthy broker also holds.
     Waits of_response(trace::Name client, core::ConfigRole role,
                       const scenario::Settings& settings);
@@ -46,6 +52,8 @@ protected:
     trace::Partition partition_;
     core::Instant time_;
     scenario::Settings no_settings_;
+    std::map<trace::Name, std::int32_t>
+        silenced_;  ///< brokers with an endless attempt, and its fault
 };
 
 }  // namespace brokerscope::sim::cause

@@ -8,60 +8,10 @@ namespace brokerscope::sim::cause {
 
 namespace {
 
-/// The action that fired, which may be one of the choices of `one.of`.
-const scenario::Action* action_called(const scenario::Action& action, std::string_view word) {
-    const auto* choice = std::get_if<scenario::OneOf>(&action.what);
-    if (choice == nullptr) return scenario::name_of(action) == word ? &action : nullptr;
-    for (const scenario::Action& option : choice->actions)
-        if (const scenario::Action* found = action_called(option, word)) return found;
-    return nullptr;
-}
-
-/// The sets of nodes that a network fault separates.
-std::vector<scenario::NodeRefs> sides_of(const scenario::Action& action) {
-    if (const auto* cut = std::get_if<scenario::Cut>(&action.what)) return {cut->a, cut->b};
-    if (const auto* slow = std::get_if<scenario::Slow>(&action.what)) return {slow->a, slow->b};
-    if (const auto* way = std::get_if<scenario::OneWay>(&action.what)) return {way->from, way->to};
-    if (const auto* split = std::get_if<scenario::PartitionNetwork>(&action.what))
-        return split->sides;
-    return {};
-}
-
-/// The nodes that a fault isolates or slows; null for other faults.
-const scenario::NodeRefs* hindered_by(const scenario::Action& action) {
-    if (const auto* one = std::get_if<scenario::Isolate>(&action.what)) return &one->node;
-    if (const auto* one = std::get_if<scenario::DiskStall>(&action.what)) return &one->node;
-    if (const auto* one = std::get_if<scenario::DiskSlow>(&action.what)) return &one->node;
-    if (const auto* one = std::get_if<scenario::CpuSlow>(&action.what)) return &one->node;
-    return nullptr;
-}
-
-/// The nodes whose process a fault ends only after a while; null for other faults.
-const scenario::NodeRefs* doomed_by(const scenario::Action& action) {
-    if (const auto* one = std::get_if<scenario::Shutdown>(&action.what)) return &one->node;
-    if (const auto* one = std::get_if<scenario::CrashAt>(&action.what)) return &one->node;
-    if (const auto* one = std::get_if<scenario::DiskError>(&action.what)) return &one->node;
-    if (const auto* one = std::get_if<scenario::DiskFull>(&action.what)) return &one->node;
-    return nullptr;
-}
-
-/// Nothing if the action is not one on messages; otherwise whether it has a filter.
-std::optional<bool> filters_messages(const scenario::Action& action) {
-    if (const auto* one = std::get_if<scenario::Lose>(&action.what)) return one->filter.has_value();
-    if (const auto* one = std::get_if<scenario::Hold>(&action.what)) return one->filter.has_value();
-    if (const auto* one = std::get_if<scenario::Delay>(&action.what))
-        return one->filter.has_value();
-    return std::nullopt;
-}
-
 /// Does the application commit what it has processed before it polls again?
 bool commits_in_turn(const scenario::Process& process) {
     return process.commit.when == scenario::Commit::When::after && !process.commit.async &&
            process.emit.empty() && !process.hands_over;
-}
-
-bool is_drawn(const scenario::NodeRefs& refs) {
-    return std::ranges::count(refs, scenario::NodeRef::Kind::any, &scenario::NodeRef::kind) > 0;
 }
 
 bool has_node(const std::vector<trace::Name>& nodes, trace::Name node) {
@@ -75,6 +25,8 @@ Situation::Situation(const scenario::Scenario& scenario, const trace::NameTable&
 
 bool Situation::on_event(const trace::Event& event) {
     const trace::Name active = controller();
+    time_ = event.time;
+    blame_attempts();
     roles_.on_event(event);
     on_replica_fetch(event);
     const bool is_request = on_request_event(event);
@@ -166,6 +118,8 @@ void Situation::end_process(const trace::Event& event) {
             .stopped_by = node.stopped_by,
             .disk_failure = node.disk_failure,
             .is_fenced = node.is_fenced};
+    if (const auto* crash = std::get_if<trace::NodeCrashed>(&event.payload))
+        node.is_off = crash->power;
     for (auto& [name, group] : groups_)
         std::erase_if(group.holders, [&](const auto& held) { return held.second == event.node; });
 }
@@ -226,10 +180,12 @@ bool Situation::on_log_event(const trace::Event& event) {
         set_isr(event, elected->partition, elected->isr);
         logs_[elected->partition].leader = broker(elected->leader.value);
         logs_[elected->partition].elected = event.id;
+        logs_[elected->partition].removed_unheard.clear();
     } else if (const auto* leads = std::get_if<trace::LeaderStarted>(&event.payload)) {
         nodes_[event.node].known_leaders[leads->partition] = event.node;
         logs_[leads->partition].end = leads->log_end_offset;
         logs_[leads->partition].hw = leads->hw;
+        logs_[leads->partition].removed_unheard.clear();
         start_replica(event.node, leads->partition, leads->epoch);
     } else if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload)) {
         if (Log& log = logs_[batch->partition]; log.leader == event.node)
@@ -246,6 +202,11 @@ bool Situation::on_log_event(const trace::Event& event) {
             log.replicas.erase(event.node);
     } else if (const auto* shrunk = std::get_if<trace::IsrShrunk>(&event.payload)) {
         set_isr(event, shrunk->partition, shrunk->isr);
+        if (Log& log = logs_[shrunk->partition];
+            between(log.leader, event.node, core::ApiKey::fetch) != nullptr)
+            log.removed_unheard.insert(broker(shrunk->removed.value));
+    } else if (const auto* adopted = std::get_if<trace::IsrAdopted>(&event.payload)) {
+        logs_[adopted->partition].removed_unheard.clear();
     } else if (const auto* expanded = std::get_if<trace::IsrExpanded>(&event.payload)) {
         set_isr(event, expanded->partition, expanded->isr);
     } else if (const auto* moving = std::get_if<trace::ReassignmentStarted>(&event.payload)) {
@@ -281,6 +242,7 @@ bool Situation::on_group_event(const trace::Event& event) {
         Group& group = groups_[done->group];
         group.rebalancing = trace::no_event;
         group.stored = group.members;
+
     } else if (const auto* moved = std::get_if<trace::CoordinatorStarted>(&event.payload)) {
         // A new coordinator knows nothing of a rebalance that its predecessor did not complete.
         for (auto& [id, group] : groups_) {
@@ -402,6 +364,7 @@ bool Situation::on_client_event(const trace::Event& event) {
     } else if (const auto* batch = std::get_if<trace::BatchSent>(&event.payload)) {
         nodes_[event.node].known_leaders[batch->partition] = batch->to;
         nodes_[event.node].has_sent_batch = true;
+        nodes_[event.node].sent_to[batch->partition] = batch->to;
     } else if (const auto* retried = std::get_if<trace::BatchRetried>(&event.payload)) {
         if (retried->attempt > 1)
             nodes_[event.node].retrying[retried->partition] = {retried->error, event.id};
@@ -420,70 +383,6 @@ bool Situation::on_client_event(const trace::Event& event) {
         return false;
     }
     return true;
-}
-
-void Situation::on_fault(const trace::Event& event, const trace::FaultFired& fired) {
-    firings_[event.id] = fired.fault;
-    if (names_.text(fired.action) == scenario::DeleteTopic::word) last_deletion_ = fired.fault;
-    const scenario::Fault* fault = scenario_.fault(fired.fault);
-    const scenario::Action* action =
-        fault == nullptr ? nullptr : action_called(fault->action, names_.text(fired.action));
-    if (action == nullptr) return;
-    const Mark mark{event.id, fired.fault};
-    if (std::holds_alternative<scenario::PowerLoss>(action->what) ||
-        std::holds_alternative<scenario::Crash>(action->what))
-        if (const auto node = nodes_.find(fired.target); node != nodes_.end() && !node->second.runs)
-            node->second.kept_down = mark;
-    if (const scenario::NodeRefs* victims = doomed_by(*action)) {
-        for (const trace::Name victim :
-             is_drawn(*victims) ? std::vector{fired.target} : roles_.resolve(*victims, nullptr))
-            if (node(victim).runs) doomed_[{victim, scenario::name_of(*action)}] = fired.fault;
-    } else if (const auto* scale = std::get_if<scenario::Scale>(&action->what)) {
-        std::int32_t instance = 0;
-        for (const scenario::Client& client : scenario_.clients)
-            if (client.family == scale->client && ++instance > scale->instances &&
-                node(name(client.id)).runs)
-                doomed_[{name(client.id), scenario::Shutdown::word}] = fired.fault;
-    } else if (const auto filters = filters_messages(*action)) {
-        obstacles_.push_back(
-            {.kind = Obstacle::Kind::messages, .mark = mark, .is_single = !*filters});
-    } else if (const scenario::NodeRefs* refs = hindered_by(*action)) {
-        const bool isolates = std::holds_alternative<scenario::Isolate>(action->what);
-        obstacles_.push_back(
-            {.kind = isolates ? Obstacle::Kind::isolation : Obstacle::Kind::slowness,
-             .mark = mark,
-             .a = is_drawn(*refs) ? std::vector{fired.target} : roles_.resolve(*refs, nullptr)});
-    } else if (const auto sides = sides_of(*action); std::ranges::any_of(sides, is_drawn)) {
-        obstacles_.push_back({.kind = Obstacle::Kind::unknown_link, .mark = mark});
-    } else {
-        for (std::size_t i = 0; i < sides.size(); ++i)
-            for (std::size_t k = i + 1; k < sides.size(); ++k)
-                obstacles_.push_back({.mark = mark,
-                                      .a = roles_.resolve(sides[i], nullptr),
-                                      .b = roles_.resolve(sides[k], nullptr)});
-    }
-}
-
-/// Where the scenario does not say which nodes a fault separates, the messages that it hits do.
-void Situation::on_touch(const trace::Event& event, const trace::FaultTouched& touched) {
-    const auto hit = in_flight_.find(touched.message);
-    const auto known = std::ranges::find(obstacles_, event.cause,
-                                         [](const Obstacle& one) { return one.mark.event; });
-    if (touched.what != trace::Touched::message || hit == in_flight_.end() ||
-        known == obstacles_.end())
-        return;
-    const trace::Message& message = hit->second;
-    const bool is_on_messages = known->kind == Obstacle::Kind::messages;
-    if (!is_on_messages && known->kind != Obstacle::Kind::unknown_link) return;
-    Obstacle learned = *known;
-    learned.a = {message.from};
-    learned.b = {message.to};
-    if (is_on_messages) learned.message = message;
-    std::erase_if(obstacles_, [&](const Obstacle& one) {
-        return one.mark.event == event.cause &&
-               (one.a.empty() || (one.a == learned.a && one.b == learned.b));
-    });
-    obstacles_.push_back(std::move(learned));
 }
 
 void Situation::end_join_phase(trace::Name client) {
@@ -508,6 +407,10 @@ bool Situation::on_request_event(const trace::Event& event) {
             return false;
         Node& client = nodes_[sent->from];
         if (sent->api == core::ApiKey::init_producer_id) client.asked_for_id = sent->to;
+        if (sent->api == core::ApiKey::find_coordinator) client.asked_for_coordinator = sent->to;
+        if (sent->api == core::ApiKey::join_group ||
+            sent->api == core::ApiKey::consumer_group_heartbeat)
+            client.asked_for_coordinator = {};
         // A commit has no event until the consumer has found a coordinator to send it to.
         if (sent->api == core::ApiKey::find_coordinator && client.owes_commit &&
             client.jobs.empty() && client.failing.empty() && client.committing == trace::no_event)
@@ -526,47 +429,15 @@ bool Situation::on_request_event(const trace::Event& event) {
     const auto* got = std::get_if<trace::MessageDelivered>(&event.payload);
     const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload);
     if (closed == nullptr && (got == nullptr || got->kind != trace::Kind::response)) return false;
+    if (closed != nullptr && closed->reason == trace::CloseCause::refused)
+        nodes_[event.node].refused_by.insert(closed->to);
+    if (got != nullptr && got->api == core::ApiKey::metadata) nodes_[event.node].refused_by.clear();
     // Responses come in order, so a response also settles earlier requests with acks=0.
     return std::erase_if(nodes_[event.node].unanswered, [&](const Request& one) {
                return closed != nullptr ? one.message.connection == closed->connection
                                         : one.message.connection == got->connection &&
                                               one.message.correlation_id <= got->correlation_id;
            }) > 0;
-}
-
-bool Situation::on_network_event(const trace::Event& event) {
-    const auto end_single = [&](const auto& is_it) {
-        return std::erase_if(obstacles_, [&](const Obstacle& one) {
-                   return one.is_single && one.message && is_it(*one.message);
-               }) > 0;
-    };
-    if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
-        in_flight_[sent->message] = static_cast<const trace::Message&>(*sent);
-    } else if (const auto* lost = std::get_if<trace::MessageLost>(&event.payload)) {
-        in_flight_.erase(lost->message);
-    } else if (const auto* got = std::get_if<trace::MessageDelivered>(&event.payload)) {
-        in_flight_.erase(got->message);
-
-        return end_single([&](const auto& one) { return one.message == got->message; });
-    } else if (const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload)) {
-        return end_single([&](const auto& one) { return one.connection == closed->connection; });
-    } else if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload)) {
-        on_fault(event, *fired);
-        return true;
-    } else if (const auto* touched = std::get_if<trace::FaultTouched>(&event.payload)) {
-        on_touch(event, *touched);
-        return true;
-    } else if (const auto* ended = std::get_if<trace::FaultEnded>(&event.payload)) {
-        for (auto& [name, node] : nodes_) {
-            if (node.kept_down.fault == ended->fault) node.kept_down = {};
-            if (node.kept_down.fault && node.changed.fault == ended->fault)
-                node.changed = node.kept_down;
-        }
-        std::erase_if(obstacles_,
-                      [&](const Obstacle& one) { return one.mark.event == event.cause; });
-        return true;
-    }
-    return false;
 }
 
 }  // namespace brokerscope::sim::cause

@@ -28,6 +28,7 @@ public:
         trace::Message message;
         trace::EventId event = trace::no_event;
         std::int32_t incarnation = 0;  ///< of the receiver; a later one never responds
+        bool is_answered = false;      ///< its response is on the way
     };
     /// The next offset that a consumer polls, and the next that it starts to process.
     struct Cursor {
@@ -46,6 +47,11 @@ public:
         bool is_active = false;          ///< a controller
         std::int32_t registrations = 0;  ///< requests since it last started
         bool has_sent_batch = false;
+        trace::Name asked_for_coordinator;  ///< until it sends a request to its group
+
+        bool is_off = false;               ///< its machine has no power
+        std::set<trace::Name> refused_by;  ///< since its last Metadata response
+
         bool owes_commit = false;  ///< synchronously, for records that it has processed
         std::int64_t pending = 0;  ///< records without a result
         trace::Name
@@ -62,6 +68,8 @@ public:
         std::map<trace::Name, trace::EventId> heard_by;  ///< the last fetch that each leader got
         std::map<trace::Partition, std::pair<core::Offset, trace::EventId>> appended;  ///< last
         std::map<trace::Partition, trace::Name> known_leaders, read_replicas;
+        std::map<trace::Partition, trace::Name> sent_to;  ///< its last batch
+
         std::map<trace::Partition, core::LeaderEpoch> epochs;  ///< of a broker's replicas
         std::map<trace::Partition, std::pair<core::ErrorCode, trace::EventId>> retrying;
         core::Instant throttled_until;
@@ -78,6 +86,8 @@ public:
         trace::EventId held_back = trace::no_event;  ///< its last stable offset, by a transaction
         core::Offset end, hw, lso;                   ///< of its leader
         Mark deleted = {};
+        std::set<trace::Name> removed_unheard =
+            {};  ///< from the ISR, which its leader does not know
     };
     struct Transaction {
         trace::EventId decided = trace::no_event;
@@ -95,6 +105,8 @@ public:
         trace::EventId rebalancing = trace::no_event;
         bool was_empty = false;  ///< when that rebalance started
         core::Instant last_join;
+        Mark lost_handshake;  ///< a lost JoinGroup response with a new member ID
+
         bool is_syncing = false;               ///< the join phase of this rebalance is over
         std::map<trace::Name, Member> stored;  ///< the members after the last complete rebalance
     };
@@ -110,12 +122,23 @@ public:
 
     /// An attempt to connect that timed out. No event marks its start, which is `from` or later.
     struct Connecting {
+        /// The default of socket.connection.setup.timeout.max.ms, with its jitter.
+        static constexpr core::Duration longest = core::seconds(36);
+        static constexpr core::Duration first =
+            core::seconds(12);  ///< likewise, of a first attempt
+
         trace::Name broker;
         core::Instant from, to;
         trace::EventId event = trace::no_event;
+        std::optional<std::int32_t> fault = std::nullopt;  ///< the first that silenced the broker
+        /// One that did so before `from`. Other connections between the two may have worked since.
+        std::optional<std::int32_t> earlier_fault = std::nullopt;
     };
     /// By client, in order. Only a pass over the whole trace can fill this.
     std::map<trace::Name, std::vector<Connecting>> failed_attempts;
+    /// Likewise, by broker: from when on the producer that waits has no connection, and no attempt
+    /// to make one ends.
+    std::map<trace::Name, core::Instant> disconnected;
     /// Likewise, when each client waited for its own disk: the start of each time, by its end.
     std::map<trace::Name, std::map<core::Instant, core::Instant>> syncing;
     /// Likewise, the clients that join the group that waits.
@@ -155,6 +178,14 @@ public:
     trace::Partition offsets_partition(std::string_view group);
     /// The fault that hinders requests between two nodes. `api`: none means any request.
     const Obstacle* between(trace::Name one, trace::Name other, core::ApiKey api) const;
+    /// The fault that leaves an attempt to connect without any response now.
+    std::optional<std::int32_t> silencer(trace::Name from, trace::Name to);
+    /// The attempt of `from` to reach `to` that a fault has doomed; null if there is none now.
+    const Connecting* doomed_attempt(trace::Name from, trace::Name to);
+    /// Whether the process that got the request has ended without responding.
+    bool is_lost(const Request& request) {
+        return !request.is_answered && request.incarnation != node(request.message.to).incarnation;
+    }
     bool is_closing(trace::Name node) const {
         return doomed_.contains({node, scenario::Shutdown::word});
     }
@@ -173,6 +204,8 @@ private:
     void on_touch(const trace::Event& event, const trace::FaultTouched& touched);
     bool on_request_event(const trace::Event& event);
     void on_replica_fetch(const trace::Event& event);
+    void blame_attempts();
+    void note_response(const trace::Message& response, bool is_on_the_way);
     void start_replica(trace::Name node, trace::Partition partition, core::LeaderEpoch epoch);
     void end_join_phase(trace::Name client);
     void end_process(const trace::Event& event);
@@ -189,6 +222,9 @@ private:
     std::map<trace::Name, Group> groups_;
     std::map<trace::Name, Transaction> transactions_;
     std::vector<Obstacle> obstacles_;
+    core::Instant time_;         ///< of the last event
+    core::Instant last_firing_;  ///< of a fault on messages
+
     std::optional<std::int32_t> last_deletion_;  ///< the fault
     std::map<trace::EventId, std::int32_t> firings_;
     /// By node and action: the fault that will end its process later.

@@ -306,16 +306,24 @@ private:
         }
     }
 
+    void on(trace::Name node, const trace::RecordMade& fact) { made_[node] = {fact.record, now_}; }
     void on(trace::Name node, const trace::RecordSent& fact) {
         write(node, fact.partition, fact.count, false);
         // The first send() blocks until the producer has metadata, and only then is it an event.
         const Node& sender = node_of(node);
         Log* log = log_of(fact.partition);
-        if (!senders_.insert(node).second || log == nullptr || sender.client == nullptr ||
-            sender.client->is_real())
-            return;
+        const bool is_first = senders_.insert(node).second;
+        if (log == nullptr || sender.client == nullptr || sender.client->is_real()) return;
         const std::optional<scenario::ProducerSpec>& producer = sender.client->producer;
         if (!producer || producer->send.empty() || !producer->database.empty()) return;
+        // A later one can block too, which shows if the creation of its record was an event.
+        if (const auto made = made_.extract(node);
+            made && made.mapped().first == fact.record &&
+            now_ - made.mapped().second > core::seconds(1) &&
+            log->writers[node].unacknowledged == fact.count &&
+            made.mapped().second >= std::max(starts_[node], last_results_[node]))
+            log->writers[node].clock.since = made.mapped().second;
+        if (!is_first) return;
         const core::Instant due = std::max(
             starts_[node],
             core::Instant{} + std::ranges::min(producer->send, {}, &scenario::Send::start).start);
@@ -331,9 +339,11 @@ private:
         update(*log, false);
     }
     void on(trace::Name node, const trace::BatchAcknowledged& fact) {
+        last_results_[node] = now_;
         write(node, fact.partition, -fact.count, true);
     }
     void on(trace::Name node, const trace::BatchFailed& fact) {
+        last_results_[node] = now_;
         write(node, fact.partition, -fact.count, false);
     }
     /// No event marks the start of a blocked send(), but it lasted max.block.ms.
@@ -410,6 +420,9 @@ private:
     std::map<trace::Name, Clock> blocked_;
     std::map<trace::Name, core::Instant> starts_;
     std::set<trace::Name> senders_;  ///< that have sent a record
+    std::map<trace::Name, std::pair<trace::RecordNumber, core::Instant>>
+        made_;  ///< the last record
+    std::map<trace::Name, core::Instant> last_results_;
     /// A worker can still fail on a record of such a partition, but does not retry it.
     std::set<std::pair<trace::Name, trace::Partition>> revoked_;
     core::Instant now_;

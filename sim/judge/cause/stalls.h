@@ -97,7 +97,11 @@ struct Wait {
         election,        ///< the replicas of this partition run, but none has been elected
         activation,      ///< a majority of the controllers is available, but none is active
         read_replica,    ///< `who` fetches from this follower
-        transaction_end,  ///< this producer has not asked to commit or abort yet
+        transaction_end,     ///< this producer has not asked to commit or abort yet
+        assignment,          ///< the coordinator of this group cannot store an assignment
+        former_coordinator,  ///< this broker holds a rebalance, although it has been replaced
+        coordinator_lookup,  ///< `who` asks this broker for its coordinator in vain
+        pending_member,  ///< a rebalance of this group waits for a member ID that nobody received
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits
@@ -113,6 +117,9 @@ struct Wait {
     /// `response`: the broker has restarted since it got the request. `network`: one message.
     bool is_lost = false;
     core::Duration gaps = {};  ///< the time between `from` and `to` in which it did not hold
+
+    /// The times in which it held, in order.
+    std::vector<std::pair<core::Instant, core::Instant>> spans = {};
 
     core::Duration length() const { return to - from - gaps; }
 };

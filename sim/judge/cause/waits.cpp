@@ -34,12 +34,15 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
             if (one.reason == For::response && one.events != wait.events && one.because.empty() &&
                 one.length() < core::milliseconds(20))
                 return false;
-            // It does not matter which voters are missing from a majority.
-            if (one.reason == For::quorum && wait.reason == For::quorum)
+            // It does not matter which voters are missing from a majority, or who needs a leader.
+            if (one.reason == wait.reason &&
+                (one.reason == For::quorum ||
+                 (one.reason == For::no_leader && one.whom == wait.whom)))
                 return may_continue(one, from, gap_max);
             return may_continue(one, from, gap_max) && one.reason == wait.reason &&
                    one.who == wait.who && one.whom == wait.whom && one.request == wait.request &&
-                   one.fault == wait.fault &&
+                   (one.fault == wait.fault ||
+                    (one.reason == For::connection && one.events == wait.events)) &&
                    ((one.reason != For::rebalance && one.reason != For::session_timeout) ||
                     one.setting == wait.setting) &&
                    (one.offset == wait.offset || one.reason == For::processing);
@@ -51,13 +54,20 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
         }
         if (same != all.rend() && wait.reason == For::registration && same->setting.empty())
             std::tie(same->setting, same->value) = std::tie(wait.setting, wait.value);
-        if (same != all.rend() && same->fault != wait.fault) same->fault.reset();
+        if (same != all.rend() && wait.reason == For::connection) {
+            if (!same->fault) same->fault = wait.fault;
+        } else if (same != all.rend() && same->fault != wait.fault) {
+            same->fault.reset();
+        }
         if (same != all.rend()) same->is_lost = same->is_lost || wait.is_lost;
         if (same != all.rend() && !is_unbroken(*same, from))
             same->gaps = same->gaps + (from - same->to);
         wait.from = from;
         Wait& joined = same == all.rend() ? all.emplace_back(std::move(wait)) : *same;
         joined.to = to;
+        if (joined.spans.empty() || joined.spans.back().second < from)
+            joined.spans.emplace_back(from, to);
+        joined.spans.back().second = to;
         extend(joined.because, std::move(because), from, to, gap_max);
     }
 }
@@ -71,6 +81,7 @@ void start_at_requests(Waits& waits, TraceReader& reader, core::Instant earliest
                 sent < reader.size() && reader.at(sent).id == wait.events.front() &&
                 (wait.from - std::max(reader.at(sent).time, earliest)) / 4 < wait.length())
                 wait.from = std::clamp(reader.at(sent).time, earliest, wait.from);
+        wait.spans.front().first = wait.from;
         // A restart cannot lose a request that a fault had already dropped.
         for (const Wait& earlier : waits)
             if (wait.reason == For::response && wait.is_lost && wait.because.empty() &&
@@ -92,15 +103,18 @@ void prune(Waits& waits, core::Duration shortest) {
 }
 
 void find_failed_attempts(TraceReader& reader, const Stall& stall, Situation& situation) {
-    // The default of socket.connection.setup.timeout.max.ms, with its jitter.
-    constexpr core::Duration longest = core::seconds(36);
+    constexpr core::Duration longest = Situation::Connecting::longest;
     std::map<std::pair<trace::Name, trace::Name>, core::Instant> last_contact;
-    for (std::size_t place = reader.lower_bound(stall.from); place < reader.size(); ++place) {
+    for (std::size_t place = reader.lower_bound(stall.from - longest); place < reader.size();
+         ++place) {
         const trace::Event& event = reader.at(place);
         if (event.time > stall.to + longest) break;
         if (const auto* got = std::get_if<trace::MessageDelivered>(&event.payload))
             last_contact[{got->to, got->from}] = event.time;
         const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload);
+        if (closed != nullptr && closed->reason != trace::CloseCause::timed_out &&
+            event.node == closed->from)
+            last_contact[{closed->from, closed->to}] = event.time;
         if (closed == nullptr || closed->reason != trace::CloseCause::timed_out) continue;
         const core::Instant contact =
             std::exchange(last_contact[{closed->from, closed->to}], event.time);
@@ -109,6 +123,24 @@ void find_failed_attempts(TraceReader& reader, const Stall& stall, Situation& si
             closed->to, std::max(contact, event.time - longest), event.time, event.id);
         if (const std::size_t start = reader.lower_bound(cause); start < place)
             attempt.from = std::max(attempt.from, reader.at(start).time);
+    }
+}
+
+void find_last_connections(TraceReader& reader, const Stall& stall, Situation& situation) {
+    if (stall.subject != Stall::Subject::producer) return;
+    const trace::Name client = situation.name(stall.name);
+    for (std::size_t place = 0; place < reader.size(); ++place) {
+        const trace::Event& event = reader.at(place);
+        if (event.node != client) continue;
+        if (const auto* opened = std::get_if<trace::ConnectionOpened>(&event.payload))
+            situation.disconnected[opened->to] = core::Instant::never();
+        if (const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload))
+            situation.disconnected[closed->to] = event.time;
+        if (std::holds_alternative<trace::NodeCrashed>(event.payload) ||
+            std::holds_alternative<trace::NodeStopped>(event.payload)) {
+            if (event.time >= stall.to) return;
+            for (auto& [broker, since] : situation.disconnected) since = event.time;
+        }
     }
 }
 
@@ -162,6 +194,7 @@ std::vector<Wait> find_waits(TraceReader& reader, const scenario::Scenario& scen
                              const Stall& stall) {
     Situation situation(scenario, reader.names());
     find_failed_attempts(reader, stall, situation);
+    find_last_connections(reader, stall, situation);
     find_syncs(reader, stall, situation);
     find_joins(reader, stall, situation);
     find_learned_leaders(reader, stall, situation);

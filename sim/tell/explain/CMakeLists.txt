@@ -7,7 +7,8 @@ brokerscope_library(sim/tell/explain
             slicer_consumer.cpp slicer_group.cpp
             slicer_order.cpp
             slicer_log.cpp slicer_producer.cpp slicer_transactions.cpp slicer_world.cpp steps.cpp
-            subject.cpp survey.cpp trail.cpp vacuous_faults.cpp waits.cpp words.cpp
+            subject.cpp survey.cpp trail.cpp vacuous_faults.cpp waits.cpp
+            waits_before_skip.cpp words.cpp
     DEPENDS sim/tell/report sim/judge/cause sim/judge/guarantee sim/judge/trace sim/events
             sim/scenario core/trace core/base
     LIBRARIES fmt::fmt)

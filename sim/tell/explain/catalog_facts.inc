@@ -191,6 +191,9 @@ MESSAGE(fact_not_retriable,
 MESSAGE(fact_failed_with_transaction,
     "{record} was discarded, because its transaction had failed with {meaning}",
     "{record} 被丢弃，因为它的事务已因 {meaning} 而失败")
+MESSAGE(fact_discarded_by_abort,
+    "{record} had not been sent yet, so the abort of its transaction discarded it",
+    "{record} 尚未发出，因此随事务中止被丢弃")
 MESSAGE(fact_closed,
     "{node} closed its producer and waited only {close} (close.timeout) for {record}",
     "{node} 关闭生产者时只为 {record} 等待了 {close}（close.timeout）")
@@ -273,6 +276,10 @@ MESSAGE(fact_wiped, "The disk of {node} was wiped, with {record} on it",
 MESSAGE(fact_last_replica_wiped,
     "The disk of {node} was wiped, and it held the last replica of {record}",
     "{node} 的磁盘被清空，上面有 {record} 的最后一个副本")
+MESSAGE(fact_wiped_after_power_loss,
+    "{node} held the last replica of {record}, and lost first what it had not fsynced in a "
+    "power loss, then the rest in a disk wipe",
+    "{node} 持有 {record} 的最后一个副本，它先在断电中丢失了尚未 fsync 的数据，随后磁盘被清空")
 MESSAGE(fact_leader_lacks, "{node} became the leader without {record}",
     "{node} 在没有 {record} 的情况下成为了 Leader")
 MESSAGE(fact_wiped_leader, "{node} became the leader after a disk wipe had erased {record} there",
@@ -435,6 +442,10 @@ MESSAGE(moved_out_of_range,
     "{node} found its position {from} out of range, and auto.offset.reset={policy} moved it to "
     "offset {to}",
     "{node} 的位置 {from} 越界，auto.offset.reset={policy} 把它移到了偏移量 {to}")
+MESSAGE(moved_in_new_topic,
+    "The position {from} of {node} was not valid in the re-created topic, so "
+    "auto.offset.reset={policy} moved it to offset {to}",
+    "{node} 的位置 {from} 在重建的主题中无效，auto.offset.reset={policy} 把它移到了偏移量 {to}")
 MESSAGE(moved_without_commit,
     "{node} found no committed offset, so auto.offset.reset={policy} started it at offset {to}",
     "{node} 没有找到已提交的偏移量，auto.offset.reset={policy} 让它从偏移量 {to} 开始")
@@ -447,6 +458,9 @@ MESSAGE(fact_committed_unpolled,
     "{client} committed offset {offset}{how}, although the group had never polled {record} "
     "(offset {at})",
     "组从未拉取 {record}（偏移量 {at}），{client} 却提交了偏移量 {offset}{how}")
+MESSAGE(fact_reset_past_unfinished,
+    "An offset reset moved group {group} to offset {offset}, past the unfinished {record}",
+    "一次偏移量重置把消费组 {group} 移到了偏移量 {offset}，越过了尚未处理完的 {record}")
 MESSAGE(fact_committed_unprocessed,
     "{client} committed offset {offset}{how} before {record} (offset {at}) was processed{mode}",
     "{record}（偏移量 {at}）还没有处理，{client} 就提交了偏移量 {offset}{how}{mode}")
@@ -532,6 +546,22 @@ MESSAGE(wait_session_timeout,
     "没有响应的成员 {whom} 在组里停留了 {length}{details}")
 MESSAGE(wait_rebalance, "Group {whom} was rebalancing for {length}{details}",
     "组 {whom} 的再均衡持续了 {length}{details}")
+MESSAGE(wait_pending_member,
+    "For {length}, the rebalance of group {whom} waited for a member ID that the coordinator "
+    "had handed out in a lost JoinGroup response{details}",
+    "协调者在一个丢失的 JoinGroup 响应中分配了成员 ID，消费组 {whom} 的再平衡为它等待了 "
+    "{length}{details}")
+MESSAGE(wait_coordinator_lookup,
+    "For {length}, {who} kept asking {whom} for its coordinator, but {whom} needed the "
+    "controller to name one",
+    "{who} 在 {length} 内反复向 {whom} 查询协调者，但 {whom} 需要控制器才能给出答复")
+MESSAGE(wait_former_coordinator,
+    "For {length}, {who} waited for a rebalance on {whom}, which had not learned that it was "
+    "no longer the coordinator",
+    "{whom} 尚不知道自己已不是协调者，{who} 在它那里等待再平衡 {length}")
+MESSAGE(wait_assignment,
+    "For {length}, the coordinator could not store an assignment for group {whom}",
+    "协调者在 {length} 内无法保存消费组 {whom} 的分配结果")
 MESSAGE(wait_fenced_rejoin,
     "For {length}, the coordinator rejected every attempt of {whom} to rejoin, because it still "
     "had that member with a newer epoch{details}",
@@ -569,8 +599,8 @@ MESSAGE(wait_only_replica,
     "{partition} 唯一的副本 {whom} 有 {length} 不可用{details}")
 MESSAGE(wait_follower,
     "The leader waited {length} for {whom}, which was still in the ISR of {partition} but not "
-    "replicating{details}",
-    "{whom} 仍在 {partition} 的 ISR 中却没有复制，Leader 等了它 {length}{details}")
+    "keeping up{details}",
+    "{whom} 仍在 {partition} 的 ISR 中但没有跟上，Leader 等待了它 {length}{details}")
 MESSAGE(wait_min_isr, "The ISR of {whom} was too small for {length}{details}",
     "{whom} 的 ISR 有 {length} 过小{details}")
 MESSAGE(wait_controller,
@@ -617,6 +647,10 @@ MESSAGE(wait_throttled, "{whom} throttled {who} for {length}{details}",
 MESSAGE(wait_stale_metadata,
     "For {length}, {who} had not learned that {partition} had a new leader{details}",
     "{who} 有 {length} 不知道 {partition} 换了 Leader{details}")
+MESSAGE(wait_metadata_refused,
+    "For {length}, {who} could not learn that {partition} had a leader again, because the "
+    "brokers that it asked refused connections",
+    "{who} 询问的 Broker 都拒绝连接，因此它在 {length} 内无法得知 {partition} 已重新有了 Leader")
 MESSAGE(wait_commit,
     "{whom} was blocked in a synchronous offset commit for {length}{details}",
     "{whom} 阻塞在同步提交偏移量上，持续了 {length}{details}")
@@ -624,9 +658,9 @@ MESSAGE(wait_connection,
     "{who} was trying to connect to {whom} for {length}{details}",
     "{who} 有 {length} 在尝试连接 {whom}{details}")
 MESSAGE(wait_high_watermark,
-    "The high watermark of {whom} did not advance for {length}: a leader also waits for a replica"
-    " that was caught up when it left the ISR",
-    "{whom} 的高水位有 {length} 没有前进：Leader 也会等待离开 ISR 时尚未落后的副本")
+    "The high watermark of {whom} did not advance for {length}: the leader still waited for a "
+    "replica that had just left the ISR",
+    "{whom} 的高水位在 {length} 内没有推进：Leader 仍在等待一个刚离开 ISR 的副本")
 MESSAGE(wait_deleted,
     "{whom} did not exist for {length}, because its topic had been deleted{details}",
     "{whom} 有 {length} 不存在，因为它的主题被删除了{details}")

@@ -142,6 +142,15 @@ MESSAGE(fact_abort_marker,
     "The marker at offset {offset} of {partition} aborted {record}, which was part of "
     "transaction {number} of {owner}",
     "{partition} 偏移量 {offset} 处的标记中止了属于 {owner} 的事务 {number} 的 {record}")
+MESSAGE(fact_timed_out_by_clock,
+    "A clock error made transaction {number} of {owner} look older than "
+    "transaction.timeout.ms, so coordinator {node} aborted it early",
+    "时钟误差使 {owner} 的事务 {number} 看起来超过了 transaction.timeout.ms，协调者 {node} 因此"
+    "提前中止了它")
+MESSAGE(fact_commit_marker_lost,
+    "{partition} had lost the commit marker of transaction {number} of {owner}, so that "
+    "transaction was open again",
+    "{partition} 丢失了 {owner} 的事务 {number} 的提交标记，该事务因此重新处于未结束状态")
 MESSAGE(head_aborted_unheard,
     "{record} is in an aborted transaction, and {sender} neither resent it nor reported a failure",
     "{record} 所在的事务已中止，{sender} 既没有重发，也没有报告失败")

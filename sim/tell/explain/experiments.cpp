@@ -208,7 +208,8 @@ std::vector<std::int32_t> Experiments::blamed() const {
         contains(needed_.faults, FaultRole::needed, &cause::FaultRole::role) ||
         contains(needed_.faults, FaultRole::contributes, &cause::FaultRole::role);
     // To choose one of two untested faults would be a guess.
-    if (needed_.is_minimal || (!has_result && !known.empty() && needed_.sufficient.size() == 2))
+    if (needed_.is_minimal ||
+        (!has_result && awaited_.empty() && !known.empty() && needed_.sufficient.size() == 2))
         return needed_.sufficient;
     if (!known.empty()) return known;
     for (const cause::FaultRole& one : needed_.faults)
@@ -242,10 +243,6 @@ std::string Experiments::main_faults() const {
     if (!needed_.is_minimal && first.size() > 1 && std::ranges::any_of(needed_.faults, is_guess))
         return words_.say(Message::word_one_or_more, {{"faults", described(blamed())}});
     // Two unlike faults that each lift a stall over the threshold do not replace each other.
-    const auto action_of = [&](std::int32_t fault) {
-        const scenario::Fault* spec = words_.scenario.fault(fault);
-        return spec == nullptr ? std::string_view() : scenario::name_of(spec->action);
-    };
     if (common.empty() || first.size() != 1 || second.size() != 1 || is_alternative_idle_ ||
         (harm_.stall && action_of(first.front()) != action_of(second.front())))
         return described_as_cause(blamed());
@@ -301,7 +298,9 @@ std::vector<std::int32_t> Experiments::acting() const {
     const bool is_cause_awaited =
         std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
             return contains(awaited_, one.fault) && contains(main, one.fault) &&
-                   (one.role == FaultRole::needed || one.role == FaultRole::contributes);
+                   (one.role == FaultRole::needed || one.role == FaultRole::contributes ||
+                    (one.role == FaultRole::redundant && !harm_.stall &&
+                     one.fault == awaited_.front()));
         });
     std::vector<std::int32_t> acting;
     for (const cause::FaultRole& one : needed_.faults) {
@@ -330,6 +329,8 @@ bool Experiments::names(std::int32_t fault) const {
     return contains(blamed(), fault) || contains(own(), fault) ||
            (needs_no_fault() && needed_.example_differs && contains(involved_, fault)) ||
            (contains(awaited_, fault) && !needed_.example_needs_no_fault &&
+            (blamed().empty() || contains(acting(), fault) ||
+             contains(needed_.alternative, fault)) &&
             (!needs_no_fault() || needed_.example_differs));
 }
 

@@ -45,6 +45,8 @@ public:
     std::optional<std::uint64_t> seed_without_faults() const { return calm_seed_; }
     /// Whether a good part of the harm is not due to the main faults.
     bool is_partial() const;
+    /// Whether one of the main waits was for a fault.
+    bool is_awaited() const { return !awaited_.empty(); }
     /// Whether the summary may name this fault.
     bool names(std::int32_t fault) const;
     /// The sentence that says how much of the run the reruns cover; empty if they cover all of it.
@@ -73,9 +75,15 @@ private:
     std::string described_as_cause(std::vector<std::int32_t> faults) const;
     std::vector<std::int32_t> acting() const;
     bool is_shown(std::int32_t fault) const;
+    bool is_dispensable(std::int32_t fault) const;
+    bool has_left_its_mark(std::int32_t fault) const;
+    std::string_view action_of(std::int32_t fault) const;
     bool starts_the_stall(std::int32_t fault) const;
     std::string victim_of(trace::EventId fired) const;
     bool hands_over_leadership(std::int32_t fault) const;
+    std::vector<std::string> targets_of(std::int32_t fault) const;
+    bool is_on_client(std::int32_t fault) const;
+    void find_timing_faults(std::vector<std::int32_t> named);
     bool shares_a_node(std::int32_t fault) const;
     bool shares_a_broker(std::int32_t fault) const;
     std::string fault_list(const std::vector<std::int32_t>& faults) const;
@@ -119,6 +127,8 @@ private:
     cause::Incidental incidental_;
     std::vector<std::int32_t> involved_;  ///< the faults that the facts cite
     std::vector<std::int32_t> awaited_;
+    std::set<std::int32_t> timing_;  ///< not needed with other seeds
+
     std::set<std::int32_t> rooted_;        ///< behind a wait that the summary may tell
     std::optional<std::int32_t> missing_;  ///< without it, the named faults do not cause the case
     std::vector<std::int32_t> over_;       ///< faults that had ended before the first fact

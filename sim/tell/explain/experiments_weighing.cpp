@@ -39,16 +39,6 @@ std::vector<std::int32_t> faults_over_before(const Findings& findings, Place sta
     return over;
 }
 
-/// A fault on a server can decide an election that no fact cites. One on a client cannot.
-bool is_on_client(const Words& words, std::int32_t fault, const Findings& findings) {
-    const auto fired = findings.survey.firings.find(fault);
-    if (fired == findings.survey.firings.end()) return false;
-    TraceReader& reader = findings.what.reader;
-    const auto* fact =
-        std::get_if<trace::FaultFired>(&reader.at(reader.lower_bound(fired->second.first)).payload);
-    return fact != nullptr && words.scenario.client(words.name(fact->target)) != nullptr;
-}
-
 }  // namespace
 
 /// The search has found another loss than the one that is told. Removes one fault at a time
@@ -109,7 +99,7 @@ std::vector<std::int32_t> Experiments::evident(const std::vector<std::int32_t>& 
         if (spec == nullptr || one.without < most || contains(involved_, one.fault)) continue;
         // Which leader loses a record can depend on elections that no fact cites.
         const bool may_decide =
-            harm_.name == Check::lost_acked && !is_on_client(words_, one.fault, findings_) &&
+            harm_.name == Check::lost_acked && !is_on_client(one.fault) &&
             (one.spares_example || scenario::name_of(spec->action) == scenario::Elect::word);
         if (!may_decide && !shares_a_broker(one.fault)) std::erase(kept, one.fault);
     }
@@ -140,7 +130,8 @@ bool Experiments::prefer_acting_set() {
                                  }),
             std::ranges::any_of(faults,
                                 [&](std::int32_t fault) {
-                                    return (contains(involved_, fault) || is_election(fault)) &&
+                                    return (contains(involved_, fault) || is_election(fault) ||
+                                            (involved_.empty() && rooted_.contains(fault))) &&
                                            !contains(others, fault);
                                 }),
             faults.size() > 1 && others.size() > 1 && !awaited_.empty() &&
@@ -203,7 +194,7 @@ bool Experiments::drop_prolonging() {
     if (needed_.sufficient.size() < 2) return false;
     for (const cause::FaultRole& one : needed_.faults)
         if (one.prolongs_another && one.role == FaultRole::needed &&
-            !contains(involved_, one.fault) && is_on_client(words_, one.fault, findings_) &&
+            !contains(involved_, one.fault) && is_on_client(one.fault) &&
             std::erase(needed_.sufficient, one.fault) > 0) {
             needed_.alternative.clear();
             return true;
@@ -221,7 +212,11 @@ bool Experiments::drop_amplifiers(cause::Lab& lab) {
     for (const cause::FaultRole& one : needed_.faults) {
         const bool is_needed = one.role == FaultRole::needed,
                    is_cited = contains(involved_, one.fault);
-        if (contains(all, one.fault) && ((is_needed && !one.triggers_another) || is_cited))
+        const bool chose_leader = harm_.name == Check::lost_acked && one.spares_example &&
+                                  told_.contains(Message::fact_elected_unclean) &&
+                                  !is_on_client(one.fault) && shares_a_node(one.fault);
+        if (contains(all, one.fault) &&
+            ((is_needed && !one.triggers_another) || is_cited || chose_leader))
             core.push_back(one.fault);
         has_evident_cause |= is_needed && is_cited;
     }
@@ -298,7 +293,8 @@ bool Experiments::drop_incidental(cause::Lab& lab) {
     // the story is about a consumer alone.
     if (incidental_.seed == words_.scenario.seed && !is_of_consumer() &&
         std::ranges::any_of(needed_.faults, [&](const cause::FaultRole& one) {
-            return one.role == FaultRole::needed && contains(incidental_.faults, one.fault);
+            return one.role == FaultRole::needed && contains(incidental_.faults, one.fault) &&
+                   (!is_on_client(one.fault) || shares_a_node(one.fault));
         }))
         incidental_ = {};
     if (incidental_.faults.empty()) return false;
@@ -311,14 +307,16 @@ bool Experiments::drop_incidental(cause::Lab& lab) {
 
 bool Experiments::weigh(const std::vector<Fact>& facts) {
     for (const Fact& fact : facts) {
-        facts_text_ += fact.statement.text;
+        facts_text_ += fact.statement.text + ' ';
         if (fact.message) told_.insert(*fact.message);
+        if (!fact.is_side_wait) rooted_.insert(fact.roots.begin(), fact.roots.end());
         if (fact.awaited_fault) {
             awaited_.push_back(*fact.awaited_fault);
             involved_.push_back(*fact.awaited_fault);
         }
         for (const trace::EventId event : fact.events)
-            if (const auto fault = fault_behind(findings_.what.reader, event))
+            if (const auto fault = fault_behind(findings_.what.reader, event);
+                fault && !fact.is_covered)
                 involved_.push_back(*fault);
     }
     TraceReader& reader = findings_.what.reader;
@@ -336,9 +334,14 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
             told_.contains(Message::wait_stale_metadata) &&
             scenario::name_of(spec->action) == scenario::Elect::word)
             involved_.push_back(one.fault);
+    for (const cause::FaultRole& one : needed_.faults)
+        if (has_left_its_mark(one.fault) && !is_late(one.fault)) involved_.push_back(one.fault);
     // A run without faults has similar harm, but this case is spent waiting for a fault.
     if ((harm_.stall || told_.contains(Message::fact_moved_past)) && needs_no_fault() &&
-        !facts.empty() && !facts.front().roots.empty() && !awaited_.empty())
+        !awaited_.empty() &&
+        (!facts.front().roots.empty() ||
+         (harm_.stall &&
+          std::abs(needed_.without_any.value_or(0) - harm_.amount) > harm_.amount / 20)))
         needed_.example_differs = true;
     if (!facts.empty())
         over_ = faults_over_before(findings_, std::ranges::min(facts, {}, &Fact::place).place);
@@ -348,7 +351,7 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
                    cause::Lab::default_budget / 3);
     if (!own().empty()) return drop_bystanders() || drop_amplifiers(lab) || keep_cited(lab);
     const cause::NeededFaults found = needed_;
-    bool has_changed = prefer_acting_set() || drop_late_faults() || prefer_involved(lab);
+    bool has_changed = prefer_acting_set() || prefer_involved(lab) || drop_late_faults();
     if (has_changed) drop_late_faults();
     // The story may suggest a set, but a rerun has the last word.
     if (needed_.sufficient != found.sufficient && needed_.sufficient != found.alternative &&

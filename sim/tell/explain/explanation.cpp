@@ -42,15 +42,20 @@ std::vector<Fact> weightiest(const std::vector<Fact>& facts, std::size_t count,
     return kept;
 }
 
-/// Two facts, or three if they are all decisive and still make a readable sentence.
+/// Two facts, or up to four if they are all decisive and still make a readable sentence.
 std::vector<Fact> for_summary(std::vector<Fact> facts) {
-    constexpr std::size_t length_max = 400;
+    constexpr std::size_t length_max = 450;
     if (!std::ranges::all_of(facts, &Fact::is_side_wait))
         std::erase_if(facts, [](const Fact& fact) { return fact.is_side_wait; });
-    std::vector<Fact> three = weightiest(facts, 3, 3);
-    std::size_t length = 0;
-    for (const Fact& fact : three) length += fact.statement.clause.size();
-    return three.size() == 3 && length <= length_max ? three : weightiest(facts, 2);
+    const bool has_waits = std::ranges::any_of(
+        facts, [](const Fact& fact) { return !fact.roots.empty() && fact.weight >= 3; });
+    for (std::size_t count = has_waits ? 4 : 3; count > 2; --count) {
+        std::vector<Fact> some = weightiest(facts, count, 3);
+        std::size_t length = 0;
+        for (const Fact& fact : some) length += fact.statement.clause.size();
+        if (some.size() == count && length <= length_max) return some;
+    }
+    return weightiest(facts, 2);
 }
 
 bool is_broker_trouble(const Fact& fact) {
@@ -193,14 +198,28 @@ std::vector<Fact> Explainer::with_waits(const Subject& subject, std::vector<Fact
             waits, [](const Fact& wait) { return wait.roots.empty() || wait.is_side_wait; }) &&
         !subject.focus.consumer.empty())
         std::erase_if(facts, is_broker_trouble);
+    for (Fact& fact : facts)
+        fact.is_side_wait =
+            is_broker_trouble(fact) && !waits.empty() &&
+            std::ranges::none_of(waits, [&](const Fact& wait) {
+                return !wait.is_side_wait &&
+                       wait.statement.text.contains(words_.name(what_.reader.at(fact.place).node));
+            });
+    if (contains(waits, std::optional(Message::wait_connection), &Fact::message))
+        std::erase_if(facts, [](const Fact& fact) {
+            return fact.message == Message::fact_connection_timed_out;
+        });
     // A record that had its result is sent again after a restart however long it had waited.
     if (facts.size() == 1 && facts.front().message == Message::fact_sent_after_restart)
         waits.clear();
     const bool is_of_transaction = (waits.empty() || is_rejected(subject)) && slice_.timed_out &&
                                    !subject.focus.needed_faults.empty();
     if (is_of_transaction)
-        waits = wait_facts(what_.reader, *slice_.timed_out, words_, subject.focus.needed_faults,
+        if (std::vector<Fact> own =
+                wait_facts(what_.reader, *slice_.timed_out, words_, subject.focus.needed_faults,
                            subject.focus.irrelevant_faults);
+            !own.empty())
+            waits = std::move(own);
     const bool is_minor = std::ranges::none_of(
         waits, [](const Fact& wait) { return wait.awaited_fault.has_value(); });
     for (Fact& wait : waits) {
@@ -371,7 +390,9 @@ bool Explainer::tell_minor_role(const cause::Harm& harm, const Experiments& expe
     if (experiments.is_indirect() && !needed.is_minimal && experiments.own().empty() &&
         experiments.blamed().size() > 2 && experiments.acting_faults().empty())
         add_to_summary(Message::summary_facts, arguments);
-    else if (harm.stall && needed.without_any > harm.amount / 5 * 3)
+    else if (harm.stall &&
+             needed.without_any > harm.amount / 10 * (experiments.is_awaited() ? 6 : 5) &&
+             !needed.calm_stall_differs)
         add_to_summary(Message::summary_longer_with_faults, arguments);
     else if (experiments.seed_without_faults())
         add_to_summary(Message::summary_by_timing, arguments);
@@ -416,7 +437,7 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
         add_to_summary(
             facts.empty() ? Message::summary_with_faults : Message::summary_with_faults_and_facts,
             cause);
-    else if (!others.empty())
+    else if (!others.empty() && (facts.empty() || !experiments.is_indirect()))
         add_to_summary(facts.empty() ? Message::summary_either : Message::summary_either_and_facts,
                        cause);
     else if (!faults.empty() && !facts.empty() &&

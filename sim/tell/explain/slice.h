@@ -63,6 +63,7 @@ struct Fact {
     std::vector<std::int32_t> roots = {};                      ///< of a wait: all faults behind it
     std::optional<Message> message = std::nullopt;
     bool is_side_wait = false;  ///< short, or within a longer one: no part of a summary
+    bool is_covered = false;    ///< a wait that added no time
 };
 
 struct Slice {

@@ -42,6 +42,7 @@ Slicer::Slicer(TraceReader& reader, const Words& words, const Focus& focus)
     slice_.trail = follow_records(reader, focus.records, focus.found_at);
     const std::vector<Fate>& fates = slice_.trail.fates;
     progress_.resize(fates.size());
+    if (focus.from < reader.size()) stall_start_ = reader.at(focus.from).time;
     for (const Touch& touch : slice_.trail.touches) {
         const trace::Event& event = reader.at(touch.place);
         Progress& ahead = progress_[touch.record];
@@ -238,6 +239,7 @@ Slice Slicer::run() && {
         if (const auto* audit = std::get_if<trace::AuditEnded>(&event.payload)) on(*audit);
         // A transaction can still time out during the final read.
         const bool ends_transaction = std::holds_alternative<trace::TxnChanged>(event.payload) ||
+                                      std::holds_alternative<trace::TxnEnding>(event.payload) ||
                                       std::holds_alternative<trace::MarkerAppended>(event.payload);
         if ((in_audit && !ends_transaction) || place_ > focus_.until) continue;
 

@@ -316,6 +316,7 @@ private:
     static Arguments arguments_of(const Followed& transaction, const Words& words);
     Followed* latest_transaction();
     void note_late_write();
+    Message reason_for_abort(const trace::TxnChanged& fact);
     void note_self_fencing(const trace::TxnChanged& fact);
     void note_timeout(trace::Name client);
     void note_isolation();
@@ -351,7 +352,7 @@ private:
     /// Records without a result, by producer.
     std::map<trace::Name, std::map<trace::Partition, std::int64_t>> buffered_;
     std::map<trace::MessageId, std::pair<trace::Name, trace::Name>> fetches_;  ///< in flight
-    std::map<std::pair<trace::Name, trace::Name>, std::int32_t>
+    std::map<std::pair<trace::Name, trace::Name>, std::set<std::int32_t>>
         hindered_;  ///< Fetch traffic, by this fault
     /// The transaction that each client aborted since its last poll, and why.
     std::map<trace::Name, std::pair<std::int64_t, std::string>> aborts_;
@@ -405,7 +406,11 @@ private:
     std::map<trace::Name, trace::EventId> power_losses_;      ///< the last of each node
     std::map<trace::Name, trace::EventId> expired_in_pause_;  ///< members, with that pause
     std::set<trace::Partition> reassigned_;
+    core::Instant stall_start_;  ///< the time of `focus_.from`
+
     std::set<std::string> fenced_, registering_;
+    std::set<std::string> unregistered_;  ///< not unfenced since their last start
+
     /// Of real clients.
     std::map<trace::Name, std::int32_t> connections_;
     std::set<trace::Name> in_group_;

@@ -59,6 +59,8 @@ void Slicer::note_commit(const trace::OffsetsCommitted& fact, bool& tells) {
     if (read == progress().readings.end())
         note(aspect::skipped, members_.contains(fact.client) ? 1 : 3,
              Message::fact_committed_unpolled, arguments);
+    else if (!read->second.finished && client == nullptr && fact.client != trace::Name{})
+        note(aspect::skipped, Fact::weight_max, Message::fact_reset_past_unfinished);
     else if (!read->second.finished && processes(fact.client))
         note(aspect::skipped, 3, Message::fact_committed_unprocessed, arguments);
     else if (const Reading& state = read->second;
@@ -150,6 +152,9 @@ void Slicer::on(const trace::OffsetsExpired& fact) {
     tell_commit(cursor);
     cursor.committed = core::Offset{-1};
     tell(Message::step_offsets_expired);
+    if (deleted_topics_.contains(fact.partition.topic) && aspects_ == aspect::reread &&
+        is_written_later())
+        return;
     note(aspect::reread | aspect::skipped, 3,
          deleted_topics_.contains(fact.partition.topic) ? Message::fact_offsets_deleted
                                                         : Message::fact_offsets_expired);

@@ -374,7 +374,10 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
     else if (policy == "truncation")
         how = Message::moved_by_truncation;
     else if (is_automatic && fact.from >= core::Offset{0})
-        how = Message::moved_out_of_range;
+        how = deleted_topics_.contains(fact.partition.topic) &&
+                      fact.from <= high_watermarks_[fact.partition] && !progress().was_removed
+                  ? Message::moved_in_new_topic
+                  : Message::moved_out_of_range;
     else if (is_automatic)
         how = words_.group_of(event_->node).empty() ? Message::moved_without_group
                                                     : Message::moved_without_commit;

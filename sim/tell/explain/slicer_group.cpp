@@ -31,6 +31,17 @@ bool Slicer::is_former_coordinator(trace::Name group) const {
 }
 
 void Slicer::on(const trace::MemberLeft& fact) {
+    if (progress_.size() == 2 && first_input_.first.topic != trace::Name{} &&
+        progress_[1].sends == 0 && slice_.trail.fates.front().id.client == fact.client &&
+        input_committed_ <= first_input_.second && !slice_.trail.fates.front().is_aborted) {
+        const std::size_t facts = slice_.facts.size();
+        const Message past = find_message("past_member", trace::name_of(fact.departure))
+                                 .value_or(Message::past_member_left);
+        note(aspect::reread, 3, Message::fact_input_uncommitted,
+             {{"event", words_.state(past, {}, event_).clause}});
+        // The slice has no events of a processor's group.
+        if (slice_.facts.size() > facts) slice_.facts.back().events.clear();
+    }
     if (!is_our_group(fact.group) || !follows(fact.client)) return;
     if (is_former_coordinator(fact.group)) return;
     if (fact.departure != trace::Departure::replaced &&

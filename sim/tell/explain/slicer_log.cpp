@@ -28,14 +28,17 @@ std::optional<std::string> retention_of(const Words& words, trace::Name topic,
 
 /// The fault that keeps the current broker from fetching records or metadata from `source`.
 void Slicer::note_hindrance(trace::Name source) {
-    const auto fault = hindered_.find(std::minmax(event_->node, source));
-    if (fault == hindered_.end() || !firings_.contains(fault->second)) return;
+    const auto faults = hindered_.find(std::minmax(event_->node, source));
+    if (faults == hindered_.end()) return;
+    const auto needed = std::ranges::find_first_of(faults->second, focus_.needed_faults);
+    const std::int32_t fault = needed == faults->second.end() ? *faults->second.rbegin() : *needed;
+    if (!firings_.contains(fault)) return;
     const std::size_t facts = slice_.facts.size();
     note(aspect::erased, 2, Message::fact_fetch_hindered,
-         {{"source", words_.name(source)}, {"name", words_.fault(fault->second)}});
+         {{"source", words_.name(source)}, {"name", words_.fault(fault)}});
     if (slice_.facts.size() == facts) return;
-    slice_.facts.back().events = {firings_.at(fault->second).event};
-    slice_.facts.back().awaited_fault = fault->second;
+    slice_.facts.back().events = {firings_.at(fault).event};
+    slice_.facts.back().awaited_fault = fault;
 }
 
 void Slicer::note_rewrite(const trace::BatchAppended& fact) {
@@ -230,7 +233,9 @@ void Slicer::on(const trace::LeaderStarted& fact) {
         // The record has survived the leaders that lacked it.
         if (progress_.size() == 1 && fate().writes.size() == 1 &&
             contains(progress().replicas, event_->node, &Replica::node))
-            for (const Message lack : {Message::fact_leader_lacks, Message::step_leader_lacks})
+            for (const Message lack :
+                 {Message::fact_leader_lacks, Message::step_leader_lacks,
+                  Message::fact_elected_unclean, Message::fact_only_holder_interrupted})
                 retract(lack);
         const Progress& writing = progress();
         if (!writing.first_write || writing.first_write->partition != fact.partition ||
@@ -282,7 +287,8 @@ void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset 
         const bool is_served = step == Message::step_deleted &&
                                std::ranges::any_of(writing.replicas, [&](const Replica& one) {
                                    return words_.name(one.node) == leader &&
-                                          one.offset == offset_ && !down_.contains(one.node);
+                                          one.offset == offset_ && !down_.contains(one.node) &&
+                                          !unregistered_.contains(leader);
                                });
         if (is_served || std::exchange(writing.was_removed, true)) return;
         const core::Duration age = event_->time - writing.written;
@@ -358,6 +364,10 @@ void Slicer::on(const trace::ReassignmentStarted& fact) {
 void Slicer::on(const trace::ReassignmentEnded& fact) {
     if (!concerns(fact.partition)) return;
     reassigned_.insert(fact.partition);
+    // A move that is complete when a stall has barely started competes with nothing.
+    if (progress_.empty() && focus_.from < reader_.size() &&
+        event_->time < stall_start_ + core::seconds(1))
+        retract(Message::fact_reassignment_competes);
     if (event_->node != roles_.active_controller()) return;
     tell_once(
         fact.canceled ? Message::step_reassignment_canceled : Message::step_reassignment_completed,
@@ -396,6 +406,11 @@ void Slicer::on(const trace::TopicCreated& fact) {
              aspects_ == aspect::erased && fact.replication_factor == 1 && is_written_later() ? 3
                                                                                               : 2,
              Message::fact_topic_recreated);
+    // A record that is sent later finds its partition again.
+    if (aspects_ == aspect::unwritten && progress_.size() == 1 && progress_.front().sends == 0 &&
+        slice_.trail.fates.front().sends > 0 &&
+        slice_.trail.fates.front().partition.index < fact.partitions)
+        retract(Message::fact_topic_deleted);
     // Another number of partitions moves the keys.
     if (deleted_topics_.contains(fact.topic) && !is_irrelevant_deletion(fact.topic) &&
         aspects_ == aspect::reordered && slice_.partitions.size() > 1) {
@@ -503,6 +518,7 @@ void Slicer::on(const trace::BrokerFenced& fact) {
 
 void Slicer::on(const trace::BrokerUnfenced& fact) {
     fenced_.erase(words_.broker(fact.broker));
+    unregistered_.erase(words_.broker(fact.broker));
     tell_broker(fact.broker, Message::step_unfenced);
 }
 

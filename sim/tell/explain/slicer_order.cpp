@@ -34,8 +34,9 @@ void Slicer::note_order() {
                           [&](const Fact& fact) { return fact.place <= touch.place; });
     if (first.partition != second.partition) return add(Message::order_partitions);
     // Offsets start again in a re-created topic, and after a truncation.
-    const bool is_new_log =
-        first.offset <= second.offset && progress_[1].last_write < progress_[0].last_write;
+    const bool is_new_log = first.offset <= second.offset &&
+                            progress_[1].last_write < progress_[0].last_write &&
+                            (early.readable.empty() || late.readable.empty());
     if (is_new_log) {
         std::erase_if(slice_.facts, [&](const Fact& fact) {
             return std::holds_alternative<trace::ProduceAnswered>(reader_.at(fact.place).payload);

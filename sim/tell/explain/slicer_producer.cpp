@@ -210,15 +210,21 @@ void Slicer::note_missing_key(trace::Partition partition, ErrorCode error) {
 
 void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     const Leadership& leadership = leadership_[partition];
+    // The minimum is capped by the number of replicas, which a reassignment can raise.
+    const std::int64_t least =
+        leadership.too_few_at == event_->time && leadership.isr.count >= words_.min_isr(partition)
+            ? cause::number_in(
+                  cause::min_isr_setting(words_.scenario, words_.name(partition.topic)).second)
+            : words_.min_isr(partition);
     const Arguments arguments{{"meaning", words_.error(core::to_string(error))},
                               {"isr", words_.brokers(leadership.isr)},
-                              {"min", words_.min_isr(partition)}};
+                              {"min", least}};
     const bool is_written = progress().last_request_wrote &&
                             contains(progress().replicas, event_->node, &Replica::node);
     constexpr unsigned aspects = unwritten | reordered | delayed | unpaired;
     // ReplicaManager.handleProduceAppend also reports a failed verification with this error.
     if (error == ErrorCode::not_enough_replicas &&
-        (leadership.isr.count >= words_.min_isr(partition) ||
+        (leadership.isr.count >= least ||
          (latest_transaction() != nullptr && leadership.too_few_at != event_->time)))
         return note(
             aspects, 3,
@@ -275,7 +281,8 @@ void Slicer::about(const trace::ProduceAnswered& fact) {
     else if (std::ranges::none_of(sending.replicas, &Replica::committed))
         note(erased, 3, Message::fact_acked_uncommitted, arguments);
     else if (sending.replicas.size() < replicas)
-        note(erased, 2, Message::fact_acked_small_isr, arguments);
+        note(erased, sending.replicas.size() == 1 ? 3 : 2, Message::fact_acked_small_isr,
+             arguments);
     else
         note(erased, 1, Message::fact_acked_everywhere, arguments);
 }
@@ -359,6 +366,8 @@ void Slicer::about(const trace::BatchFailed& fact) {
     else if (own != nullptr && own->has_failed && !has_expired && sending.response != fact.error &&
              retries != retried)
         why = Message::fact_failed_with_transaction;
+    else if (own != nullptr && own->asked_commit == false && !has_expired && sending.attempts == 0)
+        why = Message::fact_discarded_by_abort;
     else if (retries == retried &&
              (core::is_retriable(fact.error) ||
               fact.error == ErrorCode::out_of_order_sequence_number) &&

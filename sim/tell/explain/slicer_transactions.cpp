@@ -1,6 +1,7 @@
 // The transactions that hold the records: who ended them, who fenced whom, and which marker
 // decided.
 
+#include "sim/judge/cause/settings_in_force.h"
 #include "sim/scenario/transactions.h"
 #include "sim/tell/explain/slicer.h"
 
@@ -136,6 +137,9 @@ void Slicer::about(const trace::MarkerAppended& fact) {
     // The marker of a former leader decides nothing.
     if (words_.broker(leadership_[fact.partition].last_leader) != words_.name(event_->node)) return;
     const Arguments arguments = arguments_of(*own, words_);
+    if (!fact.commit && fate().writes.size() == 1 && progress_.size() == 1 &&
+        contains(steps_, Message::step_commit_marker, &Step::message))
+        note(of_outcome, Fact::weight_max, Message::fact_commit_marker_lost, arguments);
     tell(fact.commit ? Message::step_commit_marker : Message::step_abort_marker, arguments);
     if (fact.commit && own->asked_commit != true)
         note(of_outcome, 3, Message::fact_wrong_commit_marker, arguments);
@@ -353,6 +357,20 @@ void Slicer::note_self_fencing(const trace::TxnChanged& fact) {
         note(aspect::all, Fact::weight_max, Message::fact_fenced_itself);
 }
 
+Message Slicer::reason_for_abort(const trace::TxnChanged& fact) {
+    if (fact.cause == trace::TxnCause::fenced) return Message::fact_producer_fenced;
+    const bool has_wrong_clock = std::ranges::any_of(firings_, [&](const auto& one) {
+        return words_.name(one.second.fact.action) == scenario::ClockSkew::word;
+    });
+    for (const auto& [client, open] : begun_)
+        if (has_wrong_clock && open.transactional_id == fact.transactional_id &&
+            event_->time - begun_at_[client] + core::seconds(1) <
+                core::milliseconds(cause::number_in(
+                    words_.setting(words_.name(client), "transaction.timeout.ms", "60000"))))
+            return Message::fact_timed_out_by_clock;
+    return Message::fact_transaction_timed_out;
+}
+
 void Slicer::on(const trace::TxnChanged& fact) {
     // transaction.timeout.ms counts from when the coordinator learns of the transaction.
     for (const auto& [client, open] : begun_)
@@ -370,9 +388,7 @@ void Slicer::on(const trace::TxnChanged& fact) {
     if (!commits && fact.state != trace::TxnState::prepare_abort) return;
     preparing_.insert(fact.transactional_id);
     if (fact.cause == trace::TxnCause::loaded) return;  // an earlier decision
-    const Message forced = fact.cause == trace::TxnCause::fenced
-                               ? Message::fact_producer_fenced
-                               : Message::fact_transaction_timed_out;
+    const Message forced = reason_for_abort(fact);
     const bool is_forced =
         fact.cause == trace::TxnCause::fenced || fact.cause == trace::TxnCause::timeout;
     note_self_fencing(fact);

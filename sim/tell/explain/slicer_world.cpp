@@ -141,6 +141,9 @@ void Slicer::on(const trace::FaultFired& fact) {
 void Slicer::on(const trace::FaultEnded& fact) {
     const auto firing = firings_.find(fact.fault);
     if (firing == firings_.end()) return;
+    // Another fault may still block the same fetches.
+    for (auto& [link, faults] : hindered_)
+        if (faults.size() > 1) faults.erase(fact.fault);
     const std::optional<std::size_t> step = firing->second.step;
     // The end of these says nothing: the node that they took down has steps of its own.
     const std::string action = words_.name(firing->second.fact.action);
@@ -182,7 +185,7 @@ void Slicer::tell_message(const Watched& watched, Message message, Message fact,
 void Slicer::on(const trace::FaultTouched& fact) {
     if (const auto fetch = fetches_.find(fact.message);
         fact.what == trace::Touched::message && fetch != fetches_.end())
-        hindered_[fetch->second] = fact.fault;
+        hindered_[fetch->second].insert(fact.fault);
     const auto watched = watched_.find(fact.message);
     const auto firing = firings_.find(fact.fault);
     if (fact.what != trace::Touched::message || watched == watched_.end() ||
@@ -375,6 +378,7 @@ void Slicer::on(const trace::NodeResumed&) {
 
 void Slicer::on(const trace::NodeStarted&) {
     starts_[event_->node] = place_;
+    unregistered_.insert(words_.name(event_->node));
     buffered_.erase(event_->node);
     if (down_.erase(event_->node) > 0)
         tell_node(Message::step_restarted);
@@ -424,12 +428,20 @@ void Slicer::on(const trace::DiskLost& fact) {
             std::vector<Replica>& replicas = progress().replicas;
             const auto is_here = [&](const Replica& one) { return one.node == event_->node; };
             if (!file.empty() || std::erase_if(replicas, is_here) == 0) return;
+            // Without a recovery in between, no event shows which of the two took the record.
+            if (replicas.empty() && lost_unsynced_.contains(event_->node) &&
+                down_.contains(event_->node) && power_losses_.contains(event_->node)) {
+                note(aspect::erased, 3, Message::fact_wiped_after_power_loss);
+                return cite(power_losses_[event_->node]);
+            }
             note(aspect::erased, replicas.empty() ? 3 : 2,
                  replicas.empty() ? Message::fact_last_replica_wiped : Message::fact_wiped);
         });
     } else if (fact.bytes > 0 && is_our_log(fact.file)) {
         wiped_.erase(event_->node);
         lost_unsynced_.insert(event_->node);
+        // A machine can lose power while no process runs on it.
+        power_losses_.try_emplace(event_->node, event_->id);
         if (tells_log_) tell(Message::step_unsynced_lost);
     }
 }

@@ -51,7 +51,13 @@ Message message_for(const cause::Wait& wait) {
                        ? Message::wait_lost_request
                        : Message::wait_response;
         case For::fenced_rejoin: return Message::wait_fenced_rejoin;
-        case For::stale_metadata: return Message::wait_stale_metadata;
+        case For::stale_metadata:
+            return wait.request.empty() ? Message::wait_stale_metadata
+                                        : Message::wait_metadata_refused;
+        case For::assignment: return Message::wait_assignment;
+        case For::pending_member: return Message::wait_pending_member;
+        case For::former_coordinator: return Message::wait_former_coordinator;
+        case For::coordinator_lookup: return Message::wait_coordinator_lookup;
         case For::markers: return Message::wait_markers;
         case For::transaction_coordinator: return Message::wait_transaction_coordinator;
         case For::open_transaction: return Message::wait_open_transaction;
@@ -186,6 +192,14 @@ void collect_faults(const cause::Wait& wait, std::vector<std::int32_t>& faults) 
     for (const cause::Wait& reason : wait.because) collect_faults(reason, faults);
 }
 
+/// When the fault behind a wait started.
+core::Instant onset_of(TraceReader& reader, const cause::Wait& wait) {
+    if (wait.reason == cause::Wait::For::connection) return wait.from;
+    if (wait.fault && !wait.events.empty())
+        return reader.at(reader.lower_bound(wait.events.front())).time;
+    return wait.because.empty() ? core::Instant::never() : onset_of(reader, wait.because.front());
+}
+
 bool waits_mostly_for_others(const cause::Wait& wait) {
     return !wait.because.empty() && wait.because.front().length() > wait.length() / 2;
 }
@@ -201,7 +215,7 @@ void keep_next_leader(TraceReader& reader, const Words& words, cause::Wait& wait
             return one.reason == cause::Wait::For::registration;
         };
         if (std::ranges::none_of(wait.because, [&](const auto& one) {
-                return registers(one) && one.whom == leader;
+                return (registers(one) && one.whom == leader) || one.who == leader;
             }))
             return;
         std::erase_if(wait.because,
@@ -229,119 +243,21 @@ void wait_for_fencing(TraceReader& reader, const Words& words, cause::Wait& wait
     }
 }
 
-/// The first group that subscribes to the topic in focus; empty if there is none.
-std::string first_subscriber(const Focus& focus, const Words& words) {
-    if (focus.partitions.empty()) return {};
-    const std::string topic = words.name(focus.partitions.begin()->topic);
-    for (const scenario::Client& client : words.scenario.clients)
-        if (client.consumer && contains(client.consumer->subscribe, topic))
-            return client.consumer->group();
-    return {};
+/// The time in which both held.
+core::Duration overlap_of(const cause::Wait& one, const cause::Wait& other) {
+    core::Duration both;
+    for (auto a = one.spans.begin(), b = other.spans.begin();
+         a != one.spans.end() && b != other.spans.end(); ++(a->second < b->second ? a : b))
+        both = both + std::max(core::Duration{},
+                               std::min(a->second, b->second) - std::max(a->first, b->first));
+    return both;
 }
 
-/// The wait of the consumer in focus for the last write of a record.
-cause::Stall wait_for(const Placement& at, core::Instant from, const Focus& focus,
-                      const Words& words) {
-    using Of = cause::Stall::Subject;
-    return {.subject = words.consumer(focus.consumer) != focus.consumer ? Of::group : Of::consumer,
-            .name = focus.consumer,
-            .partition = words.partition(at.partition),
-            .from = from};
-}
-
-/// The wait of a consumer that skipped a record because it got its first position too late.
-std::optional<cause::Stall> late_start(TraceReader& reader, const Words& words, cause::Stall wait,
-                                       core::Instant started, core::Instant last_write,
-                                       const Focus& focus) {
-    // No consumer would have been in time for a record that was written as it started.
-    if (focus.needed_faults.empty() && started > wait.from - core::seconds(1)) return std::nullopt;
-    // It has been late since it started, and being later than the last write skips no more.
-    const core::Instant written = std::exchange(wait.from, started);
-    if (wait.length() < core::seconds(1) || last_write <= started) return std::nullopt;
-    wait.to = std::min(wait.to, last_write);
-    core::Duration explained;
-    for (const cause::Wait& one : cause::find_waits(reader, words.scenario, wait))
-        // The usual delay is no reason if the record was written before it started.
-        if (one.length() >= core::milliseconds(500) &&
-            (one.reason != cause::Wait::For::rebalance || one.from < written ||
-             one.from > started + core::seconds(1)))
-            explained = explained + one.length();
-    return explained > wait.length() / 2 ? std::optional(wait) : std::nullopt;
-}
-
-bool may_be_due_to_faults(const Focus& focus, const Words& words) {
-    return !focus.needed_faults.empty() ||
-           (focus.irrelevant_faults.empty() && !words.scenario.faults.empty() &&
-            !words.scenario.came.outside);
-}
-
-std::optional<cause::Stall> wait_of_consumer(TraceReader& reader, const Focus& focus,
-                                             const Words& words) {
-    const Trail trail = follow_records(reader, {focus.records.front()});
-    const Fate& fate = trail.fates.front();
-    const auto is_ours = [&](trace::Name node) {
-        return words.name(node) == focus.consumer || words.group_of(node) == focus.consumer;
-    };
-    const bool may_need_faults = may_be_due_to_faults(focus, words);
-    if (fate.writes.empty() || std::ranges::any_of(fate.polled_by, is_ours)) return std::nullopt;
-    const Placement& at = fate.writes.back();
-    cause::Stall wait = wait_for(at, reader.at(fate.first).time, focus, words);
-    // A consumer that starts again without a committed offset skips records however soon it is
-    // back.
-    bool is_late_start = true;
-    std::optional<core::Instant> assigned;
-    std::optional<core::Instant> started;
-    core::Instant last_write;  // that became visible
-    core::Offset visible{0};
-    for (Place place = 0; place < reader.size(); ++place) {
-        const trace::Event& event = reader.at(place);
-        wait.to = event.time;
-        if (!started && std::holds_alternative<trace::NodeStarted>(event.payload) &&
-            is_ours(event.node))
-            started = event.time;
-        if (const auto* got = std::get_if<trace::PartitionAcquired>(&event.payload);
-            got && got->partition == at.partition && is_ours(event.node))
-            assigned = event.time;
-        const bool is_long = wait.length() >= core::seconds(1);
-        // A consumer is not late for a record that is not in the log yet.
-        if (const auto* batch = std::get_if<trace::BatchAppended>(&event.payload);
-            batch && batch->role == trace::Role::leader && batch->partition == at.partition &&
-            batch->base_offset <= at.offset)
-            wait.from = event.time;
-        if (const auto* end = std::get_if<trace::HwAdvanced>(&event.payload);
-            end && end->partition == at.partition && end->hw > visible)
-            std::tie(visible, last_write) = std::tie(end->hw, event.time);
-        // The offset was used before, so the consumer was past it before the record was written.
-        if (const auto* poll = std::get_if<trace::RecordPolled>(&event.payload);
-            poll && poll->partition == at.partition && is_ours(event.node) &&
-            poll->offset <= at.offset && at.offset < poll->offset + poll->count)
-            return std::nullopt;
-        // After an offset reset, it no longer matters when the group starts.
-        if (const auto* commit = std::get_if<trace::OffsetsCommitted>(&event.payload);
-            commit && commit->partition == at.partition && commit->offset > at.offset &&
-            words.name(commit->group) == focus.consumer)
-            return is_long && (may_need_faults || fate.readable.empty()) ? std::optional(wait)
-                                                                         : std::nullopt;
-        const auto* reset = std::get_if<trace::PositionReset>(&event.payload);
-        if (reset && reset->partition == at.partition && is_ours(event.node)) {
-            // It owned the partition long before the write, but could not look up its position.
-            const bool was_held = assigned && wait.from - *assigned > core::seconds(2) &&
-                                  !words.scenario.came.outside;
-            if (!may_need_faults) started = assigned;
-            if (reset->to > at.offset)
-                return is_late_start && (may_need_faults || was_held)
-                           ? late_start(reader, words, wait, started.value_or(wait.from),
-                                        last_write, focus)
-                           : std::nullopt;
-            is_late_start = false;
-        }
-        const auto* start = std::get_if<trace::LogStartAdvanced>(&event.payload);
-        if (start && start->partition == at.partition && start->log_start_offset > at.offset) {
-            wait.offset = at.offset;
-            return is_long ? std::optional(wait) : std::nullopt;
-        }
-    }
-    return std::nullopt;
+/// No setting of a client gets past these.
+bool is_outage(const cause::Wait& wait) {
+    using For = cause::Wait::For;
+    return wait.reason == For::no_leader || wait.reason == For::min_isr ||
+           wait.reason == For::assignment;
 }
 
 struct WaitTeller {
@@ -363,12 +279,65 @@ struct WaitTeller {
         return !wait.because.empty() && is_irrelevant(wait.because.front());
     }
 
-    /// Of two waits of similar length, the one for a needed fault comes first.
-    std::int64_t rank_of(const cause::Wait& wait) const {
+    bool is_for_other_faults(const cause::Wait& wait) const {
         std::vector<std::int32_t> roots;
         collect_faults(wait, roots);
-        const bool is_foreign = !roots.empty() && !needed_faults.empty() &&
-                                std::ranges::find_first_of(roots, needed_faults) == roots.end();
+        return !roots.empty() && !needed_faults.empty() &&
+               std::ranges::find_first_of(roots, needed_faults) == roots.end();
+    }
+
+    /// Whether `wait` added no time, because `other` held throughout and ended no sooner.
+    /// `are_alternatives`: each of the two would have been enough to cause the delay.
+    bool is_covered_by(const cause::Wait& wait, const cause::Wait& other,
+                       bool are_alternatives) const {
+        if (&wait == &other || is_irrelevant(other) || other.to + whole / 50 < wait.to ||
+            overlap_of(wait, other) < wait.length() / 5 * 4 ||
+            (is_for_other_faults(other) && !is_for_other_faults(wait)))
+            return false;
+        // A request that waits for no known reason may be waiting for this one.
+        if (other.reason == cause::Wait::For::response && other.because.empty() && !other.is_lost &&
+            wait.length() > other.length() / 2)
+            return false;
+        if (wait.length().ns * 3 < other.length().ns * 2) return true;
+        if (!are_alternatives || is_outage(wait)) return false;
+        if ((is_outage(other) &&
+             (wait.reason != cause::Wait::For::network || other.from <= wait.from)) ||
+            other.to - wait.to > whole / 10)
+            return true;
+        if (wait.reason == cause::Wait::For::stale_metadata &&
+            other.reason == cause::Wait::For::connection)
+            return true;
+        // Of two faults that last equally long, the first one did it.
+        std::vector<std::int32_t> ours, theirs;
+        collect_faults(wait, ours);
+        collect_faults(other, theirs);
+        return !theirs.empty() && !ours.empty() && ours.front() != theirs.front() &&
+               std::pair(other.from, onset_of(reader, other)) <
+                   std::pair(wait.from, onset_of(reader, wait));
+    }
+
+    /// Sorts the waits that decided the time before those that did not, and returns their number.
+    std::size_t sort_by_effect(std::vector<cause::Wait>& waits, int depth) const {
+        std::ranges::stable_sort(waits, std::greater{},
+                                 [&](const cause::Wait& one) { return rank_of(one); });
+        std::vector<cause::Wait> deciding, covered;
+        for (const cause::Wait& wait : waits) {
+            const bool is_covered = std::ranges::any_of(waits, [&](const cause::Wait& other) {
+                return is_covered_by(
+                    wait, other,
+                    depth == 0 || (wait.whom == other.whom && wait.fault && other.fault));
+            });
+            (is_covered ? covered : deciding).push_back(wait);
+        }
+        if (deciding.empty()) return waits.size();
+        waits = deciding;
+        waits.insert(waits.end(), covered.begin(), covered.end());
+        return deciding.size();
+    }
+
+    /// Of two waits of similar length, the one for a needed fault comes first.
+    std::int64_t rank_of(const cause::Wait& wait) const {
+        const bool is_foreign = is_for_other_faults(wait);
         // A registration that waits for the controller says less than that wait.
         const bool is_secondary =
             wait.reason == cause::Wait::For::registration && waits_mostly_for_others(wait);
@@ -408,8 +377,7 @@ struct WaitTeller {
              int depth) {
         constexpr std::size_t waits_max = 3;
         constexpr int depth_max = 3;
-        std::ranges::stable_sort(waits, std::greater{},
-                                 [&](const cause::Wait& one) { return rank_of(one); });
+        const std::size_t deciding = sort_by_effect(waits, depth);
         for (cause::Wait& wait : waits) simplify(wait);
         std::vector<Message> told;
         for (const cause::Wait& wait : waits) {
@@ -424,7 +392,7 @@ struct WaitTeller {
             if (is_irrelevant(wait) || is_quick || is_idle_fetch) continue;
             if (depth > depth_max || told.size() == waits_max ||
                 (!told.empty() && wait.length().ns < (to - from).ns / 10))
-                break;
+                continue;
             const bool is_first = is_main && told.empty();
             const bool is_repeat = contains(told, message_for(wait));
             if (!is_repeat || depth > 0 || wait.from != waits.front().from)
@@ -433,33 +401,35 @@ struct WaitTeller {
             const bool is_obvious = depth > 0 && wait.reason == cause::Wait::For::down &&
                                     (facts.empty() || facts.back().message != Message::wait_commit);
             const std::size_t first_fact = facts.size();
-            const cause::Wait& longest = waits.front();
-            const bool is_second_phase =
-                depth == 0 && wait.length().ns * 10 >= whole.ns * 3 &&
-                std::min(wait.to, longest.to) - std::max(wait.from, longest.from) <=
-                    wait.length() / 10;
-            // No setting of a client gets past these.
-            const bool is_outage = depth == 0 && wait.length() >= whole / 6 &&
-                                   (wait.reason == cause::Wait::For::no_leader ||
-                                    wait.reason == cause::Wait::For::min_isr);
+            const bool is_covered = &wait >= waits.data() + deciding;
+            const core::Duration added = wait.length() - overlap_of(wait, waits.front());
+            const bool is_phase = depth == 0 && !is_covered &&
+                                  ((added >= whole / 4 && added > wait.length() / 2) ||
+                                   (is_outage(wait) && wait.length() >= whole / 6) ||
+                                   (wait.to >= to && waits.front().to < to && added >= whole / 8 &&
+                                    wait.reason == cause::Wait::For::connection));
+            // A reason for a small part of a wait does not explain that wait.
+            const bool is_brief = depth == 0 ? wait.length() < whole / 10
+                                             : wait.length() < (to - from) / 5 &&
+                                                   (!wait.fault || is_for_other_faults(wait));
             const bool is_decisive =
-                is_second_phase || is_outage || (is_first && (depth < 2 || !wait.fault));
+                is_phase || (is_first && !is_brief && (depth < 2 || !wait.fault));
             // A wait is cut to the time that it explains, and may have lasted longer.
             tell(wait,
-                 is_obvious || is_repeat ? 1
-                 : is_decisive           ? 3
-                                         : 2,
+                 is_obvious || (is_repeat && !(is_phase && wait.whom != waits.front().whom)) ? 1
+                 : is_decisive                                                               ? 3
+                                                                                             : 2,
                  wait.from <= from || wait.to >= to || !has_own_limits(wait));
-            add(wait.because, wait.from, wait.to, is_first, depth + 1);
-            // It added no time if a much longer wait held throughout.
-            const bool is_covered = longest.from <= wait.from && wait.to <= longest.to &&
-                                    longest.gaps < wait.length() / 2 &&
-                                    wait.length().ns * 3 < longest.length().ns * 2;
+            add(wait.because, wait.from, wait.to,
+                is_first || (is_phase && wait.reason == cause::Wait::For::assignment), depth + 1);
             for (Fact& fact : std::span(facts).subspan(first_fact)) {
-                fact.is_side_wait |= depth == 0 && !is_first &&
-                                     (is_covered || (!is_decisive && wait.length() < whole / 4));
+                fact.is_side_wait |=
+                    is_brief ||
+                    (!is_first &&
+                     (is_covered || (depth == 0 && !is_decisive && wait.length() < whole / 4)));
                 if (!is_covered) continue;
                 fact.awaited_fault.reset();
+                fact.is_covered = true;
                 fact.weight = std::min(fact.weight, 2);
             }
         }
@@ -538,14 +508,6 @@ std::vector<Fact> wait_facts(TraceReader& reader, const cause::Stall& stall, con
     WaitTeller teller{reader, words, needed_faults, irrelevant_faults, stall.length(), {}};
     teller.add(cause::find_waits(reader, words.scenario, stall), stall.from, stall.to, true, 0);
     return std::move(teller.facts);
-}
-
-std::optional<cause::Stall> wait_until_skipped(TraceReader& reader, const Focus& focus,
-                                               const Words& words) {
-    Focus first = focus;
-    if (first.consumer.empty()) first.consumer = first_subscriber(focus, words);
-    if (first.records.empty() || first.consumer.empty()) return std::nullopt;
-    return wait_of_consumer(reader, first, words);
 }
 
 }  // namespace brokerscope::sim::narrative
