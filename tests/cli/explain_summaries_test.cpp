@@ -308,5 +308,66 @@ TEST_F(Explain, leaves_out_what_took_nothing_away) {
                  {"The cause is fault 0"});
 }
 
+TEST_F(Explain, leaves_out_what_did_not_decide_the_case) {
+    expect_facts(why_of(sample("commit-after-the-offset-fetch.yaml")), {"no committed offset"},
+                 {"did not get back"});
+    expect_facts(opening_of(sample("stop-before-the-record.yaml")), {"read_uncommitted"},
+                 {"stopped"});
+    expect_facts(opening_of(sample("input-and-output-aborted.yaml")), {"shop asked to abort"},
+                 {"pipeline-2 asked"});
+    expect_facts(opening_of(sample("expiry-before-an-idle-id.yaml")), {"forgotten"},
+                 {"delivery.timeout.ms"});
+    expect_facts(opening_of(sample("rejection-before-a-crash.yaml")), {"shop crashed"},
+                 {"NOT_ENOUGH_REPLICAS"});
+    expect_facts(opening_of(sample("controller-paused-meanwhile.yaml")), {"__transaction_state/1"},
+                 {"controller-1"});
+    expect_facts(opening_of(sample("batch-is-large-at-once.yaml")), {"segment"}, {"had grown"});
+    expect_facts(opening_of(sample("pause-and-crash-at-once.yaml")), {"billing crashed"},
+                 {"a pause", "paused"});
+    expect_facts(opening_of(sample("restart-ends-a-stall.yaml")), {"fault 1", "fault 2"},
+                 {"fault 0"});
+    expect_facts(opening_of(sample("hold-ends-during-a-pause.yaml")), {"fault 7"}, {"fault 2"});
+    expect_facts(opening_of(sample("deletion-during-a-hold.yaml")), {"Produce responses"},
+                 {"deleted"});
+}
+
+TEST_F(Explain, finds_the_deciding_one_of_similar_events) {
+    const Output twice =
+        run_brokerscope("explain " BROKERSCOPE_SOURCE_DIR
+                        "/tests/inputs/files/explain/controller-activated-twice.yaml --json",
+                        folder_.path());
+    expect_facts(twice.text, {"activation of a controller at 12.9 s"});
+    expect_facts(opening_of(sample("former-leader-commits-its-write.yaml")), {"shop/1 (offset 0)"},
+                 {"web/1"});
+    expect_facts(opening_of(sample("two-elections-before-a-rejection.yaml")), {"fault 2"},
+                 {"fault 4"});
+    expect_facts(opening_of(sample("commit-waits-for-fencing.yaml")), {"had not fenced broker-3"},
+                 {"registered"});
+}
+
+TEST_F(Explain, tells_causes_that_have_no_event_of_their_own) {
+    expect_facts(opening_of(sample("abort-cannot-be-stored.yaml")),
+                 {"outlasted transaction.timeout.ms"});
+    expect_facts(opening_of(sample("inputs-race-upstream.yaml")), {"different producers"});
+    expect_facts(opening_of(sample("pause-during-a-delayed-sync.yaml")), {"SyncGroup message"});
+    expect_facts(opening_of(sample("assignment-waits-for-a-heartbeat.yaml")),
+                 {"group.consumer.heartbeat.interval.ms=5000"});
+}
+
+TEST_F(Explain, a_fix_is_a_configuration_that_librdkafka_accepts) {
+    const std::string text = written(R"(
+cluster: {topics: {orders: {}}}
+clients:
+  shop:
+    profile: librdkafka-2.0
+    producer: {transactional.id: shop-tx, delivery.timeout.ms: 2000}
+    send: {topic: orders, count: 10, every: 500ms, start: 1s, transaction: {records: 10}}
+faults:
+  - {at: 2s, do: {isolate: shop}, for: 5s}
+)",
+                                     "--check failed");
+    expect_facts(opening_of(text), {"delivery.timeout.ms=120000", "transaction.timeout.ms=120000"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

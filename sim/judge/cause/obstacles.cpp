@@ -30,6 +30,7 @@ public:
         if (is_group && holder == trace::Name{}) append(found, of_assignment());
         if (is_group && holder == trace::Name{} && (found.empty() || found.front().because.empty()))
             if (Waits lookup = of_lookup(); !lookup.empty()) found = std::move(lookup);
+        if (is_group && holder == trace::Name{} && found.empty()) found = of_next_heartbeat();
         // Whatever else a consumer waits for, it cannot fetch from a partition without a leader.
         if ((is_group || stall_.subject == Stall::Subject::consumer) &&
             now_.log(partition_).leader == trace::Name{} &&
@@ -50,6 +51,23 @@ private:
             case Stall::Subject::partition: return of_writes();
         }
         return {};
+    }
+
+    /// With group.protocol=consumer, assignments reach a member in heartbeat responses (KIP-848).
+    Waits of_next_heartbeat() {
+        const Situation::Group& group = now_.group(subject_);
+        const auto assigned = group.assigned.find(partition_);
+        if (assigned == group.assigned.end() || !group.members.contains(assigned->second))
+            return {};
+        const trace::Name member = group.members.at(assigned->second).client;
+        Wait next = wait(For::heartbeat, subject_, text(member));
+        next.partition = stall_.partition;
+        limit_by_brokers(next, "group.consumer.heartbeat.interval.ms");
+        const bool is_due =
+            in_force(core::ConfigRole::consumer, consumer_settings(member), "group.protocol") ==
+                "consumer" &&
+            time_ - now_.node(member).last_heartbeat < core::milliseconds(number_in(next.value));
+        return is_due ? Waits{next} : Waits{};
     }
 
     bool has_polled_records(trace::Name consumer) {
@@ -347,6 +365,10 @@ private:
                 continue;
             if (node.runs && !node.stopped_by && !node.paused) return {};
             if (node.paused) append(paused, of_process(subject_, name));
+            // Without the pause, it would still wait for its assignment.
+            if (node.paused && awaits(name, core::ApiKey::sync_group))
+                append(paused,
+                       of_link(name, now_.coordinator(stall_.name), core::ApiKey::sync_group));
             if (node.incarnation > 0) append(nobody.because, of_process(subject_, name));
         }
         return paused.empty() ? Waits{nobody} : paused;

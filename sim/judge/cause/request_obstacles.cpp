@@ -369,11 +369,18 @@ Waits RequestObstacles::of_stable_offset(trace::Name consumer) {
 
 Waits RequestObstacles::of_writes() {
     Waits found = of_partition(subject_, partition_, true);
-    for (const scenario::Client& client : scenario_.clients)
-        if (found.empty() && client.producer && now_.node(now_.name(client.id)).runs &&
+    for (const scenario::Client& client : scenario_.clients) {
+        const trace::Name producer = now_.name(client.id);
+        if (!client.producer || !now_.node(producer).runs ||
             std::ranges::count(client.producer->send, topic_of(stall_.partition),
-                               &scenario::Send::topic) > 0)
-            found = of_producer(now_.name(client.id));
+                               &scenario::Send::topic) == 0)
+            continue;
+        if (found.empty()) found = of_producer(producer);
+        // A producer that waits for a response does not notice that the topic is gone.
+        else if (found.back().reason == For::deleted && awaits(producer, core::ApiKey::produce))
+            append(found,
+                   of_response(producer, core::ConfigRole::producer, client.producer->config));
+    }
     return found;
 }
 

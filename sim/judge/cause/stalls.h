@@ -102,6 +102,7 @@ struct Wait {
         former_coordinator,  ///< this broker holds a rebalance, although it has been replaced
         coordinator_lookup,  ///< `who` asks this broker for its coordinator in vain
         pending_member,  ///< a rebalance of this group waits for a member ID that nobody received
+        heartbeat,       ///< this member learns of its assignment from its next heartbeat
     };
     For reason = For::rebalance;
     std::string who;  ///< the group, client, broker or partition that waits

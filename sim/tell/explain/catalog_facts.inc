@@ -753,3 +753,7 @@ MESSAGE(vacuous_missed,
     "When {fault} fired, it found no message, connection or process to act on, or the cluster "
     "rejected it",
     "{fault} 触发时没有可作用的报文、连接或进程，或者被集群拒绝了")
+MESSAGE(wait_heartbeat,
+    "For {length}, {partition} was assigned to {whom}, which learns that only from its next "
+    "heartbeat{details}",
+    "有 {length}，{partition} 已分配给 {whom}，但它要到下一次心跳才会得知{details}")

@@ -240,3 +240,7 @@ MESSAGE(change_transactional_id_expiration,
 MESSAGE(change_short_transactions,
     "The coordinator then aborts an abandoned transaction sooner",
     "这样协调者会更早中止被遗弃的事务")
+MESSAGE(fact_timeout_unstored,
+    "Transaction {number} of {owner} outlasted transaction.timeout.ms, and coordinator {node} had "
+    "raised the producer epoch to abort it",
+    "{owner} 的事务 {number} 超过了 transaction.timeout.ms，协调者 {node} 已提升生产者 epoch 以中止它")

@@ -309,6 +309,11 @@ std::vector<std::int32_t> Experiments::acting() const {
             !starts_the_stall(one.fault) && one.role == FaultRole::irrelevant && one.without &&
             !one.spares_example && !contains(main, one.fault))
             continue;
+        // It has ended a stall that others had caused.
+        if (harm_.stall && one.without > value_before() * 2 && !contains(main, one.fault) &&
+            !starts_the_stall(one.fault) &&
+            contains(needed_.faults, FaultRole::needed, &cause::FaultRole::role))
+            continue;
         const bool matters = !harm_.stall || one.role == FaultRole::needed ||
                              one.role == FaultRole::contributes || one.spares_example ||
                              contains(involved_, one.fault);

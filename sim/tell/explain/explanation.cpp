@@ -73,17 +73,17 @@ bool is_mechanism(std::string_view reason) {
 
 /// A summary must not name one fault, and then describe the wait for another.
 std::vector<Fact> of_named_faults(const std::vector<Fact>& facts, const Experiments& experiments) {
+    const cause::NeededFaults& needed = experiments.needed();
     std::vector<Fact> kept = facts;
     std::erase_if(kept, [&](const Fact& fact) {
         return !fact.roots.empty() && std::ranges::none_of(fact.roots, [&](std::int32_t fault) {
-            return experiments.names(fault);
+            return experiments.names(fault) ||
+                   (!needed.is_minimal && contains(needed.sufficient, fault));
         });
     });
     const bool keeps_a_decisive =
         std::ranges::any_of(kept, [](const Fact& fact) { return fact.weight >= 3; });
-    return keeps_a_decisive && experiments.needed().tested && experiments.needed().is_minimal
-               ? kept
-               : facts;
+    return keeps_a_decisive && needed.tested ? kept : facts;
 }
 
 bool is_rejected(const Subject& subject) {
@@ -209,6 +209,10 @@ std::vector<Fact> Explainer::with_waits(const Subject& subject, std::vector<Fact
         std::erase_if(facts, [](const Fact& fact) {
             return fact.message == Message::fact_connection_timed_out;
         });
+    // A wait says the same, and has been weighed against the other waits.
+    if (subject.focus.records.empty() &&
+        contains(waits, std::optional(Message::wait_deleted), &Fact::message))
+        for (Fact& fact : facts) fact.is_side_wait |= fact.message == Message::fact_topic_deleted;
     // A record that had its result is sent again after a restart however long it had waited.
     if (facts.size() == 1 && facts.front().message == Message::fact_sent_after_restart)
         waits.clear();

@@ -80,6 +80,7 @@ private:
         core::BrokerId last_leader = core::no_broker;
         trace::BrokerList isr;
         trace::EventId elected = trace::no_event;
+        std::map<std::string, trace::EventId> replaced;  ///< by broker: the election that did it
         std::map<core::ProducerId, core::Offset> last_batches;
         core::Instant too_few_at =
             core::Instant::never();            ///< the last append that lacked replicas
@@ -90,6 +91,7 @@ private:
         core::Offset committed{-1};
         std::optional<Step> commit;  ///< the last one, if it has not been told
         trace::Name owner;
+        std::map<trace::Name, core::Offset> committed_when_fetched;  ///< by consumer
         bool is_held = false;  ///< the owner has not given it up
         core::Offset position{-1};
         std::optional<Fact> interrupted;  ///< why its last owner lost it
@@ -148,6 +150,7 @@ private:
 
     // slicer_world.cpp
     bool follows(trace::Name node);
+    void retract_idle_pause();
     bool tell_node(Message message, const Arguments& arguments = {});
     void interrupt(Message step, Message fact, bool ends_process);
     const Firing* firing_behind() const;
@@ -318,6 +321,7 @@ private:
     void note_late_write();
     Message reason_for_abort(const trace::TxnChanged& fact);
     void note_self_fencing(const trace::TxnChanged& fact);
+    void note_unstored_timeout(const trace::TxnRejected& fact);
     void note_timeout(trace::Name client);
     void note_isolation();
     void extend_transactions(const trace::BatchAppended& fact);
@@ -393,12 +397,14 @@ private:
     std::set<trace::Name> halting_, wiped_, lost_unsynced_, damaged_, ever_damaged_;
     std::set<trace::Name> deleted_topics_;
     std::map<trace::Partition, core::Offset> high_watermarks_;
-    std::map<std::pair<trace::Name, trace::BatchNumber>, core::Instant> batch_starts_;
+    std::map<std::pair<trace::Name, trace::BatchNumber>, core::Instant> batch_starts_, batch_ends_;
     std::map<std::string, std::int32_t> recreated_;  ///< topics, with their number of partitions
     std::map<trace::Name, Place> starts_, joins_;  ///< the last of each node, and of each member ID
     std::set<trace::Name> expelled_;               ///< consumers that do not know it yet
     std::set<trace::Name> overdue_;  ///< consumers that polled too late, and have not rejoined
-    std::map<trace::Name, trace::EventId> pauses_;   ///< that still last
+    std::map<trace::Name, trace::EventId> pauses_;  ///< that still last
+    std::map<trace::Name, core::Instant> paused_at_;
+    std::map<trace::Name, core::ProducerEpoch> stored_epochs_;  ///< by transactional ID
     std::set<trace::Name> unusable_;                 ///< producers that have had a fatal error
     std::map<trace::Name, std::string> rebalances_;  ///< by group: what started the current one
     std::set<trace::Name> syncing_;    ///< clients that have sent nothing since an fsync

@@ -392,9 +392,12 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
         abort = {{"number", last->second.first}, {"how", words_.aside(last->second.second)}};
     }
     const unsigned aspects = goes_back ? aspect::reread : aspect::skipped;
-    if (fact.from < core::Offset{0} && (is_automatic || policy == "committed") &&
-        committed >= core::Offset{0} && (is_automatic || fact.to < committed))
-        note(aspects, 3, Message::fact_commit_missing, {{"committed", committed}});
+    const auto& fetched = cursors_[{group, fact.partition}].committed_when_fetched;
+    if (const core::Offset due =
+            fetched.contains(event_->node) ? fetched.at(event_->node) : committed;
+        fact.from < core::Offset{0} && (is_automatic || policy == "committed") &&
+        due >= core::Offset{0} && (is_automatic || fact.to < due))
+        note(aspects, 3, Message::fact_commit_missing, {{"committed", due}});
     const scenario::Client* client = words_.scenario.client(words_.name(event_->node));
     if (how == Message::moved_without_commit)
         note_forgotten(cursors_[{group, fact.partition}], goes_past);

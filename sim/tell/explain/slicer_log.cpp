@@ -29,7 +29,7 @@ std::optional<std::string> retention_of(const Words& words, trace::Name topic,
 /// The fault that keeps the current broker from fetching records or metadata from `source`.
 void Slicer::note_hindrance(trace::Name source) {
     const auto faults = hindered_.find(std::minmax(event_->node, source));
-    if (faults == hindered_.end()) return;
+    if (faults == hindered_.end() || faults->second.empty()) return;
     const auto needed = std::ranges::find_first_of(faults->second, focus_.needed_faults);
     const std::int32_t fault = needed == faults->second.end() ? *faults->second.rbegin() : *needed;
     if (!firings_.contains(fault)) return;
@@ -456,6 +456,9 @@ void Slicer::on(const trace::LeaderElected& fact) {
     const bool is_from_elr = !fact.unclean && leadership.isr.count == 0;
     leadership.isr = fact.isr;
     if (fact.leader == core::no_broker) return tell(Message::step_no_leader);
+    if (leadership.last_leader != fact.leader && leadership.last_leader != core::no_broker)
+        leadership.replaced[words_.broker(leadership.last_leader)] = event_->id;
+    leadership.replaced.erase(words_.broker(fact.leader));
     leadership.last_leader = fact.leader;
     if (fact.first) return;
     // A clean election has already chosen a leader without the record.

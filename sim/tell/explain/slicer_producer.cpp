@@ -131,6 +131,7 @@ void Slicer::about(const trace::BatchSent& fact) {
     sending.response = ErrorCode::none;
     if (const core::Duration waited = event_->time - sending.sent;
         sending.attempts == 1 && fact.count > 1 && waited > core::milliseconds(500) &&
+        batch_ends_[{event_->node, fact.batch}] > batch_starts_[{event_->node, fact.batch}] &&
         sending.errors.contains(ErrorCode::record_list_too_large))
         note(unwritten | unpaired, 3, Message::fact_batch_grew,
              {{"length", duration_text(waited)}});
@@ -195,7 +196,10 @@ void Slicer::about(const trace::ProduceHandled& fact) {
     tell(Message::step_rejected_silently);
     note(erased, 3, Message::fact_rejected,
          {{"meaning", words_.error(core::to_string(fact.error))}});
-    if (fact.error == ErrorCode::not_leader_or_follower) cite(leadership_[fact.partition].elected);
+    const Leadership& leadership = leadership_[fact.partition];
+    if (const auto own = leadership.replaced.find(words_.name(event_->node));
+        fact.error == ErrorCode::not_leader_or_follower)
+        cite(own == leadership.replaced.end() ? leadership.elected : own->second);
     note_missing_key(fact.partition, fact.error);
 }
 
@@ -222,6 +226,10 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     const bool is_written = progress().last_request_wrote &&
                             contains(progress().replicas, event_->node, &Replica::node);
     constexpr unsigned aspects = unwritten | reordered | delayed | unpaired;
+    // A rejection that a retry soon got past has not lost the record.
+    const bool is_overcome = !is_written && focus_.aspects == (unwritten | erased) &&
+                             fate().attempts == 2 && place_ < progress().last_write;
+    if (is_overcome) return;
     // ReplicaManager.handleProduceAppend also reports a failed verification with this error.
     if (error == ErrorCode::not_enough_replicas &&
         (leadership.isr.count >= least ||
@@ -426,8 +434,9 @@ void Slicer::on(const trace::BatchRejected& fact) {
 void Slicer::on(const trace::RecordSent& fact) {
     buffered_[event_->node][fact.partition] += fact.count;
     filling_[event_->node] = {filling_[event_->node].first + fact.count, event_->time};
-    if (fact.index == 0 && concerns(fact.partition))
-        batch_starts_[{event_->node, fact.batch}] = event_->time;
+    if (!concerns(fact.partition)) return;
+    batch_ends_[{event_->node, fact.batch}] = event_->time;
+    if (fact.index == 0) batch_starts_[{event_->node, fact.batch}] = event_->time;
 }
 
 void Slicer::on(const trace::ProducerIdentified&) {

@@ -54,7 +54,12 @@ void Slicer::for_each_transaction(const std::function<bool(const Followed&)>& is
         if (!is_meant(transaction)) continue;
         record_ = transaction.record;
         const std::size_t steps = steps_.size();
+        // Any result for an aborted input is wrong, whatever happened to the attempts before it.
+        const bool is_aside =
+            transaction.is_output && aspects_ == aspect::undecided && fate().is_aborted;
+        const unsigned aspects = std::exchange(aspects_, is_aside ? 0 : aspects_);
         visit(transaction);
+        aspects_ = aspects;
         if (!told.emplace(transaction.client, transaction.as.transaction).second)
             steps_.resize(steps);
     }
@@ -159,7 +164,7 @@ void Slicer::on(const trace::TxnBegun& fact) {
 }
 
 void Slicer::note_timeout(trace::Name client) {
-    if (slice_.timed_out || buffered_[client].empty()) return;
+    if (slice_.timed_out || aspects_ == 0 || buffered_[client].empty()) return;
     // A commit waits for the sends to all partitions.
     trace::Partition awaited = slice_.partitions.empty() || members_.contains(client)
                                    ? buffered_[client].begin()->first
@@ -342,9 +347,15 @@ void Slicer::on(const trace::TxnFailed& fact) {
         follows(event_->node) && !is_mere_reader() &&
         (steps_.size() > told || !members_.contains(event_->node) || progress_.empty() ||
          contains(slice_.trail.fates.front().polled_by, event_->node)) &&
-        expired_ids_.contains(scenario::transactional_id_of(*client)))
+        expired_ids_.contains(scenario::transactional_id_of(*client))) {
+        // Without faults, it would have come to this whatever happened before.
+        for (Fact& earlier : slice_.facts)
+            if (focus_.needed_faults.empty() && focus_.nodes.contains(event_->node) &&
+                earlier.place < place_)
+                earlier.weight = std::min(earlier.weight, 2);
         note(aspect::all & ~aspect::erased, Fact::weight_max,
              Message::fact_transactional_id_expired);
+    }
 }
 
 /// A producer that bumps its epoch after an abort can meet a transaction that it has given up.
@@ -372,6 +383,7 @@ Message Slicer::reason_for_abort(const trace::TxnChanged& fact) {
 }
 
 void Slicer::on(const trace::TxnChanged& fact) {
+    stored_epochs_[fact.transactional_id] = fact.producer_epoch;
     // transaction.timeout.ms counts from when the coordinator learns of the transaction.
     for (const auto& [client, open] : begun_)
         if (fact.state == trace::TxnState::ongoing &&
@@ -436,6 +448,21 @@ void Slicer::on(const trace::TxnChanged& fact) {
         });
 }
 
+/// A coordinator keeps the new epoch even if it fails to store the abort, which leaves no event.
+void Slicer::note_unstored_timeout(const trace::TxnRejected& fact) {
+    const auto open = begun_.find(fact.client);
+    const core::Duration timeout = core::milliseconds(cause::number_in(
+        words_.setting(words_.name(fact.client), "transaction.timeout.ms", "60000")));
+    if (open == begun_.end() ||
+        fact.current_epoch <=
+            std::max(fact.producer_epoch, stored_epochs_[fact.transactional_id]) ||
+        event_->time - begun_at_[fact.client] < timeout)
+        return;
+    note(aspect::all, Fact::weight_max, Message::fact_timeout_unstored,
+         arguments_of({fact.client, open->second}, words_));
+    note_timeout(fact.client);
+}
+
 void Slicer::on(const trace::TxnRejected& fact) {
     const bool is_followed = std::ranges::any_of(transactions_, [&](const Followed& one) {
         return one.client == fact.client && !one.has_ended;
@@ -446,6 +473,7 @@ void Slicer::on(const trace::TxnRejected& fact) {
                  : Message::step_transaction_request_rejected);
     if ((!is_followed && !focus_.nodes.contains(fact.client)) || core::is_retriable(fact.error))
         return;
+    note_unstored_timeout(fact);
     const std::vector<trace::Name> current =
         roles_.resolve({{.kind = scenario::NodeRef::Kind::transaction_coordinator,
                          .name = words_.name(fact.transactional_id)}},

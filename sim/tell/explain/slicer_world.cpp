@@ -143,7 +143,8 @@ void Slicer::on(const trace::FaultEnded& fact) {
     if (firing == firings_.end()) return;
     // Another fault may still block the same fetches.
     for (auto& [link, faults] : hindered_)
-        if (faults.size() > 1) faults.erase(fact.fault);
+        if (faults.size() > 1 || pauses_.contains(link.first) || pauses_.contains(link.second))
+            faults.erase(fact.fault);
     const std::optional<std::size_t> step = firing->second.step;
     // The end of these says nothing: the node that they took down has steps of its own.
     const std::string action = words_.name(firing->second.fact.action);
@@ -237,6 +238,9 @@ void Slicer::on(const trace::MessageSent& fact) {
     if (is_request &&
         (fact.api == core::ApiKey::heartbeat || fact.api == core::ApiKey::consumer_group_heartbeat))
         heartbeats_[fact.from] = fact.to;
+    if (fact.api == core::ApiKey::offset_fetch && !is_request)
+        for (auto& [key, cursor] : cursors_)
+            cursor.committed_when_fetched[fact.to] = cursor.committed;
     if (fact.api == core::ApiKey::join_group && !is_request) rejoining_[fact.to] = {};
     if (is_request &&
         (fact.api == core::ApiKey::sync_group || fact.api == core::ApiKey::join_group))
@@ -335,6 +339,7 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
             note(aspect::erased | aspect::reordered, 2, Message::fact_only_holder_interrupted,
                  {{"event", event}});
     });
+    if (ends_process) retract_idle_pause();
     interrupt_sends(event, ends_process);
     interrupt_reading(node, event);
     interrupt_input(event);
@@ -347,6 +352,14 @@ void Slicer::interrupt(Message step, Message fact, bool ends_process) {
         for (Progress& one : progress_)
             if (const auto reading = one.readings.find(*group); reading != one.readings.end())
                 reading->second.holders.erase(node);
+}
+
+/// A pause has done nothing if the process ends as it starts.
+void Slicer::retract_idle_pause() {
+    const auto pause = pauses_.find(event_->node);
+    if (pause == pauses_.end() || paused_at_[event_->node] != event_->time) return;
+    for (const Fact& fact : std::vector(slice_.facts))
+        if (fact.message && contains(fact.events, pause->second)) retract(*fact.message);
 }
 
 void Slicer::on(const trace::NodeCrashed& fact) {
@@ -368,6 +381,7 @@ void Slicer::on(const trace::NodeStopped&) {
 
 void Slicer::on(const trace::NodePaused&) {
     pauses_[event_->node] = event_->id;
+    paused_at_[event_->node] = event_->time;
     interrupt(Message::step_paused, Message::past_paused, false);
 }
 
@@ -400,6 +414,11 @@ void Slicer::on(const trace::ApplicationStopped& fact) {
     // Another member's end explains no redelivery.
     if (aspects_ == aspect::reread && !progress_.empty() &&
         !contains(slice_.trail.fates.front().polled_by, event_->node))
+        return;
+    // Nor does the end of a producer that had not made the record yet.
+    if (progress_.size() == 1 && !members_.contains(event_->node) &&
+        !focus_.nodes.contains(event_->node) && slice_.trail.fates.front().sends > 0 &&
+        place_ < slice_.trail.fates.front().first)
         return;
     if (is_mere_reader()) return;
     note(aspect::all & ~aspect::erased, slice_.timed_out && progress_.empty() ? 2 : 3,

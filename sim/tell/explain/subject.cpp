@@ -189,11 +189,14 @@ void Locator::follow_outputs(const cause::Harm& harm) {
         about.records.size() == 2) {
         // The results are in the order in which the processor handled the inputs.
         const Trail inputs = follow_records(reader_, about.records);
-        for (const trace::Name node : inputs.fates.front().processed_by)
+        const Fate &early = inputs.fates.front(), &late = inputs.fates.back();
+        const bool is_upstream = early.partition != late.partition ||
+                                 (!early.readable.empty() && !late.readable.empty() &&
+                                  early.readable.front().offset < late.readable.front().offset);
+        for (const trace::Name node : early.processed_by)
             if (const scenario::Client* client = words_.scenario.client(words_.name(node));
                 client != nullptr && client->consumer &&
-                client->consumer->process.emit == words_.name(partition->topic) &&
-                inputs.fates.front().partition != inputs.fates.back().partition)
+                client->consumer->process.emit == words_.name(partition->topic) && is_upstream)
                 return name_consumer(scope_of(node));
     }
     std::vector<RecordId> records;

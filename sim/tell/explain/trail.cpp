@@ -351,14 +351,21 @@ std::optional<RecordId> record_written_at(TraceReader& reader, trace::Partition 
     RecordIndex index;
     index.begin();
     std::optional<trace::BatchAppended> batch;
+    std::map<trace::Name, trace::BatchAppended> by_broker;
     for (Place place = 0; place < reader.size() && place <= until; ++place) {
         const trace::Event& event = reader.at(place);
         index.on_event(event);
         const auto* appended = std::get_if<trace::BatchAppended>(&event.payload);
-        if (appended != nullptr && appended->role == trace::Role::leader &&
-            appended->partition == partition && appended->base_offset <= offset &&
-            offset < appended->base_offset + appended->count)
-            batch = *appended;
+        if (appended != nullptr && appended->partition == partition &&
+            appended->base_offset <= offset && offset < appended->base_offset + appended->count) {
+            by_broker[event.node] = *appended;
+            if (appended->role == trace::Role::leader) batch = *appended;
+        }
+        // A former leader may be elected again, and commit what it wrote first.
+        if (const auto* end = std::get_if<trace::HwAdvanced>(&event.payload);
+            end != nullptr && end->role == trace::Role::leader && end->partition == partition &&
+            end->hw > offset && by_broker.contains(event.node))
+            batch = by_broker.at(event.node);
     }
     if (!batch) return std::nullopt;
     return index.record_at(partition, batch->base_offset, batch->content,

@@ -54,6 +54,7 @@ Message message_for(const cause::Wait& wait) {
         case For::stale_metadata:
             return wait.request.empty() ? Message::wait_stale_metadata
                                         : Message::wait_metadata_refused;
+        case For::heartbeat: return Message::wait_heartbeat;
         case For::assignment: return Message::wait_assignment;
         case For::pending_member: return Message::wait_pending_member;
         case For::former_coordinator: return Message::wait_former_coordinator;
@@ -156,11 +157,12 @@ std::optional<std::string> overrun_of(TraceReader& reader, const Words& words,
         return words.say(message, {{"time", duration_text(time - core::Instant{})}});
     };
     if (wait.reason == For::fencing) {
+        std::optional<std::string> last;
         for (std::size_t place = reader.lower_bound(wait.from);
              place < reader.size() && reader.at(place).time < wait.to; ++place)
             if (std::holds_alternative<trace::ControllerActivated>(reader.at(place).payload))
-                return at(Message::word_session_restarted, reader.at(place).time);
-        return std::nullopt;
+                last = at(Message::word_session_restarted, reader.at(place).time);
+        return last;
     }
     const bool is_request = wait.reason == For::network ? wait.is_lost && wait.request == "Produce"
                                                         : wait.reason == For::response &&
@@ -227,8 +229,8 @@ void keep_next_leader(TraceReader& reader, const Words& words, cause::Wait& wait
 void wait_for_fencing(TraceReader& reader, const Words& words, cause::Wait& wait) {
     using For = cause::Wait::For;
     for (cause::Wait& one : wait.because) {
-        if (one.reason != For::registration || one.setting.empty() || !wait.value.empty() ||
-            waits_mostly_for_others(one))
+        if (one.reason != For::registration || one.setting.empty() ||
+            (!wait.value.empty() && wait.reason != For::commit) || waits_mostly_for_others(one))
             continue;
         bool is_fenced = false, is_replaced = wait.reason == For::follower;
         for (std::size_t place = reader.lower_bound(one.to - core::milliseconds(600));
@@ -474,8 +476,11 @@ struct WaitTeller {
             if (const std::string limit = words.setting(wait.who, "request.timeout.ms", "30000");
                 wait.length() >= core::milliseconds(cause::number_in(limit) / 10 * 9))
                 details.push_back("request.timeout.ms=" + limit);
-        if (const auto why = overrun_of(reader, words, wait)) details.push_back(*why);
-        if (wait.fault) details.push_back(words.fault(*wait.fault));
+        const std::optional<std::string> overrun = overrun_of(reader, words, wait);
+        if (overrun) details.push_back(*overrun);
+        // Another fault may have changed the controller.
+        if (wait.fault && (!overrun || wait.reason != cause::Wait::For::fencing))
+            details.push_back(words.fault(*wait.fault));
         Message message = message_for(wait);
         if (message == Message::wait_first_rebalance &&
             !conditions.emplace(wait.reason, wait.whom, trace::no_event).second)
