@@ -369,5 +369,28 @@ faults:
     expect_facts(opening_of(text), {"delivery.timeout.ms=120000", "transaction.timeout.ms=120000"});
 }
 
+TEST_F(Explain, tells_the_wait_behind_a_more_visible_one) {
+    expect_facts(opening_of(sample("lost-lookup-then-standstill.yaml")), {"ListOffsets message"},
+                 {"paused"});
+    expect_facts(opening_of(sample("rack-replica-is-cut-off.yaml")), {"from the follower broker-2"},
+                 {"busy"});
+    expect_facts(opening_of(sample("leader-down-while-joining.yaml")), {"remained the leader"},
+                 {"rebalance"});
+    expect_facts(opening_of(sample("request-to-a-dead-machine.yaml")), {"cause is fault 1"},
+                 {"fault 0"});
+}
+
+TEST_F(Explain, claims_no_more_than_the_reruns_show) {
+    expect_facts(opening_of(sample("crash-adds-few-skips.yaml")), {"This case comes from fault 0"},
+                 {"main cause"});
+    expect_facts(opening_of(sample("second-set-has-the-case.yaml")), {"cause is fault 2"});
+    expect_facts(opening_of(sample("election-makes-the-stale-leader.yaml")), {"fault 5"});
+    expect_facts(opening_of(sample("other-fault-hits-another-record.yaml")), {"fault 0"},
+                 {"either"});
+    expect_facts(opening_of(sample("retry-before-a-rollback.yaml")), {"rolled back"}, {"rejected"});
+    expect_facts(opening_of(sample("partitioner-is-bypassed.yaml")), {"explicitly", "A rerun with"},
+                 {"ignores keys"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

@@ -585,7 +585,9 @@ constexpr ChangeCombination table_combinations[] = {
     {{"earliest", "commit-after"}, {.skip = 6}},
     {{"commit-after", "retry-errors"}, {.unprocessed = 7}},
     {{"keyed-partitioner", "workers-by-key"}, {.key_order = 7}},
-    {{"one-partition", "one-worker"}, {.key_order = 2}},
+    {{"any-partition", "keyed-partitioner"}, {.key_order = 6}},
+{{"any-partition", "java-partitioner"}, {.key_order = 6}},
+{{"one-partition", "one-worker"}, {.key_order = 2}},
 };
 // clang-format on
 

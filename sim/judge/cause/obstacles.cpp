@@ -32,8 +32,10 @@ public:
             if (Waits lookup = of_lookup(); !lookup.empty()) found = std::move(lookup);
         if (is_group && holder == trace::Name{} && found.empty()) found = of_next_heartbeat();
         // Whatever else a consumer waits for, it cannot fetch from a partition without a leader.
+        const trace::Name leader = now_.log(partition_).leader;
+        const bool is_rebalancing = !found.empty() && found.front().reason == For::rebalance;
         if ((is_group || stall_.subject == Stall::Subject::consumer) &&
-            now_.log(partition_).leader == trace::Name{} &&
+            (leader == trace::Name{} || (is_rebalancing && !now_.node(leader).runs)) &&
             !now_.log(partition_).replicas.empty() && !has_polled_records(holder))
             for (Wait& outage :
                  of_partition(holder == trace::Name{} ? subject_ : holder, partition_, false))
@@ -189,8 +191,39 @@ private:
         stale.because = of_connection(consumer);
         return {stale};
     }
+    /// A consumer that fetches from a follower also waits for whatever that follower waits for.
+    Waits of_read_replica(trace::Name consumer, Waits found) {
+        const auto& replicas = now_.node(consumer).read_replicas;
+        const auto replica = replicas.find(partition_);
+        if (replica == replicas.end() || replica->second == trace::Name{}) return found;
+        if (const trace::Name leader = now_.log(partition_).leader;
+            found.empty() && leader != trace::Name{} && leader != replica->second)
+            found = of_link(replica->second, leader, core::ApiKey::fetch);
+        if (found.empty()) return found;
+        Wait follower = wait(For::read_replica, consumer, text(replica->second));
+        follower.partition = stall_.partition;
+        limit(follower, core::ConfigRole::consumer, consumer_settings(consumer), "client.rack");
+        follower.because = std::move(found);
+        return {follower};
+    }
+    /// What a paused consumer would wait for anyway: its assignment, or its position.
+    Waits of_requests_in_pause(trace::Name consumer) {
+        const Situation::Node& node = now_.node(consumer);
+        if (!node.paused) return {};
+        for (const Situation::Request& request : node.unanswered) {
+            const core::ApiKey api = request.message.api;
+            const bool is_for_position = !node.cursors.contains(partition_) &&
+                                         (api == core::ApiKey::offset_fetch ||
+                                          (api == core::ApiKey::list_offsets &&
+                                           request.message.to == now_.log(partition_).leader));
+            if (api != core::ApiKey::sync_group && !is_for_position) continue;
+            if (Waits held = of_link(consumer, request.message.to, api); !held.empty()) return held;
+        }
+        return {};
+    }
     Waits of_consumer(trace::Name consumer) {
         Waits found = of_process(subject_, consumer);
+        append(found, of_requests_in_pause(consumer));
         if (found.empty()) found = of_own_disk(consumer);
         if (found.empty()) found = of_commit(consumer);
         if (found.empty()) found = of_output(consumer);
@@ -229,15 +262,7 @@ private:
         // A slow leader delays only a consumer that has nothing else to do.
         if (!now_.node(consumer).jobs.empty())
             std::erase_if(found, [](const Wait& one) { return one.reason == For::slow_node; });
-        if (const auto replica = now_.node(consumer).read_replicas.find(partition_);
-            replica != now_.node(consumer).read_replicas.end() &&
-            replica->second != trace::Name{} && !found.empty()) {
-            Wait follower = wait(For::read_replica, consumer, text(replica->second));
-            follower.partition = stall_.partition;
-            limit(follower, core::ConfigRole::consumer, consumer_settings(consumer), "client.rack");
-            follower.because = std::exchange(found, {});
-            found.push_back(std::move(follower));
-        }
+        found = of_read_replica(consumer, std::move(found));
         const bool is_at_lso =
             cursor != cursors.end() && cursor->second.polled + 1 >= now_.log(partition_).lso;
         if (is_at_lso) append(found, of_stable_offset(consumer));
@@ -365,10 +390,7 @@ private:
                 continue;
             if (node.runs && !node.stopped_by && !node.paused) return {};
             if (node.paused) append(paused, of_process(subject_, name));
-            // Without the pause, it would still wait for its assignment.
-            if (node.paused && awaits(name, core::ApiKey::sync_group))
-                append(paused,
-                       of_link(name, now_.coordinator(stall_.name), core::ApiKey::sync_group));
+            append(paused, of_requests_in_pause(name));
             if (node.incarnation > 0) append(nobody.because, of_process(subject_, name));
         }
         return paused.empty() ? Waits{nobody} : paused;

@@ -37,7 +37,8 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
             // It does not matter which voters are missing from a majority, or who needs a leader.
             if (one.reason == wait.reason &&
                 (one.reason == For::quorum ||
-                 (one.reason == For::no_leader && one.whom == wait.whom)))
+                 ((one.reason == For::no_leader || one.reason == For::leader) &&
+                  one.whom == wait.whom && one.partition == wait.partition)))
                 return may_continue(one, from, gap_max);
             return may_continue(one, from, gap_max) && one.reason == wait.reason &&
                    one.who == wait.who && one.whom == wait.whom && one.request == wait.request &&

@@ -58,6 +58,10 @@ void weigh_send(const scenario::Scenario& scenario, const scenario::ProducerSpec
            because::partitioner_ignores_keys);
     unless(terms.uses_send_order, !send.number, because::order_across_producers);
     const scenario::Topic* topic = scenario.topic(send.topic);
+    // A record with an explicit partition does not go through the partitioner.
+    if (send.partition && send.key && producer.send.size() == 1 &&
+        terms.keeps_keys_together == because::partitioner_ignores_keys)
+        terms.keeps_keys_together = because::partitions_chosen_manually;
     unless(terms.keeps_keys_together,
            !send.partition || !send.key || topic == nullptr || topic->partitions_max() == 1,
            because::partitions_chosen_manually);

@@ -242,8 +242,12 @@ std::string Experiments::main_faults() const {
     };
     if (!needed_.is_minimal && first.size() > 1 && std::ranges::any_of(needed_.faults, is_guess))
         return words_.say(Message::word_one_or_more, {{"faults", described(blamed())}});
+    const auto decides_the_case = [&](const cause::FaultRole& one) {
+        return one.spares_example && contains(first, one.fault);
+    };
     // Two unlike faults that each lift a stall over the threshold do not replace each other.
     if (common.empty() || first.size() != 1 || second.size() != 1 || is_alternative_idle_ ||
+        std::ranges::any_of(needed_.faults, decides_the_case) ||
         (harm_.stall && action_of(first.front()) != action_of(second.front())))
         return described_as_cause(blamed());
     return words_.say(Message::word_with_either, {{"faults", described(common)},

@@ -43,6 +43,8 @@ public:
     bool is_indirect() const;
     /// Given if no fact cites the blamed faults, and another seed has the harm without them.
     std::optional<std::uint64_t> seed_without_faults() const { return calm_seed_; }
+    /// Whether other faults do most of such harm without the main ones.
+    bool is_replaceable() const { return is_alternative_idle_ && !needed_.alternative.empty(); }
     /// Whether a good part of the harm is not due to the main faults.
     bool is_partial() const;
     /// Whether one of the main waits was for a fault.
@@ -96,6 +98,7 @@ private:
     bool is_late(std::int32_t fault) const;
     bool prefer_acting_set();
     bool prefer_involved(cause::Lab& lab);
+    void retest_example(cause::Lab& lab);
     bool drop_late_faults();
     bool is_of_consumer() const;
     bool drop_prolonging();

@@ -175,6 +175,15 @@ bool Experiments::prefer_involved(cause::Lab& lab) {
     return is_alternative_idle_ = true;
 }
 
+/// That the first set misses the case says nothing about the set that has replaced it.
+void Experiments::retest_example(cause::Lab& lab) {
+    cause::Harm same = excerpt_ ? excerpt_->harm : harm_;
+    same.example = needed_.example;
+    if (needed_.example_differs && !needed_.sufficient.empty() &&
+        cause::faults_suffice(lab, same, needed_.sufficient))
+        needed_.example_differs = false;
+}
+
 /// A fault after the harm only keeps a rerun from ending early, or adds other cases.
 bool Experiments::drop_late_faults() {
     std::vector<std::int32_t> timely = needed_.sufficient;
@@ -331,7 +340,9 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
             spec != nullptr &&
             (one.role == FaultRole::needed || one.role == FaultRole::contributes ||
              one.role == FaultRole::redundant || one.spares_example) &&
-            told_.contains(Message::wait_stale_metadata) &&
+            (told_.contains(Message::wait_stale_metadata) ||
+             (told_.contains(Message::fact_stale_leader) && one.spares_example &&
+              contains(needed_.sufficient, one.fault))) &&
             scenario::name_of(spec->action) == scenario::Elect::word)
             involved_.push_back(one.fault);
     for (const cause::FaultRole& one : needed_.faults)
@@ -353,6 +364,7 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
     const cause::NeededFaults found = needed_;
     bool has_changed = prefer_acting_set() || prefer_involved(lab) || drop_late_faults();
     if (has_changed) drop_late_faults();
+    if (needed_.sufficient == found.alternative) retest_example(lab);
     // The story may suggest a set, but a rerun has the last word.
     if (needed_.sufficient != found.sufficient && needed_.sufficient != found.alternative &&
         !is_of_consumer() &&

@@ -447,8 +447,9 @@ void Explainer::tell_cause(const cause::Harm& harm, const Experiments& experimen
     else if (!faults.empty() && !facts.empty() &&
              (contains(check_names, made_.check) || made_.check == "failed") &&
              needed.without_any > 0)
-        add_to_summary(experiments.is_indirect() ? Message::summary_others_without_faults
-                                                 : Message::summary_mainly,
+        add_to_summary(experiments.is_indirect()      ? Message::summary_others_without_faults
+                       : experiments.is_replaceable() ? Message::summary_own_faults
+                                                      : Message::summary_mainly,
                        cause);
     else if (is_unread(harm) && !faults.empty() && !facts.empty() &&
              !contains(needed.faults, cause::FaultRole::Role::needed, &cause::FaultRole::role) &&

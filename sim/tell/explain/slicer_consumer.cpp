@@ -392,6 +392,7 @@ void Slicer::note_reset(const trace::PositionReset& fact, const std::string& gro
         abort = {{"number", last->second.first}, {"how", words_.aside(last->second.second)}};
     }
     const unsigned aspects = goes_back ? aspect::reread : aspect::skipped;
+    if (how == Message::moved_out_of_range) retract(Message::fact_offsets_expired);
     const auto& fetched = cursors_[{group, fact.partition}].committed_when_fetched;
     if (const core::Offset due =
             fetched.contains(event_->node) ? fetched.at(event_->node) : committed;

@@ -476,7 +476,11 @@ void Slicer::on(const trace::LeaderElected& fact) {
         !progress_.empty() &&
         std::ranges::all_of(progress_.front().replicas,
                             [&](const Replica& one) { return lost_unsynced_.contains(one.node); });
-    if (fact.unclean && is_written && slice_.trail.replicas[fact.partition].size() > 1)
+    const bool is_truncated =
+        progress_.size() == 1 && progress_.front().replicas.empty() &&
+        noted_.contains({Message::fact_stale_leader, 0, progress_.front().writer});
+    if (fact.unclean && is_written && !is_truncated &&
+        slice_.trail.replicas[fact.partition].size() > 1)
         note(aspect::erased,
              is_lost_anyway || leadership.was_passed_over ||
                      noted_.contains({Message::fact_stale_leader, 0,

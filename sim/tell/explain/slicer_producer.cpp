@@ -229,7 +229,10 @@ void Slicer::note_rejection(trace::Partition partition, ErrorCode error) {
     // A rejection that a retry soon got past has not lost the record.
     const bool is_overcome = !is_written && focus_.aspects == (unwritten | erased) &&
                              fate().attempts == 2 && place_ < progress().last_write;
-    if (is_overcome) return;
+    // Nor has it parted an acknowledged record from its row.
+    if (is_overcome || (aspects_ == unpaired && fate().acknowledged && fate().sends == 1 &&
+                        !fate().readable.empty()))
+        return;
     // ReplicaManager.handleProduceAppend also reports a failed verification with this error.
     if (error == ErrorCode::not_enough_replicas &&
         (leadership.isr.count >= least ||

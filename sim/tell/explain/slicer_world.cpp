@@ -226,6 +226,11 @@ void Slicer::on(const trace::MessageLost& fact) {
     if (watched == watched_.end()) return;
     if (const auto record = watched->second.record) progress_[*record].response = {};
     tell_message(watched->second, Message::step_message_lost, Message::fact_message_lost, {});
+    // Nothing tells a sender that the other end has lost power.
+    if (const trace::Name to = watched->second.message.to;
+        down_.contains(to) && power_losses_.contains(to) && follows(to) &&
+        reader_.lower_bound(power_losses_[to]) > starts_[to])
+        cite(power_losses_[to]);
 }
 
 void Slicer::on(const trace::MessageSent& fact) {
