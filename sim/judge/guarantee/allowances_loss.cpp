@@ -21,6 +21,20 @@ bool started_after(const RunRecord& run, const GroupTerms& group, PartitionIndex
     });
 }
 
+/// When a truncation last moved the consumer back, but not as far as a record of the final log. It
+/// asks only once where the logs diverge (SubscriptionState.maybeCompleteValidation).
+trace::EventId stopped_short_of(const RunRecord& run, const GroupTerms& group,
+                                const Witness& witness, std::optional<core::Offset> offset) {
+    trace::EventId last{0};
+    if (!offset || witness.partition >= run.history.audit().size()) return last;
+    const auto& kept = run.history.audit()[witness.partition].batches;
+    if (kept.empty() || witness.event < kept.front().event) return last;
+    for (const PositionReset& reset : run.resets_of(group, witness.partition))
+        if (reset.policy == run.name_of("truncation") && *offset < reset.to)
+            last = std::max(last, reset.event);
+    return last;
+}
+
 bool reads(const scenario::Client& client, std::string_view topic, std::int32_t partition) {
     if (!client.consumer) return false;
     const scenario::ConsumerSpec& consumer = *client.consumer;
@@ -202,7 +216,8 @@ Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
         reset && offset < run_.reset_reach(group, one.partition))
         return reset;
     if (Allowance deleted = topic_deleted(one)) return deleted;
-    return run_.rewritten(partition, offset, one.until);
+    return run_.rewritten(partition, offset,
+                          std::max(one.until, stopped_short_of(run_, group, one.witness, offset)));
 }
 
 Allowance Allowances::commits_unprocessed(const GroupTerms& group, const Case& one) const {
