@@ -143,7 +143,7 @@ TEST_F(Explain, of_several_obstacles_at_once_the_longest_is_the_reason) {
 }
 
 TEST_F(Explain, the_fault_that_acted_comes_before_one_that_could_have) {
-    expect_facts(sample("delay-would-skip-records-too.yaml"), {"main cause is fault 2"},
+    expect_facts(sample("delay-would-skip-records-too.yaml"), {"comes from fault 2"},
                  {"independently"});
     expect_facts(sample("leader-stale-by-an-earlier-hold.yaml"),
                  {"were blocked or delayed (fault 8)"});

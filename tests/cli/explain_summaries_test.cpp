@@ -354,6 +354,12 @@ TEST_F(Explain, tells_causes_that_have_no_event_of_their_own) {
                  {"group.consumer.heartbeat.interval.ms=5000"});
 }
 
+TEST_F(Explain, a_fix_is_no_guarantee_if_the_verdict_gives_none) {
+    expect_facts(sample("producer-may-never-restart.yaml"),
+                 {"on.restart: resend", "no guarantee for other runs"},
+                 {"guarantees it", "makes that a guarantee"});
+}
+
 TEST_F(Explain, a_fix_is_a_configuration_that_librdkafka_accepts) {
     const std::string text = written(R"(
 cluster: {topics: {orders: {}}}
@@ -390,6 +396,22 @@ TEST_F(Explain, claims_no_more_than_the_reruns_show) {
     expect_facts(opening_of(sample("retry-before-a-rollback.yaml")), {"rolled back"}, {"rejected"});
     expect_facts(opening_of(sample("partitioner-is-bypassed.yaml")), {"explicitly", "A rerun with"},
                  {"ignores keys"});
+}
+
+TEST_F(Explain, tells_the_delivery_and_the_wait_that_did_the_harm) {
+    expect_facts(opening_of(sample("first-poll-comes-to-nothing.yaml")), {"asked to abort"},
+                 {"exceeded"});
+    expect_facts(opening_of(sample("topic-goes-after-an-abort.yaml")), {"web asked to abort"},
+                 {"deleted"});
+    expect_facts(opening_of(sample("fetch-to-a-dead-machine.yaml")), {"cause is fault 1"},
+                 {"election"});
+    expect_facts(opening_of(sample("cut-times-out-a-transaction.yaml")), {"fault 3"});
+    expect_facts(opening_of(sample("redelivery-has-two-ways.yaml")), {"pipeline crashed"});
+}
+
+TEST_F(Explain, a_timeout_that_outlasts_the_rerun_is_no_fix) {
+    expect_facts(opening_of(sample("long-session-only-postpones.yaml")), {"pipeline crashed"},
+                 {"session.timeout.ms=300000 for pipeline prevents"});
 }
 
 }  // namespace

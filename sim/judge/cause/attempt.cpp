@@ -1,6 +1,7 @@
 #include "sim/judge/cause/attempt.h"
 
 #include "sim/judge/cause/draft.h"
+#include "sim/judge/cause/settings_in_force.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/terms.h"
@@ -77,7 +78,8 @@ bool keeps_exception(const Harm& harm, const Change& change) {
     };
     if (harm.reason == because::deleted_before_read || harm.reason == because::inbox_expires)
         return lacks("retention", "ttl");
-    if (harm.reason == because::crash_loses_buffer) return lacks("on.restart", "write");
+    // Neither resending nor an outbox helps a producer that never restarts.
+    if (harm.reason == because::crash_loses_buffer) return true;
     constexpr std::string_view accidents[] = {
         because::disk_broke_contract, because::unclean_election, because::offsets_reset_forward,
         because::database_wiped,      because::topic_deleted,    because::endless_fault};
@@ -91,8 +93,14 @@ void judge_guarantee(const Harm& harm, const CheckRow& row, const scenario::Scen
     attempt.guaranteed = promise.given;
     attempt.reason = promise.because;
     attempt.subject = promise.subject;
-    // No setting protects against what the faults of the rerun did to the replicas.
-    if (harm.name == Check::lost_acked && row.configured.given && !row.promise.given) {
+    // The verdict of the rerun has the last word, unless its reason is about another client or
+    // topic.
+    const std::string& subject = row.promise.subject;
+    const bool applies = harm.name == Check::lost_acked ||
+                         (row.promise.because != because::deleted_before_read &&
+                          (subject.empty() || subject == harm.who || subject == harm.scope ||
+                           topic_of(subject) == harm.topic));
+    if (applies && row.configured.given && !row.promise.given) {
         attempt.guaranteed = false;
         attempt.reason = row.promise.because;
         attempt.subject = row.promise.subject;
@@ -151,6 +159,20 @@ bool postpones_failures(const Harm& harm, std::int64_t left, const scenario::Sce
                                       ? 0
                                       : unfinished(was->counts));
     return saved * 2 < harm.amount - left;
+}
+
+/// A group that the change keeps waiting until an excerpt ends has had no chance to do the harm.
+bool postpones_reading(const Harm& harm, const Change& change, const Outcome& after) {
+    const bool outlasts_it = std::ranges::any_of(change.settings, [&](const Setting& one) {
+        return one.key.ends_with("timeout.ms") &&
+               core::milliseconds(number_in(one.value)).ns > after.report.virtual_time_ns;
+    });
+    return harm.kind == Harm::Kind::check && outlasts_it &&
+           std::ranges::any_of(after.stalls, [&](const Stall& stall) {
+               return stall.name == harm.who && !stall.recovered &&
+
+                      stall.length().ns * 2 > after.report.virtual_time_ns;
+           });
 }
 
 bool sends_less(const Attempt& attempt, const scenario::Scenario& changed, const Report& before,
@@ -326,6 +348,7 @@ Attempt judge_attempt(Change change, const Harm& harm, const NeededFaults& neede
             return one.harm.kind == Harm::Kind::stopped;
         });
     if (is_blind || stops_consumer ||
+        (is_excerpt && postpones_reading(harm, attempt.change, after)) ||
         postpones_failures(harm, left, changed, before.report, after.report) ||
         (!skips_aborted && (sends_less(attempt, changed, before.report, after.report) ||
                             avoids_work(attempt, before.report.counts, after.report.counts))))

@@ -262,6 +262,7 @@ Waits RequestObstacles::of_response(trace::Name client, core::ConfigRole role,
         }
         response.request = core::to_string(message.api);
         response.is_lost = is_forgotten;
+        if (is_forgotten) response.fault = now_.ends[{message.to, request.incarnation}].fault;
         // AbstractCoordinator.sendJoinGroupRequest waits for the longer of the two.
         if (message.api == core::ApiKey::join_group &&
             number_in(in_force(role, settings, "max.poll.interval.ms")) + 5000 >

@@ -24,6 +24,11 @@ bool may_continue(const Wait& wait, core::Instant time, core::Duration gap_max) 
     return is_unbroken(wait, time) || (!is_round_trip && time - wait.to <= gap_max);
 }
 
+/// The fault behind these may show only after they have started.
+bool is_one_attempt(const Wait& wait) {
+    return wait.reason == For::connection || wait.reason == For::response;
+}
+
 /// Adds the obstacles of one interval, extending the waits that it continues.
 void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
             core::Duration gap_max) {
@@ -43,7 +48,7 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
             return may_continue(one, from, gap_max) && one.reason == wait.reason &&
                    one.who == wait.who && one.whom == wait.whom && one.request == wait.request &&
                    (one.fault == wait.fault ||
-                    (one.reason == For::connection && one.events == wait.events)) &&
+                    (is_one_attempt(one) && one.events == wait.events)) &&
                    ((one.reason != For::rebalance && one.reason != For::session_timeout) ||
                     one.setting == wait.setting) &&
                    (one.offset == wait.offset || one.reason == For::processing);
@@ -55,7 +60,7 @@ void extend(Waits& all, Waits current, core::Instant from, core::Instant to,
         }
         if (same != all.rend() && wait.reason == For::registration && same->setting.empty())
             std::tie(same->setting, same->value) = std::tie(wait.setting, wait.value);
-        if (same != all.rend() && wait.reason == For::connection) {
+        if (same != all.rend() && is_one_attempt(wait)) {
             if (!same->fault) same->fault = wait.fault;
         } else if (same != all.rend() && same->fault != wait.fault) {
             same->fault.reset();

@@ -604,8 +604,8 @@ MESSAGE(wait_follower,
 MESSAGE(wait_min_isr, "The ISR of {whom} was too small for {length}{details}",
     "{whom} 的 ISR 有 {length} 过小{details}")
 MESSAGE(wait_controller,
-    "{whom} was unavailable for {length}, so no metadata could change{details}",
-    "{whom} 有 {length} 不可用，元数据因此无法变更{details}")
+    "{whom} was unavailable for {length}, so no broker could get new metadata{details}",
+    "{whom} 有 {length} 不可用，broker 因此得不到新的元数据{details}")
 MESSAGE(wait_quorum,
     "The controller quorum had no majority for {length}, so no leader or ISR could "
     "change{details}",

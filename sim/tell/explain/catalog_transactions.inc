@@ -113,7 +113,7 @@ MESSAGE(fact_markers_missing,
     "and complete it",
     "协调者已决定 {owner} 的一个事务，但未能写入标记并完成它")
 MESSAGE(fact_rejected_by_former_coordinator,
-    "{node} rejected {api} from {client} with {error}, because it had not learned that "
+    "{node} rejected {api} from {client} with {error}, and had not learned that "
     "{current} had replaced it as the coordinator",
     "{node} 还不知道 {current} 已接替它成为协调者，以 {error} 拒绝了 {client} 的 {api}")
 MESSAGE(fact_input_deleted,

@@ -336,7 +336,10 @@ bool Experiments::is_partial() const {
 
 bool Experiments::names(std::int32_t fault) const {
     return contains(blamed(), fault) || contains(own(), fault) ||
-           (needs_no_fault() && needed_.example_differs && contains(involved_, fault)) ||
+           (needs_no_fault() && needed_.example_differs &&
+            (contains(involved_, fault) || rooted_.contains(fault))) ||
+           (contains(involved_, fault) && harm_.name.starts_with("dup-") && !harm_.who.empty() &&
+            is_on_client(fault) && !is_dispensable(fault)) ||
            (contains(awaited_, fault) && !needed_.example_needs_no_fault &&
             (blamed().empty() || contains(acting(), fault) ||
              contains(needed_.alternative, fault)) &&

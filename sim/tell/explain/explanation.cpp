@@ -216,8 +216,12 @@ std::vector<Fact> Explainer::with_waits(const Subject& subject, std::vector<Fact
     // A record that had its result is sent again after a restart however long it had waited.
     if (facts.size() == 1 && facts.front().message == Message::fact_sent_after_restart)
         waits.clear();
-    const bool is_of_transaction = (waits.empty() || is_rejected(subject)) && slice_.timed_out &&
-                                   !subject.focus.needed_faults.empty();
+    const bool is_of_transaction =
+        (waits.empty() || is_rejected(subject)) && slice_.timed_out &&
+        (!subject.focus.needed_faults.empty() || (subject.focus.irrelevant_faults.empty() &&
+                                                  std::ranges::any_of(waits, [](const Fact& wait) {
+                                                      return wait.awaited_fault.has_value();
+                                                  })));
     if (is_of_transaction)
         if (std::vector<Fact> own =
                 wait_facts(what_.reader, *slice_.timed_out, words_, subject.focus.needed_faults,

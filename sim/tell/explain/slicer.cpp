@@ -61,7 +61,8 @@ Slicer::Slicer(TraceReader& reader, const Words& words, const Focus& focus)
     if (focus.aspects == aspect::unwritten) aspects_ = focus.aspects;
     // Any result for an aborted input is wrong, however often that input was read.
     if (aspects_ == (aspect::undecided | aspect::reread | aspect::skipped) && fates.size() == 1 &&
-        fates.front().is_aborted && fates.front().readable.empty())
+        (fates.front().is_aborted || progress_.front().ends_up_aborted) &&
+        fates.front().readable.empty())
         aspects_ = aspect::undecided;
     constexpr unsigned of_log =
         aspect::unwritten | aspect::erased | aspect::rewritten | aspect::delayed;

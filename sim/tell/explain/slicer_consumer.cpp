@@ -202,10 +202,13 @@ void Slicer::finish_reading(Reading& state, std::int32_t worker) {
         note_inbox(event_->time - state.finished->sentence.time.value_or(event_->time));
     } else {
         // A poll that came to nothing does not explain a second side effect.
-        if (aspects_ == aspect::reread && state.holders.size() == 1 && polls_again() &&
+        const bool is_alone = std::ranges::none_of(state.holders, [&](const auto& one) {
+            return one.first != event_->node && fate().processed_by.contains(one.first);
+        });
+        if (aspects_ == aspect::reread && is_alone && polls_again() &&
             noted_.contains({Message::fact_moved_back, record_, trace::Name{}}))
-            for (const Message early :
-                 {Message::fact_interrupted_unprocessed, Message::fact_moved_back})
+            for (const Message early : {Message::fact_interrupted_unprocessed, Message::fact_then,
+                                        Message::fact_moved_back})
                 retract(early);
         state.finished = steps_.back();
         state.worker = worker;

@@ -200,7 +200,8 @@ void Slicer::on(const trace::FaultTouched& fact) {
     const Watched hit = watched->second;
     Arguments arguments{{"name", words_.fault(fact.fault)}};
     if (answer != nullptr) {
-        arguments.emplace_back("meaning", words_.error(core::to_string(answer->error)));
+        // What the error normally means is not true of this run.
+        arguments.emplace_back("meaning", core::to_string(answer->error));
         const bool is_request = hit.message.kind == trace::Kind::request;
         tell_message(hit, is_request ? Message::step_intercepted : Message::step_replaced,
                      Message::fact_message_answered, arguments);
@@ -304,7 +305,7 @@ void Slicer::on(const trace::ConnectionClosed& fact) {
             tell(Message::step_connection_lost);
         // An attempt to connect can time out after the send() that waited for it has failed.
         const bool outlived =
-            fact.reason == trace::CloseCause::timed_out &&
+            fact.reason == trace::CloseCause::timed_out && !paused_at_.contains(fact.from) &&
             !noted_.contains({Message::fact_connection_timed_out, record_, trace::Name{}});
         const bool is_blocked =
             fate().sends == 0 && place_ > fate().first && (!sending.send_failed || outlived);

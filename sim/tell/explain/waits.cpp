@@ -362,6 +362,10 @@ struct WaitTeller {
                 if (!roots.empty()) wait.fault = roots.front();
             }
         }
+        // A request that the network had blocked was not waiting for the restart.
+        if (wait.reason == For::response &&
+            contains(wait.because, For::network, &cause::Wait::reason))
+            wait.fault.reset();
         // The controller has fenced the follower long before it could lag out of the ISR.
         if (wait.reason == For::follower &&
             contains(wait.because, For::fencing, &cause::Wait::reason) &&
