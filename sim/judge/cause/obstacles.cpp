@@ -57,11 +57,9 @@ private:
 
     /// With group.protocol=consumer, assignments reach a member in heartbeat responses (KIP-848).
     Waits of_next_heartbeat() {
-        const Situation::Group& group = now_.group(subject_);
-        const auto assigned = group.assigned.find(partition_);
-        if (assigned == group.assigned.end() || !group.members.contains(assigned->second))
-            return {};
-        const trace::Name member = group.members.at(assigned->second).client;
+        const Situation::Member* owner = owner_in(now_.group(subject_));
+        if (owner == nullptr) return {};
+        const trace::Name member = owner->client;
         Wait next = wait(For::heartbeat, subject_, text(member));
         next.partition = stall_.partition;
         limit_by_brokers(next, "group.consumer.heartbeat.interval.ms");
@@ -439,16 +437,14 @@ private:
     /// fences it again each time, until its old session has expired.
     Waits of_fenced_member(const Situation::Group& group) {
         constexpr std::int32_t loop_min = 10;
-        const auto assigned = group.assigned.find(partition_);
-        const auto owner = assigned == group.assigned.end() ? group.members.end()
-                                                            : group.members.find(assigned->second);
+        const Situation::Member* owner = owner_in(group);
         for (const scenario::Client& client : scenario_.clients) {
             if (!client.consumer || client.consumer->group() != stall_.name) continue;
             const trace::Name name = now_.name(client.id);
             const Situation::Node& node = now_.node(name);
             if (node.rapid_heartbeats < loop_min ||
                 time_ - node.last_heartbeat > core::seconds(1) ||
-                (owner != group.members.end() && owner->second.client != name))
+                (owner != nullptr && owner->client != name))
                 continue;
             Wait rejoin = wait(For::fenced_rejoin, subject_, client.id);
             rejoin.because = of_followers(now_.offsets_partition(stall_.name));
@@ -485,12 +481,17 @@ private:
         if (!found.empty()) return found;
         if (found = of_fenced_member(group); !found.empty()) return found;
         if (group.rebalancing != trace::no_event) return of_rebalance(group, coordinator);
+        const Situation::Member* owner = owner_in(group);
+        if (owner == nullptr) return of_member_responses();
+        found = of_session(*owner, coordinator);
+        return found.empty() ? of_consumer(owner->client) : found;
+    }
+    /// The member to which the coordinator has assigned the partition; null if there is none.
+    const Situation::Member* owner_in(const Situation::Group& group) const {
         const auto assigned = group.assigned.find(partition_);
-        const auto owner = assigned == group.assigned.end() ? group.members.end()
-                                                            : group.members.find(assigned->second);
-        if (owner == group.members.end()) return of_member_responses();
-        found = of_session(owner->second, coordinator);
-        return found.empty() ? of_consumer(owner->second.client) : found;
+        if (assigned == group.assigned.end()) return nullptr;
+        const auto owner = group.members.find(assigned->second);
+        return owner == group.members.end() ? nullptr : &owner->second;
     }
     /// The consumer that considers the partition its own; empty if there is none.
     trace::Name holder_in(const Situation::Group& group) {
