@@ -32,6 +32,9 @@ constexpr std::array endings{
   - {at: 40s, do: {shutdown: CONSUMER}, for: 1s})"},
     Ending{"a consumer crash", R"(
   - {at: 40s, do: {crash: CONSUMER}, for: 1s})"},
+    Ending{"a wrong clock", R"(
+  - {at: 40s, do: {clock.skew: {node: CONSUMER, by: 2h}}})",
+           "ttl:"},
     Ending{"a power loss", R"(
   - {at: 40s, do: {power-loss: {node: broker-1, keep: none}}, for: 1s}
   - {at: 40s, do: {power-loss: {node: broker-2, keep: none}}, for: 1s}

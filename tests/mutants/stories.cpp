@@ -180,7 +180,7 @@ constexpr std::array stories{
                session.timeout.ms: 1500, heartbeat.interval.ms: 300}
     subscribe: orders
     process: {takes: 1ms, effect: charge, commit: after,
-              sink: {sqlite: payments, inbox: insert-first}})",
+              sink: {sqlite: payments, inbox: insert-first, ttl: 1h}})",
           R"yaml(
   - when: {record.effect: {record: shop/2}}
     do: {pause: "owner(orders/0, billing)"}

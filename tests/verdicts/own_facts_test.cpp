@@ -282,6 +282,13 @@ expect: {dup-effect: 0}
     EXPECT_EQ(result.check("dup-effect")["found"], 5);
 }
 
+TEST_F(OwnFacts, reading_aborted_results_is_not_blamed_on_the_old_protocol) {
+    const JudgedRun result(BROKERSCOPE_SOURCE_DIR
+                           "/tests/inputs/files/explain/aborted-results-with-old-protocol.yaml",
+                           "");
+    EXPECT_THAT(result.check("dup-effect").value("reason", ""), HasSubstr("read_uncommitted"));
+}
+
 TEST_F(OwnFacts, an_outbox_guarantees_that_each_row_has_its_record) {
     EXPECT_EQ(JudgedRun("loss-dual-write", "").check("ghost-effect")["promised"], false);
     EXPECT_EQ(JudgedRun("loss-dual-write", "--variant outbox").check("ghost-effect")["promised"],

@@ -55,6 +55,11 @@ bool TransactionHistory::has_marker_of_same_epoch(const Transaction& transaction
     return same_epoch_.contains({transaction.as.producer_id, transaction.as.producer_epoch});
 }
 
+trace::EventId TransactionHistory::last_marker_of(core::ProducerId producer) const {
+    const auto last = last_markers_.find(producer);
+    return last == last_markers_.end() ? trace::EventId{0} : last->second;
+}
+
 trace::EventId TransactionHistory::first_unanswered(trace::Name node) const {
     const auto outlived = outlived_.find(node);
     trace::EventId first = outlived == outlived_.end() ? trace::no_event : outlived->second;
@@ -123,6 +128,7 @@ void TransactionHistory::on(const trace::Event& event, const trace::MarkerAppend
     const bool is_new =
         markers_.try_emplace({fact.partition, fact.offset, fact.content}, Marker{fact, event.id})
             .second;
+    if (is_new) last_markers_[fact.producer_id] = event.id;
     const auto opened = opened_.find({fact.partition, fact.producer_id, fact.first_offset});
     if (is_new && opened != opened_.end() && opened->second == fact.producer_epoch)
         same_epoch_.emplace(fact.producer_id, fact.producer_epoch);
@@ -136,7 +142,7 @@ void TransactionHistory::on(const trace::Event& event, const trace::MessageSent&
     constexpr std::int16_t end_txn_with_bump = 5;
     if (fact.kind != trace::Kind::request || !can_change_transaction(fact.api)) return;
     if (fact.api == core::ApiKey::write_txn_markers)
-        marker_senders_.insert(fact.from);
+        marker_senders_.try_emplace(fact.from, event.id);
     else if (!open_.contains(fact.from))
         return;
     if (fact.api == core::ApiKey::add_partitions_to_txn ||

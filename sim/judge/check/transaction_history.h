@@ -68,8 +68,10 @@ public:
     /// When the node sent its first request for a transaction that got no response before that
     /// transaction ended, and so may have been handled later. `no_event` if there is none.
     trace::EventId first_unanswered(trace::Name node) const;
-    /// Brokers, and tools that abort a hanging transaction.
-    const std::set<trace::Name>& marker_senders() const { return marker_senders_; }
+    /// When a marker of this producer ID was last written. 0 if none was.
+    trace::EventId last_marker_of(core::ProducerId producer) const;
+    /// Brokers, and tools that abort a hanging transaction, each with its first request.
+    const std::map<trace::Name, trace::EventId>& marker_senders() const { return marker_senders_; }
     /// Has this client ended a transaction without part 2 of KIP-890?
     bool used_old_protocol(trace::Name client) const { return old_clients_.contains(client); }
 
@@ -103,7 +105,8 @@ private:
     std::set<std::pair<core::ProducerId, core::ProducerEpoch>> same_epoch_;
     std::map<std::tuple<trace::Name, trace::LinkId, std::int32_t>, trace::EventId> unanswered_;
     std::map<trace::Name, trace::EventId> outlived_;  ///< the first that outlived a transaction
-    std::set<trace::Name> marker_senders_;
+    std::map<trace::Name, trace::EventId> marker_senders_;
+    std::map<core::ProducerId, trace::EventId> last_markers_;
     std::set<trace::Name> old_clients_;
 };
 

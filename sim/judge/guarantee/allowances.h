@@ -84,7 +84,7 @@ private:
     Allowance by_transactions_of_record(Check check, const Case& one) const;
     Allowance broken(TransactionIndex index, trace::EventId until) const;
     Allowance logs_damaged(const Transaction& transaction, trace::EventId until) const;
-    Allowance late_request(const Transaction& transaction) const;
+    Allowance late_request(const Transaction& transaction, trace::EventId until) const;
     Allowance any_broken(trace::Name client, trace::EventId until) const;
     Allowance hanging(const Case& one) const;
     Allowance loop_broken(const GroupTerms& group, const Case& one) const;

@@ -138,8 +138,8 @@ Allowance Allowances::inbox_failed(const GroupTerms& group, const Case& one) con
     if (Allowance lost = run_.database_lost(nodes_of(group), one.witness.event)) return lost;
     if (one.is_hypothetical) return {};
     if (!group.inbox_ttl) return {};
-    const bool clocks_are_wrong =
-        run_.has_fired(scenario::ClockSkew::word) || run_.has_fired(scenario::ClockDrift::word);
+    const bool clocks_are_wrong = run_.has_fired(scenario::ClockSkew::word, one.witness.event) ||
+                                  run_.has_fired(scenario::ClockDrift::word, one.witness.event);
     const core::Duration age = run_.time_between(one.witness.earlier_event, one.witness.event) +
                                scenario::most_time_skipped(run_.scenario);
     if (!clocks_are_wrong && age < *group.inbox_ttl) return {};
@@ -182,7 +182,8 @@ Allowance Allowances::commit_regress(const GroupTerms& group, const Case& one) c
     Allowance back = moved_back(group, one);
     if (back && back.incident >= 0 && !run_.scenario.came.outside) return back;
     for (const scenario::Client* member : group.members)
-        if (run_.incidents.commits_overtaken.contains(run_.name_of(member->id)))
+        if (const auto overtaken = run_.incidents.commits_overtaken.find(run_.name_of(member->id));
+            overtaken != run_.incidents.commits_overtaken.end() && overtaken->second < one.until)
             return {because::commits_reordered, member->id};
     // A late TxnOffsetCommit becomes part of a later transaction.
     for (const trace::Name node : nodes_of(group))
@@ -254,7 +255,12 @@ Allowance Allowances::spread_over_partitions(Check check, const GroupTerms& grou
             return {producer->keeps_keys_together, producer->name};
     if (hashes_differ) return {because::key_hashes_differ, topic};
     const scenario::Topic* declared = run_.scenario.topic(topic);
-    if (declared != nullptr && declared->grown > 0) return {because::partitions_added, topic};
+    // A real client adds partitions without a fault.
+    const bool grows_later = !run_.scenario.came.outside &&
+                             run_.has_fired(scenario::AddPartitions::word) &&
+                             !run_.has_fired(scenario::AddPartitions::word, one.witness.event);
+    if (declared != nullptr && declared->grown > 0 && !grows_later)
+        return {because::partitions_added, topic};
     return {};
 }
 

@@ -109,24 +109,27 @@ Allowance Allowances::logs_damaged(const Transaction& transaction, trace::EventI
     return {};
 }
 
-Allowance Allowances::late_request(const Transaction& transaction) const {
+Allowance Allowances::late_request(const Transaction& transaction, trace::EventId until) const {
     const TransactionHistory& history = run_.history.transactions();
     const std::string client(run_.names.text(transaction.client));
-    for (const trace::Name sender : history.marker_senders())
-        if (run_.scenario.is_real(run_.names.text(sender)))
+    const trace::EventId marked =
+        std::min(until, history.last_marker_of(transaction.as.producer_id));
+    for (const auto& [sender, sent] : history.marker_senders())
+        if (sent < marked && run_.scenario.is_real(run_.names.text(sender)))
             return {because::aborted_by_hand, std::string(run_.names.text(sender))};
     if (!history.used_old_protocol(transaction.client)) {
-        const bool is_late = history.has_marker_of_same_epoch(transaction) &&
+        const bool is_late = transaction.begun < until &&
+                             history.has_marker_of_same_epoch(transaction) &&
                              !run_.scenario.cluster.fixes.has(core::Fix::kip_1228);
         return is_late ? Allowance{because::late_marker, client} : Allowance{};
     }
+    const auto coordinators = run_.incidents.leaderships.find(state_partition(transaction));
     const bool has_late_request =
-        history.first_unanswered(transaction.client) < transaction.ended ||
-        std::ranges::any_of(
-            history.marker_senders(),
-            [&](trace::Name broker) {
-                return history.first_unanswered(broker) != trace::no_event;
-            });
+        history.first_unanswered(transaction.client) < std::min(transaction.ended, until) ||
+        (coordinators != run_.incidents.leaderships.end() &&
+         std::ranges::any_of(
+             coordinators->second,
+             [&](const Leadership& one) { return history.first_unanswered(one.node) < marked; }));
     return has_late_request ? Allowance{because::old_transactions, client} : Allowance{};
 }
 
@@ -140,7 +143,7 @@ Allowance Allowances::broken(TransactionIndex index, trace::EventId until) const
     if (producer != nullptr && !producer->has_transaction_fixes.empty())
         return known->second = {producer->has_transaction_fixes, producer->name};
     known->second = logs_damaged(transaction, until);
-    if (!known->second) known->second = late_request(transaction);
+    if (!known->second) known->second = late_request(transaction, until);
     return known->second;
 }
 
@@ -326,15 +329,17 @@ Allowance Allowances::by_transactions_of_record(Check check, const Case& one) co
         check == Check::dup_effect || check == Check::order_key || check == Check::order_global;
     const bool reads_aborted =
         repeats && one.group != nullptr && !one.group->reads_committed.empty();
+    // That the consumer reads aborted records says more than that a transaction was exposed.
+    Allowance torn;
     for (const RecordSlot record : one.witness.records)
         for (const TransactionIndex index :
              record ? transactions_of(run_, record, {one.partition, one.witness.earlier_partition})
                     : std::set<TransactionIndex>{}) {
             if (reads_aborted && !all[index].is_committed)
                 return {one.group->reads_committed, one.group->name};
-            if (Allowance torn = broken(index, one.until)) return torn;
+            if (!torn) torn = broken(index, one.until);
         }
-    if (one.group == nullptr) return {};
+    if (one.group == nullptr) return torn;
     // A record that a processor emitted stands for its origin here, and a skip for many records.
     const std::string_view topic = run_.topic_of(one.partition);
     for (const scenario::Client& client : run_.scenario.clients) {
@@ -344,10 +349,10 @@ Allowance Allowances::by_transactions_of_record(Check check, const Case& one) co
             (producer->emits || check == Check::poll_skip) && producer->topics.contains(topic);
         if (is_source && reads_aborted && has_uncommitted(run_, topic))
             return {one.group->reads_committed, one.group->name};
-        if (is_source || std::ranges::count(one.group->members, &client) > 0)
-            if (Allowance torn = any_broken(run_.name_of(client.id), one.until)) return torn;
+        if (!torn && (is_source || std::ranges::count(one.group->members, &client) > 0))
+            torn = any_broken(run_.name_of(client.id), one.until);
     }
-    return {};
+    return torn;
 }
 
 }  // namespace brokerscope::sim

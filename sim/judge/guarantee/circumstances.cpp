@@ -180,15 +180,16 @@ void CircumstanceFinder::note_waiting(const trace::Event& event) {
 void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& circumstances) {
     constexpr core::ApiKey commit = core::ApiKey::offset_commit;
     const auto compare = [&](trace::Name client, trace::MessageId message) {
-        if (message >= last_commit_[client]) return;
+        const auto [newest, handled] = last_commit_[client];
+        if (message >= newest) return;
         circumstances.commit_overtaken = true;
-        circumstances.incidents.commits_overtaken.insert(client);
+        circumstances.incidents.commits_overtaken.try_emplace(client, handled);
     };
     const auto on_handled = [&](trace::Name client, std::int32_t correlation_id) {
         const auto queued = queued_commits_.extract({event.node, client, correlation_id});
         if (!queued) return;
         compare(client, queued.mapped());
-        last_commit_[client] = std::max(last_commit_[client], queued.mapped());
+        last_commit_[client] = std::max(last_commit_[client], {queued.mapped(), event.id});
     };
     if (const auto* request = std::get_if<trace::MessageDelivered>(&event.payload)) {
         if (request->api == commit && request->kind == trace::Kind::request)

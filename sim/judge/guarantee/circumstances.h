@@ -78,8 +78,8 @@ private:
 
     /// Disks that hold something else than they have confirmed: it shows when the power fails.
     std::map<trace::Name, std::map<trace::Name, trace::Damage>> damaged_;
-    /// The newest commit that a coordinator began to handle, by sender.
-    std::map<trace::Name, trace::MessageId> last_commit_;
+    /// The newest commit that a coordinator began to handle, and when, by sender.
+    std::map<trace::Name, std::pair<trace::MessageId, trace::EventId>> last_commit_;
     /// Commits that arrived and wait behind other requests, by broker, sender and correlation ID.
     std::map<std::tuple<trace::Name, trace::Name, std::int32_t>, trace::MessageId> queued_commits_;
     std::vector<std::int32_t> in_progress_;  ///< by the node's name: records that workers hold

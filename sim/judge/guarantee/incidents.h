@@ -123,9 +123,10 @@ struct Incidents {
     std::map<trace::Name, trace::EventId> first_starts;
     /// For each node: how its processes ended, in order.
     std::map<trace::Name, std::vector<ProcessEnd>> process_ends;
-    std::set<trace::Name> polled_late;        ///< exceeded max.poll.interval.ms, and continued
-    std::set<trace::Name> commits_overtaken;  ///< their commits arrived out of order
-    std::set<trace::Name> busy_at_end;        ///< when the time to settle ran out
+    std::set<trace::Name> polled_late;  ///< exceeded max.poll.interval.ms, and continued
+    /// By client: when a commit was first handled ahead of an earlier one.
+    std::map<trace::Name, trace::EventId> commits_overtaken;
+    std::set<trace::Name> busy_at_end;  ///< when the time to settle ran out
     /// By group and partition: when its committed offset expired, in order.
     std::map<std::pair<trace::Name, trace::Partition>, std::vector<trace::EventId>> offsets_expired;
     /// By group, partition and client: the highest offset that it committed. A commit that a new

@@ -59,6 +59,22 @@ bool validated_with_former_leader(const RunRecord& run, std::span<const Leadersh
     });
 }
 
+/// The events from which `Allowances::late_request` can hold.
+void add_late_requests(const TransactionHistory& history, std::set<trace::EventId>& events) {
+    std::set<trace::Name> senders;
+    for (const auto& [sender, sent] : history.marker_senders()) {
+        senders.insert(sender);
+        events.insert(sent);
+    }
+    for (const Transaction& transaction : history.all()) {
+        senders.insert(transaction.client);
+        if (!history.used_old_protocol(transaction.client) &&
+            history.has_marker_of_same_epoch(transaction))
+            events.insert(transaction.begun);
+    }
+    for (const trace::Name sender : senders) events.insert(history.first_unanswered(sender));
+}
+
 }  // namespace
 
 RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory& run_history,
@@ -88,6 +104,7 @@ RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory
     if (incidents.damaged_controller) incident_events_.insert(incidents.damaged_controller->event);
     for (const auto& [topic, events] : incidents.topic_deletions)
         incident_events_.insert(events.begin(), events.end());
+    add_late_requests(history.transactions(), incident_events_);
     if (incidents.topic_deletions.empty()) return;
     for (const LeaderWrite& write : incidents.writes)
         first_writes_.try_emplace(write.partition.topic, write.event);
@@ -511,10 +528,12 @@ core::Duration RunRecord::time_between(trace::EventId earlier, trace::EventId la
     return time_of(later) - time_of(earlier) + Incidents::effect_time_step;
 }
 
-bool RunRecord::has_fired(std::string_view action) const {
+bool RunRecord::has_fired(std::string_view action, trace::EventId until) const {
     const trace::Name name = name_of(action);
-    const auto first = incidents.faults_fired.lower_bound({name, trace::Name{}});
-    return first != incidents.faults_fired.end() && first->first.first == name;
+    for (auto one = incidents.faults_fired.lower_bound({name, trace::Name{}});
+         one != incidents.faults_fired.end() && one->first.first == name; ++one)
+        if (one->second.front() < until) return true;
+    return false;
 }
 
 }  // namespace brokerscope::sim

@@ -62,7 +62,7 @@ public:
 
     /// When a new leader first lacked the acknowledged record. `no_event` if none did.
     trace::EventId dropped_at(RecordSlot record, PartitionIndex partition) const;
-    /// The first loss, corruption or topic deletion at or after `event`, in any partition.
+    /// The first loss, corruption, topic deletion or late request at or after `event`, anywhere.
     trace::EventId next_incident(trace::EventId event) const;
     /// The highest offset to which a reset may have moved the group. Nothing if none was stored.
     std::optional<core::Offset> reset_reach(const GroupTerms& group,
@@ -109,8 +109,8 @@ public:
     const ProcessEnd* end_after(trace::Name node, trace::EventId event) const;
     /// An upper bound of the time between two side effects.
     core::Duration time_between(trace::EventId earlier, trace::EventId later) const;
-    /// Has a fault with this action fired?
-    bool has_fired(std::string_view action) const;
+    /// Has a fault with this action fired before `until`?
+    bool has_fired(std::string_view action, trace::EventId until = trace::no_event) const;
 
 private:
     /// Consecutive records of one client in one batch.
