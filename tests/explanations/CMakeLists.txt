@@ -1,7 +1,8 @@
 # Explanations of random runs with harm: 20 always, 1,000 with `ctest -L sweep`.
 brokerscope_test(explanations
     SOURCES explanations_test.cpp subject.cpp
-    DEPENDS sim/search sim/session sim/tell/explain sim/judge/cause sim/judge/trace sim/scenario
+    DEPENDS sim/run
+            sim/search sim/session sim/tell/explain sim/judge/cause sim/judge/trace sim/scenario
     LIBRARIES fmt::fmt)
 foreach(first 10000 20000 30000 40000)
     add_test(NAME explanations.${first} COMMAND test_explanations)

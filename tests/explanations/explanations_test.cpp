@@ -4,6 +4,8 @@
 #include "subject.h"
 
 #include "sim/judge/trace/batch_identity.h"
+#include "sim/run/run.h"
+#include "sim/scenario/check_table.h"
 #include "sim/scenario/load.h"
 #include "sim/search/ordinary_scenario.h"
 #include "sim/session/trial.h"
@@ -122,6 +124,34 @@ void expect_relevant_events(const Recording& recording, const Explanation& expla
             }
 }
 
+/// Applies the best fix as a user would, with `--set`, and compares the whole run with its claims.
+void expect_working_fix(const std::string& file, const Explanation& explanation) {
+    const auto fix = std::ranges::find(explanation.tried, "prevents", &ChangeTrial::result);
+    const auto harm = std::ranges::find_if(explanation.groups, &HarmGroup::explained);
+    if (fix == explanation.tried.end() || harm == explanation.groups.end()) return;
+    // Reruns of an excerpt claim nothing about the rest of the run, except for a guarantee.
+    const bool is_excerpt = explanation.summary.contains("reruns cover only");
+    if (is_excerpt && !fix->guaranteed) return;
+    SCOPED_TRACE(testing::PrintToString(fix->settings));
+    const auto changed = scenario::load(file, "random", {.sets = fix->settings});
+    ASSERT_TRUE(changed);
+    Run run(*changed, {.store_trace = false});
+    run.finish();
+    const Report report = run.report();
+    if (!harm->topic.empty() && std::ranges::count(check_names, harm->check) > 0) {
+        const cause::Harm same{.name = harm->check,
+                               .who = harm->who,
+                               .topic = harm->topic,
+                               .reason = harm->cause,
+                               .others = INT32_MAX};
+        EXPECT_EQ(cause::measure(same, {.report = report}), 0) << explanation.summary;
+    }
+    for (const auto& cost : fix->costs)
+        if (!is_excerpt && cost.name.contains('.')) {
+            EXPECT_EQ(find_metric(report.metrics, cost.name), cost.after) << cost.name;
+        }
+}
+
 /// Returns the CPU seconds of the run and its explanation; nothing if the run has no harm.
 std::optional<double> check_seed(std::uint64_t seed) {
     const std::clock_t start = std::clock();
@@ -157,6 +187,7 @@ std::optional<double> check_seed(std::uint64_t seed) {
     EXPECT_TRUE(names_a_cause(english) || blames_processing(reader, english))
         << sentences_of(english);
     expect_relevant_events(*recording, english);
+    expect_working_fix(file, english);
     for (const ChangeTrial& change : english.tried)
         EXPECT_TRUE(scenario::load(file, "random", {.sets = change.settings}))
             << "--set rejects " << testing::PrintToString(change.settings);
