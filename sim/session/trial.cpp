@@ -21,6 +21,7 @@ public:
 
     void on_event(const trace::Event& event) override {
         stalls.on_event(event);
+        timeline.on_event(event);
         nanoseconds_ += per_event;
         if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
             nanoseconds_ += per_byte * sent->bytes;
@@ -41,6 +42,7 @@ public:
     std::uint64_t work() const { return static_cast<std::uint64_t>(nanoseconds_ / 1000); }
 
     cause::StallFinder stalls;
+    cause::TimelineRecorder timeline;
     std::map<std::pair<trace::Name, core::ErrorCode>, std::vector<std::int64_t>> failures;
 
 private:
@@ -105,6 +107,7 @@ cause::Rerun rerun(scenario::Scenario scenario, std::uint64_t work_max, core::In
         made.outcome.failures[names] = std::ssize(records);
         made.outcome.failed_records[names] = std::move(records);
     }
+    made.timeline = std::move(listener.timeline).finish(run.world().names());
     return made;
 }
 

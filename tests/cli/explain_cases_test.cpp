@@ -153,7 +153,7 @@ TEST_F(Explain, the_fault_that_acted_comes_before_one_that_could_have) {
 
 TEST_F(Explain, a_consumer_is_harmed_by_its_own_steps) {
     expect_facts(sample("rewind-after-a-scripted-abort.yaml"),
-                 {"after aborting transaction 3 (as the scenario tells it to)"});
+                 {"after aborting transaction 3 (as the scenario specifies)"});
     expect_facts(sample("deleted-after-the-poll.yaml"), {"librdkafka stores an offset"},
                  {"DeleteRecords request deleted"});
     expect_facts(sample("hashes-differ-despite-a-fixed-partition.yaml"), {"hash keys differently"},

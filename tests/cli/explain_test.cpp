@@ -323,7 +323,7 @@ TEST_F(Explain, transactions_are_told_apart_and_their_ids_can_expire) {
     expect_facts(sample("transaction-never-started.yaml"), {"shop asks to commit"},
                  {"decides to commit"});
     expect_facts(sample("expired-transactional-id.yaml"),
-                 {"forgotten the idle transactional.id of pipeline-2",
+                 {"expired the idle transactional.id of pipeline-2",
                   "transactional.id.expiration.ms=604800000"},
                  {"pipeline-3 stops"});
     expect_facts(sample("all-aborted.yaml"), {"A rerun with isolation.level=read_committed"});
@@ -469,7 +469,7 @@ TEST_F(Explain, a_change_guarantees_nothing_while_inbox_entries_still_expire) {
 TEST_F(Explain, a_recording_shows_a_rejection_as_a_rejection) {
     for (const char* question : {"", " --check failed", " --check lost-unheard"}) {
         expect_facts(sample(std::string("refused-invoice.trace") + question),
-                     {"billing was told that billing/3 was rejected", "recording of real clients"},
+                     {"billing received a rejection for billing/3", "recording of real clients"},
                      {"no response", "cannot tell whether", "reported a failure"});
         expect_facts(sample(std::string("too-large.trace") + question),
                      {"rejected shop/2 with MESSAGE_TOO_LARGE"}, {"cannot tell whether"});

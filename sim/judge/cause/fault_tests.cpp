@@ -42,6 +42,39 @@ bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults
            (!harm.example || has_case(harm, *harm.example, rerun->outcome));
 }
 
+std::vector<std::int32_t> faults_behind_steps(Lab& lab, const Harm& harm,
+                                              const std::vector<Milestone>& steps,
+                                              const std::vector<std::int32_t>& named,
+                                              const std::vector<std::int32_t>& certain) {
+    const Faults suspects = suspects_of(lab.scenario());
+    Faults others = minus(suspects, named);
+    for (const FaultRow& row : lab.original().report.faults)
+        if (row.fired == 0) std::erase(others, row.fault);
+    if (steps.empty() || others.empty()) return {};
+    const auto retraces = [&](const Faults& faults) -> std::optional<bool> {
+        const Rerun* rerun = lab.run(without_faults(lab.scenario(), minus(suspects, faults)));
+        if (rerun == nullptr || !rerun->timeline) return std::nullopt;
+        if (faults != named && measure(harm, rerun->outcome) == 0) return false;
+        const Timeline& timeline = *rerun->timeline;
+        // Faults that only spread out what the configuration does anyway are no cause.
+        if (!named.empty()) return timeline.has_sequence(steps);
+        return std::ranges::all_of(steps,
+                                   [&](const Milestone& step) { return timeline.has(step); });
+    };
+    if (retraces(named) != false) return {};
+    for (const std::int32_t added : others) {
+        Faults kept = named;
+        kept.push_back(added);
+        if (retraces(kept) != true) continue;
+        for (const std::int32_t fault : minus(named, certain))
+            if (std::ranges::count(suspects, fault) > 0 && retraces(minus(kept, {fault})) == true)
+                std::erase(kept, fault);
+        std::ranges::sort(kept);
+        return kept;
+    }
+    return {};
+}
+
 bool faults_are_harmless(Lab& lab, const Harm& harm, const std::vector<std::int32_t>& faults) {
     const Rerun* rerun =
         lab.run(without_faults(lab.scenario(), minus(suspects_of(lab.scenario()), faults)));

@@ -17,6 +17,12 @@ constexpr std::uint64_t longest_factor = 3;
 Lab::Lab(const Reruns& reruns, const Outcome& original, std::uint64_t budget)
     : reruns_(reruns), original_(original), budget_(budget) {}
 
+Lab Lab::annex(std::uint64_t budget) const {
+    Lab lab(reruns_, original_, budget);
+    lab.parent_ = this;
+    return lab;
+}
+
 bool Lab::reproduces(const Harm& harm) {
     if (!reruns_.needs_control) return true;
     const Rerun* control = run(reruns_.scenario);
@@ -51,7 +57,8 @@ bool Lab::can_afford(std::size_t count) const {
 const Rerun* Lab::find(const scenario::Scenario& scenario) const {
     for (const auto& done : done_)
         if (done->scenario == scenario) return &done->rerun;
-    return nullptr;
+    const Rerun* known = parent_ == nullptr ? nullptr : parent_->find(scenario);
+    return known != nullptr && known->end == Rerun::End::finished ? known : nullptr;
 }
 
 void Lab::run_together(const std::vector<const scenario::Scenario*>& scenarios,

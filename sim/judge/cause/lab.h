@@ -3,6 +3,7 @@
 // every machine makes the same reruns and reaches the same result.
 
 #include "sim/judge/cause/harm.h"
+#include "sim/judge/cause/timeline.h"
 #include "sim/scenario/scenario.h"
 
 #include <cstddef>
@@ -18,6 +19,7 @@ struct Rerun {
     End end = End::finished;
     Outcome outcome;         ///< only if finished
     std::uint64_t work = 0;  ///< about one unit per microsecond of CPU time
+    std::optional<Timeline> timeline = std::nullopt;
 };
 
 /// How to run a scenario again. sim/session/trial.h supplies it.
@@ -44,6 +46,11 @@ public:
 
     /// Both outlive the lab. `original` is the outcome of the run that `reruns` repeats.
     Lab(const Reruns& reruns, const Outcome& original, std::uint64_t budget = default_budget);
+
+    /// A lab with a budget of its own, in which the finished reruns of this one cost nothing. It
+    /// must
+    /// not outlive this one.
+    Lab annex(std::uint64_t budget) const;
 
     const scenario::Scenario& scenario() const { return reruns_.scenario; }
     std::size_t edits() const { return reruns_.edits; }
@@ -80,6 +87,7 @@ private:
 
     const Reruns& reruns_;
     const Outcome& original_;
+    const Lab* parent_ = nullptr;
     std::uint64_t budget_;
     std::uint64_t work_ = 0;
     bool interrupted_ = false;

@@ -183,7 +183,7 @@ MESSAGE(fact_abandoned,
     "The recording has no successful response for {record}, and no further attempt",
     "录制中没有 {record} 的成功响应，也没有后续尝试")
 MESSAGE(fact_abandoned_after_error,
-    "{node} was told that {record} was rejected, and did not send it again",
+    "{node} received a rejection for {record}, and did not send it again",
     "{node} 得知 {record} 被拒绝，没有再发送")
 MESSAGE(fact_not_retriable,
     "{node} gave up on {record}, because it does not retry after {error}",
@@ -339,7 +339,7 @@ MESSAGE(fact_down_at_end,
 // Messages, processes and disks.
 MESSAGE(fact_message_lost, "{message} was lost", "{message} 丢失了")
 MESSAGE(fact_message_delayed, "{message} was delayed", "{message} 被延迟了")
-MESSAGE(fact_message_answered, "An injected response ({name}) told the client {meaning}",
+MESSAGE(fact_message_answered, "An injected response ({name}) reported {meaning}",
     "{name} 强制向客户端返回了 {meaning}")
 MESSAGE(fact_connection_refused, "{to} refused connections from {node}",
     "{to} 拒绝了 {node} 的连接")

@@ -59,7 +59,7 @@ MESSAGE(head_inconsistent_offset,
 MESSAGE(head_phantom, "{record} was polled from {partition}, although it was never sent there",
     "从 {partition} 拉取到了 {record}，但它从未发往那里")
 MESSAGE(head_failed_but_visible,
-    "{sender} was told that {record} was not written, but it is at {places}",
+    "{sender} received a definite failure for {record}, but it is at {places}",
     "{sender} 被告知 {record} 没有写入，它却位于{places}")
 MESSAGE(head_unseen,
     "{record} is committed at offset {first} of {partition}, but {who} had not polled it when "
@@ -671,7 +671,7 @@ MESSAGE(word_stored_when_polled,
     "librdkafka stores an offset as soon as its record is polled",
     "librdkafka 在拉取到消息时就保存偏移量")
 MESSAGE(word_as_scripted,
-    "as the scenario tells it to",
+    "as the scenario specifies",
     "场景要求它这样做")
 MESSAGE(word_with_database,
     "including its database writes",
@@ -721,3 +721,9 @@ MESSAGE(word_maybe_written,
 MESSAGE(word_settings_for, "{settings} for {owner}", "{owner} 的 {settings}")
 MESSAGE(word_variant, "the variant {name}", "变体 {name}")
 MESSAGE(word_base_scenario, "the base scenario", "基础场景")
+MESSAGE(why_same_steps,
+    "A rerun with only {faults} does such harm through the same steps",
+    "只保留{faults}重新运行，会经过同样的步骤造成这类损害")
+MESSAGE(tried_guaranteed_if_replicas_last,
+    "That configuration guarantees it, unless min.insync.replicas replicas fail together",
+    "只要不是 min.insync.replicas 个副本同时故障，这个配置就能保证这一点")

@@ -18,10 +18,10 @@ MESSAGE(step_asks_abort,
     "{owner} asks to abort transaction {number}",
     "{owner} 请求中止事务 {number}")
 MESSAGE(step_told_committed,
-    "{owner} is told that transaction {number} is committed",
+    "{owner} learns that transaction {number} is committed",
     "{owner} 得知事务 {number} 已提交")
 MESSAGE(step_told_aborted,
-    "{owner} is told that transaction {number} is aborted",
+    "{owner} learns that transaction {number} is aborted",
     "{owner} 得知事务 {number} 已中止")
 MESSAGE(step_transaction_failed,
     "The transaction of {node} fails with {error}, and has to be aborted",
@@ -165,7 +165,7 @@ MESSAGE(fact_aborts,
     "{owner} asked to abort transaction {number}{how}",
     "{owner} 请求中止事务 {number}{how}")
 MESSAGE(fact_transactional_id_expired,
-    "The coordinator had forgotten the idle transactional.id of {node} "
+    "The coordinator had expired the idle transactional.id of {node} "
     "(transactional.id.expiration.ms)",
     "协调者已经删除了 {node} 闲置的 transactional.id（transactional.id.expiration.ms）")
 MESSAGE(fact_aborts_without_rewind,
@@ -192,7 +192,7 @@ MESSAGE(head_torn_txn,
     "The transaction of {sender} that holds {record} did not take effect as a whole",
     "{sender} 包含 {record} 的事务没有作为整体生效")
 MESSAGE(head_txn_lost,
-    "{sender} was told that its transaction with {record} was committed, but none of it can be "
+    "{sender} was notified that its transaction with {record} was committed, but none of it can be "
     "read",
     "{sender} 得知包含 {record} 的事务已提交，但其中的消息一条也读不到")
 MESSAGE(head_hung_txn,

@@ -121,6 +121,10 @@ Experiments::Experiments(const Findings& findings, const cause::Harm& harm)
     }
 }
 
+cause::Lab Experiments::extra_lab(std::uint64_t budget) const {
+    return lab_ ? lab_->annex(budget) : cause::Lab(reruns_, findings_.outcome, 0);
+}
+
 void Experiments::try_changes() {
     if (!lab_) return;
     // For a check, the table has the better order, unless there is room for only a few reruns.
@@ -262,6 +266,7 @@ std::string Experiments::other_faults() const {
 }
 
 std::vector<std::int32_t> Experiments::own() const {
+    if (!retraced_.empty()) return retraced_;
     return needed_.example_faults.value_or(needed_.example_needs);
 }
 
@@ -287,6 +292,7 @@ bool Experiments::starts_the_stall(std::int32_t fault) const {
 }
 
 std::vector<std::int32_t> Experiments::acting() const {
+    if (!retraced_.empty()) return retraced_;
     if (needed_.example_needs_no_fault) return {};
     const std::vector<std::int32_t> main = own().empty() ? blamed() : own();
     if (!main.empty() && own().empty() && needed_.example_differs && !involved_.empty() &&
@@ -392,16 +398,20 @@ Arguments Experiments::measured(std::int64_t value) const {
 }
 
 std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::int32_t>& own) const {
-    Sentence first{
-        .text = words_.sentence(words_.say(
-            !needed_.example_faults ? Message::why_own_needs
-            : harm_.stall           ? Message::why_own_stall
-                                    : Message::why_own_faults,
-            {{"faults", described(own) + (needed_.example_faults ? kept_repairs(own) : "")}}))};
+    Sentence first{.text = words_.sentence(words_.say(
+                       !retraced_.empty()        ? Message::why_same_steps
+                       : !needed_.example_faults ? Message::why_own_needs
+                       : harm_.stall             ? Message::why_own_stall
+                                                 : Message::why_own_faults,
+                       {{"faults", described(own) + (needed_.example_faults || !retraced_.empty()
+                                                         ? kept_repairs(own)
+                                                         : "")}}))};
     for (const auto& [fault, firings] : findings_.survey.firings)
         if (contains(own, fault)) first.events.push_back(firings.first);
     const std::string others =
-        words_.say(Message::why_others_with_faults, {{"faults", main_faults()}});
+        needs_no_fault() ? words_.say(Message::why_others_without_faults,
+                                      measured(needed_.without_any.value_or(0)))
+                         : words_.say(Message::why_others_with_faults, {{"faults", main_faults()}});
     std::vector<Sentence> sentences{first};
     if (!needed_.example_faults || !std::ranges::includes(blamed(), own))
         sentences.push_back({.text = words_.sentence(others)});

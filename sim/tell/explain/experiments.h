@@ -19,6 +19,10 @@ public:
     bool weigh(const std::vector<Fact>& facts);
     /// Reruns the faults that the summary names, and adds one if they do not reproduce the case.
     void confirm(const std::vector<Fact>& facts);
+    /// Checks that a rerun with the named faults takes the steps of `facts`, and otherwise looks
+    /// for
+    /// the faults with which it does. Returns whether it found some, which changes the story.
+    bool retrace(const std::vector<Fact>& facts);
     /// Call after `weigh`.
     void try_changes();
 
@@ -76,6 +80,7 @@ private:
     /// The same, but faults that the story does not show are set apart.
     std::string described_as_cause(std::vector<std::int32_t> faults) const;
     std::vector<std::int32_t> acting() const;
+    std::vector<std::int32_t> named_faults() const;
     bool is_shown(std::int32_t fault) const;
     bool is_dispensable(std::int32_t fault) const;
     bool has_left_its_mark(std::int32_t fault) const;
@@ -93,6 +98,8 @@ private:
     /// Names the starts and heals that a rerun with only `faults` also has.
     std::string kept_repairs(const std::vector<std::int32_t>& faults) const;
     Sentence incidental_sentence() const;
+    /// For tests that the story calls for.
+    cause::Lab extra_lab(std::uint64_t budget) const;
     void test_own_case();
     bool drop_bystanders();
     bool is_late(std::int32_t fault) const;
@@ -130,7 +137,8 @@ private:
     cause::Incidental incidental_;
     std::vector<std::int32_t> involved_;  ///< the faults that the facts cite
     std::vector<std::int32_t> awaited_;
-    std::set<std::int32_t> timing_;  ///< not needed with other seeds
+    std::vector<std::int32_t> retraced_;  ///< see `retrace`
+    std::set<std::int32_t> timing_;       ///< not needed with other seeds
 
     std::set<std::int32_t> rooted_;        ///< behind a wait that the summary may tell
     std::optional<std::int32_t> missing_;  ///< without it, the named faults do not cause the case

@@ -10,12 +10,42 @@
 
 namespace brokerscope::sim::narrative {
 
+std::vector<std::int32_t> Experiments::named_faults() const {
+    const std::vector<std::int32_t> named = acting();
+    return named.empty() ? evident(own().empty() ? blamed() : own()) : named;
+}
+
+bool Experiments::retrace(const std::vector<Fact>& facts) {
+    if (!needed_.tested || harm_.kind == cause::Harm::Kind::figure) return false;
+    TraceReader& reader = findings_.what.reader;
+    std::vector<cause::Milestone> steps;
+    for (const Fact& fact : facts)
+        for (const trace::EventId id : fact.events)
+            if (auto step = cause::milestone_of(reader.at(reader.lower_bound(id)), words_.names);
+                step && (!excerpt_ || step->time < excerpt_->until))
+                steps.push_back(std::move(*step));
+    cause::Lab lab = extra_lab(cause::Lab::default_budget / 3);
+    std::vector<std::int32_t> named = named_faults(), certain;
+    if (missing_) named.push_back(*missing_);
+    for (const cause::FaultRole& one : needed_.faults)
+        if (contains(named, one.fault) &&
+            (contains(involved_, one.fault) || one.role == cause::FaultRole::Role::needed))
+            certain.push_back(one.fault);
+    retraced_ =
+        cause::faults_behind_steps(lab, excerpt_ ? excerpt_->harm : harm_, steps, named, certain);
+    if (retraced_.empty()) return false;
+    missing_.reset();
+    calm_seed_.reset();
+    needed_.example_needs_no_fault = false;
+    needed_.example_differs = true;
+    return true;
+}
+
 void Experiments::confirm(const std::vector<Fact>& facts) {
     rooted_.clear();
     for (const Fact& fact : facts)
         if (!fact.is_side_wait) rooted_.insert(fact.roots.begin(), fact.roots.end());
-    std::vector<std::int32_t> named = acting();
-    if (named.empty()) named = evident(own().empty() ? blamed() : own());
+    const std::vector<std::int32_t> named = named_faults();
     find_timing_faults(named);
     if (!needed_.tested || !needed_.is_minimal || named.empty() || has_amplifiers_ ||
         !incidental_.faults.empty() || (!needed_.example && !harm_.stall) ||
@@ -23,9 +53,7 @@ void Experiments::confirm(const std::vector<Fact>& facts) {
         (named == needed_.example_faults.value_or(needed_.sufficient) &&
          harm_.name != Check::dup_log))
         return;
-    cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
-                   excerpt_ ? excerpt_->outcome : findings_.outcome,
-                   cause::Lab::default_budget / 4);
+    cause::Lab lab = extra_lab(cause::Lab::default_budget / 4);
     cause::Harm same = excerpt_ ? excerpt_->harm : harm_;
     same.example = needed_.example;
     if (!same.stall) same.amount = 1;
@@ -141,9 +169,7 @@ void Experiments::find_timing_faults(std::vector<std::int32_t> named) {
     if (harm_.kind != cause::Harm::Kind::check || named.size() < 2 || named.size() > 3 ||
         !needed_.tested)
         return;
-    cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
-                   excerpt_ ? excerpt_->outcome : findings_.outcome,
-                   cause::Lab::default_budget / 4);
+    cause::Lab lab = extra_lab(cause::Lab::default_budget / 4);
     for (const std::int32_t fault : std::vector(named.rbegin(), named.rend())) {
         const bool is_background = told_.contains(Message::fact_moved_past) &&
                                    contains(awaited_, fault) && awaited_.front() != fault;

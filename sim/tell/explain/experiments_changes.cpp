@@ -265,7 +265,9 @@ Sentence Experiments::tell_fix(const cause::Attempt& attempt) const {
     arguments.emplace_back("change", describe(attempt.change));
     words_.append(text, Message::tried_prevents, arguments);
     if (attempt.is_unjudged) words_.append(text, Message::tried_unjudged);
-    if (attempt.guaranteed)
+    if (attempt.guaranteed && harm_.name == Check::lost_acked)
+        words_.append(text, Message::tried_guaranteed_if_replicas_last);
+    else if (attempt.guaranteed)
         words_.append(text, harm_.name.starts_with("lost-") && !harm_.who.empty() &&
                                     sets_retention(words_.scenario, harm_.topic)
                                 ? Message::tried_guaranteed_if_retained

@@ -50,9 +50,7 @@ void Experiments::test_own_case() {
     std::vector<std::int32_t> untested;
     for (const cause::FaultRole& one : needed_.faults)
         if (one.role != FaultRole::idle && !one.without) untested.push_back(one.fault);
-    cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
-                   excerpt_ ? excerpt_->outcome : findings_.outcome,
-                   cause::budget_after(findings_.what.report) / 4 * 3);
+    cause::Lab lab = extra_lab(cause::budget_after(findings_.what.report) / 4 * 3);
     needed_.example_needs = cause::faults_of_case(lab, harm_, *needed_.example, untested);
     for (cause::FaultRole& one : needed_.faults)
         one.spares_example |= contains(needed_.example_needs, one.fault);
@@ -357,9 +355,7 @@ bool Experiments::weigh(const std::vector<Fact>& facts) {
     if (!facts.empty())
         over_ = faults_over_before(findings_, std::ranges::min(facts, {}, &Fact::place).place);
 
-    cause::Lab lab(excerpt_ ? excerpt_->reruns : reruns_,
-                   excerpt_ ? excerpt_->outcome : findings_.outcome,
-                   cause::Lab::default_budget / 3);
+    cause::Lab lab = extra_lab(cause::Lab::default_budget / 3);
     if (!own().empty()) return drop_bystanders() || drop_amplifiers(lab) || keep_cited(lab);
     const cause::NeededFaults found = needed_;
     bool has_changed = prefer_acting_set() || prefer_involved(lab) || drop_late_faults();

@@ -511,14 +511,16 @@ void Explainer::tell_harm(const cause::Harm& harm) {
     subject.is_same_without_faults =
         harm.stall && std::abs(needed.without_any.value_or(0) - harm.amount) <= harm.amount / 100;
     std::vector<Fact> facts = tell_story(subject);
-    if (experiments.weigh(facts)) {
+    const auto retell = [&] {
         const std::vector<std::int32_t> kept =
             experiments.own().empty() ? experiments.blamed() : experiments.own();
         subject.focus.needed_faults = {kept.begin(), kept.end()};
         for (const std::int32_t fault : kept) subject.focus.irrelevant_faults.erase(fault);
         facts = tell_story(subject);
-    }
+    };
+    if (experiments.weigh(facts)) retell();
     experiments.confirm(facts);
+    if (experiments.retrace(for_summary(of_named_faults(facts, experiments)))) retell();
     experiments.try_changes();
     complete(facts, harm);
     if (const std::optional<Fact> warning = shared_client_id(subject)) facts = {*warning};
