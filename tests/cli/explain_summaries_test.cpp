@@ -417,8 +417,8 @@ TEST_F(Explain, a_timeout_that_outlasts_the_rerun_is_no_fix) {
 TEST_F(Explain, names_the_fault_without_which_the_steps_differ) {
     expect_facts(opening_of(sample("crash-among-other-redeliveries.yaml")), {"came from fault 2"},
                  {"fault 1"});
-    expect_facts(opening_of(sample("retry-after-delayed-metadata.yaml")), {"with fault 1"},
-                 {"fault 0"});
+    expect_facts(opening_of(sample("retry-after-delayed-metadata.yaml")), {"fault 3 (a hold"},
+                 {"fault 0", "fault 1"});
 }
 
 }  // namespace

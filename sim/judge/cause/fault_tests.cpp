@@ -45,7 +45,7 @@ bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults
 std::vector<std::int32_t> faults_behind_steps(Lab& lab, const Harm& harm,
                                               const std::vector<Milestone>& steps,
                                               const std::vector<std::int32_t>& named,
-                                              const std::vector<std::int32_t>& certain) {
+                                              const std::vector<std::int32_t>& likely) {
     const Faults suspects = suspects_of(lab.scenario());
     Faults others = minus(suspects, named);
     for (const FaultRow& row : lab.original().report.faults)
@@ -62,11 +62,13 @@ std::vector<std::int32_t> faults_behind_steps(Lab& lab, const Harm& harm,
                                    [&](const Milestone& step) { return timeline.has(step); });
     };
     if (retraces(named) != false) return {};
+    std::ranges::stable_partition(
+        others, [&](std::int32_t fault) { return std::ranges::count(likely, fault) > 0; });
     for (const std::int32_t added : others) {
         Faults kept = named;
         kept.push_back(added);
         if (retraces(kept) != true) continue;
-        for (const std::int32_t fault : minus(named, certain))
+        for (const std::int32_t fault : minus(named, likely))
             if (std::ranges::count(suspects, fault) > 0 && retraces(minus(kept, {fault})) == true)
                 std::erase(kept, fault);
         std::ranges::sort(kept);

@@ -409,9 +409,10 @@ std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::in
     for (const auto& [fault, firings] : findings_.survey.firings)
         if (contains(own, fault)) first.events.push_back(firings.first);
     const std::string others =
-        needs_no_fault() ? words_.say(Message::why_others_without_faults,
-                                      measured(needed_.without_any.value_or(0)))
-                         : words_.say(Message::why_others_with_faults, {{"faults", main_faults()}});
+        needs_no_fault()
+            ? words_.say(Message::why_others_without_faults,
+                         measured(needed_.without_any.value_or(0)))
+            : words_.say(Message::why_others_with_faults, {{"faults", described(blamed())}});
     std::vector<Sentence> sentences{first};
     if (!needed_.example_faults || !std::ranges::includes(blamed(), own))
         sentences.push_back({.text = words_.sentence(others)});
