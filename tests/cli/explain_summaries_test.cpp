@@ -421,5 +421,26 @@ TEST_F(Explain, names_the_fault_without_which_the_steps_differ) {
                  {"fault 0", "fault 1"});
 }
 
+TEST_F(Explain, a_fault_that_changes_only_the_steps_is_no_cause) {
+    expect_facts(opening_of(sample("late-election-after-the-loss.yaml")), {"fault 1"}, {"fault 0"});
+    expect_facts(opening_of(sample("transaction-times-out-anyway.yaml")),
+                 {"transaction.timeout.ms, so"}, {"came from fault 0"});
+}
+
+TEST_F(Explain, a_retry_undoes_the_deletion_of_its_record) {
+    expect_facts(opening_of(sample("retry-into-the-new-topic.yaml")),
+                 {"auto.offset.reset=latest started it"}, {"deleted with its topic"});
+}
+
+TEST_F(Explain, the_findings_count_each_violation_once) {
+    expect_facts(sample("ghosts-with-and-without-a-record.yaml"),
+                 {"ghost-effect: 3 (shop)", "ghost-effect: 1 (shop, topic orders)"});
+}
+
+TEST_F(Explain, two_owners_of_two_partitions_are_no_handover) {
+    expect_facts(sample("duplicates-in-two-partitions.yaml --check dup-effect"), {"app/59"},
+                 {"the partition had moved"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

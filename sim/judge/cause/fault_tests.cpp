@@ -68,6 +68,11 @@ std::vector<std::int32_t> faults_behind_steps(Lab& lab, const Harm& harm,
         Faults kept = named;
         kept.push_back(added);
         if (retraces(kept) != true) continue;
+        // It has changed the steps, but not what they lead to.
+        const Rerun* without = lab.run(without_faults(lab.scenario(), Faults{added}));
+        if (without == nullptr || without->end != Rerun::End::finished ||
+            measure(harm, without->outcome) == harm.amount)
+            continue;
         for (const std::int32_t fault : minus(named, likely))
             if (std::ranges::count(suspects, fault) > 0 && retraces(minus(kept, {fault})) == true)
                 std::erase(kept, fault);

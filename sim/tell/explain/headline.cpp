@@ -191,6 +191,18 @@ std::string violations_text(const cause::Harm& harm, const Findings& findings) {
                       {"reason", reason}});
 }
 
+/// A harm that is limited to no topic also counts the violations that have a line of their own.
+cause::Harm without_listed_topics(cause::Harm harm, const std::vector<cause::Harm>& all) {
+    const auto limits = [](const cause::Harm& one) {
+        return std::tie(one.kind, one.name, one.scope, one.who, one.reason, one.fails_run);
+    };
+    for (const cause::Harm& other : all)
+        if (harm.kind == HarmKind::check && harm.topic.empty() && !other.topic.empty() &&
+            limits(other) == limits(harm))
+            harm.amount -= other.amount;
+    return harm;
+}
+
 }  // namespace
 
 std::string headline_of(const Findings& findings, const cause::Harm& harm, const Subject& subject,
@@ -230,13 +242,14 @@ std::vector<HarmGroup> groups_of(const Findings& findings, const cause::Harm* ex
     const Words& words = findings.words;
     std::vector<HarmGroup> groups;
     bool has_stall = false;
-    for (const cause::Harm& harm : findings.harms) {
+    for (const cause::Harm& whole : findings.harms) {
+        const cause::Harm harm = without_listed_topics(whole, findings.harms);
         HarmGroup group{.check = question_for(harm),
                         .who = harm.who,
                         .topic = harm.topic,
                         .cause = harm.kind == HarmKind::stopped ? harm.name : harm.reason,
                         .count = harm.amount,
-                        .explained = explained != nullptr && is_same(harm, *explained)};
+                        .explained = explained != nullptr && is_same(whole, *explained)};
         if (harm.kind == HarmKind::failed_sends) {
             for (const FailureGroup& failed : findings.survey.failures) {
                 if (words.names.text(failed.example.client) != harm.who) continue;

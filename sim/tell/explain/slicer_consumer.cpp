@@ -214,7 +214,13 @@ void Slicer::finish_reading(Reading& state, std::int32_t worker) {
         state.worker = worker;
     }
     const trace::Name owner = cursors_[{members_[event_->node], state.partition}].owner;
-    if (owner != trace::Name{} && owner != event_->node)
+    // A record that was sent twice can be in two partitions.
+    const bool is_owner =
+        owner == event_->node || std::ranges::any_of(fate().readable, [&](const Placement& one) {
+            const auto cursor = cursors_.find({members_[event_->node], one.partition});
+            return cursor != cursors_.end() && cursor->second.owner == event_->node;
+        });
+    if (owner != trace::Name{} && !is_owner)
         note(aspect::reread | aspect::reordered, 3, Message::fact_finished_after_handover,
              {{"owner", words_.name(owner)}});
 }

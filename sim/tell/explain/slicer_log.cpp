@@ -99,6 +99,13 @@ void Slicer::about(const trace::BatchAppended& fact) {
         writing.kept_a_retry = writing.attempts > 1;
         writing.kept_at = place_;
     }
+    // A retry has brought the record into the new topic.
+    if (aspects_ == aspect::skipped &&
+        contains(slice_.facts, std::optional(Message::fact_log_deleted), &Fact::message)) {
+        writing.was_removed = false;
+        retract(Message::fact_log_deleted);
+        retract(Message::fact_topic_deleted);
+    }
     last_leader_write_ = place_;
     writing.writer = event_->node;
     if (fact.partition != fate().partition && focus_.found_at)
