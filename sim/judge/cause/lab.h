@@ -47,9 +47,8 @@ public:
     /// Both outlive the lab. `original` is the outcome of the run that `reruns` repeats.
     Lab(const Reruns& reruns, const Outcome& original, std::uint64_t budget = default_budget);
 
-    /// A lab with a budget of its own, in which the finished reruns of this one cost nothing. It
-    /// must
-    /// not outlive this one.
+    /// A lab with its own budget, in which the finished reruns of this one cost nothing.
+    /// It must not outlive this one.
     Lab annex(std::uint64_t budget) const;
 
     const scenario::Scenario& scenario() const { return reruns_.scenario; }

@@ -20,17 +20,15 @@ std::optional<TimelineRecorder::Key> key_of(const trace::Event& event) {
     trace::Name topic, reason;
     int state = 0;
     core::ErrorCode error = core::ErrorCode::none;
-    trace::visit_fields(event.payload,
-                        [&]<class Value>(std::string_view field, const Value& value) {
-                            if constexpr (std::is_same_v<Value, trace::Partition>)
-                                topic = value.topic;
-                            if constexpr (std::is_same_v<Value, core::ErrorCode>) error = value;
-                            if constexpr (std::is_same_v<Value, trace::Name>)
-                                if (field == "reason" || field == "policy") reason = value;
-                            if constexpr (std::is_enum_v<Value>)
-                                if (field == "reason" || field == "state")
-                                    state = static_cast<int>(value);
-                        });
+    const auto read = [&]<class Value>(std::string_view field, const Value& value) {
+        if constexpr (std::is_same_v<Value, trace::Partition>) topic = value.topic;
+        if constexpr (std::is_same_v<Value, core::ErrorCode>) error = value;
+        if constexpr (std::is_same_v<Value, trace::Name>)
+            if (field == "reason" || field == "policy") reason = value;
+        if constexpr (std::is_enum_v<Value>)
+            if (field == "reason" || field == "state") state = static_cast<int>(value);
+    };
+    trace::visit_fields(event.payload, read);
     return TimelineRecorder::Key(event.payload.index(), event.node, topic, error, reason, state);
 }
 

@@ -398,14 +398,12 @@ Arguments Experiments::measured(std::int64_t value) const {
 }
 
 std::vector<Sentence> Experiments::own_fault_sentences(const std::vector<std::int32_t>& own) const {
-    Sentence first{.text = words_.sentence(words_.say(
-                       !retraced_.empty()        ? Message::why_same_steps
-                       : !needed_.example_faults ? Message::why_own_needs
-                       : harm_.stall             ? Message::why_own_stall
-                                                 : Message::why_own_faults,
-                       {{"faults", described(own) + (needed_.example_faults || !retraced_.empty()
-                                                         ? kept_repairs(own)
-                                                         : "")}}))};
+    Message message = harm_.stall ? Message::why_own_stall : Message::why_own_faults;
+    if (!needed_.example_faults) message = Message::why_own_needs;
+    if (!retraced_.empty()) message = Message::why_same_steps;
+    const std::string kept = message == Message::why_own_needs ? "" : kept_repairs(own);
+    Sentence first{.text =
+                       words_.sentence(words_.say(message, {{"faults", described(own) + kept}}))};
     for (const auto& [fault, firings] : findings_.survey.firings)
         if (contains(own, fault)) first.events.push_back(firings.first);
     const std::string others =

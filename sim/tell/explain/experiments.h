@@ -20,8 +20,7 @@ public:
     /// Reruns the faults that the summary names, and adds one if they do not reproduce the case.
     void confirm(const std::vector<Fact>& facts);
     /// Checks that a rerun with the named faults takes the steps of `facts`, and otherwise looks
-    /// for
-    /// the faults with which it does. Returns whether it found some, which changes the story.
+    /// for faults with which it does. Returns whether it found some, which changes the story.
     bool retrace(const std::vector<Fact>& facts);
     /// Call after `weigh`.
     void try_changes();

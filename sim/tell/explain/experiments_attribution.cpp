@@ -20,10 +20,13 @@ bool Experiments::retrace(const std::vector<Fact>& facts) {
     TraceReader& reader = findings_.what.reader;
     std::vector<cause::Milestone> steps;
     for (const Fact& fact : facts)
-        for (const trace::EventId id : fact.events)
-            if (auto step = cause::milestone_of(reader.at(reader.lower_bound(id)), words_.names);
+        for (const trace::EventId id : fact.events) {
+            const std::size_t place = reader.lower_bound(id);
+            if (place >= reader.size()) continue;
+            if (auto step = cause::milestone_of(reader.at(place), words_.names);
                 step && (!excerpt_ || step->time < excerpt_->until))
                 steps.push_back(std::move(*step));
+        }
     cause::Lab lab = extra_lab(cause::Lab::default_budget / 3);
     std::vector<std::int32_t> named = named_faults(), likely;
     if (missing_) named.push_back(*missing_);
