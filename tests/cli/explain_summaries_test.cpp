@@ -315,7 +315,7 @@ TEST_F(Explain, leaves_out_what_did_not_decide_the_case) {
                  {"stopped"});
     expect_facts(opening_of(sample("input-and-output-aborted.yaml")), {"shop asked to abort"},
                  {"pipeline-2 asked"});
-    expect_facts(opening_of(sample("expiry-before-an-idle-id.yaml")), {"forgotten"},
+    expect_facts(opening_of(sample("expiry-before-an-idle-id.yaml")), {"had expired the idle"},
                  {"delivery.timeout.ms"});
     expect_facts(opening_of(sample("rejection-before-a-crash.yaml")), {"shop crashed"},
                  {"NOT_ENOUGH_REPLICAS"});

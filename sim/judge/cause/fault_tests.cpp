@@ -45,11 +45,9 @@ bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults
 std::vector<std::int32_t> faults_behind_steps(Lab& lab, const Harm& harm,
                                               const std::vector<Milestone>& steps,
                                               const std::vector<std::int32_t>& named,
-                                              const std::vector<std::int32_t>& likely) {
+                                              const std::vector<std::int32_t>& cited) {
     const Faults suspects = suspects_of(lab.scenario());
-    Faults others = minus(suspects, named);
-    for (const FaultRow& row : lab.original().report.faults)
-        if (row.fired == 0) std::erase(others, row.fault);
+    const Faults others = minus(cited, named);
     if (steps.empty() || others.empty()) return {};
     const auto retraces = [&](const Faults& faults) -> std::optional<bool> {
         const Rerun* rerun = lab.run(without_faults(lab.scenario(), minus(suspects, faults)));
@@ -62,8 +60,6 @@ std::vector<std::int32_t> faults_behind_steps(Lab& lab, const Harm& harm,
                                    [&](const Milestone& step) { return timeline.has(step); });
     };
     if (retraces(named) != false) return {};
-    std::ranges::stable_partition(
-        others, [&](std::int32_t fault) { return std::ranges::count(likely, fault) > 0; });
     for (const std::int32_t added : others) {
         Faults kept = named;
         kept.push_back(added);
@@ -73,7 +69,7 @@ std::vector<std::int32_t> faults_behind_steps(Lab& lab, const Harm& harm,
         if (without == nullptr || without->end != Rerun::End::finished ||
             measure(harm, without->outcome) == harm.amount)
             continue;
-        for (const std::int32_t fault : minus(named, likely))
+        for (const std::int32_t fault : minus(named, cited))
             if (std::ranges::count(suspects, fault) > 0 && retraces(minus(kept, {fault})) == true)
                 std::erase(kept, fault);
         std::ranges::sort(kept);

@@ -65,14 +65,12 @@ NeededFaults find_needed_faults(Lab& lab, const Harm& harm);
 /// Whether a rerun with only `faults` has most of the harm, and its example.
 bool faults_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults);
 
-/// If a rerun with only `named` misses one of `steps`: adds the fault with which it has them all,
-/// and drops those that are then neither needed nor `likely`. Those are also tried first. Empty if
-/// `named` will do, or if one more is not enough: it takes several to restore a mere coincidence of
-/// timing.
+/// If a rerun with only `named` misses one of `steps`: adds the one of the `cited` faults with
+/// which it has them all, and drops uncited ones that are no longer needed. Otherwise empty.
 std::vector<std::int32_t> faults_behind_steps(Lab& lab, const Harm& harm,
                                               const std::vector<Milestone>& steps,
                                               const std::vector<std::int32_t>& named,
-                                              const std::vector<std::int32_t>& likely);
+                                              const std::vector<std::int32_t>& cited);
 
 /// Whether they alone do most of such harm with two of three other seeds.
 bool faults_usually_suffice(Lab& lab, Harm harm, const std::vector<std::int32_t>& faults);

@@ -28,14 +28,13 @@ bool Experiments::retrace(const std::vector<Fact>& facts) {
                 steps.push_back(std::move(*step));
         }
     cause::Lab lab = extra_lab(cause::Lab::default_budget / 3);
-    std::vector<std::int32_t> named = named_faults(), likely;
+    std::vector<std::int32_t> named = named_faults(), cited;
     if (missing_) named.push_back(*missing_);
     for (const cause::FaultRole& one : needed_.faults)
-        if (contains(involved_, one.fault) || rooted_.contains(one.fault) ||
-            one.role == cause::FaultRole::Role::needed)
-            likely.push_back(one.fault);
+        if (contains(involved_, one.fault) || rooted_.contains(one.fault))
+            cited.push_back(one.fault);
     retraced_ =
-        cause::faults_behind_steps(lab, excerpt_ ? excerpt_->harm : harm_, steps, named, likely);
+        cause::faults_behind_steps(lab, excerpt_ ? excerpt_->harm : harm_, steps, named, cited);
     if (retraced_.empty()) return false;
     missing_.reset();
     calm_seed_.reset();
