@@ -277,7 +277,7 @@ TEST_F(Explain, FollowsATransactionToTheRequestThatHeldItUp) {
     expect_facts(sample("isolated-producer-needs-no-coordinator.yaml"), {"the isolation of shop"},
                  {"needed a coordinator"});
     expect_facts(sample("id-expires-after-an-aborted-read.yaml"), {"read_uncommitted"},
-                 {"had forgotten"});
+                 {"had expired the idle"});
 }
 
 TEST_F(Explain, LeavesOutWhatDidNotDecide) {

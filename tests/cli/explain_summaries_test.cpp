@@ -215,7 +215,7 @@ TEST_F(Explain, names_the_first_obstacle_on_the_way) {
     expect_facts(opening_of(sample("cut-then-power-loss-without-acks.yaml")),
                  {"fault 0", "fault 1"});
     expect_facts(opening_of(sample("shutdown-aborts-first.yaml")), {"asked to abort"},
-                 {"scenario tells"});
+                 {"scenario specifies"});
 }
 
 TEST_F(Explain, the_replicas_that_stay_down_are_those_of_the_record) {
@@ -440,6 +440,11 @@ TEST_F(Explain, the_findings_count_each_violation_once) {
 TEST_F(Explain, two_owners_of_two_partitions_are_no_handover) {
     expect_facts(sample("duplicates-in-two-partitions.yaml --check dup-effect"), {"app/59"},
                  {"the partition had moved"});
+}
+
+TEST_F(Explain, a_check_that_retention_left_unjudged_gets_a_fix) {
+    expect_facts(opening_of(sample("deleted-before-the-first-poll.yaml")),
+                 {"was not judged", "retention.ms=-1"});
 }
 
 }  // namespace

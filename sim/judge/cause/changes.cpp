@@ -1,6 +1,7 @@
 #include "sim/judge/cause/changes.h"
 
 #include "sim/judge/cause/change_table.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/scenario/check_table.h"
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
@@ -81,7 +82,8 @@ Symptoms symptoms_of(const Harm& harm, const Report& report) {
         case Harm::Kind::check: return symptoms_of_check(harm.name, report);
         case Harm::Kind::figure: return symptoms_of_figure(harm.name);
         case Harm::Kind::invariant: return {&R::loss};
-        case Harm::Kind::not_judged: return {&R::slow_write};
+        case Harm::Kind::not_judged:
+            return {harm.reason == because::deleted_before_read ? &R::skip : &R::slow_write};
         case Harm::Kind::not_reached: return {};
         case Harm::Kind::stopped: return {&R::failure, &R::slow_read, &R::skip, &R::unprocessed};
         case Harm::Kind::failed_sends: return {&R::failure};
