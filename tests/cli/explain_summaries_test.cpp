@@ -447,5 +447,10 @@ TEST_F(Explain, a_check_that_retention_left_unjudged_gets_a_fix) {
                  {"was not judged", "retention.ms=-1"});
 }
 
+TEST_F(Explain, a_record_is_not_deleted_while_its_duplicate_remains) {
+    expect_facts(opening_of(sample("deletion-spares-the-duplicate.yaml")),
+                 {"No fault was needed", "auto.offset.reset=latest started it"}, {"DeleteRecords"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

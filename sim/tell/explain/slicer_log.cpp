@@ -289,6 +289,11 @@ void Slicer::remove(trace::Partition partition, core::Offset from, core::Offset 
         if (gone == writing.replicas.end()) return;
         offset_ = gone->offset;
         writing.replicas.erase(gone);
+        const auto is_kept_duplicate = [&](const Replica& one) {
+            return one.node == event_->node && one.partition == partition && one.offset >= to;
+        };
+        if (aspects_ == aspect::skipped && std::ranges::any_of(writing.replicas, is_kept_duplicate))
+            return;
         // A consumer can read the record for as long as the leader has it.
         const std::string leader = words_.broker(leadership_[partition].last_leader);
         const bool is_served = step == Message::step_deleted &&
