@@ -58,6 +58,29 @@ TEST_F(EarnedPass, AFaultThatSettlingEndsIsMarked) {
     EXPECT_THAT(run(command + "until: {topic.deleted: {}}}]'").text, HasSubstr("cut short"));
 }
 
+TEST_F(EarnedPass, ACommitOnClosingIsAllowedHoweverTheProcessEnds) {
+    const std::string closes = R"(scenario: c
+title: C
+duration: 20s
+cluster: {brokers: 1, topics: {orders: {}}}
+clients:
+  shop: {producer: {}, send: {topic: orders, count: 5}}
+  billing:
+    consumer: {group.id: billing, auto.offset.reset: earliest}
+    subscribe: orders
+    process: {effect: charge, commit: auto, fails: [{record: shop/3}]}
+expect: {}
+faults:
+  - {at: 10s, do: {shutdown: billing}}
+)";
+    for (const char* then : {"", "  - {when: {offsets.committed: {}}, do: {crash: billing}}"}) {
+        write("c.yaml", closes + then);
+        const Output output = run("run c.yaml");
+        EXPECT_EQ(output.exit, 0) << output.text;
+        EXPECT_THAT(output.text, HasSubstr("auto-commits an unprocessed record"));
+    }
+}
+
 TEST_F(EarnedPass, AnOutboxRetriesASendThatTimesOut) {
     write("o.yaml", R"(scenario: o
 title: O

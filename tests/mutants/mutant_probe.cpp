@@ -302,6 +302,7 @@ int try_later_faults() {
     // Only a group has offsets that can be reset.
     cases.push_back({Mutant::consumer_skips_record, "consumer_skips_record", "second-member", ""});
     cases.push_back({Mutant::consumer_goes_back, "consumer_goes_back", "second-member", ""});
+    cases.push_back({Mutant::consumer_skips_record, "consumer_skips_record", "auto-commit", ""});
     int compared = 0;
     std::size_t excused = 0;
     for (const Row& row : cases) {

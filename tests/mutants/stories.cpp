@@ -156,6 +156,12 @@ constexpr std::array stories{
     subscribe: orders
     process: {takes: 1ms, effect: charge, commit: {when: after, every: record}})",
           "", "order-global"},
+    // A record fails for a moment, long before the consumer closes.
+    Story{"auto-commit", one_partition, idempotent, for_five_seconds, R"(
+    consumer: {group.id: billing, auto.offset.reset: earliest, auto.commit.interval.ms: 500}
+    assign: [orders/0]
+    process: {effect: charge, commit: auto, fails: [{record: shop/1, until: 1s}]})",
+          ""},
     Story{"second-member", two_partitions, idempotent, for_five_seconds, R"(
     consumer: {group.id: billing, group.protocol: consumer, auto.offset.reset: earliest}
     subscribe: orders

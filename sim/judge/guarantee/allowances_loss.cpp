@@ -223,13 +223,16 @@ Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
 Allowance Allowances::commits_unprocessed(const GroupTerms& group, const Case& one) const {
     if (!group.commits_done.empty()) return {group.commits_done, group.name};
     if (!group.commits_failing_on_close) return {};
-    // A consumer commits when it closes, so the end of its process comes after the commit.
-    const trace::EventId since =
-        one.record ? run_.history.state(one.record).sent : trace::EventId{0};
+    // The witness has the offset of a record, or else that of a commit.
+    const auto covers = [&](const ClosingCommit& commit) {
+        return commit.partition == name_of(one.partition) && commit.event < one.until &&
+               (one.record ? one.offset() < commit.offset : one.offset() <= commit.offset);
+    };
     for (const trace::Name node : nodes_of(group))
-        for (const ProcessEnd* end = run_.end_after(node, since); end != nullptr;
-             end = run_.end_after(node, end->event))
-            if (!end->crashed) return {because::closes_with_unprocessed, group.name};
+        if (const auto commits = run_.incidents.closing_commits.find(node);
+            commits != run_.incidents.closing_commits.end() &&
+            std::ranges::any_of(commits->second, covers))
+            return {because::closes_with_unprocessed, group.name};
     return {};
 }
 

@@ -252,6 +252,7 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
         circumstances.incidents.busy_at_end.insert(event.node);
     Incidents& all = circumstances.incidents;
     note_touched_response(event, all);
+    closing_commits_.on_event(event, all);
     visit_handled(event.payload,
                   [&](const auto& fact) -> decltype(note_incident(event, fact, all)) {
                       note_incident(event, fact, all);

@@ -3,6 +3,7 @@
 // `incidents` says what it hit, and decides which violations are allowed.
 
 #include "core/trace/events.h"
+#include "sim/judge/guarantee/closing_commits.h"
 #include "sim/judge/guarantee/incidents.h"
 
 #include <map>
@@ -91,6 +92,7 @@ private:
     std::map<std::int32_t, trace::Name> fault_actions_;
     std::map<trace::MessageId, trace::Name> touched_messages_;
     std::pair<trace::EventId, trace::Name> touched_delivery_;  ///< the last one
+    ClosingCommitFinder closing_commits_;
     core::Instant phase_since_;
     trace::Phase phase_ = trace::Phase::boot;
 };

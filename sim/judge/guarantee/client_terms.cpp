@@ -170,7 +170,7 @@ void weigh_commits(const scenario::Client& client, const scenario::ConsumerSpec&
         unless(done, process.on_error != scenario::OnError::stop, because::closes_with_unprocessed);
         unless(done, process.on_error != scenario::OnError::park_key,
                because::continues_past_parked);
-        terms.commits_failing_on_close |= !process.fails.empty();
+        terms.commits_failing_on_close |= process.on_error != scenario::OnError::skip;
     }
     unless(terms.stores_nothing, commit.when != When::stored, because::commits_stored_records);
     Obstacle& first = terms.commits_first;

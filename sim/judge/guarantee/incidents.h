@@ -97,6 +97,13 @@ struct ProcessEnd {
     bool crashed = false;
 };
 
+/// A commit that a consumer sent while it closed with a record that was still failing.
+struct ClosingCommit {
+    trace::Partition partition;
+    core::Offset offset;
+    trace::EventId event = trace::no_event;
+};
+
 struct Incidents {
     std::vector<LeaderWrite> writes;
     std::vector<LogLoss> losses;
@@ -123,6 +130,7 @@ struct Incidents {
     std::map<trace::Name, trace::EventId> first_starts;
     /// For each node: how its processes ended, in order.
     std::map<trace::Name, std::vector<ProcessEnd>> process_ends;
+    std::map<trace::Name, std::vector<ClosingCommit>> closing_commits;  ///< by consumer
     std::set<trace::Name> polled_late;  ///< exceeded max.poll.interval.ms, and continued
     /// By client: when a commit was first handled ahead of an earlier one.
     std::map<trace::Name, trace::EventId> commits_overtaken;
