@@ -452,5 +452,22 @@ TEST_F(Explain, a_record_is_not_deleted_while_its_duplicate_remains) {
                  {"No fault was needed", "auto.offset.reset=latest started it"}, {"DeleteRecords"});
 }
 
+TEST_F(Explain, a_producer_that_is_blocked_between_sends_has_a_stall) {
+    for (const std::string change :
+         {"", "--set clients.shop.send.key=one",
+          "--set 'clients.shop.database={orders: {write: outbox}}'",
+          "--set 'clients.shop.producer={transactional.id: t}' "
+          "--set 'clients.shop.send.transaction={records: 2}' --set 'faults=[{when: "
+          "{message.sent: {api: EndTxn, kind: response}}, do: {delay: {by: 21s}}}]'"}) {
+        const Output output = run_brokerscope(
+            "explain " BROKERSCOPE_SOURCE_DIR
+            "/tests/inputs/files/explain/send-blocks-without-a-key.yaml --check stall " +
+                change,
+            folder_.path());
+        expect_facts(output.text, {"no acknowledgment on orders/0 for 19.", "(from 4.00 s)"});
+        expect_facts(words_of(output.text), {"The cause is fault 0"});
+    }
+}
+
 }  // namespace
 }  // namespace brokerscope::test

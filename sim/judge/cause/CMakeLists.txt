@@ -1,6 +1,6 @@
 brokerscope_library(sim/judge/cause
-    SOURCES attempt.cpp change_table.cpp changes.cpp cluster_changes.cpp draft.cpp excerpt.cpp
-            cluster_obstacles.cpp fault_tests.cpp harm.cpp lab.cpp
+    SOURCES attempt.cpp blocked_sends.cpp change_table.cpp changes.cpp cluster_changes.cpp
+            draft.cpp excerpt.cpp cluster_obstacles.cpp fault_tests.cpp harm.cpp lab.cpp
             obstacles.cpp request_obstacles.cpp
             needed_faults.cpp preventions.cpp set_syntax.cpp settings_in_force.cpp situation.cpp
             situation_connections.cpp situation_faults.cpp situation_replication.cpp

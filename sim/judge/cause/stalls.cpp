@@ -1,5 +1,6 @@
 #include "sim/judge/cause/stalls.h"
 
+#include "sim/judge/cause/blocked_sends.h"
 #include "sim/judge/cause/settings_in_force.h"
 #include "sim/scenario/transactions.h"
 
@@ -31,6 +32,7 @@ public:
         now_ = event.time;
         event_ = event.id;
         std::visit([&](const auto& fact) { on(event.node, fact); }, event.payload);
+        blocked_sends_.on_event(event);
     }
 
     std::vector<Stall> stalls() const {
@@ -236,7 +238,6 @@ private:
     }
 
     void on(trace::Name node, const trace::NodeStarted&) {
-        starts_[node] = now_;
         Reader* reader = node_of(node).reader;
         if (reader == nullptr || reader->has_started) return;
         reader->has_started = true;
@@ -306,28 +307,15 @@ private:
         }
     }
 
-    void on(trace::Name node, const trace::RecordMade& fact) { made_[node] = {fact.record, now_}; }
     void on(trace::Name node, const trace::RecordSent& fact) {
         write(node, fact.partition, fact.count, false);
-        // The first send() blocks until the producer has metadata, and only then is it an event.
-        const Node& sender = node_of(node);
+        const scenario::Client* client = node_of(node).client;
         Log* log = log_of(fact.partition);
-        const bool is_first = senders_.insert(node).second;
-        if (log == nullptr || sender.client == nullptr || sender.client->is_real()) return;
-        const std::optional<scenario::ProducerSpec>& producer = sender.client->producer;
-        if (!producer || producer->send.empty() || !producer->database.empty()) return;
-        // A later one can block too, which shows if the creation of its record was an event.
-        if (const auto made = made_.extract(node);
-            made && made.mapped().first == fact.record &&
-            now_ - made.mapped().second > core::seconds(1) &&
-            log->writers[node].unacknowledged == fact.count &&
-            made.mapped().second >= std::max(starts_[node], last_results_[node]))
-            log->writers[node].clock.since = made.mapped().second;
-        if (!is_first) return;
-        const core::Instant due = std::max(
-            starts_[node],
-            core::Instant{} + std::ranges::min(producer->send, {}, &scenario::Send::start).start);
-        if (now_ - due > core::milliseconds(100)) log->writers[node].clock.since = due;
+        if (log == nullptr || client == nullptr || client->is_real() || !client->producer) return;
+        Writing& writing = log->writers[node];
+        if (const auto since =
+                blocked_sends_.waiting_since(node, *client->producer, fact.record, now_))
+            writing.clock.since = std::min(writing.clock.since, *since);
     }
     void on(trace::Name node, const trace::ProduceHandled& fact) {
         Log* log = log_of(fact.partition);
@@ -339,11 +327,9 @@ private:
         update(*log, false);
     }
     void on(trace::Name node, const trace::BatchAcknowledged& fact) {
-        last_results_[node] = now_;
         write(node, fact.partition, -fact.count, true);
     }
     void on(trace::Name node, const trace::BatchFailed& fact) {
-        last_results_[node] = now_;
         write(node, fact.partition, -fact.count, false);
     }
     /// No event marks the start of a blocked send(), but it lasted max.block.ms.
@@ -418,11 +404,7 @@ private:
     std::map<trace::Name, Node> nodes_;
     std::map<trace::Partition, Log> logs_;
     std::map<trace::Name, Clock> blocked_;
-    std::map<trace::Name, core::Instant> starts_;
-    std::set<trace::Name> senders_;  ///< that have sent a record
-    std::map<trace::Name, std::pair<trace::RecordNumber, core::Instant>>
-        made_;  ///< the last record
-    std::map<trace::Name, core::Instant> last_results_;
+    BlockedSends blocked_sends_;
     /// A worker can still fail on a record of such a partition, but does not retry it.
     std::set<std::pair<trace::Name, trace::Partition>> revoked_;
     core::Instant now_;
