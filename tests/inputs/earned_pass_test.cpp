@@ -81,6 +81,29 @@ faults:
     }
 }
 
+TEST_F(EarnedPass, ADeadLetterTopicGivesUpTheOrderOfItsRecords) {
+    write("d.yaml", R"(scenario: d
+title: D
+duration: 20s
+cluster: {brokers: 1, topics: {orders: {}, repairs: {}}}
+clients:
+  shop: {producer: {}, send: {topic: orders, count: 5, key: one}}
+  billing:
+    consumer: {group.id: billing, auto.offset.reset: earliest}
+    assign: [orders/0]
+    process: {effect: charge, commit: auto, fails: [{record: shop/3, until: 2s}],
+              on.error: {dead-letter: repairs}}
+faults: [{at: 2s, do: {crash: billing}, for: 1s}]
+expect: {}
+)");
+    for (const std::string change : {"", "--set 'faults=[]' --set expect.order-key=0"}) {
+        const Output output = run("run d.yaml " + change);
+        EXPECT_EQ(output.exit, 0) << output.text;
+        EXPECT_THAT(output.text, testing::ContainsRegex(
+                                     "order-key[^\n]*not guaranteed, because failed records"));
+    }
+}
+
 TEST_F(EarnedPass, AnOutboxRetriesASendThatTimesOut) {
     write("o.yaml", R"(scenario: o
 title: O

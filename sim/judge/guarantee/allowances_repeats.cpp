@@ -88,6 +88,18 @@ bool rereads_aborted_input(const RunRecord& run, const GroupTerms& group, const 
                });
 }
 
+/// A record that went to a dead-letter topic can succeed when it is delivered again.
+bool was_dead_lettered(const RunRecord& run, const GroupTerms& group, const Witness& witness) {
+    return std::ranges::any_of(group.members, [&](const scenario::Client* member) {
+        if (!member->consumer || member->consumer->process.dead_letter.empty()) return false;
+        const auto failure = run.incidents.first_failures.find(
+            {run.name_of(member->id), run.history.partitions()[witness.partition],
+             witness.offsets[1]});
+        return failure != run.incidents.first_failures.end() &&
+               failure->second < witness.earlier_event;
+    });
+}
+
 }  // namespace
 
 Allowance Allowances::written_twice(const Case& one) const {
@@ -333,6 +345,7 @@ Allowance Allowances::processed_late(Check check, const GroupTerms& group, const
     const Obstacle workers =
         check == Check::order_key ? group.keeps_key_order : group.keeps_total_order;
     if (!workers.empty()) return {workers, group.name};
+    if (was_dead_lettered(run_, group, witness)) return {because::dead_letters, group.name};
     // A former owner can still finish a record that was removed before the next owner came.
     if (witness.removed != Witness::Removed::no && group.members.size() > 1)
         return {because::revoked_work_finishes_late, group.name};

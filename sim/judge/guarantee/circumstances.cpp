@@ -98,7 +98,9 @@ void note_incident(const trace::Event& event, const trace::RecordEffect&, Incide
     note_effect_time(event, all);
 }
 
-void note_incident(const trace::Event& event, const trace::RecordProcessed&, Incidents& all) {
+void note_incident(const trace::Event& event, const trace::RecordProcessed& fact, Incidents& all) {
+    if (fact.failed)
+        all.first_failures.try_emplace({event.node, fact.partition, fact.offset}, event.id);
     note_effect_time(event, all);
 }
 

@@ -198,6 +198,7 @@ void weigh_processing(const scenario::Process& process, GroupTerms& terms) {
     unless(terms.retries_failures, process.on_error != OnError::skip,
            because::skips_failed_records);
     unless(terms.retries_failures, process.on_error != OnError::dead_letter, because::dead_letters);
+    unless(terms.orders_failures, process.on_error != OnError::dead_letter, because::dead_letters);
     terms.has_dead_letters |= process.on_error == OnError::dead_letter || !process.emit.empty();
 }
 

@@ -131,6 +131,9 @@ struct Incidents {
     /// For each node: how its processes ended, in order.
     std::map<trace::Name, std::vector<ProcessEnd>> process_ends;
     std::map<trace::Name, std::vector<ClosingCommit>> closing_commits;  ///< by consumer
+    /// By consumer, partition and offset: when it first failed to process that record.
+    std::map<std::tuple<trace::Name, trace::Partition, core::Offset>, trace::EventId>
+        first_failures;
     std::set<trace::Name> polled_late;  ///< exceeded max.poll.interval.ms, and continued
     /// By client: when a commit was first handled ahead of an earlier one.
     std::map<trace::Name, trace::EventId> commits_overtaken;

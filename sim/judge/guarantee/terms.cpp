@@ -170,6 +170,7 @@ void Terms::search_order_check(Check check, const GroupTerms& group, Search& sea
         if (!producer->keyed_topics.empty()) hashes.insert(producer->key_hash);
     }
     search.add(by_key ? group.keeps_key_order : group.keeps_total_order, group.name);
+    search.add(group.orders_failures, group.name);
     if (!by_key && producers.size() > 1) search.add(because::several_producers, "");
     if (topics.size() > 1)
         search.add(by_key ? because::keys_in_several_topics : because::several_topics, group.name);

@@ -54,6 +54,8 @@ struct GroupTerms {
     bool processes = false;
     bool has_inbox = false;
     std::optional<core::Duration> inbox_ttl;  ///< the shortest
+    /// It keeps no order for a record that it sends to a dead-letter topic.
+    Obstacle orders_failures;
     bool has_dead_letters = false;
     /// It auto-commits records that still fail if it is shut down.
     bool commits_failing_on_close = false;
