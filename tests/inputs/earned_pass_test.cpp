@@ -104,6 +104,13 @@ expect: {}
     }
 }
 
+TEST_F(EarnedPass, ACommitMayBeLowerThanOneThatTimedOut) {
+    const Output output =
+        run("run " BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/timed-out-commit-is-stored.yaml");
+    EXPECT_EQ(output.exit, 0) << output.text;
+    EXPECT_THAT(output.text, HasSubstr("a commit that failed but was stored"));
+}
+
 TEST_F(EarnedPass, AnOutboxRetriesASendThatTimesOut) {
     write("o.yaml", R"(scenario: o
 title: O

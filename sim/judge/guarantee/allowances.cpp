@@ -43,6 +43,23 @@ Allowance was_misinformed(const RunRecord& run, RecordSlot record, PartitionInde
     return {};
 }
 
+/// An application that commits before processing goes back if the commit fails. A commit that timed
+/// out can still be stored, and the next poll can return fewer records than it covered.
+Allowance rewound_after_commit(const RunRecord& run, const GroupTerms& group,
+                               const Witness& witness) {
+    if (witness.offsets.size() != 2) return {};
+    for (const PositionReset& reset : run.resets_of(group, witness.partition)) {
+        if (reset.policy != run.name_of("seek") || reset.event > witness.event ||
+            reset.from < witness.offsets[0] || reset.to >= witness.offsets[1])
+            continue;
+        const scenario::Client* member = run.scenario.client(run.names.text(reset.node));
+        if (member != nullptr && member->consumer &&
+            member->consumer->process.commit.when == scenario::Commit::When::before)
+            return {because::rewinds_after_failed_commit, member->id};
+    }
+    return {};
+}
+
 /// The last event that can have contributed to a violation.
 trace::EventId completed_at(const RunRecord& run, Check check, const Witness& witness) {
     trace::EventId completed = witness.completed;
@@ -214,7 +231,8 @@ Allowance Allowances::by_record(Check check, const std::string& scope, const Cas
         case Check::order_global: return processed_late(check, group, one);
         case Check::commit_regress:
             if (Allowance overwritten = reset_overwritten(group, one)) return overwritten;
-            return commit_regress(group, one);
+            if (Allowance back = commit_regress(group, one)) return back;
+            return rewound_after_commit(run_, group, one.witness);
         case Check::commit_ahead:
             if (!group.stores_nothing.empty()) return {group.stores_nothing, group.name};
             if (Allowance early = commits_unprocessed(group, one)) return early;

@@ -72,6 +72,8 @@ inline constexpr std::string_view emits_again =
 inline constexpr std::string_view emits_in_own_order =
     "a processor emits results in the order in which it processes their inputs";
 inline constexpr std::string_view dead_letters = "failed records go to a dead-letter topic";
+inline constexpr std::string_view rewinds_after_failed_commit =
+    "a consumer went back after a commit that failed but was stored";
 inline constexpr std::string_view consumer_seeks =
     "a consumer seeks, ignoring its group's committed offsets";
 inline constexpr std::string_view reset_not_earliest = "auto.offset.reset is not earliest";

@@ -80,6 +80,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::library_commits_polled, "客户端库提交的是已交出的消息"},
     {because::skips_failed_records, "处理失败就跳过"},
     {because::tombstones_expire, "墓碑消息过了 delete.retention.ms 就清除"},
+    {because::rewinds_after_failed_commit, "位移提交报告失败但已写入，消费者随后回退重读"},
     {because::dead_letters, "死信还等着有人处理"},
     {because::emits_in_own_order, "处理程序按它处理输入的顺序输出结果"},
     {because::response_replaced, "故障把成功的响应替换成了错误"},
