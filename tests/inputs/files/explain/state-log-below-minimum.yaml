@@ -27,6 +27,5 @@ clients:
     process: {takes: 100ms}
 faults:
   - {when: {marker.appended: {role: leader}, nth: 2}, do: {shutdown: "coordinator(transaction shop-tx)"}, for: 10325ms}
-  - {when: {message.sent: {api: EndTxn, kind: response}}, do: {delay: 31s}}
   - {at: 12683ms, do: {power-loss: [controller(), standby(1)]}, for: 13212ms}
 expect: {}
