@@ -10,7 +10,7 @@ cluster:
 clients:
   shop:
     producer: {transactional.id: shop-tx}
-    send: {topic: orders, count: 148, every: 50ms, partition: 0, size: 2KiB, transaction: {records: 50, abort: 1}}
+    send: {topic: orders, count: 100, every: 50ms, partition: 0, size: 2KiB, transaction: {records: 50, abort: 1}}
     on.failure: stop
   billing:
     consumer: {group.id: billing, auto.offset.reset: earliest, isolation.level: read_committed}
