@@ -469,5 +469,12 @@ TEST_F(Explain, a_producer_that_is_blocked_between_sends_has_a_stall) {
     }
 }
 
+TEST_F(Explain, a_slow_outbox_relay_does_not_hide_an_outage) {
+    expect_facts(
+        sample("send-blocks-without-a-key.yaml --check stall "
+               "--set 'clients.shop.database={orders: {write: outbox, relay.every: 2500ms}}'"),
+        {"The cause is fault 0"});
+}
+
 }  // namespace
 }  // namespace brokerscope::test

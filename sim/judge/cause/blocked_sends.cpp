@@ -70,11 +70,14 @@ std::optional<core::Instant> BlockedSends::waiting_since(core::trace::Name node,
     }
     // An application can also be late for its own reasons, such as a slow clock. An outbox relay
     // continues only with its next scan.
-    const core::Duration reaction = core::milliseconds(producer.database.empty() ? 1 : 1000);
+    core::Duration slack = core::seconds(1);
+    for (const scenario::DatabaseSpec& table : producer.database)
+        slack = std::max(slack, table.relay_every);
+    const core::Duration reaction = producer.database.empty() ? core::milliseconds(1) : slack;
     if (sender.unblocked > now || now - sender.unblocked > reaction) return std::nullopt;
     const core::Instant due =
         std::max({sender.started, sender.active, scheduled_time(producer.send, record.value, now)});
-    return sender.unblocked - due > core::seconds(1) ? std::optional(due) : std::nullopt;
+    return sender.unblocked - due > slack ? std::optional(due) : std::nullopt;
 }
 
 }  // namespace brokerscope::sim::cause
