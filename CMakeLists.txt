@@ -18,7 +18,7 @@ option(BROKERSCOPE_WERROR "Warnings are errors" OFF)
 option(BROKERSCOPE_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(BROKERSCOPE_GATHER "Compile several sources at once: far quicker from scratch, slower after an edit"
     ${within_another_project})
-option(BROKERSCOPE_PRECOMPILE "Precompile the headers that everybody reads (g++): quicker from scratch" OFF)
+option(BROKERSCOPE_PRECOMPILE "Precompile the headers that everybody reads: quicker from scratch" OFF)
 option(BROKERSCOPE_FUZZ "libFuzzer programs (clang only)" OFF)
 
 if(within_another_project)
@@ -28,10 +28,10 @@ if(within_another_project)
     set(CMAKE_COMPILE_WARNING_AS_ERROR OFF)
 endif()
 
-# ccache is used where it is installed. It needs this setting to cache code with precompiled headers.
 find_program(CCACHE ccache)
 if(CCACHE AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
-    set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+    set(CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/.cmake/ccache.sh)
+    set(CMAKE_C_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})
 endif()
 
 if(EMSCRIPTEN)
@@ -57,6 +57,8 @@ target_compile_options(brokerscope_flags INTERFACE
 if(NOT BROKERSCOPE_GATHER)
     # A name of one file may stand in another: together they are no one's scope.
     target_compile_options(brokerscope_flags INTERFACE -Wshadow)
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    target_compile_options(brokerscope_flags INTERFACE -Wshadow=local)
 endif()
 if(BROKERSCOPE_GATHER AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # Else a tenth of the time goes into collecting garbage. In KiB: a compiler stays below 2 GiB.
@@ -90,12 +92,13 @@ if(BROKERSCOPE_FUZZ)
     target_compile_options(brokerscope_flags INTERFACE -fsanitize=fuzzer-no-link)
 endif()
 
-# With BROKERSCOPE_PRECOMPILE, what nearly every source reads is read once: `product`, and for programs with
-# other flags `window`, `tests` and `window_tests`. It grants no include: `tests/tidy` and the presets without
-# it see to that.
+# With BROKERSCOPE_PRECOMPILE, the headers that most sources include are parsed once for each kind of
+# target: `product`, `sim`, `window`, `tests`, `sim_tests` and `window_tests`. That grants no include:
+# `tests/tidy` and the presets without it check them.
 set(precompiled_headers
     <algorithm> <array> <cstdint> <deque> <expected> <functional> <map> <memory> <optional> <set> <span>
     <string> <string_view> <utility> <variant> <vector> <fmt/format.h> <core/trace/event_sink.h>)
+set(precompiled_for_sim <nlohmann/json.hpp> <sim/scenario/scenario.h> <sim/judge/verdict/report.h>)
 set(precompiled_for_window
     <QApplication> <QBoxLayout> <QLabel> <QMainWindow> <QMenu> <QPainter> <QPushButton> <QString> <QToolButton>
     <sim/judge/verdict/report.h> <sim/session/recording.h>)
@@ -120,13 +123,20 @@ function(use_precompiled target kind)
 endfunction()
 
 # Writes sources into `folder` that include at most `size` of the given ones each, and lists them in `result`.
-# Which ones go together is found out anew when one changes (.cmake/gather.awk).
+# Which ones go together is found out anew when one changes (.cmake/gather.awk). They are included by
+# their path from the root. CMake's UNITY_BUILD writes absolute paths, which no other checkout finds in ccache.
 function(write_gathered result folder size)
     set(gathered "")
     if(ARGN)
         file(MAKE_DIRECTORY ${folder})
-        execute_process(COMMAND awk -v size=${size} -v out=${folder} -f ${PROJECT_SOURCE_DIR}/.cmake/gather.awk ${ARGN}
-            WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} OUTPUT_VARIABLE groups COMMAND_ERROR_IS_FATAL ANY)
+        set(members "")
+        foreach(source IN LISTS ARGN)
+            cmake_path(ABSOLUTE_PATH source NORMALIZE)
+            cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${PROJECT_SOURCE_DIR})
+            list(APPEND members ${source})
+        endforeach()
+        execute_process(COMMAND awk -v size=${size} -v out=${folder} -f .cmake/gather.awk ${members}
+            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE groups COMMAND_ERROR_IS_FATAL ANY)
         set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})
         math(EXPR last "${groups} - 1")
         foreach(group RANGE ${last})
@@ -155,14 +165,9 @@ function(gather_sources target)
     endforeach()
     foreach(kind plain mutated)
         write_gathered(groups ${CMAKE_CURRENT_BINARY_DIR}/gathered/${target}/${kind} 40 ${${kind}})
-        foreach(group IN LISTS groups)
-            list(FIND groups ${group} number)
-            file(STRINGS ${group} members)
-            list(TRANSFORM members REPLACE "#include \"(.*)\"" "\\1")
-            set_source_files_properties(${members} PROPERTIES UNITY_GROUP ${kind}_${number})
-        endforeach()
+        target_sources(${target} PRIVATE ${groups})
     endforeach()
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+    set_source_files_properties(${plain} ${mutated} PROPERTIES HEADER_FILE_ONLY ON)
 endfunction()
 
 # brokerscope_library(core/log SOURCES a.cpp b.cpp DEPENDS core/record core/env LIBRARIES fmt::fmt)
@@ -191,6 +196,8 @@ function(brokerscope_library folder)
         gather_sources(${target} ${ARG_SOURCES})
         if(ARG_QT)
             use_precompiled(${target} window)
+        elseif(folder MATCHES "^sim/" AND NOT folder MATCHES "^sim/(scenario|world)|config_files|bench")
+            use_precompiled(${target} sim)
         else()
             use_precompiled(${target} product)
         endif()
@@ -218,15 +225,14 @@ function(brokerscope_test folder)
     add_executable(${target} ${ARG_SOURCES})
     gather_sources(${target} ${ARG_SOURCES})
     target_link_libraries(${target} PRIVATE
-        ${needs} ${ARG_LIBRARIES} brokerscope_flags GTest::gtest_main GTest::gmock)
+        ${needs} ${ARG_LIBRARIES} brokerscope_flags test_paths GTest::gtest_main GTest::gmock)
     if(folder MATCHES "^gui/")
         use_precompiled(${target} window_tests)
+    elseif(needs MATCHES "sim_(run|session|judge_verdict|tell_report)")
+        use_precompiled(${target} sim_tests)
     else()
         use_precompiled(${target} tests)
     endif()
-    target_include_directories(${target} PRIVATE ${PROJECT_BINARY_DIR}/include/tests)
-    target_compile_definitions(${target} PRIVATE
-        BROKERSCOPE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" BROKERSCOPE_BINARY_DIR="${PROJECT_BINARY_DIR}")
     # What `./dev sanitize` builds and runs: the core, the sandbox, and what reads files of others.
     if(folder MATCHES "^(core/|sim/(judge/trace|sandbox|scenario|tell/export)$)" AND NOT ARG_LABEL STREQUAL bench)
         add_dependencies(sanitized_tests ${target})
@@ -235,6 +241,7 @@ function(brokerscope_test folder)
 endfunction()
 
 precompile(product)
+precompile(sim HEADERS ${precompiled_for_sim})
 if(BROKERSCOPE_WINDOW AND Qt6_FOUND)
     precompile(window LIBRARIES Qt6::Widgets HEADERS ${precompiled_for_window}
                OPTIONS -DQT_NO_KEYWORDS -DQT_NO_CAST_FROM_ASCII -DQT_NO_CAST_TO_ASCII)

@@ -2,7 +2,8 @@
 # downloads. Each target has the name that the native build links.
 
 enable_language(C)
-set(sources ${PROJECT_SOURCE_DIR}/build/tools/web-sources)
+# The real folder is in the user's cache, so its path is the same for every checkout.
+file(REAL_PATH ${PROJECT_SOURCE_DIR}/build/tools/web-sources sources)
 set(headers ${PROJECT_BINARY_DIR}/include/libraries)
 if(NOT EXISTS ${sources})
     message(FATAL_ERROR "${sources} is missing: run ./dev web")

@@ -4,11 +4,22 @@ add_compile_options($<$<CONFIG:Release>:-Og>)
 
 precompile(tests LIBRARIES GTest::gtest GTest::gmock
            HEADERS <filesystem> <fstream> <gtest/gtest.h> <gmock/gmock.h> <sim/world/node/world.h>)
+precompile(sim_tests LIBRARIES GTest::gtest GTest::gmock
+           HEADERS <filesystem> <fstream> <gtest/gtest.h> <gmock/gmock.h> ${precompiled_for_sim}
+                   <sim/run/run.h> <sim/session/recording.h>)
 if(TARGET gui_canvas)
     precompile(window_tests LIBRARIES GTest::gtest GTest::gmock Qt6::Widgets
                HEADERS <gtest/gtest.h> ${precompiled_for_window}
                OPTIONS -DQT_NO_KEYWORDS -DQT_NO_CAST_FROM_ASCII -DQT_NO_CAST_TO_ASCII)
 endif()
+
+configure_file(support/paths.cpp.in paths.cpp @ONLY)
+add_library(test_paths STATIC ${CMAKE_CURRENT_BINARY_DIR}/paths.cpp)
+target_include_directories(test_paths PUBLIC ${PROJECT_BINARY_DIR}/include/tests)
+
+# ./dev test runs the tests with the label `waits` in a second CTest, which keeps its logs in this folder.
+file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/waiting/CTestTestfile.cmake
+     CONTENT "subdirs(../tests)\n")
 
 add_subdirectory(tidy)
 add_subdirectory(core)

@@ -3,7 +3,9 @@
 Most of clang-tidy's time goes into library headers, so neighboring files are concatenated and
 checked together. Concatenating, unlike including, keeps the checks that look only at the main file.
 The findings for a file are cached under a hash of the file, the project headers that it includes,
-the flags, the configuration and the version of clang-tidy.
+the flags that can affect it, the configuration and the version of clang-tidy.
+
+Library headers are precompiled. Project headers are not, so every check sees them as source text.
 """
 
 from __future__ import annotations
@@ -17,6 +19,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections import Counter
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from functools import cache
@@ -27,7 +30,10 @@ from typing import NamedTuple
 from changes import Change, LintError
 
 CLANG_TIDY = "clang-tidy-22"
+CLANG = "clang++-22"
 BATCH_SIZE = 40
+# A precompiled header takes about as long as it saves in this many batches.
+BATCHES_PER_HEADER = 3
 GATHER = Path(__file__).resolve().parents[2] / ".cmake/gather.awk"
 DIAGNOSTIC = re.compile(r"^(.+?):(\d+):(\d+): (?:warning|error): (.*) \[([^\]]+)\]$", re.MULTILINE)
 # This check does not understand GoogleTest's ASSERT_TRUE.
@@ -76,6 +82,15 @@ def area_of(path: str) -> str:
     return "/".join(parts[:2]) if parts[0] == "tests" and len(parts) > 2 else parts[0]
 
 
+def common_libraries(batches: list[list[str]]) -> list[str]:
+    """The library headers that at least half of the batches include."""
+    counts: Counter[str] = Counter()
+    for batch in batches:
+        text = "\n".join(map(text_of, {name for path in batch for name in with_includes(path)}))
+        counts.update(set(re.findall(r"^#include (<[^>]+>)", text, re.MULTILINE)))
+    return sorted(name for name, count in counts.items() if 2 * count >= len(batches))
+
+
 def flags_from(build: Path) -> list[str]:
     """Every definition and system folder of the build, so that any file of the project compiles."""
     flags: set[str] = set()
@@ -93,7 +108,12 @@ class ClangTidy:
         self.deadline = deadline
         self.analyze = analyze
         version = subprocess.check_output([CLANG_TIDY, "--version"], text=True)
-        flags = " ".join(self.flags).replace(str(Path.cwd()), ".")
+        version = version.partition("Host CPU")[0]
+        self.precompiled: dict[str, list[str]] = {}  # the flags to use it, by area
+        # One of our own definitions is part of the key only for the files that name it.
+        self.definitions = [flag for flag in self.flags if flag.startswith("-DBROKERSCOPE_")]
+        shared = [flag for flag in self.flags if flag not in self.definitions]
+        flags = " ".join(shared).replace(str(Path.cwd()), ".")
         self.setup = f"{version}{flags}{analyze}{text_of('.clang-tidy')}{text_of(__file__)}"
 
     def run(self, changes: list[Change]) -> list[Finding]:
@@ -102,7 +122,12 @@ class ClangTidy:
         missing = [change.path for change in changes if not self.cache_file(change.path).exists()]
         log(f"{len(changes)} C++ files, {len(changes) - len(missing)} of them cached")
         batches = sorted(self.batches(missing), key=len, reverse=True)
-        with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        with (
+            tempfile.TemporaryDirectory() as folder,
+            ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool,
+        ):
+            areas = {area_of(path) for path in missing}
+            list(pool.map(lambda area: self.precompile(area, batches, Path(folder)), areas))
             errors = [error for found in pool.map(self.check, batches) for error in found]
         findings = [
             finding
@@ -112,10 +137,23 @@ class ClangTidy:
         ]
         return sorted({*errors, *findings})
 
+    def precompile(self, area: str, batches: list[list[str]], folder: Path) -> None:
+        own = [batch for batch in batches if area_of(batch[0]) == area]
+        if len(own) < BATCHES_PER_HEADER:
+            return
+        header = folder / f"{area.replace('/', '_')}.h"
+        header.write_text("".join(f"#include {name}\n" for name in common_libraries(own)))
+        command = [CLANG, *self.flags, "-fpch-instantiate-templates", "-xc++-header", str(header)]
+        if subprocess.run([*command, "-o", f"{header}.pch"], check=False).returncode != 0:
+            raise LintError(f"could not precompile the library headers of {area}")
+        self.precompiled[area] = ["-include-pch", f"{header}.pch"]
+
     def cache_file(self, path: str) -> Path:
         digest = hashlib.sha256(self.setup.encode())
         for name in [path, *with_includes(path)]:
             digest.update(f"{name}\0{text_of(name)}\0".encode(errors="surrogateescape"))
+            named = [one for one in self.definitions if one[2:].partition("=")[0] in text_of(name)]
+            digest.update(" ".join(named).encode())
         return self.cache_folder / f"{digest.hexdigest()}.json"
 
     def cached(self, path: str) -> list[Finding]:
@@ -185,6 +223,7 @@ class ClangTidy:
         command = [CLANG_TIDY, "--quiet", "--config-file=.clang-tidy", "--header-filter=.*"]
         command += [f"--checks={','.join(checks)}", str(source), "--", *self.flags]
         command += sorted({f"-iquote{Path(path).parent}" for path in batch})
+        command += self.precompiled.get(area_of(batch[0]), [])
         late = LintError(f"clang-tidy ran out of time before it had checked {batch[0]}")
         remaining = self.deadline - time.monotonic()
         if remaining <= 0:

@@ -41,7 +41,7 @@ def python(paths: list[str]) -> Iterator[Command]:
 
 
 def shell(paths: list[str]) -> Iterator[Command]:
-    yield ["shellcheck", *paths]
+    yield ["shellcheck", "--external-sources", *paths]
 
 
 def java(paths: list[str]) -> Iterator[Command]:

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # fetch.sh FOLDER
 #
-# Puts what the web build needs into FOLDER, and nowhere else: Emscripten from conda-forge, and the sources
-# of the libraries from Debian 12. They are the versions that the native build links, so both builds
-# compress a batch to the same bytes. Does nothing that is already done.
+# Installs what the web build needs into the user's cache folder, and links to it from FOLDER: Emscripten
+# from conda-forge, and the sources of the libraries from Debian 12. They are the versions that the native
+# build links, so both builds compress a batch to the same bytes.
 set -euo pipefail
-mkdir -p "$1"
-tools=$(realpath "$1")
+# shellcheck source=.ci/tool_cache.sh
+source "$(dirname "$0")/../../.ci/tool_cache.sh"
+tools=$1
 emscripten_version=4.0.9
 libraries=(fmtlib libzstd lz4 re2 snappy sqlite3 yaml-cpp zlib)
 
@@ -20,16 +21,14 @@ mamba or conda, and run ./dev web again.
 TEXT
         exit 1
     }
-    echo "installing: Emscripten $emscripten_version (2 GB) into $tools/emscripten" >&2
-    rm -rf "$tools/emscripten"
-    "$installer" create --yes --quiet --prefix "$tools/emscripten" --override-channels \
+    echo "installing: Emscripten $emscripten_version (2 GB) into $1" >&2
+    "$installer" create --yes --quiet --prefix "$1" --override-channels \
         --channel conda-forge "emscripten=$emscripten_version" >/dev/null
-    echo "$emscripten_version" >"$tools/emscripten.installed"
 }
 
 # apt gets its own lists here, so the system needs no deb-src entry and stays as it is.
 fetch_sources() {
-    local work=$tools/web-sources.part name mirror
+    local work=$1 name mirror
     # shellcheck disable=SC2016  # apt expands this variable
     mirror=${DEBIAN_MIRROR:-$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' \
         'Codename: bookworm' | sort -u | head -n 1)}
@@ -38,7 +37,6 @@ fetch_sources() {
         exit 1
     fi
     echo "downloading the sources of: ${libraries[*]}" >&2
-    rm -rf "$work" "$tools/web-sources"
     mkdir -p "$work/apt/lists/partial" "$work/apt/sources"
     echo "deb-src [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg]" \
         "$mirror bookworm main" >"$work/apt/sources.list"
@@ -58,8 +56,7 @@ fetch_sources() {
     done
     perl "$work/re2/re2/make_perl_groups.pl" >"$work/re2/re2/perl_groups.cc"
     rm -rf "$work/apt"
-    mv "$work" "$tools/web-sources"
 }
 
-[ "$(cat "$tools/emscripten.installed" 2>/dev/null)" = "$emscripten_version" ] || fetch_emscripten
-[ -d "$tools/web-sources" ] || fetch_sources
+cached_tool emscripten "$emscripten_version" "$tools/emscripten" fetch_emscripten
+cached_tool web-sources "${libraries[*]} $(declare -f fetch_sources)" "$tools/web-sources" fetch_sources

@@ -18,6 +18,7 @@ endforeach()
 # These touch every byte of every record. At -Os, a vector of bytes is filled one byte at a time.
 foreach(library core_base core_record)
     target_compile_options(${library} PRIVATE -O2)
+    set_target_properties(${library} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they are for -Os
 endforeach()
 
 # Debian's Boost predates the removal of std::unary_function from Emscripten's library.

@@ -1,5 +1,7 @@
 #include "sim/session/library.h"
 
+#include "sim/session/checkout.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -23,6 +25,8 @@ std::string named_folder() {
 bool looks_like_path(const std::string& name) {
     return name.find('/') != std::string::npos || name.ends_with(".yaml") || name.ends_with(".yml");
 }
+
+std::string checkout_library() { return std::string(checkout_folder()) + "/scenarios"; }
 
 std::string installed_folder() {
     const std::string program = program_folder();
@@ -53,7 +57,7 @@ std::string program_folder() {
 std::string library_folder() {
     if (std::string named = named_folder(); !named.empty()) return named;
     std::string installed = installed_folder();
-    return list_library(installed).empty() ? BROKERSCOPE_SCENARIO_FOLDER : installed;
+    return list_library(installed).empty() ? checkout_library() : installed;
 }
 
 std::string why_no_library() {
@@ -66,7 +70,7 @@ std::string why_no_library() {
     return fmt::format(
         "the scenario library is missing: there is no scenario in {} or {}. Reinstall Brokerscope, "
         "or set {} to the scenario directory.",
-        installed_folder(), BROKERSCOPE_SCENARIO_FOLDER, variable);
+        installed_folder(), checkout_library(), variable);
 }
 
 bool is_path(const std::string& name) {

@@ -1,6 +1,7 @@
 // The command line as a person meets it: exit codes, messages, bad input, output that cannot be
 // written.
 
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gtest/gtest.h>
@@ -45,7 +46,7 @@ TEST_F(CommandLine, says_what_is_wrong_with_a_call_and_exits_with_2) {
 }
 
 TEST_F(CommandLine, compares_a_run_with_its_variants_and_with_changes) {
-    const std::string batches = std::string(BROKERSCOPE_SOURCE_DIR) + "/tests/docs/batches.yaml";
+    const std::string batches = source_path("tests/docs/batches.yaml");
     const Output table = run("run " + batches + " --compare no-linger --compare cluster.cpu=none");
     EXPECT_EQ(table.exit, 0) << table.text;
     EXPECT_NE(table.text.find("story  no-linger"), std::string::npos) << table.text;
@@ -70,7 +71,7 @@ TEST_F(CommandLine, exports_a_run_as_a_database_with_its_figures) {
 
 TEST_F(CommandLine, gui_is_the_program_beside_it_with_the_same_words) {
     const std::string beside = folder_.path() + "/brokerscope";
-    std::filesystem::copy_file(BROKERSCOPE_BINARY_DIR "/bin/brokerscope", beside);
+    std::filesystem::copy_file(build_path("bin/brokerscope"), beside);
     const Output none = run_shell(beside + " gui dup-lost-response", folder_.path());
     EXPECT_EQ(none.exit, 2);
     EXPECT_NE(none.text.find(beside + "-gui is missing"), std::string::npos) << none.text;
@@ -92,7 +93,7 @@ TEST_F(CommandLine, without_a_library_it_names_the_folder_and_what_helps) {
         EXPECT_NE(output.text.find(words), std::string::npos) << arguments << ": " << output.text;
         EXPECT_EQ(output.lines.size(), 1u) << output.text;
     };
-    const std::string program = BROKERSCOPE_BINARY_DIR "/bin/brokerscope";
+    const std::string program = build_path("bin/brokerscope");
     std::filesystem::create_directory(folder_.path() + "/empty");
     for (const char* folder : {"/none", "empty"}) {
         const std::string named = std::string("BROKERSCOPE_SCENARIOS=") + folder + " " + program;
@@ -117,8 +118,7 @@ TEST_F(CommandLine, the_library_beside_the_program_goes_before_the_checkout) {
     const std::string scenarios = folder_.path() + "/share/brokerscope/scenarios/group";
     std::filesystem::create_directories(scenarios);
     std::filesystem::create_directory(folder_.path() + "/bin");
-    std::filesystem::copy_file(BROKERSCOPE_BINARY_DIR "/bin/brokerscope",
-                               folder_.path() + "/bin/brokerscope");
+    std::filesystem::copy_file(build_path("bin/brokerscope"), folder_.path() + "/bin/brokerscope");
     const Output before = run_shell("bin/brokerscope list", folder_.path());
     EXPECT_NE(before.text.find("dup-lost-response"), std::string::npos) << before.text;
     std::ofstream(scenarios + "/mine.yaml") << mine;
@@ -197,7 +197,7 @@ TEST_F(CommandLine, output_that_cannot_be_written_is_noticed) {
 
 TEST_F(CommandLine, a_file_is_written_whole_or_not_at_all) {
     write("lost.pcap", "before");
-    const std::string program = BROKERSCOPE_BINARY_DIR "/bin/brokerscope";
+    const std::string program = build_path("bin/brokerscope");
     for (const char* arguments : {" export dup-lost-response --to pcap --out lost.pcap",
                                   " run dup-lost-response -q --trace lost.pcap"}) {
         // The shell's limit of 4 KiB stands for a disk that fills up.
@@ -213,7 +213,7 @@ TEST_F(CommandLine, who_reads_no_further_has_got_what_he_wanted) {
          {"trace dup-lost-response", "run dup-lost-response", "export dup-lost-response --to jsonl",
           "export dup-lost-response --to pcap", "list", "schema"}) {
         const Output output =
-            run_shell(std::string("{ ") + BROKERSCOPE_BINARY_DIR + "/bin/brokerscope " + arguments +
+            run_shell(std::string("{ ") + build_path("bin/brokerscope") + " " + arguments +
                           " 2>errors; echo $? >>errors; } | head -c 1 >/dev/null; "
                           "cat errors",
                       folder_.path());
@@ -279,9 +279,10 @@ TEST_F(CommandLine, interruption_prints_what_was_done) {
     write("long.yaml",
           "scenario: long\ntitle: t\ncluster: {topics: {orders: {replication.factor: 3}}}\n"
           "clients: {shop: {send: {topic: orders, count: 100000000, size: 100B}}}\nexpect: {}\n");
-    const Output output = run_shell(std::string("timeout -s INT 2 ") + BROKERSCOPE_BINARY_DIR +
-                                        "/bin/brokerscope run long.yaml; echo exit $?",
-                                    folder_.path());
+    const Output output =
+        run_shell(std::string("timeout -s INT 2 ") + build_path("bin/brokerscope") +
+                      " run long.yaml; echo exit $?",
+                  folder_.path());
     EXPECT_NE(output.text.find("sent"), std::string::npos) << output.text;
     EXPECT_NE(output.text.find("verdict: incomplete"), std::string::npos) << output.text;
 }

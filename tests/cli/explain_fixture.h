@@ -1,6 +1,7 @@
 #pragma once
 // Runs `explain`, and compares the words of its output.
 
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
@@ -50,7 +51,7 @@ protected:
         return words_of(output.text);
     }
     std::string sample(const std::string& arguments) {
-        return explain(BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/explain/" + arguments);
+        return explain(source_path("tests/inputs/files/explain/") + arguments);
     }
     std::string written(const std::string& body, const std::string& options = "") {
         std::ofstream(folder_.path() + "/case.yaml")

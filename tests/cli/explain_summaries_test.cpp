@@ -1,6 +1,7 @@
 // Which of several faults, waits and results the summary of an explanation names.
 
 #include "tests/cli/explain_fixture.h"
+#include "tests/support/paths.h"
 
 namespace brokerscope::test {
 namespace {
@@ -60,10 +61,10 @@ TEST_F(Explain, a_wait_that_never_happened_or_came_too_late_is_not_told) {
 }
 
 TEST_F(Explain, a_record_that_never_left_its_producer_can_be_followed_in_the_trace) {
-    const Output output =
-        run_brokerscope("trace --follow shop/1 " BROKERSCOPE_SOURCE_DIR
-                        "/tests/inputs/files/explain/record-never-leaves-the-buffer.yaml",
-                        folder_.path());
+    const Output output = run_brokerscope(
+        "trace --follow shop/1 " +
+            source_path("tests/inputs/files/explain/record-never-leaves-the-buffer.yaml"),
+        folder_.path());
     EXPECT_EQ(output.exit, 0);
     expect_facts(output.text, {"record.sent"}, {"batch.sent"});
 }
@@ -332,10 +333,10 @@ TEST_F(Explain, leaves_out_what_did_not_decide_the_case) {
 }
 
 TEST_F(Explain, finds_the_deciding_one_of_similar_events) {
-    const Output twice =
-        run_brokerscope("explain " BROKERSCOPE_SOURCE_DIR
-                        "/tests/inputs/files/explain/controller-activated-twice.yaml --json",
-                        folder_.path());
+    const Output twice = run_brokerscope(
+        "explain " + source_path("tests/inputs/files/explain/controller-activated-twice.yaml") +
+            " --json",
+        folder_.path());
     expect_facts(twice.text, {"activation of a controller at 12.9 s"});
     expect_facts(opening_of(sample("former-leader-commits-its-write.yaml")), {"shop/1 (offset 0)"},
                  {"web/1"});
@@ -460,9 +461,8 @@ TEST_F(Explain, a_producer_that_is_blocked_between_sends_has_a_stall) {
           "--set 'clients.shop.send.transaction={records: 2}' --set 'faults=[{when: "
           "{message.sent: {api: EndTxn, kind: response}}, do: {delay: {by: 21s}}}]'"}) {
         const Output output = run_brokerscope(
-            "explain " BROKERSCOPE_SOURCE_DIR
-            "/tests/inputs/files/explain/send-blocks-without-a-key.yaml --check stall " +
-                change,
+            "explain " + source_path("tests/inputs/files/explain/send-blocks-without-a-key.yaml") +
+                " --check stall " + change,
             folder_.path());
         expect_facts(output.text, {"no acknowledgment on orders/0 for 19.", "(from 4.00 s)"});
         expect_facts(words_of(output.text), {"The cause is fault 0"});

@@ -1,6 +1,7 @@
 // What `explain` says: one explanation in full, and the key facts of many others.
 
 #include "tests/cli/explain_fixture.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -16,8 +17,7 @@ namespace {
 TEST_F(Explain, a_lost_response_in_full) {
     const std::string text =
         std::regex_replace(explain("dup-lost-response"), std::regex(R"(\. )"), ".\n");
-    const std::string path =
-        std::string(BROKERSCOPE_SOURCE_DIR) + "/tests/cli/explain-dup-lost-response.txt";
+    const std::string path = source_path("tests/cli/explain-dup-lost-response.txt");
     if (std::getenv("BROKERSCOPE_REWRITE") != nullptr) std::ofstream(path) << text;
     std::ifstream in(path);
     const std::string golden{std::istreambuf_iterator<char>(in), {}};
@@ -111,7 +111,7 @@ TEST_F(Explain, a_crashed_controller_is_part_of_the_story) {
 }
 
 TEST_F(Explain, the_most_common_failure_comes_first) {
-    expect_facts(explain(BROKERSCOPE_SOURCE_DIR "/tests/cli/reports/isr-flapping.yaml"),
+    expect_facts(explain(source_path("tests/cli/reports/isr-flapping.yaml")),
                  {"after retries for NOT_ENOUGH_REPLICAS (explained above)"});
 }
 

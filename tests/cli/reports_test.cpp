@@ -1,6 +1,7 @@
 // Failures that people have reported in public, as scenarios (each names its source): the verdict
 // is right, and `explain` names what a good colleague would name.
 
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
@@ -24,7 +25,7 @@ void PrintTo(const Reported& report, std::ostream* out) { *out << report.scenari
 class ReportedFailure : public testing::TestWithParam<Reported> {};
 
 TEST_P(ReportedFailure, is_judged_and_explained) {
-    const std::string folder = std::string(BROKERSCOPE_SOURCE_DIR) + "/tests/cli/reports";
+    const std::string folder = source_path("tests/cli/reports");
     const std::string file = GetParam().scenario + ".yaml";
     const Output run = run_brokerscope("run " + file, folder);
     EXPECT_EQ(run.exit, 0) << run.text;
@@ -72,7 +73,7 @@ INSTANTIATE_TEST_SUITE_P(
     });
 
 TEST(ReportOfAHealthyRun, speaks_of_one_order_over_all_only_where_somebody_asks) {
-    const std::string folder = std::string(BROKERSCOPE_SOURCE_DIR) + "/tests/cli/reports";
+    const std::string folder = source_path("tests/cli/reports");
     const auto report = [&](const std::string& more) {
         return run_brokerscope("run min-nothing-wrong.yaml " + more, folder).text;
     };

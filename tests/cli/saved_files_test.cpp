@@ -1,5 +1,6 @@
 // Files as people save and name them, and mistakes as they make them: what the command answers.
 
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gtest/gtest.h>
@@ -15,7 +16,7 @@ namespace fs = std::filesystem;
 /// A folder with the files of tests/cli/saved.
 class SavedFiles : public ::testing::Test {
 protected:
-    SavedFiles() { fs::copy(BROKERSCOPE_SOURCE_DIR "/tests/cli/saved", folder_.path()); }
+    SavedFiles() { fs::copy(source_path("tests/cli/saved"), folder_.path()); }
 
     Output run(const std::string& arguments) { return run_brokerscope(arguments, folder_.path()); }
     /// It prints this one line and exits with `exit`.

@@ -1,6 +1,7 @@
 // Many seeds from the command line: verdicts of a sweep, going on where it stopped, shares of
 // several machines, random scenarios, and the smallest scenario that still finds the same.
 
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gtest/gtest.h>
@@ -86,7 +87,7 @@ TEST_F(Sweep, goes_on_where_it_stopped) {
 }
 
 TEST_F(Sweep, two_machines_share_the_seeds_and_are_added_up) {
-    const std::string program = std::string(BROKERSCOPE_BINARY_DIR) + "/bin/brokerscope ";
+    const std::string program = build_path("bin/brokerscope") + " ";
     const std::string words = "sweep by-chance.yaml --seeds 1..25 --out part";
     for (const char* rank : {"0", "1"}) {
         std::string line = "OMPI_COMM_WORLD_SIZE=2 OMPI_COMM_WORLD_RANK=";
@@ -110,7 +111,7 @@ TEST_F(Sweep, two_machines_share_the_seeds_and_are_added_up) {
 }
 
 TEST_F(Sweep, a_part_that_finds_something_does_not_end_the_others) {
-    const std::string program = std::string(BROKERSCOPE_BINARY_DIR) + "/bin/brokerscope ";
+    const std::string program = build_path("bin/brokerscope") + " ";
     const std::string words = "sweep dup-lost-response --seeds 1..5 --set expect.dup-log=0";
     for (const char* rank : {"0", "1"}) {
         const std::string launched =
@@ -138,7 +139,7 @@ TEST_F(Sweep, a_folder_is_all_its_scenarios) {
 TEST_F(Sweep, interruption_keeps_what_is_done) {
     for (const std::string signal : {"INT", "TERM"}) {
         std::string line = "timeout -s ";
-        line.append(signal).append(" 2 " BROKERSCOPE_BINARY_DIR "/bin/brokerscope sweep ");
+        line.append(signal).append(" 2 " + build_path("bin/brokerscope") + " sweep ");
         line.append("by-chance.yaml --seeds 1..100000000 --out kept-").append(signal);
         const Output output = run_shell(line + "; echo exit $?", folder_.path());
         EXPECT_TRUE(has(output, "exit 124") || has(output, "exit 130")) << output.text;

@@ -14,7 +14,7 @@ foreach(kind manifest IN ZIP_LISTS kinds manifests)
         COMMAND ${PROJECT_SOURCE_DIR}/.ci/install ${kind} ${CMAKE_CURRENT_SOURCE_DIR}/${manifest}
                 ${clients}/${kind})
     set_tests_properties(compat.clients.install.${kind} PROPERTIES
-                         LABELS compat TIMEOUT 600 FIXTURES_SETUP clients)
+                         LABELS "compat;waits" TIMEOUT 600 FIXTURES_SETUP clients)
 endforeach()
 
 foreach(peer kcat librdkafka python-kafka confluent-kafka aiokafka java java-kip848 kafkajs platformatic
@@ -24,7 +24,7 @@ foreach(peer kcat librdkafka python-kafka confluent-kafka aiokafka java java-kip
     add_test(NAME compat.clients.${peer} COMMAND ${suite})
     add_test(NAME compat.clients.${peer}.again COMMAND ${suite} --rounds 10)
     set_tests_properties(compat.clients.${peer} PROPERTIES
-                         LABELS compat TIMEOUT 300 SKIP_RETURN_CODE 77 FIXTURES_REQUIRED clients)
+                         LABELS "compat;waits" TIMEOUT 300 SKIP_RETURN_CODE 77 FIXTURES_REQUIRED clients)
     set_tests_properties(compat.clients.${peer}.again PROPERTIES
                          LABELS sweep TIMEOUT 1800 SKIP_RETURN_CODE 77 FIXTURES_REQUIRED clients)
 endforeach()
@@ -33,12 +33,12 @@ endforeach()
 add_test(NAME compat.clients.page
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/page.py $<TARGET_FILE:brokerscope>
             ${PROJECT_SOURCE_DIR}/docs/real-clients.md)
-set_tests_properties(compat.clients.page PROPERTIES LABELS compat TIMEOUT 300 SKIP_RETURN_CODE 77)
+set_tests_properties(compat.clients.page PROPERTIES LABELS "compat;waits" TIMEOUT 300 SKIP_RETURN_CODE 77)
 add_test(NAME compat.clients.control_page
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/page.py $<TARGET_FILE:brokerscope>
             ${PROJECT_SOURCE_DIR}/docs/control-socket.md)
 set_tests_properties(compat.clients.control_page PROPERTIES
-                     LABELS compat TIMEOUT 300 SKIP_RETURN_CODE 77)
+                     LABELS "compat;waits" TIMEOUT 300 SKIP_RETURN_CODE 77)
 
 # `ctest -L sweep`: ten minutes of programs that come and go. `ctest -L bench`: against librdkafka's mock.
 add_test(NAME compat.clients.soak

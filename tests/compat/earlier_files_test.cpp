@@ -6,6 +6,7 @@
 #include "sim/session/recording.h"
 #include "sim/session/replay.h"
 #include "sim/session/stored_run.h"
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <fmt/format.h>
@@ -24,7 +25,7 @@ using OrderedJson = nlohmann::ordered_json;
 using testing::HasSubstr;
 using testing::StartsWith;
 
-const std::string folder = std::string(BROKERSCOPE_SOURCE_DIR) + "/tests/compat/f6cb8ed/";
+const std::string folder = source_path("tests/compat/f6cb8ed/");
 
 OrderedJson json_file(const std::string& name) {
     std::ifstream in(folder + name);
@@ -57,8 +58,8 @@ std::vector<std::string> losses(const OrderedJson& was, const OrderedJson& is) {
 
 /// By `serve --record`: librdkafka, without idempotence, has lost an answer.
 TEST(EarlierRecording, is_explained_with_its_cause_and_without_logs_that_its_programs_never_wrote) {
-    const test::Output told = test::run_brokerscope("explain 9b0d3f2/real-programs.trace",
-                                                    BROKERSCOPE_SOURCE_DIR "/tests/compat");
+    const test::Output told =
+        test::run_brokerscope("explain 9b0d3f2/real-programs.trace", source_path("tests/compat"));
     EXPECT_THAT(told.text, HasSubstr("at offsets 3 and 4 of t/0"));
     EXPECT_THAT(told.text, HasSubstr("no producer ID or sequence number"));
     EXPECT_THAT(told.text, HasSubstr("[Broker id=3]"));

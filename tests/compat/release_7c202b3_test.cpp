@@ -1,5 +1,6 @@
 // The files that release 7c202b3 wrote still open, and mean what they meant.
 
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
@@ -14,7 +15,7 @@ namespace {
 using nlohmann::json;
 using testing::HasSubstr;
 
-constexpr const char* samples = BROKERSCOPE_SOURCE_DIR "/tests/compat/7c202b3/";
+const std::string samples = source_path("tests/compat/7c202b3/");
 
 Output run_on_samples(const std::string& arguments) { return run_brokerscope(arguments, samples); }
 

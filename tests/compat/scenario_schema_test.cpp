@@ -2,6 +2,7 @@
 // help, patterns and bounds) against today's.
 
 #include "sim/scenario/schema.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 #include <nlohmann/json.hpp>
@@ -104,7 +105,7 @@ std::string loss(const Json& was, const Json& is) {
 }
 
 TEST(EarlierScenarios, whatever_was_accepted_still_is) {
-    std::ifstream in(std::string(BROKERSCOPE_SOURCE_DIR) + "/tests/compat/f6cb8ed/schema.json");
+    std::ifstream in(source_path("tests/compat/f6cb8ed/schema.json"));
     const Json was = Json::parse(in);
     const Json is = Json::parse(scenario::json_schema());
     EXPECT_EQ(loss(was, is), "");

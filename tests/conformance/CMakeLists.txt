@@ -32,7 +32,8 @@ add_test(NAME conformance.scenario.clear-elr
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/clear_elr.py
             $<TARGET_FILE:brokerscope> ${jars})
 set_tests_properties(conformance.requests conformance.requests.later
-                     conformance.scenario.clear-elr PROPERTIES LABELS compat TIMEOUT 300 FIXTURES_REQUIRED clients)
+                     conformance.scenario.clear-elr PROPERTIES
+                     LABELS "compat;waits" TIMEOUT 300 FIXTURES_REQUIRED clients)
 add_test(NAME conformance.differences
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/differences_test.py)
 set_tests_properties(conformance.differences PROPERTIES LABELS compat TIMEOUT 60)

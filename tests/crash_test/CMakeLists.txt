@@ -9,12 +9,17 @@ foreach(part results problems processes exercises)
         COMMAND ${DEBIAN_PYTHON} -B -m pytest -q -p no:cacheprovider
                 ${CMAKE_CURRENT_SOURCE_DIR}/${part}_test.py)
     set_tests_properties(crash_test.${part} PROPERTIES
-        LABELS compat TIMEOUT 600 FIXTURES_REQUIRED clients
+        LABELS "compat;waits" TIMEOUT 600 FIXTURES_REQUIRED clients
         ENVIRONMENT BROKERSCOPE_EXECUTABLE=$<TARGET_FILE:brokerscope>)
 endforeach()
 # The time limit is checked only by the long tests, which have the machine to themselves.
-add_test(NAME crash_test.services COMMAND ${services} python --budget 15s --limit 600)
-set_tests_properties(crash_test.services PROPERTIES LABELS compat TIMEOUT 900 FIXTURES_REQUIRED clients)
+foreach(mode correct transactional commits-first not-idempotent ignores-send-errors thread-pool no-flush
+        offsets-outside)
+    add_test(NAME crash_test.services.${mode}
+             COMMAND ${services} python --modes ${mode} --budget 15s --limit 600)
+    set_tests_properties(crash_test.services.${mode} PROPERTIES
+                         LABELS "compat;waits" TIMEOUT 900 FIXTURES_REQUIRED clients)
+endforeach()
 
 foreach(language python node java spring go)
     add_test(NAME crash_test.services.${language} COMMAND ${services} ${language})

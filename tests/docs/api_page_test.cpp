@@ -2,6 +2,7 @@
 // the page.
 
 #include "core/protocol/api.h"
+#include "tests/support/paths.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -35,7 +36,7 @@ std::string table_rows() {
 }
 
 TEST(Docs, the_api_page_lists_the_api_table) {
-    const char* const path = BROKERSCOPE_SOURCE_DIR "/docs/apis.md";
+    const std::string path = source_path("docs/apis.md");
     std::ostringstream content;
     content << std::ifstream(path).rdbuf();
     std::string page = content.str();

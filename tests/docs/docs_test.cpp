@@ -2,6 +2,7 @@
 // README.md and docs/ is run, and the lines below it must come out, in this order; `…` stands for
 // anything.
 
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gtest/gtest.h>
@@ -64,7 +65,7 @@ bool matches(const std::string& pattern, const std::string& text) {
 }
 
 std::vector<fs::path> pages() {
-    const fs::path root = BROKERSCOPE_SOURCE_DIR;
+    const fs::path root = source_path();
     std::vector<fs::path> found{root / "README.md"};
     for (const auto& entry : fs::directory_iterator(root / "docs"))
         if (entry.path().extension() == ".md") found.push_back(entry.path());
@@ -76,7 +77,7 @@ TEST(Docs, every_example_prints_what_the_page_shows) {
     std::size_t examples = 0;
     // Examples of one page may use files that an earlier one made.
     const TemporaryFolder folder;
-    fs::create_symlink(fs::path(BROKERSCOPE_SOURCE_DIR) / "tests", folder.path() + "/tests");
+    fs::create_symlink(fs::path(source_path()) / "tests", folder.path() + "/tests");
     for (const fs::path& page : pages()) {
         for (const Example& example : examples_of(page)) {
             ++examples;

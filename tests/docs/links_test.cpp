@@ -1,5 +1,7 @@
 // A reader can find things: links lead somewhere, and Kafka's own terms lead to the right page.
 
+#include "tests/support/paths.h"
+
 #include <gmock/gmock.h>
 
 #include <cctype>
@@ -13,7 +15,7 @@
 namespace brokerscope::test {
 namespace {
 
-std::filesystem::path project_root() { return BROKERSCOPE_SOURCE_DIR; }
+std::filesystem::path project_root() { return source_path(); }
 
 /// The lines of a Markdown page that are outside code blocks.
 std::vector<std::string> prose_of(const std::filesystem::path& page) {

@@ -3,10 +3,12 @@
 # inputs to start from.
 set(BROKERSCOPE_FUZZ_SECONDS 60 CACHE STRING "How long a fuzzer runs as a test")
 
+add_custom_target(fuzzers)
 function(brokerscope_fuzzer name)
     cmake_parse_arguments(ARG "" "SEEDS" "DEPENDS" ${ARGN})
     string(REPLACE "/" "_" needs "${ARG_DEPENDS}")
     add_executable(${name} ${name}.cpp)
+    add_dependencies(fuzzers ${name})
     target_link_libraries(${name} PRIVATE ${needs} brokerscope_flags)
     target_include_directories(${name} PRIVATE ${PROJECT_BINARY_DIR}/include/tests)
     target_link_options(${name} PRIVATE -fsanitize=fuzzer)

@@ -2,6 +2,7 @@
 // A fixture that runs shell scripts in a temporary directory, with `brokerscope` on the PATH.
 
 #include "tests/inputs/input_files.h"
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
@@ -24,7 +25,7 @@ expect: {acked: 1}
     CommandFolder() { write("a.yaml", small_scenario); }
 
     Output shell(const std::string& script) const {
-        return run_shell("PATH=" BROKERSCOPE_BINARY_DIR "/bin:$PATH; " + script, folder_.path());
+        return run_shell("PATH=" + build_path("bin") + ":$PATH; " + script, folder_.path());
     }
     Output run(const std::string& arguments) const { return shell("brokerscope " + arguments); }
     void write(const std::string& name, const std::string& content) const {

@@ -1,6 +1,7 @@
 // A command passes only for what it has measured or run.
 
 #include "tests/inputs/command_folder.h"
+#include "tests/support/paths.h"
 
 namespace brokerscope::test {
 namespace {
@@ -106,7 +107,7 @@ expect: {}
 
 TEST_F(EarnedPass, ACommitMayBeLowerThanOneThatTimedOut) {
     const Output output =
-        run("run " BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/timed-out-commit-is-stored.yaml");
+        run("run " + source_path("tests/inputs/files/timed-out-commit-is-stored.yaml"));
     EXPECT_EQ(output.exit, 0) << output.text;
     EXPECT_THAT(output.text, HasSubstr("a commit that failed but was stored"));
 }
@@ -127,7 +128,7 @@ expect: {ghost-effect: 0, acked: 3}
 }
 
 TEST_F(EarnedPass, EachWitnessHasItsOwnReasonAndPartition) {
-    const std::string samples = "run " BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/explain/";
+    const std::string samples = "run " + source_path("tests/inputs/files/explain/");
     EXPECT_THAT(run(samples + "losses-for-two-reasons.yaml").text,
                 testing::ContainsRegex("shop/[0-9]+ +#[0-9]+ +.[0-9]+ of this kind: acks=0"));
     EXPECT_THAT(run(samples + "inputs-in-two-partitions.yaml").text,
@@ -138,7 +139,7 @@ TEST_F(EarnedPass, ARunEndsWhenItsWorkIsDone) {
     for (const std::string name : {"librdkafka-commits-no-reset", "power-loss-during-a-shutdown",
                                    "restarted-before-its-shutdown-ends"}) {
         const Output output =
-            run("run " BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/explain/" + name + ".yaml");
+            run("run " + source_path("tests/inputs/files/explain/") + name + ".yaml");
         EXPECT_EQ(output.exit, 0);
         EXPECT_THAT(output.text, testing::Not(HasSubstr("still activity")));
     }

@@ -1,6 +1,7 @@
 // `export` with large runs and full disks.
 
 #include "tests/inputs/input_files.h"
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
@@ -22,9 +23,8 @@ class ExportMemory : public testing::Test {
 protected:
     /// Runs the command, which must succeed, and returns its peak resident memory in MB.
     std::int64_t peak_megabytes(const std::string& arguments) const {
-        const std::string command = "cd '" + folder_.path() +
-                                    "' && exec '" BROKERSCOPE_BINARY_DIR "/bin/brokerscope' -q " +
-                                    arguments;
+        const std::string command = "cd '" + folder_.path() + "' && exec '" +
+                                    build_path("bin/brokerscope") + "' -q " + arguments;
         const pid_t child = fork();
         if (child == 0) {
             execl("/bin/sh", "sh", "-c", command.c_str(), nullptr);
@@ -75,7 +75,7 @@ TEST(SqliteExport, a_write_error_is_reported_and_leaves_no_partial_file) {
         const TemporaryFolder folder;
         std::ofstream(folder.path() + "/run.db") << "old";
         const Output output = run_shell(
-            "(ulimit -f 32; TMPDIR=. '" BROKERSCOPE_BINARY_DIR "/bin/brokerscope' export '" +
+            "(ulimit -f 32; TMPDIR=. '" + build_path("bin/brokerscope") + "' export '" +
                 input_file("many-records.yaml") + "' --set clients.shop.send.count=" + records +
                 " --to sqlite --out run.db)",
             folder.path());

@@ -1,12 +1,14 @@
 #pragma once
 // The sample files of these tests.
 
+#include "tests/support/paths.h"
+
 #include <string>
 
 namespace brokerscope::test {
 
 inline std::string input_file(const std::string& name) {
-    return BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/" + name;
+    return source_path("tests/inputs/files/") + name;
 }
 
 }  // namespace brokerscope::test

@@ -1,6 +1,7 @@
 // The `lesson` commands against damaged answer files, awkward text and clashing file names.
 
 #include "tests/inputs/input_files.h"
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
@@ -81,7 +82,7 @@ TEST_F(LessonFiles, marks_names_every_bad_file_and_prints_no_table) {
 
 TEST_F(LessonFiles, marks_reads_a_file_from_the_first_release) {
     const Output marks =
-        run("lesson marks --csv " BROKERSCOPE_SOURCE_DIR "/tests/compat/f6cb8ed/progress.json");
+        run("lesson marks --csv " + source_path("tests/compat/f6cb8ed/progress.json"));
     EXPECT_EQ(marks.exit, 0) << marks.text;
     EXPECT_THAT(marks.text, HasSubstr("progress,5,"));
 }

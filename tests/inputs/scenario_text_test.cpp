@@ -1,6 +1,7 @@
 // Awkward scenario files, given to the command.
 
 #include "tests/inputs/input_files.h"
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
@@ -69,8 +70,8 @@ TEST_F(ScenarioText, pasted_properties_run_once_the_profile_fits) {
     EXPECT_THAT(java.text, HasSubstr("delivery.timeout.ms"));
     EXPECT_THAT(java.text, Not(HasSubstr("request.timeout.ms")));
     const Output fitting = run_shell("sed 's/^  shop:/&\\n    profile: librdkafka-2.0/' '" +
-                                         input_file("server-properties.yaml") +
-                                         "' | " BROKERSCOPE_BINARY_DIR "/bin/brokerscope run -",
+                                         input_file("server-properties.yaml") + "' | " +
+                                         build_path("bin/brokerscope") + " run -",
                                      ".");
     EXPECT_EQ(fitting.exit, 0) << fitting.text;
     EXPECT_THAT(fitting.text, HasSubstr("ignoring 10 settings that have no bearing on delivery"));

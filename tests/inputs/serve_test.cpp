@@ -1,5 +1,6 @@
 // `serve` and `control` with awkward arguments, files and timing.
 
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
@@ -16,7 +17,7 @@ class Serve : public testing::Test {
 protected:
     /// Runs a shell script in which `$B` is the command.
     Output script(const std::string& text) const {
-        return run_shell("B='" BROKERSCOPE_BINARY_DIR "/bin/brokerscope'; " + text, folder_.path());
+        return run_shell("B='" + build_path("bin/brokerscope") + "'; " + text, folder_.path());
     }
     /// Runs `text` while a server is listening on the socket `c`, then stops the server.
     Output with_server(const std::string& text, const std::string& options = "") const {

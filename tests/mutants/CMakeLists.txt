@@ -16,6 +16,7 @@ endif()
 
 add_executable(mutant_probe
     later_faults.cpp mutant_probe.cpp random_search.cpp stories.cpp ${mutated})
+gather_sources(mutant_probe later_faults.cpp mutant_probe.cpp random_search.cpp stories.cpp)
 target_compile_definitions(mutant_probe PRIVATE BROKERSCOPE_MUTANTS)
 target_include_directories(mutant_probe PRIVATE ${PROJECT_BINARY_DIR}/include/tests)
 target_link_libraries(mutant_probe PRIVATE sim_search sim_session brokerscope_flags)

@@ -19,6 +19,9 @@ endforeach()
 list(SORT sources)
 list(TRANSFORM sources PREPEND ${PROJECT_SOURCE_DIR}/)
 write_gathered(gathered ${CMAKE_CURRENT_BINARY_DIR}/gathered 100 ${sources} ${CMAKE_CURRENT_SOURCE_DIR}/hash_probe.cpp)
+list(APPEND gathered ${PROJECT_BINARY_DIR}/sim/session/checkout.cpp)
+list(JOIN precompiled_headers "\n#include " includes)
+file(CONFIGURE OUTPUT common.h CONTENT "#include ${includes}\n")
 
 # probe_program(NAME COMPILER g++ FLAGS -O0) makes hash_probe_NAME with the
 # target NAME_probe, which is a part of `all` only with ALL.
@@ -28,8 +31,17 @@ function(probe_program name)
     file(MAKE_DIRECTORY ${folder})
     set(compile ${CMAKE_CXX_COMPILER_LAUNCHER} ${ARG_COMPILER} -std=c++23 -g0 -w -ffp-contract=off
         -I${PROJECT_SOURCE_DIR} ${ARG_FLAGS}
-        "-DBROKERSCOPE_VERSION=\"${PROJECT_VERSION}\""
-        "-DBROKERSCOPE_SCENARIO_FOLDER=\"${PROJECT_SOURCE_DIR}/scenarios\"")
+        "-DBROKERSCOPE_VERSION=\"${PROJECT_VERSION}\"")
+    set(precompiled "")
+    if(ARG_COMPILER MATCHES clang)
+        set(precompiled ${folder}/common.pch)
+        add_custom_command(OUTPUT ${precompiled}
+            COMMAND ${compile} -fpch-instantiate-templates -Xclang -emit-pch -MD -MF ${precompiled}.d
+                    -x c++-header -c ${CMAKE_CURRENT_BINARY_DIR}/common.h -o ${precompiled}
+            DEPFILE ${precompiled}.d
+            COMMENT "Probe: ${name}/common.pch" VERBATIM)
+        list(APPEND compile -include-pch ${precompiled})
+    endif()
     set(objects "")
     foreach(source IN LISTS gathered)
         get_filename_component(stem ${source} NAME_WE)
@@ -37,7 +49,7 @@ function(probe_program name)
         list(APPEND objects ${object})
         add_custom_command(OUTPUT ${object}
             COMMAND ${compile} -MMD -MF ${object}.d -c ${source} -o ${object}
-            DEPENDS ${source}
+            DEPENDS ${source} ${precompiled}
             DEPFILE ${object}.d
             COMMENT "Probe: ${name}/${stem}" VERBATIM)
     endforeach()
@@ -54,7 +66,7 @@ endfunction()
 
 add_executable(hash_probe hash_probe.cpp)
 target_link_libraries(hash_probe PRIVATE sim_session brokerscope_flags)
-use_precompiled(hash_probe product)
+use_precompiled(hash_probe sim)
 
 # Each probe against tests/scenarios/hashes.txt: the release build for seeds 1 to 3 and twice in its process,
 # the others for seed 1.

@@ -1,6 +1,8 @@
 #pragma once
 // Runs the product as a person does, and keeps what it prints.
 
+#include "tests/support/paths.h"
+
 #include <sys/wait.h>
 #include <unistd.h>
 #include <cstdio>
@@ -35,7 +37,7 @@ inline Output run_shell(const std::string& command, const std::string& folder) {
 
 /// `brokerscope ARGUMENTS`, the program of this build.
 inline Output run_brokerscope(const std::string& arguments, const std::string& folder = "/tmp") {
-    return run_shell(std::string(BROKERSCOPE_BINARY_DIR) + "/bin/brokerscope " + arguments, folder);
+    return run_shell(build_path("bin/brokerscope") + " " + arguments, folder);
 }
 
 class TemporaryFolder {

@@ -11,6 +11,8 @@
 // prints. With BROKERSCOPE_REWRITE=1 the file is written anew with what came out; the commit says
 // why it changed.
 
+#include "tests/support/paths.h"
+
 #include <gtest/gtest.h>
 
 #include <cstdlib>
@@ -61,7 +63,7 @@ inline StoryCommand parse_story_command(const std::string& line) {
 /// prints, each line ended by '\n' or empty.
 inline void run_story(const std::string& path,
                       const std::function<std::string(const StoryCommand&)>& interpret) {
-    const std::string full = std::string(BROKERSCOPE_SOURCE_DIR) + "/" + path;
+    const std::string full = source_path() + "/" + path;
     std::ifstream in(full);
     ASSERT_TRUE(in) << "no story at " << full;
     std::ostringstream rewritten;

@@ -72,6 +72,21 @@ class LintGate(unittest.TestCase):
         self.write("core/b.cpp", CLEAN + FINDING)
         self.assertNotIn("[clang-diagnostic-error]\ncore", self.expect(1, "core/b.cpp:2:25: use"))
 
+    def test_precompiled_library_headers_hide_no_finding(self):
+        self.write("core/a.h", "#pragma once\n#include <vector>\ninline " + FINDING)
+        for name in "abc":  # one private name, so three batches
+            private = "namespace {\nbool f(const std::vector<int>& v) { return v.size() == 0; }\n}\n"
+            self.write(f"core/{name}.cpp", '#include "core/a.h"\n' + private)
+        self.assertEqual(self.expect(1, "core/a.h:3:").count("container-size-empty"), 3)
+
+    def test_a_new_definition_invalidates_only_the_files_that_name_it(self):
+        self.write("core/a.cpp", CLEAN)
+        self.write("core/b.cpp", f"#ifdef BROKERSCOPE_NEW\n{FINDING}#endif\n")
+        self.expect(0, "no findings")
+        commands = json.dumps([{"command": "c++ -DBROKERSCOPE_NEW"}])
+        (self.folder / "build/dev/compile_commands.json").write_text(commands)
+        self.assertIn("1 of them cached", self.expect(1, "core/b.cpp:2:"))
+
     def test_running_out_of_time_fails(self):
         self.write("core/a.cpp", CLEAN)
         self.expect(1, "ran out of time", "--seconds=0")

@@ -1,4 +1,5 @@
 #include "tests/tidy/source_tree.h"
+#include "tests/support/paths.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -9,7 +10,7 @@ namespace brokerscope::tidy {
 namespace fs = std::filesystem;
 
 namespace {
-const fs::path root = BROKERSCOPE_SOURCE_DIR;
+const fs::path root = source_path();
 }
 
 SourceFile read_file(const std::string& path) {

@@ -1,5 +1,6 @@
 // Public failure reports, and the scenario keys that they need.
 
+#include "tests/support/paths.h"
 #include "tests/verdicts/judged_run.h"
 
 #include <gmock/gmock.h>
@@ -13,7 +14,7 @@ using testing::AllOf;
 using testing::HasSubstr;
 
 std::string report_path(const std::string& name) {
-    return BROKERSCOPE_SOURCE_DIR "/tests/verdicts/reported/" + name + ".yaml";
+    return source_path("tests/verdicts/reported/") + name + ".yaml";
 }
 
 Output on_report(const std::string& command, const std::string& name, const std::string& options) {
@@ -160,7 +161,7 @@ TEST(Emit, a_pipeline_under_faults_raises_no_false_alarm) {
 }
 
 TEST(OffsetStore, after_processing_makes_auto_commit_safe_in_librdkafka) {
-    const JudgedRun run(BROKERSCOPE_SOURCE_DIR "/scenarios/clients/client-autostore.yaml",
+    const JudgedRun run(source_path("scenarios/clients/client-autostore.yaml"),
                         R"(--set 'clients.billing.consumer."enable.auto.offset.store"=false' )"
                         "--set 'expect={lost-effect: 0, reaches: [offsets.committed]}'");
     EXPECT_EQ(run.exit, 0);

@@ -1,6 +1,7 @@
 // Runs that have not earned a pass. The first line of each file in must_not_pass lists the checks
 // that do not hold, with their counts.
 
+#include "tests/support/paths.h"
 #include "tests/verdicts/judged_run.h"
 
 #include <gmock/gmock.h>
@@ -23,8 +24,8 @@ std::string checks_that_do_not_hold(const JudgedRun& run) {
 }
 
 TEST(MustNotPass, EachFailsForItsReasonAndIsExplained) {
-    for (const auto& file : std::filesystem::directory_iterator(BROKERSCOPE_SOURCE_DIR
-                                                                "/tests/verdicts/must_not_pass")) {
+    for (const auto& file :
+         std::filesystem::directory_iterator(source_path("tests/verdicts/must_not_pass"))) {
         SCOPED_TRACE(file.path().string());
         std::string wanted;
         std::getline(std::ifstream(file.path()), wanted);

@@ -2,6 +2,7 @@
 // does not pass. Most tests run one scenario twice: with the excuse where it applies, and
 // elsewhere.
 
+#include "tests/support/paths.h"
 #include "tests/verdicts/judged_run.h"
 
 #include <gmock/gmock.h>
@@ -283,9 +284,8 @@ expect: {dup-effect: 0}
 }
 
 TEST_F(OwnFacts, reading_aborted_results_is_not_blamed_on_the_old_protocol) {
-    const JudgedRun result(BROKERSCOPE_SOURCE_DIR
-                           "/tests/inputs/files/explain/aborted-results-with-old-protocol.yaml",
-                           "");
+    const JudgedRun result(
+        source_path("tests/inputs/files/explain/aborted-results-with-old-protocol.yaml"), "");
     EXPECT_THAT(result.check("dup-effect").value("reason", ""), HasSubstr("read_uncommitted"));
 }
 

@@ -1,5 +1,6 @@
 // Scenarios that once passed despite a loss, failed without cause, or were counted wrongly.
 
+#include "tests/support/paths.h"
 #include "tests/verdicts/judged_run.h"
 
 #include <gmock/gmock.h>
@@ -12,7 +13,7 @@ using testing::HasSubstr;
 using testing::Not;
 
 JudgedRun reported(const std::string& name, const std::string& options = "") {
-    return JudgedRun(BROKERSCOPE_SOURCE_DIR "/tests/verdicts/reported/" + name + ".yaml", options);
+    return JudgedRun(source_path("tests/verdicts/reported/") + name + ".yaml", options);
 }
 
 TEST(ReportedVerdicts, a_loss_is_counted_after_the_log_start_offset_has_moved) {

@@ -5,6 +5,7 @@
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/tell/report/report_text.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -53,7 +54,7 @@ void expect_verdict(const Judged& judged, const std::string& name,
 
 TEST(Verdicts, of_scenarios_that_once_got_a_false_one) {
     std::vector<fs::path> paths;
-    for (const auto& entry : fs::directory_iterator(BROKERSCOPE_SOURCE_DIR "/tests/verdicts"))
+    for (const auto& entry : fs::directory_iterator(source_path("tests/verdicts")))
         if (entry.path().extension() == ".yaml") paths.push_back(entry.path());
     std::ranges::sort(paths);
     EXPECT_GE(paths.size(), 10u);

@@ -3,6 +3,7 @@
 #include "groups.h"
 
 #include "core/assignor/server_assignor.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -18,7 +19,7 @@ struct Group {
 };
 
 std::vector<Group> groups() {
-    std::ifstream file{BROKERSCOPE_SOURCE_DIR "/tests/vectors/assignments.txt"};
+    std::ifstream file{source_path("tests/vectors/assignments.txt")};
     std::vector<Group> groups;
     for (std::string line; std::getline(file, line);) {
         std::istringstream words{line};

@@ -2,6 +2,7 @@
 // from Kafka's jars. docs/kafka-differences.md must list exactly the differences.
 
 #include "core/config/config_table.h"
+#include "tests/support/paths.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -53,7 +54,7 @@ std::string range_of(const std::string& type, const std::string& valid) {
 
 Definitions of_kafka() {
     Definitions all;
-    std::ifstream file(BROKERSCOPE_SOURCE_DIR "/tests/conformance/programs/recorded/configs.txt");
+    std::ifstream file(source_path("tests/conformance/programs/recorded/configs.txt"));
     for (std::string line; std::getline(file, line);) {
         const std::vector<std::string> fields = split_at(line, '\t');
         const std::string &type = fields.at(2), &valid = fields.at(4);
@@ -111,7 +112,7 @@ std::map<std::string, std::string> differences(const Definitions& kafka, const D
 /// Patterns from the rows "| `setting`, `setting` | `aspect` | reason |".
 std::vector<std::string> listed_differences() {
     std::vector<std::string> patterns;
-    std::ifstream page(BROKERSCOPE_SOURCE_DIR "/docs/kafka-differences.md");
+    std::ifstream page(source_path("docs/kafka-differences.md"));
     bool is_in_section = false;
     for (std::string line; std::getline(page, line);) {
         if (line.starts_with("## "))

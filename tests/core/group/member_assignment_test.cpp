@@ -1,6 +1,7 @@
 // The steps that Kafka's coordinator takes (tests/vectors/reconciliation.txt).
 
 #include "core/group/member_assignment.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -25,7 +26,7 @@ AssignedPartitions partitions(const std::string& list) {
 MemberState state(int number) { return static_cast<MemberState>(number); }
 
 TEST(MemberAssignment, goes_kafkas_steps) {
-    std::ifstream file{BROKERSCOPE_SOURCE_DIR "/tests/vectors/reconciliation.txt"};
+    std::ifstream file{source_path("tests/vectors/reconciliation.txt")};
     int compared = 0;
     for (std::string line; std::getline(file, line); ++compared) {
         SCOPED_TRACE(line);

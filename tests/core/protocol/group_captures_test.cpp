@@ -3,6 +3,7 @@
 
 #include "core/protocol/consumer_protocol.h"
 #include "core/protocol/messages.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -25,7 +26,7 @@ Bytes from_hex(const std::string& hex) {
 }
 
 std::vector<Capture> captures() {
-    std::ifstream file{BROKERSCOPE_SOURCE_DIR "/tests/vectors/group-captures.txt"};
+    std::ifstream file{source_path("tests/vectors/group-captures.txt")};
     std::vector<Capture> captures;
     Capture next;
     for (std::string hex; file >> next.client >> next.api >> next.version >> next.kind >> hex;) {

@@ -9,6 +9,7 @@
 #include "core/protocol/group_records.h"
 #include "core/protocol/messages.h"
 #include "core/protocol/metadata_records.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -24,7 +25,7 @@ namespace {
 const std::map<std::string, std::string>& vectors() {
     static const auto loaded = [] {
         std::map<std::string, std::string> lines;
-        std::ifstream file{BROKERSCOPE_SOURCE_DIR "/tests/vectors/messages.txt"};
+        std::ifstream file{source_path("tests/vectors/messages.txt")};
         std::string name, version, fill, hex;
         while (file >> name >> version >> fill >> hex)
             lines.emplace(name + " " + version + " " + fill, hex == "-" ? "" : hex);

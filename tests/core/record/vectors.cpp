@@ -1,4 +1,5 @@
 #include "vectors.h"
+#include "tests/support/paths.h"
 
 #include <nlohmann/json.hpp>
 
@@ -66,7 +67,7 @@ BatchVector vector_of(const fs::path& bin) {
 
 std::vector<BatchVector> load_batch_vectors() {
     std::vector<fs::path> files;
-    for (const auto& entry : fs::directory_iterator{BROKERSCOPE_SOURCE_DIR "/tests/vectors"})
+    for (const auto& entry : fs::directory_iterator{source_path("tests/vectors")})
         if (entry.path().extension() == ".bin") files.push_back(entry.path());
     std::ranges::sort(files);
     std::vector<BatchVector> vectors;

@@ -8,6 +8,7 @@
 #include "core/base/random.h"
 #include "sim/session/library.h"
 #include "tests/gui/support/scripted_window.h"
+#include "tests/support/paths.h"
 
 #include <QAbstractButton>
 #include <QDialog>
@@ -251,7 +252,7 @@ TEST(RandomHand, whatever_it_does_nothing_breaks) {
 /// By `serve --record`: kcat writes and reads, alone and in a group, and librdkafka loses an
 /// answer.
 TEST(RandomHand, nor_in_a_recording_of_real_programs) {
-    let_loose({QStringLiteral(BROKERSCOPE_SOURCE_DIR "/tests/compat/9b0d3f2/real-programs.trace")});
+    let_loose({QString::fromStdString(source_path("tests/compat/9b0d3f2/real-programs.trace"))});
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include "sim/audit/remedies.h"
 #include "sim/scenario/load.h"
 #include "tests/sim/audit/audited_files.h"
+#include "tests/support/paths.h"
 
 #include <filesystem>
 
@@ -39,8 +40,8 @@ TEST(AuditSetup, warns_of_a_quorum_that_survives_no_failure) {
 }
 
 TEST(AuditSetup, every_sample_gives_a_valid_scenario_with_every_remedy) {
-    for (const auto& sample : std::filesystem::directory_iterator(BROKERSCOPE_SOURCE_DIR
-                                                                  "/tests/inputs/files/configs")) {
+    for (const auto& sample :
+         std::filesystem::directory_iterator(source_path("tests/inputs/files/configs"))) {
         const auto file = config_files::read_config_file(sample.path());
         ASSERT_TRUE(file.has_value()) << file.error();
         const std::vector files{*file};

@@ -1,6 +1,7 @@
 // Properties files, encodings, secrets, and files of no known kind.
 
 #include "tests/sim/config_files/read_back.h"
+#include "tests/support/paths.h"
 
 #include <filesystem>
 #include <fstream>
@@ -24,8 +25,8 @@ std::string as_utf16(std::string_view ascii, bool big_endian) {
 
 TEST(ConfigFiles, every_sample_reads_the_same_however_it_was_saved) {
     int samples = 0;
-    for (const auto& sample : std::filesystem::directory_iterator(BROKERSCOPE_SOURCE_DIR
-                                                                  "/tests/inputs/files/configs")) {
+    for (const auto& sample :
+         std::filesystem::directory_iterator(source_path("tests/inputs/files/configs"))) {
         std::ostringstream content;
         content << std::ifstream(sample.path()).rdbuf();
         const std::string text = content.str();
@@ -136,7 +137,7 @@ TEST(ConfigFiles, another_file_gets_the_list_of_kinds) {
     EXPECT_THAT(error_of("x.yaml", ","), HasSubstr("invalid YAML"));
     EXPECT_THAT(error_of("x.yaml", "a: 1\n{{- if .Values.b }}"),
                 HasSubstr("x.yaml:2: this is a template"));
-    EXPECT_FALSE(read_config_file(BROKERSCOPE_SOURCE_DIR).has_value());
+    EXPECT_FALSE(read_config_file(source_path()).has_value());
 }
 
 TEST(ConfigFiles, aliases_cannot_exhaust_memory) {

@@ -4,14 +4,14 @@
 #include "core/base/assert.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
+#include "tests/support/paths.h"
 
 #include <string>
 #include <vector>
 
 namespace brokerscope::sim {
 
-inline constexpr const char* safe_shop_path =
-    BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/safe-shop.yaml";
+inline const std::string safe_shop_path = source_path("tests/inputs/files/safe-shop.yaml");
 
 inline scenario::Scenario safe_shop(const std::string& variant = "",
                                     const std::vector<std::string>& sets = {}) {

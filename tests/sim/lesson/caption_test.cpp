@@ -2,6 +2,7 @@
 
 #include "sim/judge/view/view_timeline.h"
 #include "tests/sim/lesson/lessons.h"
+#include "tests/support/paths.h"
 
 namespace brokerscope::sim::lesson {
 namespace {
@@ -48,8 +49,7 @@ TEST(Caption, counts_are_of_what_has_happened_so_far) {
 }
 
 TEST(Caption, a_group_has_its_committed_offset_and_its_lag) {
-    const std::string file =
-        BROKERSCOPE_SOURCE_DIR "/scenarios/duplicates/dup-crash-before-commit.yaml";
+    const std::string file = source_path("scenarios/duplicates/dup-crash-before-commit.yaml");
     const auto prepared = prepare(load_lessons(read_file(file), file)->front());
     ASSERT_TRUE(prepared) << prepared.error();
     const Recording& recording = *(*prepared)->runs[0];

@@ -9,6 +9,7 @@
 #include "sim/scenario/writer.h"
 #include "sim/session/library.h"
 #include "tests/sim/lesson/lessons.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -90,7 +91,7 @@ TEST(Challenge, an_act_on_another_node_is_refused) {
 }
 
 TEST(Challenge, its_result_is_shown_before_all_is_brought_back) {
-    const std::string path = BROKERSCOPE_SOURCE_DIR "/scenarios/basics/group-basics.yaml";
+    const std::string path = source_path("scenarios/basics/group-basics.yaml");
     const auto lessons = load_lessons(read_file(path), path);
     ASSERT_TRUE(lessons);
     const auto* attempt = std::get_if<Try>(&lessons->front().steps.back().what);
@@ -186,8 +187,7 @@ TEST(Exploration, tries_every_placement_of_what_cannot) {
 }
 
 TEST(Exploration, tries_the_settings_that_are_offered) {
-    const std::string path =
-        BROKERSCOPE_SOURCE_DIR "/scenarios/duplicates/dup-crash-before-commit.yaml";
+    const std::string path = source_path("scenarios/duplicates/dup-crash-before-commit.yaml");
     const auto lessons = load_lessons(read_file(path), path);
     ASSERT_TRUE(lessons);
     const Lesson& lesson = lessons->front();

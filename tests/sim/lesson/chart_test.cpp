@@ -3,6 +3,7 @@
 #include "sim/lesson/model/figure_value.h"
 #include "sim/lesson/play/player.h"
 #include "tests/sim/lesson/lessons.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -10,7 +11,7 @@ namespace brokerscope::sim::lesson {
 namespace {
 
 std::shared_ptr<const PreparedLesson> with_chart() {
-    const std::string file = BROKERSCOPE_SOURCE_DIR "/tests/sim/lesson/chart.yaml";
+    const std::string file = source_path("tests/sim/lesson/chart.yaml");
     const auto lessons = load_lessons(read_file(file), file);
     if (!lessons) {
         for (const std::string& line : lessons.error().lines()) ADD_FAILURE() << line;

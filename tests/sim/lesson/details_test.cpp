@@ -5,6 +5,7 @@
 #include "sim/tell/scene/stage.h"
 #include "tests/sim/tell/scene/film.h"
 #include "tests/sim/tell/scene/strict_eye.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -18,7 +19,7 @@ using testing::IsSupersetOf;
 using testing::Not;
 
 scene::Film film_of(const std::string& file, const std::string& variant = {}) {
-    return scene::Film(BROKERSCOPE_SOURCE_DIR "/scenarios/" + file + ".yaml", variant);
+    return scene::Film(source_path("scenarios/") + file + ".yaml", variant);
 }
 
 /// The texts of the stage and the strip at a stop whose text is `words`. What a node's card says is

@@ -4,6 +4,7 @@
 #include "sim/lesson/model/load.h"
 #include "sim/lesson/model/prepared_lesson.h"
 #include "sim/lesson/model/written_text.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -12,7 +13,7 @@
 
 namespace brokerscope::sim::lesson {
 
-inline std::string lesson_file() { return BROKERSCOPE_SOURCE_DIR "/tests/sim/lesson/lesson.yaml"; }
+inline std::string lesson_file() { return source_path("tests/sim/lesson/lesson.yaml"); }
 
 inline std::string read_file(const std::string& path) {
     return text_of_file(path).value_or(std::string());

@@ -4,6 +4,7 @@
 #include "sim/lesson/play/mentions.h"
 #include "sim/lesson/play/player.h"
 #include "tests/sim/lesson/lessons.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -31,7 +32,7 @@ std::vector<std::string> lines_in(const scene::StopNotes& notes) {
 }
 
 Lesson from_library(const char* file, std::string_view id) {
-    const std::string path = std::string(BROKERSCOPE_SOURCE_DIR "/scenarios/") + file;
+    const std::string path = source_path("scenarios/") + file;
     const auto lessons = load_lessons(read_file(path), path).value();
     return *std::ranges::find(lessons, id, &Lesson::id);
 }

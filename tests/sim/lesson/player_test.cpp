@@ -4,6 +4,7 @@
 #include "sim/judge/view/view_timeline.h"
 #include "sim/lesson/play/progress.h"
 #include "tests/sim/lesson/lessons.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -95,7 +96,7 @@ TEST_F(Player, judges_numbers_and_places) {
 }
 
 TEST(PlayerPoints, at_a_record_also_where_a_reader_holds_it) {
-    const std::string path = BROKERSCOPE_SOURCE_DIR "/scenarios/ordering/order-global-triple.yaml";
+    const std::string path = source_path("scenarios/ordering/order-global-triple.yaml");
     const auto lessons = load_lessons(read_file(path), path);
     ASSERT_TRUE(lessons);
     const auto prepared = *prepare(lessons->front());

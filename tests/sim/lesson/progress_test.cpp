@@ -4,6 +4,7 @@
 #include "sim/lesson/model/written_text.h"
 #include "sim/lesson/play/marks.h"
 #include "sim/lesson/play/progress_file.h"
+#include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
 #include <gmock/gmock.h>
@@ -20,7 +21,7 @@ using testing::HasSubstr;
 using testing::Not;
 
 TEST(ProgressFile, of_the_first_version_comes_back_whole) {
-    std::ifstream in(std::string(BROKERSCOPE_SOURCE_DIR) + "/tests/compat/f6cb8ed/progress.json");
+    std::ifstream in(source_path("tests/compat/f6cb8ed/progress.json"));
     const std::string text((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
     const auto progress = Progress::from_json(text);
     ASSERT_TRUE(progress.has_value()) << progress.error();

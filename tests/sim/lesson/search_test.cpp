@@ -5,6 +5,7 @@
 #include "sim/lesson/play/search_tokens.h"
 #include "sim/lesson/publish/search_json.h"
 #include "sim/session/library.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -40,7 +41,7 @@ bool node_succeeds(const std::string& arguments) {
 /// The expected lessons, and the question.
 std::vector<std::pair<std::string, std::string>> kept_questions() {
     std::vector<std::pair<std::string, std::string>> all;
-    std::ifstream file(BROKERSCOPE_SOURCE_DIR "/tests/sim/lesson/questions.txt");
+    std::ifstream file(source_path("tests/sim/lesson/questions.txt"));
     for (std::string line; std::getline(file, line);)
         if (const std::size_t space = line.find(' '); !line.empty() && !line.starts_with('#'))
             all.emplace_back(line.substr(0, space), line.substr(space + 1));
@@ -60,7 +61,7 @@ TEST(Search, the_web_page_ranks_the_same_after_every_keystroke) {
     const std::string path = testing::TempDir() + "search_test_" + std::to_string(getpid()) + ".js";
     std::ofstream script(path);
     script
-        << text_of_file(BROKERSCOPE_SOURCE_DIR "/sim/tell/export/page/search.js").value_or("")
+        << text_of_file(source_path("sim/tell/export/page/search.js")).value_or("")
         << "const find = lessonSearch(" << search_json(course_index()) << ");\n"
         << "const same = (q, ids) => require('assert').equal(find(q).join(' '), ids.trim(), q);\n";
     for (const auto& [expected, question] : kept_questions())

@@ -5,6 +5,7 @@
 #include "sim/tell/scene/camera.h"
 #include "sim/tell/scene/stage.h"
 #include "tests/sim/lesson/lessons.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -23,7 +24,7 @@ struct Taken {
 
 /// The end of a scenario of the library, with what must be in sight.
 Taken take(const char* path, scene::Size size, const Subject& subject) {
-    auto scenario = scenario::load_file(std::string(BROKERSCOPE_SOURCE_DIR "/scenarios/") + path);
+    auto scenario = scenario::load_file(source_path("scenarios/") + path);
     EXPECT_TRUE(scenario);
     const auto recording = Recording::make(std::move(*scenario));
     const Stop end = end_of(*recording);
@@ -51,7 +52,7 @@ TEST(Sight, what_has_no_room_is_missed) {
 
 /// Six more partitions on each broker leave no room for offsets.
 TEST(Sight, an_offset_that_is_asked_for_needs_offsets) {
-    std::string text = read_file(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/first-use.yaml");
+    std::string text = read_file(source_path("scenarios/basics/first-use.yaml"));
     text.insert(text.find("\nclients:"),
                 "\n  topics: {other: {partitions: 6, replication.factor: 3}}");
     const std::string path = testing::TempDir() + "crowded-first-use.yaml";
@@ -87,7 +88,7 @@ class OnceHidden : public testing::TestWithParam<Hidden> {};
 
 TEST_P(OnceHidden, is_noticed) {
     const Hidden& hidden = GetParam();
-    const std::string path = std::string(BROKERSCOPE_SOURCE_DIR "/scenarios/") + hidden.file;
+    const std::string path = source_path("scenarios/") + hidden.file;
     const auto lessons = load_lessons(read_file(path), path);
     ASSERT_TRUE(lessons);
     const auto one = std::ranges::find(*lessons, hidden.lesson, &Lesson::id);

@@ -4,6 +4,7 @@
 #include "sim/scenario/writer.h"
 #include "sim/scenario/yaml_mistake.h"
 #include "tests/sim/scenario/files.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -18,7 +19,7 @@ namespace {
 
 std::vector<std::filesystem::path> library() {
     std::vector<std::filesystem::path> files;
-    const std::filesystem::path root = BROKERSCOPE_SOURCE_DIR "/scenarios";
+    const std::filesystem::path root = source_path("scenarios");
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root))
         if (entry.is_regular_file() && entry.path().extension() == ".yaml" &&
             entry.path().parent_path() != root)

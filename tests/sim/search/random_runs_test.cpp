@@ -5,6 +5,7 @@
 #include "sim/search/crew.h"
 #include "sim/search/ordinary_scenario.h"
 #include "sim/search/sweep.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -59,8 +60,8 @@ TEST(RandomRuns, faults_have_an_effect_and_lost_acked_is_enforced) {
 }
 
 TEST(RandomRuns, a_corrupt_log_does_not_keep_the_cleaner_busy) {
-    auto scenario = scenario::load_file(BROKERSCOPE_SOURCE_DIR
-                                        "/tests/verdicts/cleaner-meets-a-corrupt-batch.yaml");
+    auto scenario =
+        scenario::load_file(source_path("tests/verdicts/cleaner-meets-a-corrupt-batch.yaml"));
     ASSERT_TRUE(scenario.has_value());
     const std::uint64_t seed = scenario->seed;
     SweptScenario limited = swept(*std::move(scenario), "cleaner", "");

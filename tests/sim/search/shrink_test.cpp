@@ -3,6 +3,7 @@
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
 #include "sim/search/pinned_faults.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -75,7 +76,7 @@ std::int64_t firings_in(const Report& report) {
 }
 
 TEST(Shrink, turns_random_faults_into_fewer_fixed_ones) {
-    std::ifstream file(BROKERSCOPE_SOURCE_DIR "/tests/inputs/files/shrink-random-faults.yaml");
+    std::ifstream file(source_path("tests/inputs/files/shrink-random-faults.yaml"));
     const auto scenario =
         scenario::load(std::string(std::istreambuf_iterator<char>(file), {}), "random.yaml");
     ASSERT_TRUE(scenario) << scenario.error().lines().front();

@@ -4,6 +4,7 @@
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/tell/report/report_text.h"
+#include "tests/support/paths.h"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -147,9 +148,8 @@ TEST(ClockForward, an_inbox_forgets) {
 
 TEST(ClockForward, the_default_week_of_retention_takes_an_hour_of_virtual_time) {
     for (const auto& [variant, lost] : {std::pair("", 5), std::pair("six-days", 0)}) {
-        const auto week = scenario::load_file(BROKERSCOPE_SOURCE_DIR
-                                              "/tests/inputs/files/speed/default-week.yaml",
-                                              {.variant = variant});
+        const auto week = scenario::load_file(
+            source_path("tests/inputs/files/speed/default-week.yaml"), {.variant = variant});
         ASSERT_TRUE(week.has_value()) << week.error().lines().front();
         WaitOutcome outcome = outcome_of_wait(*week);
         EXPECT_EQ(outcome["verdict"], static_cast<std::int64_t>(RunVerdict::as_expected));

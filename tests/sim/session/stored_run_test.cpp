@@ -6,6 +6,7 @@
 #include "sim/session/recording.h"
 #include "sim/session/replay.h"
 #include "sim/session/version.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -56,7 +57,7 @@ TEST(StoredRun, has_the_report_of_its_run) {
 }
 
 TEST(StoredRun, has_the_report_of_a_run_with_endless_faults_or_unreadable_partitions) {
-    const std::string folder = BROKERSCOPE_SOURCE_DIR "/tests/sim/session/endings/";
+    const std::string folder = source_path("tests/sim/session/endings/");
     for (const char* name : {"unreadable-partition", "consumer-isolated", "flipped-bit"}) {
         std::string report;
         const StoredRun run = stored(folder + name + ".yaml", core::Instant::never(), &report);

@@ -2,6 +2,7 @@
 
 #include "sim/judge/trace/packed_event.h"
 #include "sim/judge/trace/trace_index.h"
+#include "tests/support/paths.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -16,7 +17,7 @@ namespace brokerscope::sim {
 namespace {
 
 std::vector<std::string> lines_of_the_page() {
-    std::ifstream page(std::string(BROKERSCOPE_SOURCE_DIR) + "/docs/trace.md");
+    std::ifstream page(source_path("docs/trace.md"));
     std::vector<std::string> lines;
     for (std::string line; std::getline(page, line);) lines.push_back(line);
     return lines;

@@ -1,6 +1,7 @@
 #include "sim/tell/export/dump.h"
 
 #include "core/record/builder.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -58,7 +59,7 @@ void expect_same(const json& found, const json& expected) {
 
 TEST(Dump, says_of_real_clients_batches_what_is_in_them) {
     int files = 0;
-    for (const auto& entry : fs::directory_iterator{BROKERSCOPE_SOURCE_DIR "/tests/vectors"}) {
+    for (const auto& entry : fs::directory_iterator{source_path("tests/vectors")}) {
         if (entry.path().extension() != ".bin") continue;
         SCOPED_TRACE(entry.path().string());
         const Dumped result = dumped(entry.path().string(), read_file(entry.path()));

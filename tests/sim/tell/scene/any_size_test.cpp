@@ -4,6 +4,7 @@
 #include "sim/tell/scene/stage.h"
 #include "sim/tell/scene/timeline.h"
 #include "tests/sim/tell/scene/film.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -24,7 +25,7 @@ void expect_finite(const DrawList& list) {
 
 TEST(AnySize, stage_logs_and_timeline_come_to_an_end) {
     for (const char* file : {"basics/life-of-a-record", "basics/order-by-key"}) {
-        Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/" + std::string(file) + ".yaml");
+        Film film(source_path("scenarios/") + std::string(file) + ".yaml");
         const Moment moment = film.at(core::Instant{film.end().ns / 2});
         for (const Theme* theme : {&light_theme(), &projector_theme()})
             for (const std::string_view language : {"en", "zh"})

@@ -5,6 +5,7 @@
 #include "sim/tell/scene/disk_plan.h"
 #include "sim/tell/scene/text_metrics.h"
 #include "tests/sim/tell/scene/film.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -14,9 +15,7 @@
 namespace brokerscope::sim::scene {
 namespace {
 
-std::string power_cut() {
-    return std::string(BROKERSCOPE_SOURCE_DIR) + "/scenarios/disk/disk-power-all.yaml";
-}
+std::string power_cut() { return source_path("scenarios/disk/disk-power-all.yaml"); }
 
 /// A log of batches of 100 bytes with a record each, `per_segment` in a file.
 DiskView log_of(std::int64_t batches, std::int64_t per_segment, std::int64_t synced) {

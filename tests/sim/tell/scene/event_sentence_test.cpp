@@ -1,5 +1,6 @@
 #include "sim/tell/scene/event_sentence.h"
 #include "tests/sim/tell/scene/film.h"
+#include "tests/support/paths.h"
 
 #include <utility>
 #include <variant>
@@ -7,8 +8,7 @@
 namespace brokerscope::sim::scene {
 namespace {
 
-const std::string lost_response =
-    BROKERSCOPE_SOURCE_DIR "/scenarios/duplicates/dup-lost-response.yaml";
+const std::string lost_response = source_path("scenarios/duplicates/dup-lost-response.yaml");
 
 TEST(EventSentence, each_event_has_one_in_both_languages) {
     const Film film(lost_response);

@@ -5,6 +5,7 @@
 #include "sim/scenario/load.h"
 #include "sim/session/recording.h"
 #include "sim/tell/scene/moment.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -18,7 +19,7 @@ namespace brokerscope::sim::scene {
 inline std::vector<std::string> library_files() {
     std::vector<std::string> files;
     for (const auto& entry :
-         std::filesystem::recursive_directory_iterator(BROKERSCOPE_SOURCE_DIR "/scenarios"))
+         std::filesystem::recursive_directory_iterator(source_path("scenarios")))
         if (entry.path().extension() == ".yaml" && entry.path().has_parent_path() &&
             entry.path().parent_path().filename() != "scenarios")
             files.push_back(entry.path().string());

@@ -8,6 +8,7 @@
 #include "sim/tell/scene/stage.h"
 #include "tests/sim/tell/scene/film.h"
 #include "tests/sim/tell/scene/strict_eye.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -17,8 +18,7 @@
 namespace brokerscope::sim::scene {
 namespace {
 
-constexpr const char* unclean_election =
-    BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml";
+const std::string unclean_election = source_path("scenarios/durability/repl-unclean-election.yaml");
 Look wide_look() { return {light_theme(), "en", {1366, 468}}; }
 
 std::int64_t found_by(const Report& report, std::string_view check) {
@@ -43,7 +43,7 @@ bool has_harm_colour(const DrawList& list) {
 }
 
 TEST(Harm, a_dead_letter_keeps_its_label_and_its_place_among_the_side_effects) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/patterns/flow-poison-pill.yaml", "dead-letter");
+    Film film(source_path("scenarios/patterns/flow-poison-pill.yaml"), "dead-letter");
     const DrawList list = stage(film.at(film.end()), wide_look());
     const Entity* effects = list.find("effect:charge@billing");
     ASSERT_NE(effects, nullptr);
@@ -55,7 +55,7 @@ TEST(Harm, a_dead_letter_keeps_its_label_and_its_place_among_the_side_effects) {
 }
 
 TEST(Harm, a_consumer_that_chooses_where_to_start_has_lost_nothing) {
-    const Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/disk/log-find-offset.yaml", "by-time");
+    const Film film(source_path("scenarios/disk/log-find-offset.yaml"), "by-time");
     EXPECT_EQ(lasting(film.recording(), Harm::Kind::skipped), 0);
 }
 
@@ -81,7 +81,7 @@ TEST(Harm, the_ledger_agrees_with_the_verdict) {
 }
 
 TEST(Harm, the_output_of_a_zombie_is_a_duplicate_from_its_commit_on) {
-    const Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/transactions/txn-zombie-generation.yaml");
+    const Film film(source_path("scenarios/transactions/txn-zombie-generation.yaml"));
     TraceReader reader(film.recording().store());
     ASSERT_EQ(lasting(film.recording(), Harm::Kind::written_twice), 3);
     for (const Harm& harm : film.recording().harms())
@@ -90,14 +90,14 @@ TEST(Harm, the_output_of_a_zombie_is_a_duplicate_from_its_commit_on) {
 }
 
 TEST(Harm, a_record_of_a_hanging_transaction_does_not_look_committed) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/transactions/txn-hanging.yaml");
+    Film film(source_path("scenarios/transactions/txn-hanging.yaml"));
     const DrawList list = stage(film.at(film.end()), wide_look());
     EXPECT_TRUE(list.find("record:ledger/0@broker-1#1")->description.contains("open transaction"));
     EXPECT_FALSE(list.find("record:ledger/0@broker-1#2")->description.contains("open transaction"));
 }
 
 TEST(Harm, aborted_records_are_lost_when_their_transaction_is_reported_as_committed) {
-    const Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/transactions/txn-epoch-bump-inside.yaml");
+    const Film film(source_path("scenarios/transactions/txn-epoch-bump-inside.yaml"));
     TraceReader reader(film.recording().store());
     ASSERT_EQ(lasting(film.recording(), Harm::Kind::lost), 2);
     for (const Harm& harm : film.recording().harms())
@@ -105,7 +105,7 @@ TEST(Harm, aborted_records_are_lost_when_their_transaction_is_reported_as_commit
 }
 
 TEST(Harm, records_are_lost_when_a_reset_jumps_over_them) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/loss/loss-retention-overtakes.yaml");
+    Film film(source_path("scenarios/loss/loss-retention-overtakes.yaml"));
     const Recording& run = film.recording();
     const auto lost_at = [&](core::Duration time) {
         return count_harm(run.harms(), film.at(core::Instant{0} + time).view.last_event()).lost;
@@ -155,7 +155,7 @@ TEST(Harm, neither_a_fault_nor_a_focus_nor_the_future_is_harm) {
 }
 
 TEST(Harm, a_record_out_of_order_is_marked) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/ordering/order-retry-inflight.yaml");
+    Film film(source_path("scenarios/ordering/order-retry-inflight.yaml"));
     for (const DrawList& list :
          {stage(film.at(film.end()), wide_look()), logs(film.at(film.end()), wide_look())})
         EXPECT_TRUE(std::ranges::any_of(list.entities, [](const Entity& entity) {

@@ -5,6 +5,7 @@
 #include "sim/tell/scene/logs.h"
 #include "sim/tell/scene/membership.h"
 #include "tests/sim/tell/scene/film.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -65,7 +66,7 @@ private:
 };
 
 TEST(Lag, is_never_negative_in_a_hundred_thousand_states) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/groups/group-zombie-gc.yaml");
+    Film film(source_path("scenarios/groups/group-zombie-gc.yaml"));
     const Moment base = film.at(core::Instant{film.end().ns / 2});
     Turmoil turmoil(base.view);
     const std::regex negative("(^|[ (])(-|−)[0-9]");
@@ -101,7 +102,7 @@ TEST(Lag, is_never_negative_in_a_hundred_thousand_states) {
 }
 
 TEST(Lag, does_not_shrink_when_the_same_records_are_processed_again) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/groups/group-zombie-gc.yaml");
+    Film film(source_path("scenarios/groups/group-zombie-gc.yaml"));
     TraceReader reader(film.recording().store());
     const LoadPoint sum = load_points(film.recording().scenario(), reader).back();
     EXPECT_EQ(sum.arrived, 5);

@@ -5,6 +5,7 @@
 #include "core/base/random.h"
 #include "sim/tell/scene/text_metrics.h"
 #include "tests/sim/tell/scene/film.h"
+#include "tests/support/paths.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -18,7 +19,7 @@ namespace {
 constexpr Size usual{1280, 300};
 
 std::string scenario_file(const std::string& path) {
-    return std::string(BROKERSCOPE_SOURCE_DIR) + "/scenarios/" + path + ".yaml";
+    return source_path("scenarios/") + path + ".yaml";
 }
 
 DrawList picture(const Moment& moment, Size size = usual, std::string_view language = "en") {
@@ -95,7 +96,7 @@ TEST(Logs, every_row_says_at_any_time_what_the_replica_is) {
 }
 
 TEST(Logs, the_head_has_the_new_leaders_numbers_and_not_those_of_a_dead_one) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/loss/loss-acks1-crash.yaml");
+    Film film(source_path("scenarios/loss/loss-acks1-crash.yaml"));
     bool dead_one_has_more = false;
     for (std::int64_t ms = 9'000; ms < 9'300; ms += 10) {
         const Moment moment = film.at(core::Instant{ms * 1'000'000});
@@ -130,7 +131,7 @@ TEST(Logs, a_record_at_two_offsets_is_marked_at_both) {
 }
 
 TEST(Logs, the_line_of_what_compaction_removed_has_its_words) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/tests/verdicts/the-cleaner-was-faster.yaml");
+    Film film(source_path("tests/verdicts/the-cleaner-was-faster.yaml"));
     const auto explains = [&](const Moment& moment) {
         // The legend wraps at any space.
         const DrawList list = picture(moment, {1280, 500});

@@ -5,6 +5,7 @@
 #include "sim/tell/scene/overview.h"
 #include "tests/sim/tell/scene/film.h"
 #include "tests/sim/tell/scene/strict_eye.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -13,8 +14,7 @@
 namespace brokerscope::sim::scene {
 namespace {
 
-constexpr const char* rolling_restart =
-    BROKERSCOPE_SOURCE_DIR "/scenarios/groups/group-rolling-restart.yaml";
+const std::string rolling_restart = source_path("scenarios/groups/group-rolling-restart.yaml");
 
 Ownership owners_in(const Film& film) {
     TraceReader reader(film.recording().store());
@@ -72,7 +72,7 @@ TEST(Durability, shows_what_a_power_loss_took_and_a_crash_left) {
         return std::ranges::count(list.items, text, &Item::text);
     };
     for (const std::string variant : {"power", "killed"}) {
-        Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/disk/disk-power-all.yaml", variant);
+        Film film(source_path("scenarios/disk/disk-power-all.yaml"), variant);
         const DrawList before = durability(film.at(core::Instant{1'900'000'000}), look);
         EXPECT_EQ(count(before, "10 acked"), 1);
         EXPECT_EQ(count(before, "only in the page cache"), 1);
@@ -85,7 +85,7 @@ TEST(Durability, shows_what_a_power_loss_took_and_a_crash_left) {
 }
 
 TEST(Overview, has_a_producer_a_log_and_a_consumer_and_nothing_else) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/life-of-a-record.yaml");
+    Film film(source_path("scenarios/basics/life-of-a-record.yaml"));
     const DrawList list = overview(film.at(film.end()), {light_theme(), "en", {1366, 468}});
     EXPECT_EQ(std::ranges::count(list.entities, EntityKind::node, &Entity::kind), 3);
     for (const char* text : {"Producer", "Log", "Consumer", "offset", "0"})

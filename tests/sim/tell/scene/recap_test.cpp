@@ -5,6 +5,7 @@
 #include "sim/tell/scene/stop_notes.h"
 #include "tests/sim/tell/scene/film.h"
 #include "tests/sim/tell/scene/strict_eye.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -13,9 +14,7 @@
 namespace brokerscope::sim::scene {
 namespace {
 
-std::string scenario_at(const char* path) {
-    return std::string(BROKERSCOPE_SOURCE_DIR "/scenarios/") + path;
-}
+std::string scenario_at(const char* path) { return source_path("scenarios/") + path; }
 
 StopNotes notes_at(const Film& film, const Moment& moment, bool is_event,
                    std::string_view language = "en") {

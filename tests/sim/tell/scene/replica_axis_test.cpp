@@ -3,15 +3,14 @@
 #include "sim/tell/scene/replica_axis.h"
 #include "sim/tell/scene/stage.h"
 #include "tests/sim/tell/scene/film.h"
+#include "tests/support/paths.h"
 
 #include <algorithm>
 
 namespace brokerscope::sim::scene {
 namespace {
 
-std::string library_file(const char* path) {
-    return std::string(BROKERSCOPE_SOURCE_DIR "/scenarios/") + path;
-}
+std::string library_file(const char* path) { return source_path("scenarios/") + path; }
 
 trace::Partition orders(const Moment& moment) { return {*moment.view.names().find("orders"), 0}; }
 
@@ -90,8 +89,7 @@ TEST(ReplicaAxis, low_rows_keep_their_offsets) {
 
 /// A comparison has half a window, and its text says how many records there are.
 TEST(ReplicaAxis, ten_records_have_room_in_half_a_window) {
-    Film film(std::string(BROKERSCOPE_SOURCE_DIR) +
-              "/scenarios/durability/repl-isr-shrink-2013.yaml");
+    Film film(source_path("scenarios/durability/repl-isr-shrink-2013.yaml"));
     const Moment moment = film.at(film.end());
     const DrawList list = stage(moment, {.theme = light_theme(), .size = {640, 440}});
     for (const ReplicaView& replica : moment.view.replicas()) {

@@ -3,6 +3,7 @@
 #include "sim/tell/scene/space_time.h"
 
 #include "tests/sim/tell/scene/film.h"
+#include "tests/support/paths.h"
 
 #include <algorithm>
 #include <cmath>
@@ -27,7 +28,7 @@ protected:
         const auto found = std::ranges::find(list.entities, name, &Entity::name);
         return found == list.entities.end() ? nullptr : &*found;
     }
-    Film film{BROKERSCOPE_SOURCE_DIR "/scenarios/duplicates/dup-lost-response.yaml"};
+    Film film{source_path("scenarios/duplicates/dup-lost-response.yaml")};
     Look look{.theme = light_theme(), .size = {1280, 800}};
 };
 
@@ -62,7 +63,7 @@ TEST_F(SpaceTimeTest, what_is_on_its_way_does_not_tell_whether_it_arrives) {
 }
 
 TEST_F(SpaceTimeTest, a_truncation_names_its_records_and_metadata_fetches_are_left_out) {
-    Film unclean(BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml");
+    Film unclean(source_path("scenarios/durability/repl-unclean-election.yaml"));
     const Moment moment = unclean.behind("log.truncated");
     const DrawList list = space_time(moment, look, story_up_to(unclean, moment));
     EXPECT_TRUE(std::ranges::any_of(
@@ -72,7 +73,7 @@ TEST_F(SpaceTimeTest, a_truncation_names_its_records_and_metadata_fetches_are_le
 }
 
 TEST_F(SpaceTimeTest, a_truncation_of_records_from_before_the_story_names_their_offsets) {
-    Film unclean(BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml");
+    Film unclean(source_path("scenarios/durability/repl-unclean-election.yaml"));
     const Moment moment = unclean.behind("log.truncated");
     const std::vector<trace::Event> story = story_up_to(unclean, moment);
     EXPECT_TRUE(to_text(space_time(moment, look, std::span(story).last(20)))
@@ -80,7 +81,7 @@ TEST_F(SpaceTimeTest, a_truncation_of_records_from_before_the_story_names_their_
 }
 
 TEST_F(SpaceTimeTest, no_label_is_on_an_arrow) {
-    Film unclean(BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml");
+    Film unclean(source_path("scenarios/durability/repl-unclean-election.yaml"));
     look.size = {1045, 654};  // in a window of 1366x768
     const Moment moment = unclean.behind("log.truncated");
     const DrawList list = space_time(moment, look, story_up_to(unclean, moment));

@@ -8,6 +8,7 @@
 #include "sim/tell/scene/text_metrics.h"
 #include "tests/sim/tell/scene/film.h"
 #include "tests/sim/tell/scene/strict_eye.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -98,7 +99,7 @@ TEST(Stage, states_differ_by_more_than_hue) {
         EXPECT_GE(contrast(theme->request, theme->panel), 4.5) << theme->name;
         EXPECT_GE(contrast(theme->violation, theme->panel), 3) << theme->name;
     }
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml");
+    Film film(source_path("scenarios/durability/repl-unclean-election.yaml"));
     const Moment moment = film.behind("node.crashed");
     const DrawList list = stage(moment, {light_theme(), "en", sizes[0]});
     int hatched = 0, dotted = 0;
@@ -130,9 +131,8 @@ TEST(Stage, entities_have_one_id_a_name_and_words) {
 }
 
 TEST(Stage, fifty_brokers_are_tiles_that_can_be_read) {
-    auto scenario =
-        scenario::load_file(BROKERSCOPE_SOURCE_DIR "/scenarios/duplicates/dup-lost-response.yaml",
-                            {.sets = {"cluster.brokers=50"}});
+    auto scenario = scenario::load_file(source_path("scenarios/duplicates/dup-lost-response.yaml"),
+                                        {.sets = {"cluster.brokers=50"}});
     ASSERT_TRUE(scenario);
     Film film(Recording::make(std::move(*scenario)));
     for (const Size size : sizes) {
@@ -144,9 +144,8 @@ TEST(Stage, fifty_brokers_are_tiles_that_can_be_read) {
 }
 
 TEST(Stage, each_of_thirty_consumers_can_be_read_and_hit) {
-    auto scenario =
-        scenario::load_file(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/group-basics.yaml",
-                            {.sets = {"clients.billing.instances=30"}});
+    auto scenario = scenario::load_file(source_path("scenarios/basics/group-basics.yaml"),
+                                        {.sets = {"clients.billing.instances=30"}});
     ASSERT_TRUE(scenario);
     Film film(Recording::make(std::move(*scenario)));
     for (const Size size : {Size{960, 412}, Size{1280, 720}, Size{1920, 1080}}) {
@@ -166,7 +165,7 @@ TEST(Stage, each_of_thirty_consumers_can_be_read_and_hit) {
 }
 
 TEST(Stage, five_requests_of_one_moment_are_five_dots) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/ordering/order-retry-inflight.yaml");
+    Film film(source_path("scenarios/ordering/order-retry-inflight.yaml"));
     const core::Instant sent = film.behind("batch.sent", 5).time;
     const DrawList flying =
         stage(film.at(sent + core::microseconds(60)), {light_theme(), "en", {1280, 300}});
@@ -184,7 +183,7 @@ TEST(Stage, five_requests_of_one_moment_are_five_dots) {
 
 /// The stage of a lesson in the window at 1280x800, and in the layout for a class.
 TEST(Stage, names_roles_and_has_no_legend_in_both_layouts) {
-    Film film(std::string(BROKERSCOPE_SOURCE_DIR) + "/scenarios/duplicates/dup-lost-response.yaml");
+    Film film(source_path("scenarios/duplicates/dup-lost-response.yaml"));
     const Moment moment = film.at(core::Instant{560'000'000});
     const Look looks[] = {{.theme = light_theme(), .size = {1280, 298}, .together = true},
                           {.theme = projector_theme(), .size = {1280, 438}}};
@@ -199,7 +198,7 @@ TEST(Stage, names_roles_and_has_no_legend_in_both_layouts) {
 }
 
 TEST(Stage, only_a_link_that_is_in_use_is_drawn) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/life-of-a-record.yaml");
+    Film film(source_path("scenarios/basics/life-of-a-record.yaml"));
     const auto lines = [](const Moment& moment) {
         const DrawList list = stage(moment, {light_theme(), "en", sizes[0]});
         return std::ranges::count_if(list.items, [&](const Item& item) {
@@ -212,7 +211,7 @@ TEST(Stage, only_a_link_that_is_in_use_is_drawn) {
 }
 
 TEST(Stage, what_a_person_cuts_is_drawn_cut) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/duplicates/dup-lost-response.yaml");
+    Film film(source_path("scenarios/duplicates/dup-lost-response.yaml"));
     const core::Instant then{12'000'000};
     scenario::Cut cut;
     cut.a = {{.name = "broker-1"}};
@@ -230,7 +229,7 @@ bool says(const DrawList& list, std::string_view text) {
 }
 
 TEST(Stage, a_request_that_waits_stands_at_its_broker) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/life-of-a-record.yaml");
+    Film film(source_path("scenarios/basics/life-of-a-record.yaml"));
     const Look look{light_theme(), "en", sizes[0]};
     const DrawList waits = stage(film.behind("batch.appended", 2), look);
     EXPECT_TRUE(says(waits, "shop waits for replicas"));
@@ -241,7 +240,7 @@ TEST(Stage, a_request_that_waits_stands_at_its_broker) {
 
 TEST(Stage, an_effect_is_not_taken_for_that_of_another_record) {
     // Offsets 6 and 7 held other orders before: both were charged for, and each once.
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/durability/repl-unclean-election.yaml");
+    Film film(source_path("scenarios/durability/repl-unclean-election.yaml"));
     const DrawList list = stage(film.at(film.end()), {light_theme(), "en", sizes[0]});
     const Entity* effect = list.find("effect:charge@billing");
     ASSERT_NE(effect, nullptr);
@@ -249,7 +248,7 @@ TEST(Stage, an_effect_is_not_taken_for_that_of_another_record) {
 }
 
 TEST(Stage, a_record_in_a_readers_hands_can_be_pointed_at) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/ordering/order-global-triple.yaml");
+    Film film(source_path("scenarios/ordering/order-global-triple.yaml"));
     const Moment taken = film.behind("record.taken");
     const DrawList list = stage(taken, {light_theme(), "en", sizes[0]});
     const Entity* record = list.find("record:orders/0@billing#0");
@@ -260,7 +259,7 @@ TEST(Stage, a_record_in_a_readers_hands_can_be_pointed_at) {
 }
 
 TEST(Stage, a_dead_member_reads_no_partition) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/basics/group-basics.yaml", "slow");
+    Film film(source_path("scenarios/basics/group-basics.yaml"), "slow");
     const Look look{light_theme(), "en", sizes[0]};
     const char* band = "mark:reader:orders/0@billing";
     const core::Instant crash = film.behind("node.crashed").time;
@@ -269,7 +268,7 @@ TEST(Stage, a_dead_member_reads_no_partition) {
 }
 
 TEST(Stage, offsets_stand_at_the_leaders_log_unless_the_logs_are_below) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/loss/loss-acks1-crash.yaml");
+    Film film(source_path("scenarios/loss/loss-acks1-crash.yaml"));
     Look look{light_theme(), "en", {1366, 468}};
     EXPECT_NE(stage(film.at(film.end()), look).find("mark:offsets:orders/0@broker-2"), nullptr);
     look.together = true;
@@ -277,7 +276,7 @@ TEST(Stage, offsets_stand_at_the_leaders_log_unless_the_logs_are_below) {
 }
 
 TEST(Stage, a_dot_never_jumps) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/duplicates/dup-lost-response.yaml");
+    Film film(source_path("scenarios/duplicates/dup-lost-response.yaml"));
     std::map<std::string, Point> before;
     for (int us = 4000; us < 30000; us += 10) {
         const DrawList list =
@@ -297,7 +296,7 @@ TEST(Stage, a_dot_never_jumps) {
 }
 
 void expect_golden(const DrawList& list, const std::string& name) {
-    const std::string path = BROKERSCOPE_SOURCE_DIR "/tests/sim/tell/scene/" + name + ".txt";
+    const std::string path = source_path("tests/sim/tell/scene/") + name + ".txt";
     if (std::getenv("BROKERSCOPE_REWRITE") != nullptr) std::ofstream(path) << to_text(list);
     std::ifstream file(path);
     const std::string golden{std::istreambuf_iterator<char>(file), {}};
@@ -305,12 +304,12 @@ void expect_golden(const DrawList& list, const std::string& name) {
 }
 
 TEST(Stage, looks_as_it_did) {
-    Film film(BROKERSCOPE_SOURCE_DIR "/scenarios/duplicates/dup-lost-response.yaml");
+    Film film(source_path("scenarios/duplicates/dup-lost-response.yaml"));
     const Look look{light_theme(), "en", {1280, 720}};
     expect_golden(stage(film.at(core::Instant{}), look), "rest");
     expect_golden(stage(film.at(core::Instant{6'100'000}), look), "in-flight");
     expect_golden(stage(film.behind("message.lost"), look), "lost-response");
-    Film crash(BROKERSCOPE_SOURCE_DIR "/scenarios/loss/loss-acks1-crash.yaml");
+    Film crash(source_path("scenarios/loss/loss-acks1-crash.yaml"));
     expect_golden(stage(crash.behind("node.crashed"), look), "crashed-leader");
 }
 

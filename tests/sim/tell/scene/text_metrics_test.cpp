@@ -2,6 +2,7 @@
 
 #include "sim/tell/scene/text_metrics.h"
 #include "tests/sim/tell/scene/film.h"
+#include "tests/support/paths.h"
 
 #include <gtest/gtest.h>
 
@@ -46,7 +47,7 @@ TEST(TextMetrics, too_many_lines_end_in_an_ellipsis) {
 
 TEST(TextMetrics, every_sign_of_the_library_is_in_the_font) {
     for (const auto& entry :
-         std::filesystem::recursive_directory_iterator(BROKERSCOPE_SOURCE_DIR "/scenarios")) {
+         std::filesystem::recursive_directory_iterator(source_path("scenarios"))) {
         if (entry.path().extension() != ".yaml") continue;
         std::ifstream file(entry.path());
         for (std::string line; std::getline(file, line);)
