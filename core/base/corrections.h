@@ -8,8 +8,8 @@
 
 namespace brokerscope::core {
 
-inline constexpr Fix corrections_since_0_1_0{31};
-static_assert(fix_count <= 31);
+inline constexpr Fix corrections_since_0_1_0{63};
+static_assert(fix_count <= 63);
 
 constexpr bool is_corrected(Fixes fixes) { return fixes.has(corrections_since_0_1_0); }
 

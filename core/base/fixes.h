@@ -155,13 +155,13 @@ constexpr std::optional<Fix> fix_from(std::string_view name) {
 }
 
 namespace detail {
-constexpr std::uint32_t fixes_missing_in(Release release) {
-    std::uint32_t bits = 0;
+constexpr std::uint64_t fixes_missing_in(Release release) {
+    std::uint64_t bits = 0;
     for (std::size_t i = 0; i < fix_count; ++i)
-        if (!fix_table[i].is_in(release)) bits |= std::uint32_t{1} << i;
+        if (!fix_table[i].is_in(release)) bits |= std::uint64_t{1} << i;
     return bits;
 }
-inline constexpr std::uint32_t fixes_after_default = fixes_missing_in(default_release);
+inline constexpr std::uint64_t fixes_after_default = fixes_missing_in(default_release);
 }  // namespace detail
 
 /// The fixes that are in force: those of a release, except those that were taken out.
@@ -190,11 +190,11 @@ public:
     friend constexpr bool operator==(Fixes, Fixes) = default;
 
 private:
-    static constexpr std::uint32_t bit(Fix fix) {
-        return std::uint32_t{1} << static_cast<std::uint32_t>(fix);
+    static constexpr std::uint64_t bit(Fix fix) {
+        return std::uint64_t{1} << static_cast<std::uint64_t>(fix);
     }
-    std::uint32_t taken_out_ = 0;
-    std::uint32_t missing_ = detail::fixes_after_default;
+    std::uint64_t taken_out_ = 0;
+    std::uint64_t missing_ = detail::fixes_after_default;
     Release release_ = default_release;
 };
 
