@@ -173,8 +173,8 @@ endfunction()
 # brokerscope_library(core/log SOURCES a.cpp b.cpp DEPENDS core/record core/env LIBRARIES fmt::fmt)
 #
 # A library a folder. Its include path is a folder of links that holds this folder alone, and a user
-# sees the folders that it names under DEPENDS (and those that their headers need): an include that is
-# no arrow of docs/architecture.md does not compile. Without SOURCES it is headers only. With QT its
+# sees the folders that it names under DEPENDS (and those that their headers need): any other include
+# does not compile. Without SOURCES it is headers only. With QT its
 # headers go through moc.
 function(brokerscope_library folder)
     cmake_parse_arguments(ARG "QT" "" "SOURCES;DEPENDS;LIBRARIES" ${ARGN})
@@ -196,7 +196,7 @@ function(brokerscope_library folder)
         gather_sources(${target} ${ARG_SOURCES})
         if(ARG_QT)
             use_precompiled(${target} window)
-        elseif(folder MATCHES "^sim/" AND NOT folder MATCHES "^sim/(scenario|world)|config_files|bench")
+        elseif(folder MATCHES "^sim/" AND NOT folder MATCHES "^sim/(scenario|world)|bench")
             use_precompiled(${target} sim)
         else()
             use_precompiled(${target} product)
@@ -234,7 +234,7 @@ function(brokerscope_test folder)
         use_precompiled(${target} tests)
     endif()
     # What `./dev sanitize` builds and runs: the core, the sandbox, and what reads files of others.
-    if(folder MATCHES "^(core/|sim/(judge/trace|sandbox|scenario|tell/export)$)" AND NOT ARG_LABEL STREQUAL bench)
+    if(folder MATCHES "^(core/|sim/(judge/trace|teach/sandbox|scenario|tell/export)$)" AND NOT ARG_LABEL STREQUAL bench)
         add_dependencies(sanitized_tests ${target})
     endif()
     gtest_discover_tests(${target} DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 600)
@@ -279,7 +279,7 @@ function(brokerscope_part name)
 endfunction()
 brokerscope_part(core core_broker core_controller core_producer core_consumer)
 brokerscope_part(world sim_world_node)
-brokerscope_part(session sim_session sim_actions sim_inspect sim_tell_explain)
+brokerscope_part(session sim_session sim_teach_actions sim_session_inspect sim_experiment_explain sim_compat)
 
 if(EMSCRIPTEN)
     add_subdirectory(gui/web)

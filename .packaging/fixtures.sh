@@ -27,7 +27,7 @@ patchelf --force-rpath --set-rpath "\$ORIGIN/../lib" "$native/bin/brokerscope"
 
 tools=$root/build/tools/packaging
 "$root/.ci/install" python "$root/.packaging/requirements.txt" "$tools"
-cp -r "$root/sim/fixtures/python" "$work"
+cp -r "$root/sim/live/fixtures/python" "$work"
 cp -r "$native" "$work/python/brokerscope"
 cp "$root/LICENSE" "$work/python"
 echo "$version" >"$work/python/VERSION"
@@ -37,7 +37,7 @@ platform=manylinux_$(getconf GNU_LIBC_VERSION | cut -d ' ' -f 2 | tr . _)_$(unam
 "$tools/bin/wheel" tags --remove --platform-tag "$platform" "$work"/wheel/*.whl >/dev/null
 cp "$work"/wheel/*.whl "$out"
 
-cp -r "$root/sim/fixtures/junit" "$work"
+cp -r "$root/sim/live/fixtures/junit" "$work"
 sed -i "s/0-SNAPSHOT/$version/" "$work/junit/pom.xml"
 resources=$work/junit/src/main/resources/org/brokerscope/junit
 mkdir -p "$resources"

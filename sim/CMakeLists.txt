@@ -1,13 +1,18 @@
-# One line a room, from the bottom up: the language, the world, the judge, those who tell; then who uses
-# them all.
-foreach(room config_files scenario events
+# Each module may depend only on those before it (docs/architecture.md).
+foreach(module
+        scenario/config_files scenario
+        events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest
         judge/trace judge/view judge/check judge/guarantee judge/invariant judge/metrics judge/verdict
-        judge/cause
-        tell/report tell/explain tell/scene tell/export
-        run session actions playback inspect serve search fault_search audit crash_test
-        lesson/model lesson/challenge lesson/play lesson/publish lesson/lint
-        sandbox/model sandbox/screen web
-        bench cli)
-    add_subdirectory(${room})
+        tell/report tell/scene tell/export
+        run
+        session session/inspect
+        experiment/rerun experiment/remedy experiment/explain experiment/generate experiment/sweep
+        experiment/fault_search experiment/audit
+        live/serve live/crash_test
+        teach/actions teach/playback teach/lesson/model teach/lesson/challenge teach/lesson/play
+        teach/lesson/publish teach/lesson/lint teach/sandbox/model teach/sandbox/screen
+        app/web app/bench app/cli
+        compat)
+    add_subdirectory(${module})
 endforeach()

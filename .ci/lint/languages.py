@@ -49,7 +49,7 @@ def java(paths: list[str]) -> Iterator[Command]:
     checkstyle = "com.puppycrawl.tools.checkstyle.Main"
     yield ["java", "-cp", jars, checkstyle, "-c", HERE / "checkstyle.xml", *paths]
     if sources := without_tests(paths):
-        libraries = install("java", ROOT / "sim/fixtures/junit/pom.xml", "junit") / "*"
+        libraries = install("java", ROOT / "sim/live/fixtures/junit/pom.xml", "junit") / "*"
         with tempfile.TemporaryDirectory() as classes:
             strict = ["-Xlint:all,-classfile,-path", "-Werror", "-proc:none"]
             yield ["javac", *strict, "-cp", libraries, "-d", classes, *sources]

@@ -12,7 +12,7 @@ mkdir "$app"
 
 .ci/install node gui/web/package.json "$tools/web-node"
 "$tools/web-node/node_modules/.bin/tsc" --project gui/web --outDir "$app"
-rm "$app/app.js" "$app/protocol.js"  # only types
+rm "$app/app.js" "$app/page.js" "$app/protocol.js"  # only types
 # A service worker is not a module in every browser, and some servers do not know the suffix .mjs.
 sed -i '/^export {};$/d' "$app/offline.js"
 sed -i 's/engine[.]mjs/engine.js/' "$app/worker.js"

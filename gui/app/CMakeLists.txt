@@ -15,8 +15,8 @@ brokerscope_library(gui/app QT
         window_files.cpp
         window_lesson.cpp
         window_sandbox.cpp
-    DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/lesson/model sim/lesson/publish
-            sim/lesson/lint gui/panels gui/canvas gui/engine sim/session sim/judge/trace
+    DEPENDS gui/widgets gui/lesson gui/home gui/export gui/sandbox sim/teach/lesson/model sim/teach/lesson/publish
+            sim/teach/lesson/lint gui/panels gui/canvas gui/engine sim/session sim/judge/trace
     LIBRARIES Qt6::Widgets)
 
 add_executable(brokerscope-gui main.cpp)

@@ -22,7 +22,7 @@
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/lesson/lint/sight.h"
+#include "sim/teach/lesson/lint/sight.h"
 
 #include <QAbstractButton>
 #include <QApplication>

@@ -10,8 +10,8 @@
 #include "gui/lesson/lesson_panel.h"
 #include "gui/panels/top_bar.h"
 #include "gui/widgets/style.h"
-#include "sim/lesson/model/find_stop.h"
 #include "sim/session/library.h"
+#include "sim/teach/lesson/model/find_stop.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -10,8 +10,8 @@
 #include "gui/panels/comparison.h"
 #include "gui/panels/notes_strip.h"
 #include "gui/panels/top_bar.h"
-#include "sim/lesson/publish/html_page.h"
 #include "sim/session/library.h"
+#include "sim/teach/lesson/publish/html_page.h"
 
 #include <QApplication>
 #include <QSplitter>

@@ -1,12 +1,13 @@
 #pragma once
 // What a broker's disk is like at the cursor, for a picture of it.
 //
-// It is found on the engine's thread, by a second run of what is open (sim/inspect/disk_look.h).
-// Until the answer is there the last known state before the cursor is shown, never a later one.
+// It is found on the engine's thread, by a second run of what is open
+// (sim/session/inspect/disk_look.h). Until the answer is there the last known state before the
+// cursor is shown, never a later one.
 
 #include "gui/engine/engine.h"
 #include "gui/engine/playback.h"
-#include "sim/inspect/disk_look.h"
+#include "sim/session/inspect/disk_look.h"
 
 #include <QObject>
 

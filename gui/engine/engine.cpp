@@ -1,11 +1,11 @@
 #include "gui/engine/engine.h"
 
+#include "sim/experiment/rerun/trial.h"
 #include "sim/judge/trace/trace_file.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
 #include "sim/session/stored_run.h"
-#include "sim/session/trial.h"
 
 #include <QCoreApplication>
 #include <QDeadlineTimer>

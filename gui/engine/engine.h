@@ -5,8 +5,8 @@
 // that of the queue. Jobs are done one after another, in order; the window never waits for one.
 
 #include "gui/engine/text.h"
+#include "sim/experiment/explain/explanation.h"
 #include "sim/session/recording.h"
-#include "sim/tell/explain/explanation.h"
 
 #include <QObject>
 

@@ -1,9 +1,9 @@
 #pragma once
-// The playhead of sim/playback as a Qt object: a timer advances it 60 times a second while it
+// The playhead of sim/teach/playback as a Qt object: a timer advances it 60 times a second while it
 // plays, and it reports its changes as signals.
 
 #include "gui/engine/engine.h"
-#include "sim/playback/playhead.h"
+#include "sim/teach/playback/playhead.h"
 
 #include <QElapsedTimer>
 #include <QObject>

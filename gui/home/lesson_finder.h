@@ -3,9 +3,9 @@
 // answer it. Enter opens the first.
 
 #include "gui/engine/workspace.h"
-#include "sim/lesson/model/load.h"
-#include "sim/lesson/play/progress.h"
-#include "sim/lesson/play/search_index.h"
+#include "sim/teach/lesson/model/load.h"
+#include "sim/teach/lesson/play/progress.h"
+#include "sim/teach/lesson/play/search_index.h"
 
 #include <QWidget>
 

@@ -4,8 +4,8 @@
 
 #include "gui/engine/workspace.h"
 #include "gui/widgets/card_button.h"
-#include "sim/lesson/model/load.h"
-#include "sim/lesson/play/progress.h"
+#include "sim/teach/lesson/model/load.h"
+#include "sim/teach/lesson/play/progress.h"
 
 #include <vector>
 

@@ -2,10 +2,10 @@
 
 #include "gui/engine/save_file.h"
 #include "gui/lesson/glossary_page.h"
-#include "sim/lesson/play/practice.h"
-#include "sim/lesson/play/progress_file.h"
-#include "sim/lesson/play/steering.h"
 #include "sim/session/library.h"
+#include "sim/teach/lesson/play/practice.h"
+#include "sim/teach/lesson/play/progress_file.h"
+#include "sim/teach/lesson/play/steering.h"
 
 #include <QDir>
 #include <QEvent>

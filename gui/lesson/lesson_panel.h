@@ -8,9 +8,9 @@
 #include "gui/engine/workspace.h"
 #include "gui/lesson/lesson_keys.h"
 #include "gui/lesson/lesson_view.h"
-#include "sim/lesson/model/load.h"
-#include "sim/lesson/play/player.h"
-#include "sim/lesson/play/progress.h"
+#include "sim/teach/lesson/model/load.h"
+#include "sim/teach/lesson/play/player.h"
+#include "sim/teach/lesson/play/progress.h"
 
 #include <QWidget>
 

@@ -3,7 +3,7 @@
 
 #include "gui/lesson/lesson_panel.h"
 #include "gui/lesson/show_solution.h"
-#include "sim/lesson/play/solution.h"
+#include "sim/teach/lesson/play/solution.h"
 
 #include <QScopedValueRollback>
 

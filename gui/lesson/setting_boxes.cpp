@@ -4,7 +4,7 @@
 #include "gui/widgets/choice_box.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/lesson/play/outcome.h"
+#include "sim/teach/lesson/play/outcome.h"
 
 #include <QGridLayout>
 #include <QLabel>

@@ -2,7 +2,7 @@
 // Puts the run of a challenge's solution on the stage, ready to be played.
 
 #include "gui/engine/workspace.h"
-#include "sim/lesson/play/player.h"
+#include "sim/teach/lesson/play/player.h"
 
 namespace brokerscope::gui {
 

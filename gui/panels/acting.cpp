@@ -5,7 +5,7 @@
 #include "gui/panels/drag_bin.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
-#include "sim/actions/other_settings.h"
+#include "sim/teach/actions/other_settings.h"
 
 #include <QFileDialog>
 #include <QFileInfo>

@@ -1,6 +1,7 @@
 #pragma once
 // A person acts on the world: menus of things, keys on the selection, messages dragged away. All of
-// it is made of acts_on (sim/actions/acts.h); what is done becomes a branch, and nothing is lost.
+// it is made of acts_on (sim/teach/actions/acts.h); what is done becomes a branch, and nothing is
+// lost.
 //
 //   right click, menu key     the acts on a thing; what cannot be done says why
 //   K C D X U                 crash, cut, delay, lose, bring back the selection
@@ -11,7 +12,7 @@
 #include "gui/canvas/canvas.h"
 #include "gui/engine/workspace.h"
 #include "gui/panels/commands.h"
-#include "sim/actions/acts.h"
+#include "sim/teach/actions/acts.h"
 
 #include <QObject>
 

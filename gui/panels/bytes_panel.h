@@ -3,7 +3,7 @@
 // broker's segment, in the answer to a reader, field by field, side by side.
 
 #include "gui/engine/workspace.h"
-#include "sim/inspect/batch_bytes.h"
+#include "sim/session/inspect/batch_bytes.h"
 
 #include <QWidget>
 

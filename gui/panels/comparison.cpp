@@ -1,7 +1,7 @@
 #include "gui/panels/comparison.h"
 
 #include "gui/engine/text.h"
-#include "sim/actions/other_settings.h"
+#include "sim/teach/actions/other_settings.h"
 #include "sim/tell/scene/parting.h"
 
 #include <algorithm>

@@ -26,7 +26,7 @@ public:
     /// another branch.
     void withVariant(const std::string& name, const std::string& variant);
     void withBranch(int branch);
-    /// With the same run under other settings (sim/actions/other_settings.h), called `title`.
+    /// With the same run under other settings (sim/teach/actions/other_settings.h), called `title`.
     void withSettings(const std::vector<std::string>& sets, const QString& title);
     void stop();
 

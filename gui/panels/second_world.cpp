@@ -1,6 +1,6 @@
 #include "gui/panels/second_world.h"
 
-#include "sim/playback/views.h"
+#include "sim/teach/playback/views.h"
 #include "sim/tell/scene/disk.h"
 #include "sim/tell/scene/durability.h"
 #include "sim/tell/scene/logs.h"

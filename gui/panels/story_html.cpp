@@ -3,7 +3,7 @@
 #include "gui/engine/text.h"
 #include "gui/widgets/format.h"
 #include "gui/widgets/style.h"
-#include "sim/tell/explain/catalog.h"
+#include "sim/experiment/explain/catalog.h"
 
 namespace brokerscope::gui {
 

@@ -1,7 +1,7 @@
 #pragma once
 // An explanation as text with links: `event:812` goes to that event.
 
-#include "sim/tell/explain/explanation.h"
+#include "sim/experiment/explain/explanation.h"
 #include "sim/tell/scene/theme.h"
 
 #include <QString>

@@ -7,8 +7,8 @@
 #include "gui/panels/commands.h"
 #include "gui/widgets/icons.h"
 #include "gui/widgets/style.h"
-#include "sim/lesson/model/prepared_lesson.h"
-#include "sim/playback/marks.h"
+#include "sim/teach/lesson/model/prepared_lesson.h"
+#include "sim/teach/playback/marks.h"
 #include "sim/tell/scene/event_sentence.h"
 #include "sim/tell/scene/visible.h"
 

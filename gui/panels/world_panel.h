@@ -6,7 +6,7 @@
 #include "gui/engine/disk_watch.h"
 #include "gui/engine/workspace.h"
 #include "gui/panels/pictures.h"
-#include "sim/playback/views.h"
+#include "sim/teach/playback/views.h"
 #include "sim/tell/scene/figure_chart.h"
 
 #include <QWidget>

@@ -2,8 +2,8 @@
 
 #include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
-#include "sim/sandbox/screen/controls.h"
 #include "sim/scenario/load.h"
+#include "sim/teach/sandbox/screen/controls.h"
 
 #include <QFileDialog>
 #include <QInputDialog>

@@ -1,10 +1,10 @@
 #pragma once
-// The sandbox in the window. Its screen (sim/sandbox/screen) decides everything; this page paints
-// it, passes on clicks, keys and time, and runs dialogs and the search.
+// The sandbox in the window. Its screen (sim/teach/sandbox/screen) decides everything; this page
+// paints it, passes on clicks, keys and time, and runs dialogs and the search.
 
 #include "gui/canvas/canvas.h"
 #include "gui/engine/workspace.h"
-#include "sim/sandbox/screen/screen.h"
+#include "sim/teach/sandbox/screen/screen.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

@@ -1,6 +1,6 @@
 # The engine as WebAssembly. .packaging/web/assemble.sh adds the page to it.
 add_executable(engine engine.cpp)
-target_link_libraries(engine PRIVATE sim_web brokerscope_flags)
+target_link_libraries(engine PRIVATE sim_app_web brokerscope_flags)
 set_target_properties(engine PROPERTIES SUFFIX .mjs)
 # -O1 here skips Binaryen, whose version from conda-forge is too old for this Emscripten.
 target_link_options(engine PRIVATE -O1 -g0 -sASSERTIONS=0
@@ -9,10 +9,11 @@ target_link_options(engine PRIVATE -O1 -g0 -sASSERTIONS=0
     -sEXPORTED_RUNTIME_METHODS=FS,stringToNewUTF8,UTF8ToString --no-entry)
 
 # Little time is spent in these, so they are made as small as possible.
-foreach(library sim_actions sim_audit sim_fault_search sim_inspect sim_judge_cause
-        sim_lesson_challenge sim_lesson_model sim_lesson_play sim_playback sim_sandbox_model
-        sim_sandbox_screen sim_search sim_session sim_tell_explain sim_tell_export sim_tell_report
-        sim_tell_scene sim_web)
+foreach(library sim_app_web sim_experiment_audit sim_experiment_explain sim_experiment_fault_search
+        sim_experiment_generate sim_experiment_remedy sim_experiment_rerun sim_experiment_sweep
+        sim_session sim_session_inspect sim_teach_actions sim_teach_lesson_challenge
+        sim_teach_lesson_model sim_teach_lesson_play sim_teach_playback sim_teach_sandbox_model
+        sim_teach_sandbox_screen sim_tell_export sim_tell_report sim_tell_scene)
     target_compile_options(${library} PRIVATE -Oz)
 endforeach()
 # These touch every byte of every record. At -Os, a vector of bytes is filled one byte at a time.

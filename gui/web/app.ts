@@ -1,8 +1,7 @@
-// What a page needs from the app around it, and what it offers in return.
+// What a page needs from the app around it.
 
 import type { Place, Question, Request } from './protocol.js'
 import type { Remote } from './remote.js'
-import type { Stage } from './stage.js'
 
 export interface App {
   readonly remote: Remote
@@ -13,13 +12,4 @@ export interface App {
   /** Shows the link to a place, and copies it. */
   share(place: Place): Promise<void>
   report(error: unknown): void
-}
-
-export interface Page {
-  element: HTMLElement
-  stage?: Stage
-  /** Whether it has used the key. */
-  onKey?(event: KeyboardEvent): boolean
-  /** Takes dropped files, instead of the app opening them. */
-  onFiles?(files: File[]): Promise<void>
 }

@@ -1,6 +1,7 @@
 // The audit page: configuration files in, the engine's report out.
 
-import type { App, Page } from './app.js'
+import type { App } from './app.js'
+import type { Page } from './page.js'
 import { button, choice, fill, h, iconButton } from './dom.js'
 import { checkSize, chooseFiles, saveFile } from './files.js'
 import { say } from './preferences.js'

@@ -1,6 +1,7 @@
 // The pages that list things: the course, the scenario library and the glossary.
 
-import type { App, Page } from './app.js'
+import type { App } from './app.js'
+import type { Page } from './page.js'
 import { notify } from './dialogs.js'
 import { fill, h } from './dom.js'
 import { saveFile } from './files.js'

@@ -2,7 +2,8 @@
 // The engine's lesson player decides everything; this shows what it says.
 
 import { showSaving } from './actions.js'
-import type { App, Page } from './app.js'
+import type { App } from './app.js'
+import type { Page } from './page.js'
 import { notify } from './dialogs.js'
 import { button, choice, fill, h } from './dom.js'
 import { figures, lines, words } from './lesson_text.js'

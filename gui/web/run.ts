@@ -1,7 +1,8 @@
 // The page of a run: its picture, and next to it what it is about, its verdict and its explanation.
 
 import { showSaving } from './actions.js'
-import type { App, Page } from './app.js'
+import type { App } from './app.js'
+import type { Page } from './page.js'
 import { button, choice, fill, h } from './dom.js'
 import { say } from './preferences.js'
 import type { Explanation, Place, Question, Run } from './protocol.js'

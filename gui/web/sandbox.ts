@@ -1,6 +1,7 @@
 // The sandbox page. The engine draws all of it, so this only adds the keys.
 
-import type { App, Page } from './app.js'
+import type { App } from './app.js'
+import type { Page } from './page.js'
 import { h } from './dom.js'
 import { Stage } from './stage.js'
 

@@ -2,7 +2,8 @@
 // engine was canceled or has crashed.
 
 import { showActions, showTargets } from './actions.js'
-import type { App, Page } from './app.js'
+import type { App } from './app.js'
+import type { Page } from './page.js'
 import { auditPage } from './audit.js'
 import { coursePage, glossaryPage, libraryPage } from './catalog.js'
 import { askForText, closeDialog, ProgressBox, showDialog, showError } from './dialogs.js'

@@ -1,6 +1,6 @@
 #include "sim/scenario/includes.h"
 
-#include "sim/config_files/config_file.h"
+#include "sim/scenario/config_files/config_file.h"
 #include "sim/scenario/document_walk.h"
 #include "sim/scenario/encoding.h"
 #include "sim/scenario/forms.h"

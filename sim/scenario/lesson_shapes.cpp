@@ -1,4 +1,4 @@
-// Lessons, as a part of the format. What the words mean is at the plain values in sim/lesson.
+// Lessons, as a part of the format. What the words mean is at the plain values in sim/teach/lesson.
 
 #include "sim/scenario/shape.h"
 

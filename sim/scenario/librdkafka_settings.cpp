@@ -1,6 +1,6 @@
 #include "sim/scenario/librdkafka_settings.h"
 
-#include "sim/config_files/text.h"
+#include "sim/scenario/config_files/text.h"
 #include "sim/scenario/forms.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "sim/scenario/secrets.h"
 
-#include "sim/config_files/secret_names.h"
+#include "sim/scenario/config_files/secret_names.h"
 #include "sim/scenario/document_walk.h"
 #include "sim/scenario/set_path.h"
 #include "sim/scenario/setting_catalog.h"

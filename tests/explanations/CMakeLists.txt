@@ -2,7 +2,7 @@
 brokerscope_test(explanations
     SOURCES explanations_test.cpp subject.cpp
     DEPENDS sim/run
-            sim/search sim/session sim/tell/explain sim/judge/cause sim/judge/trace sim/scenario
+            sim/experiment/sweep sim/session sim/experiment/explain sim/experiment/rerun sim/judge/trace sim/scenario
     LIBRARIES fmt::fmt)
 foreach(first 10000 20000 30000 40000)
     add_test(NAME explanations.${first} COMMAND test_explanations)

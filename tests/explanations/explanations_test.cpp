@@ -3,12 +3,12 @@
 
 #include "subject.h"
 
+#include "sim/experiment/generate/ordinary_scenario.h"
+#include "sim/experiment/rerun/trial.h"
 #include "sim/judge/trace/batch_identity.h"
 #include "sim/run/run.h"
 #include "sim/scenario/check_table.h"
 #include "sim/scenario/load.h"
-#include "sim/search/ordinary_scenario.h"
-#include "sim/session/trial.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

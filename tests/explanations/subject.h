@@ -1,9 +1,9 @@
 #pragma once
 // Decides whether an event is about the records, partitions or group of an explanation. It reads
-// the trace itself and shares no code with sim/tell/explain.
+// the trace itself and shares no code with sim/experiment/explain.
 
+#include "sim/experiment/explain/explanation.h"
 #include "sim/session/recording.h"
-#include "sim/tell/explain/explanation.h"
 
 #include <map>
 #include <set>

@@ -33,7 +33,7 @@ brokerscope_fuzzer(record_batch_fuzz DEPENDS core/record)
 brokerscope_fuzzer(trace_fuzz DEPENDS core/base sim/judge/trace)
 
 # `requests` is what client libraries said, connection by connection; request_seeds made it.
-brokerscope_fuzzer(request_fuzz SEEDS requests DEPENDS core/protocol sim/scenario sim/serve sim/session)
+brokerscope_fuzzer(request_fuzz SEEDS requests DEPENDS core/protocol sim/scenario sim/live/serve sim/session)
 add_executable(request_seeds request_seeds.cpp)
 target_link_libraries(request_seeds PRIVATE core_protocol sim_session brokerscope_flags)
 target_include_directories(request_seeds PRIVATE ${PROJECT_BINARY_DIR}/include/tests)

@@ -1,8 +1,8 @@
 #include "tests/mutants/later_faults.h"
 
+#include "sim/experiment/sweep/crew.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/search/crew.h"
 #include "tests/mutants/stories.h"
 
 #include <fmt/format.h>

@@ -17,9 +17,9 @@
 //   mutant_probe --replay FILE                   runs only the seeds in such a table
 
 #include "core/base/mutant.h"
+#include "sim/experiment/sweep/crew.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
-#include "sim/search/crew.h"
 #include "tests/mutants/later_faults.h"
 #include "tests/mutants/random_search.h"
 #include "tests/mutants/stories.h"
@@ -207,7 +207,7 @@ public:
 
     bool score() {
         // No defect causes these two: a write cycle is legal, and a read cycle needs programs that
-        // consume each other's output. tests/sim/serve/program_verdicts_test.cpp has both.
+        // consume each other's output. tests/sim/live/serve/program_verdicts_test.cpp has both.
         Names covered = fired_;
         covered.insert({"write-cycle", "read-cycle"});
         const std::string checks = missing(sim::check_names, covered);

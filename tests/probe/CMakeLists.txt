@@ -8,11 +8,10 @@ file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
 foreach(unused
         "core/posix/"
         "core/base/crc32c_tables"
-        "sim/(playback|web)/"
-        "sim/(actions|audit|bench|cli|crash_test|fault_search|inspect|lesson|sandbox|search|serve|tell|judge/cause|judge/view)/"
+        "sim/(app|compat|experiment|live|teach|tell|judge/view|session/inspect)/"
         "sim/scenario/(differences|schema|write)"
         "sim/run/(acts_from_outside|guest_recording)"
-        "sim/session/(confirmed|journal|recording|replay|run_harm|served_run|session|stored_|trial|version)"
+        "sim/session/(confirmed|journal|recording|replay|run_harm|served_run|session|stored_|version)"
         "sim/judge/trace/(carriers|causal_graph|schema_|stored_schema|trace_difference|trace_file|trace_index)")
     list(FILTER sources EXCLUDE REGEX "^${unused}")
 endforeach()

@@ -1,8 +1,9 @@
 # One line a folder of tests, as in sim/.
-foreach(room config_files scenario events
+foreach(room scenario/config_files scenario events
         world/kernel world/network world/disk world/database world/node world/fault world/app
-        judge/trace judge/view judge/check judge/cause
+        judge/trace judge/view judge/check
         tell/scene tell/export
-        session serve search fault_search lesson audit sandbox web bench)
+        session experiment/rerun experiment/sweep experiment/fault_search experiment/audit
+        live/serve teach/lesson teach/sandbox app/web app/bench)
     add_subdirectory(${room})
 endforeach()

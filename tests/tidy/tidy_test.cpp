@@ -16,17 +16,20 @@ namespace {
 
 using Arrows = std::map<std::string, std::set<std::string>>;
 
-/// The table "Rooms and arrows" of docs/architecture.md.
+/// The table in modules.md.
 Arrows read_arrows() {
     Arrows arrows;
-    for (const std::string& line : read_file("docs/architecture.md").lines) {
+    for (const std::string& line : read_file("tests/tidy/modules.md").lines) {
         static const std::regex row(R"(\| ((?:core|sim|gui)/[\w/]+) \|[^|]*\|([^|]*)\|)");
         std::smatch match;
         if (!std::regex_match(line, match, row)) continue;
         std::set<std::string>& allowed = arrows[match[1]];
         allowed = {"core/base", match[1]};
         std::istringstream words(match[2]);
-        for (std::string word; words >> word;) allowed.insert(word);
+        for (std::string word; words >> word;) {
+            EXPECT_TRUE(arrows.contains(word)) << match[1] << " depends on a later row: " << word;
+            allowed.insert(word);
+        }
     }
     return arrows;
 }
@@ -65,7 +68,7 @@ TEST(Tidy, includes_follow_the_arrows) {
     for (const auto& [room, used] : includes_of_rooms()) {
         const auto row = arrows.find(room);
         if (row == arrows.end()) {
-            ADD_FAILURE() << room << " has no row in docs/architecture.md";
+            ADD_FAILURE() << room << " has no row in tests/tidy/modules.md";
             continue;
         }
         for (const auto& [other, where] : used)
@@ -85,9 +88,10 @@ TEST(Tidy, world_judge_and_tellers_keep_apart) {
     const std::map<std::string, std::vector<std::string>> never = {
         {"core/", {"sim/", "gui/"}},
         {"sim/", {"gui/"}},
-        {"sim/world/", {"sim/judge/", "sim/tell/", "sim/run", "sim/session", "sim/lesson"}},
-        {"sim/judge/", {"sim/world/", "sim/tell/", "sim/run", "sim/session", "sim/lesson"}},
-        {"sim/tell/", {"sim/world/", "sim/run", "sim/session", "sim/lesson"}},
+        {"gui/", {"sim/compat"}},
+        {"sim/world/", {"sim/judge/", "sim/tell/", "sim/run", "sim/session", "sim/teach/lesson"}},
+        {"sim/judge/", {"sim/world/", "sim/tell/", "sim/run", "sim/session", "sim/teach/lesson"}},
+        {"sim/tell/", {"sim/world/", "sim/run", "sim/session", "sim/teach/lesson"}},
     };
     for (const auto& [room, used] : includes_of_rooms()) {
         for (const auto& [group, banned] : never) {
@@ -176,14 +180,16 @@ const std::vector<Ban>& bans() {
 
 /// Rooms that talk to people and machines, not to the simulated world.
 bool may_see_the_real_world(const std::string& room) {
-    return room == "core/posix" || room == "sim/serve" || room == "sim/cli" ||
-           room == "sim/search" || room == "sim/crash_test" || room.starts_with("gui");
+    return room == "core/posix" || room == "sim/live/serve" || room == "sim/app/cli" ||
+           room == "sim/experiment/sweep" || room == "sim/live/crash_test" ||
+           room.starts_with("gui");
 }
 
 /// A picture decides nothing and prints tenths of a pixel: it may round. Who only listens to a run
 /// decides nothing either: it may do so on a thread of its own.
 bool decides_nothing(const std::string& path, const std::string& line) {
-    const bool draws = room_of(path) == "sim/tell/scene" || room_of(path) == "sim/sandbox/screen";
+    const bool draws =
+        room_of(path) == "sim/tell/scene" || room_of(path) == "sim/teach/sandbox/screen";
     return (draws && line == "#include <cmath>") ||
            (path.starts_with("sim/run/lagging_sink.") &&
             (line == "#include <thread>" || line == "#include <mutex>"));

@@ -1,8 +1,8 @@
 #pragma once
 // One partition's log as it lies on a broker's disk at a moment, and what the device below does.
 //
-// The trace does not tell it: sim/inspect/disk_look.h runs the scenario up to the moment and looks.
-// Positions are bytes in a file.
+// The trace does not tell it: sim/session/inspect/disk_look.h runs the scenario up to the moment
+// and looks. Positions are bytes in a file.
 
 #include "core/base/time.h"
 #include "core/base/types.h"

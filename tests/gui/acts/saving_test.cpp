@@ -6,9 +6,9 @@
 #include "gui/engine/settings.h"
 #include "gui/export/film.h"
 #include "sim/judge/trace/trace_file.h"
-#include "sim/lesson/model/new_lesson.h"
 #include "sim/scenario/writer.h"
 #include "sim/session/version.h"
+#include "sim/teach/lesson/model/new_lesson.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <gmock/gmock.h>

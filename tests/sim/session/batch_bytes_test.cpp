@@ -1,6 +1,6 @@
 // The same bytes from a producer through a broker's disk to a reader.
 
-#include "sim/inspect/batch_bytes.h"
+#include "sim/session/inspect/batch_bytes.h"
 
 #include "core/record/batch.h"
 #include "sim/scenario/load.h"

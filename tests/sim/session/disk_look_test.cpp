@@ -1,11 +1,11 @@
 // A broker's disk at moments of a recorded run.
 
-#include "sim/inspect/disk_look.h"
+#include "sim/session/inspect/disk_look.h"
 
 #include "core/base/random.h"
-#include "sim/inspect/log_on_disk.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
+#include "sim/session/inspect/log_on_disk.h"
 #include "sim/session/library.h"
 
 #include <gtest/gtest.h>

@@ -1,9 +1,9 @@
 // The figures of runs, as an engineer knows them: what batches, disks, caches and copies do to
 // them.
 
-#include "sim/inspect/figure_series.h"
 #include "sim/run/run.h"
 #include "sim/scenario/load.h"
+#include "sim/session/inspect/figure_series.h"
 #include "sim/tell/report/report_text.h"
 
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 // A log as it lies on a disk: found in its files as core/log finds it, in memory until it is
 // synced.
 
-#include "sim/inspect/log_on_disk.h"
+#include "sim/session/inspect/log_on_disk.h"
 
 #include "core/base/random.h"
 #include "tests/core/log/log_fixture.h"

@@ -1,6 +1,6 @@
 "use strict";
 // The lesson search of a course's home page. It queries the index that `lesson site` wrote, exactly
-// as sim/lesson/play/search_index.cpp and search_tokens.cpp do.
+// as sim/teach/lesson/play/search_index.cpp and search_tokens.cpp do.
 
 /**
  * @typedef {{terms: string[], weight: number}} Phrase

@@ -1,13 +1,13 @@
 // The message catalog of explanations, and the released interface that is built on it.
 
-#include "sim/tell/explain/phrases.h"
+#include "sim/compat/phrases.h"
+#include "sim/compat/explanation_parts.h"
+#include "sim/compat/story_teller.h"
+#include "sim/experiment/explain/catalog.h"
+#include "sim/experiment/rerun/trial.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
-#include "sim/session/trial.h"
-#include "sim/tell/explain/catalog.h"
-#include "sim/tell/explain/explanation_parts.h"
-#include "sim/tell/explain/story_teller.h"
 #include "sim/tell/report/report_text.h"
 
 #include <gmock/gmock.h>

@@ -1,0 +1,12 @@
+// What a page offers to the app around it.
+
+import type { Stage } from './stage.js'
+
+export interface Page {
+  element: HTMLElement
+  stage?: Stage
+  /** Whether it has used the key. */
+  onKey?(event: KeyboardEvent): boolean
+  /** Takes dropped files, instead of the app opening them. */
+  onFiles?(files: File[]): Promise<void>
+}

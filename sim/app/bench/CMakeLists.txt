@@ -1,0 +1,11 @@
+brokerscope_library(sim/app/bench
+    SOURCES log_bench.cpp phold.cpp synthetic_run.cpp trace_bench.cpp
+    DEPENDS sim/world/kernel sim/judge/view sim/judge/trace core/trace core/env core/record core/log core/posix
+            core/base)
+
+# `bench log` compares with it; without it that row is missing.
+find_library(LEVELDB_LIBRARY leveldb)
+if(LEVELDB_LIBRARY)
+    target_link_libraries(sim_app_bench PRIVATE ${LEVELDB_LIBRARY})
+    target_compile_definitions(sim_app_bench PRIVATE BROKERSCOPE_LEVELDB)
+endif()

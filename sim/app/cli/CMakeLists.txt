@@ -1,0 +1,22 @@
+brokerscope_library(sim/app/cli
+    SOURCES audit_command.cpp bench_command.cpp command.cpp command_line.cpp compared_runs.cpp
+            control_command.cpp crash_test_command.cpp disk_command.cpp dump_command.cpp
+            early_exit.cpp explain_command.cpp export_command.cpp export_picture.cpp gui_command.cpp
+            lesson_commands.cpp library_commands.cpp manual_command.cpp output_files.cpp
+            run_command.cpp serve_command.cpp shrink_command.cpp sweep_command.cpp
+            sweep_scenarios.cpp trace_commands.cpp trace_source.cpp verdict.cpp
+    DEPENDS sim/experiment/audit sim/live/crash_test
+            sim/teach/lesson/model sim/teach/lesson/play sim/teach/lesson/publish sim/teach/lesson/lint sim/run sim/session/inspect
+            sim/judge/verdict sim/tell/report sim/experiment/explain sim/app/bench sim/tell/export
+            sim/tell/scene sim/session sim/live/serve sim/experiment/sweep sim/experiment/fault_search sim/scenario sim/judge/trace core/base
+    LIBRARIES fmt::fmt)
+add_executable(brokerscope main.cpp)
+target_link_libraries(brokerscope PRIVATE sim_app_cli brokerscope_flags)
+
+# Without it, or under the sanitizers, which have their own, the program is only slower.
+find_library(MIMALLOC_LIBRARY mimalloc)
+if(MIMALLOC_LIBRARY AND NOT BROKERSCOPE_SANITIZE)
+    target_sources(brokerscope PRIVATE large_pages.cpp)
+    target_compile_definitions(brokerscope PRIVATE BROKERSCOPE_MIMALLOC)
+    target_link_libraries(brokerscope PRIVATE ${MIMALLOC_LIBRARY})
+endif()

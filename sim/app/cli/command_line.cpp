@@ -1,0 +1,143 @@
+#include "sim/app/cli/command_line.h"
+
+#include "sim/app/cli/command.h"
+#include "sim/app/cli/early_exit.h"
+#include "sim/app/cli/output_files.h"
+#include "sim/session/version.h"
+
+#include <fmt/format.h>
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <optional>
+#include <sstream>
+#include <string>
+#include <vector>
+
+namespace brokerscope::sim::cli {
+namespace {
+
+/// Is `word` a subcommand? Says which is meant if not.
+bool knows(const CLI::App& app, const std::string& word) {
+    std::vector<std::string> names;
+    for (const CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; }))
+        names.push_back(command->get_name());
+    const std::vector<std::string_view> known(names.begin(), names.end());
+    if (std::ranges::find(known, word) != known.end()) return true;
+    report_problem("there is no command \"" + word + "\"" + scenario::did_you_mean(word, known) +
+                   " (see brokerscope --help)");
+    return false;
+}
+
+/// All words but `gui`, if that is the command: they are the window's to understand.
+std::optional<std::vector<std::string>> words_for_window(int argc, char** argv) {
+    std::vector<std::string> words(argv + 1, argv + argc);
+    for (std::size_t i = 0; i < words.size(); ++i) {
+        if (words[i] == "gui") {
+            words.erase(words.begin() + static_cast<std::ptrdiff_t>(i));
+            return words;
+        }
+        if (words[i] == "--lang")
+            ++i;
+        else if (!words[i].starts_with('-'))
+            break;
+    }
+    return std::nullopt;
+}
+
+/// Takes the program of `crash-test` and its arguments off the command line. CLI11 would split a
+/// word such as `[a,b]`, and take `run` for a subcommand.
+std::vector<std::string> take_program(int& argc, char** argv) {
+    const auto is = [](std::string_view word) {
+        return [word](const char* one) { return word == one; };
+    };
+    char** const end = argv + argc;
+    char** const separator = std::find_if(argv + 1, end, is("--"));
+    if (separator == end || std::none_of(argv + 1, separator, is("crash-test"))) return {};
+    argc = static_cast<int>(separator - argv);
+    return {separator + 1, end};
+}
+
+/// Narrower than CLI11's layout, so that every line fits a terminal.
+std::string top_level_help(const CLI::App* app, const std::string&, CLI::AppFormatMode) {
+    std::string help = fmt::format("{}\nUsage: {} [OPTIONS] SUBCOMMAND\n\nOptions:\n",
+                                   app->get_description(), app->get_name());
+    for (const CLI::Option* option : app->get_options())
+        help +=
+            fmt::format("  {:<13} {}\n", option->get_name(false, true), option->get_description());
+    help += "\nSubcommands:\n";
+    for (const CLI::App* command : app->get_subcommands([](const CLI::App*) { return true; }))
+        help += fmt::format("  {:<10} {}\n", command->get_name(), command->get_description());
+    return help;
+}
+
+/// Prints what CLI11 reports by exception: a usage error, the help or the version.
+int report_parse_result(const CLI::App& app, const CLI::ParseError& result) {
+    std::ostringstream out, errors;
+    const bool is_error = app.exit(result, out, errors) != 0;
+    print(out.str());
+    std::string message = errors.str();
+    if (message.ends_with('\n')) message.pop_back();
+    if (!message.empty()) complain(message);
+    return is_error ? exit_bad_input : exit_ok;
+}
+
+}  // namespace
+
+int run_command_line(int argc, char** argv) {
+    watch_for_interruption();
+    watch_for_lack_of_memory();
+
+    CLI::App app{"Brokerscope: a Kafka-compatible message queue in a deterministic simulator"};
+    app.name("brokerscope");
+    app.require_subcommand(1);
+    app.fallthrough();
+    app.set_help_flag("-h,--help", "Show this help and exit");
+    app.set_version_flag("--version", "brokerscope " + std::string(product_version()))
+        ->description("Show the version and exit");
+
+    Common common;
+    app.add_flag("--json", common.json, "Print one JSON document to stdout");
+    app.add_flag("-q,--quiet", common.quiet, "Print only errors");
+    app.add_flag("-v,--verbose", common.verbose, "Print more detail");
+    app.add_option("--lang", common.language, "Set the output language: en or zh")
+        ->check(CLI::IsMember({"en", "zh"}));
+    common.colour = isatty(STDOUT_FILENO) == 1 && std::getenv("NO_COLOR") == nullptr;
+
+    int exit = exit_ok;
+    for (const auto add :
+         {add_list, add_show, add_schema, add_lesson, add_run, add_audit, add_sweep, add_merge,
+          add_shrink, add_explain, add_trace, add_dump, add_replay, add_export, add_disk, add_bench,
+          add_manual, add_serve, add_control})
+        add(app, common, exit);
+    add_crash_test(app, common, exit, take_program(argc, argv));
+    add_gui(app, common, exit);
+    // Set last: subcommands would inherit it.
+    app.formatter_fn(top_level_help);
+    // Runs before the subcommand does.
+    app.parse_complete_callback([&app] {
+        if (!check_output_files(app)) throw CLI::RuntimeError(exit_bad_input);
+    });
+
+    if (const auto words = words_for_window(argc, argv)) return become_window(*words);
+    // CLI11 would only say that a subcommand is required.
+    if (argc > 1 && argv[1][0] != '-' && !knows(app, argv[1])) return exit_bad_input;
+
+    try {
+        app.parse(argc, argv);
+    } catch (const CLI::ParseError& result) {
+        exit = report_parse_result(app, result);
+    } catch (...) {
+        exit_on_exception();
+    }
+    if (was_interrupted()) {
+        (void)flush_output();
+        report_problem("interrupted");
+        return exit_interrupted;
+    }
+    return flush_output() ? exit : std::max(exit, int{exit_not_as_expected});
+}
+
+}  // namespace brokerscope::sim::cli

@@ -1,0 +1,111 @@
+#include "sim/app/web/laboratory.h"
+
+#include "sim/app/web/catalog.h"
+#include "sim/app/web/lesson_page.h"
+#include "sim/app/web/picture_json.h"
+#include "sim/app/web/reports.h"
+#include "sim/app/web/run_page.h"
+#include "sim/app/web/sandbox_page.h"
+#include "sim/judge/trace/trace_file.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::web {
+
+namespace {
+
+scene::Size size_in(const Json& request, const char* width, const char* height) {
+    const auto length = [&](const char* key) {
+        return std::clamp(request.value(key, 0.0), 0.0, 16'384.0);
+    };
+    return {length(width), length(height)};
+}
+
+}  // namespace
+
+class Laboratory::Impl {
+public:
+    explicit Impl(Host host) : context_{.host = std::move(host)}, catalog_(context_) {}
+
+    std::string handle(const Json& request) {
+        const std::string name = request.at("do");
+        if (name == "frame" && page_ != nullptr)
+            return frame_json(page_->frame(std::clamp(request.value("seconds", 0.0), 0.0, 1.0),
+                                           size_in(request, "width", "height"),
+                                           size_in(request, "timelineWidth", "timelineHeight")));
+        const Reply reply = answer(name, request);
+        return text_of(reply ? *reply : Json{{"error", reply.error()}});
+    }
+
+    const Context& context() const { return context_; }
+
+private:
+    Reply answer(const std::string& name, const Json& request) {
+        if (name == "look") return look(request);
+        if (name == "open") return open(request.at("place"));
+        if (name == "course") return catalog_.course();
+        if (name == "search") return catalog_.search(request.value("text", ""));
+        if (name == "library") return catalog_.scenarios();
+        if (name == "glossary") return catalog_.glossary();
+        if (name == "answers") return catalog_.answers(request);
+        if (name == "audit") return audit_files(request, context_);
+        if (page_ == nullptr) return unknown_command(name);
+        if (name == "place") return page_->place();
+        return page_->command(name, request);
+    }
+
+    Reply look(const Json& request) {
+        context_.language = request.value("language", "") == "zh" ? "zh" : "en";
+        context_.theme = &scene::theme_named(request.value("theme", ""));
+        context_.reduces_motion = request.value("reducesMotion", false);
+        return page_ != nullptr ? page_->command("look", request) : Json::object();
+    }
+
+    Reply open(const Json& place) {
+        auto page = page_at(place);
+        if (!page) return std::unexpected(page.error());
+        page_ = std::move(*page);
+        return page_->place();
+    }
+
+    Result<std::unique_ptr<Page>> page_at(const Json& place) {
+        if (place.contains("sandbox")) return open_sandbox(place, context_);
+        if (place.contains("file") && is_trace_file(place.at("file")))
+            return open_trace(place.at("file"), context_);
+        if (place.contains("lesson") && !place.contains("text")) {
+            const auto lesson = catalog_.find(place.at("lesson"));
+            if (!lesson) return std::unexpected(lesson.error());
+            return open_lesson(**lesson, place, context_, catalog_);
+        }
+        const auto source = source_at(place, context_);
+        if (!source) return std::unexpected(source.error());
+        if (!place.contains("file") && !place.contains("lesson"))
+            return open_run(*source, place, context_);
+        auto lessons = lesson::load_lessons(source->text, source->path);
+        if (!lessons) return std::unexpected(message_of(lessons.error(), context_));
+        if (lessons->empty()) return open_run(*source, place, context_);
+        const auto named =
+            std::ranges::find(*lessons, place.value("lesson", ""), &lesson::Lesson::id);
+        return open_lesson(named != lessons->end() ? *named : lessons->front(), place, context_,
+                           catalog_, source->text);
+    }
+
+    Context context_;
+    Catalog catalog_;
+    std::unique_ptr<Page> page_;
+};
+
+Laboratory::Laboratory(Host host) : impl_(std::make_unique<Impl>(std::move(host))) {}
+Laboratory::~Laboratory() = default;
+
+std::string Laboratory::handle(std::string_view request) {
+    // Requests carry parts of links, so a missing key or a wrong type is the user's bad input.
+    try {
+        return impl_->handle(Json::parse(request));
+    } catch (const Json::exception&) {
+        return text_of({{"error", impl_->context().say({"This link or request is damaged.",
+                                                        "链接或请求已损坏。"})}});
+    }
+}
+
+}  // namespace brokerscope::sim::web

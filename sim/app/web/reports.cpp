@@ -1,0 +1,88 @@
+#include "sim/app/web/reports.h"
+
+#include "sim/experiment/audit/audit.h"
+#include "sim/experiment/explain/catalog.h"
+#include "sim/experiment/explain/explanation.h"
+#include "sim/experiment/rerun/trial.h"
+#include "sim/run/acts_from_outside.h"
+#include "sim/scenario/config_files/config_file.h"
+#include "sim/tell/scene/timeline.h"
+
+namespace brokerscope::sim::web {
+
+namespace {
+
+Json section(narrative::Message title, const std::vector<Sentence>& sentences,
+             std::string_view language) {
+    Json rows = Json::array();
+    for (const Sentence& sentence : sentences) {
+        Json& row =
+            rows.emplace_back(Json{{"text", sentence.text}, {"isDecisive", sentence.on_chain}});
+        if (sentence.time) row["time"] = scene::clock_text(*sentence.time);
+        if (!sentence.events.empty()) row["event"] = sentence.events.back().value;
+    }
+    return {{"title", narrative::say(title, language)}, {"sentences", std::move(rows)}};
+}
+
+}  // namespace
+
+Reply explain_run(const Recording& recording, const std::vector<scenario::Scenario>& variants,
+                  const Json& request, const Context& context) {
+    using narrative::Message;
+    const std::string& language = context.language;
+    TraceReader reader(recording.store());
+    const scenario::Scenario whole = with_acts(recording.scenario());
+    const auto reruns = reruns_of(
+        recording, context.working({"Rerunning to find the cause…", "正在重跑以查明原因…"}));
+    const auto found = explain({.reader = reader,
+                                .graph = recording.graph(),
+                                .report = recording.report(),
+                                .scenario = whole,
+                                .variants = variants,
+                                .reruns = reruns ? &*reruns : nullptr},
+                               {.check = request.value("check", ""),
+                                .record = request.value("record", ""),
+                                .language = language});
+    if (!found) return std::unexpected(found.error());
+    Json others = Json::array();
+    for (const HarmGroup& group : found->groups)
+        if (!group.explained) others.push_back({{"check", group.check}, {"text", group.text}});
+    return Json{{"summary", found->summary.empty() ? found->headline : found->summary},
+                {"sections",
+                 {section(Message::title_story, found->story, language),
+                  section(Message::title_why, found->why, language),
+                  section(Message::title_prevention, found->prevention, language)}},
+                {"others", std::move(others)},
+                {"text", to_text(*found, language, false)}};
+}
+
+Reply audit_files(const Json& request, const Context& context) {
+    std::vector<config_files::ConfigFile> files;
+    for (const Json& file : request.at("files")) {
+        auto parsed = config_files::parse_config_file(file.at("name").get<std::string>(),
+                                                      file.at("text").get<std::string>());
+        if (!parsed) return std::unexpected(parsed.error());
+        files.push_back(std::move(*parsed));
+    }
+    if (files.empty())
+        return std::unexpected(
+            context.say({"Paste or add a configuration file first.", "请先粘贴或添加配置文件。"}));
+    audit::AuditOptions options{.language = context.language};
+    if (!request.value("isFull", false)) options.models = {scenario::FaultModel::one_broker};
+    options.go_on = [&](double done, std::uint64_t runs) {
+        context.host.on_progress(
+            done, context.say({"Auditing: {} runs so far", "正在审计：已运行 {} 次"}, runs));
+        return true;
+    };
+    const auto result = audit::audit(files, options);
+    if (!result) return std::unexpected(result.error());
+    Json replays = Json::array();
+    for (const audit::Finding& finding : result->findings)
+        if (!finding.scenario_text.empty() && finding.same_as.empty())
+            replays.push_back({{"name", finding.name()},
+                               {"check", finding.check},
+                               {"text", finding.scenario_text}});
+    return Json{{"html", to_html(*result)}, {"replays", std::move(replays)}};
+}
+
+}  // namespace brokerscope::sim::web

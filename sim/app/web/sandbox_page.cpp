@@ -1,0 +1,116 @@
+#include "sim/app/web/sandbox_page.h"
+
+#include "sim/app/web/script_json.h"
+#include "sim/teach/sandbox/screen/screen.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::web {
+
+namespace {
+
+class SandboxPage final : public Page {
+public:
+    explicit SandboxPage(const Context& context) : context_(context) {}
+
+    sandbox::Screen& screen() { return screen_; }
+
+    Frame frame(double seconds, scene::Size size, scene::Size) override {
+        screen_.advance(seconds);
+        Frame frame{.is_moving = screen_.state().is_playing || screen_.sandbox().is_catching_up()};
+        frame.panes.push_back(
+            {.list = size.width < narrow_width
+                         ? screen_.draw_upright(*context_.theme, context_.language, size.width)
+                         : screen_.draw(*context_.theme, context_.language, size)});
+        frame.state["isAiming"] = screen_.state().tool.has_value();
+        return frame;
+    }
+
+    Reply command(std::string_view name, const Json& request) override {
+        if (name == "press") return press(request.at("entity"), request.value("across", 0.5));
+        if (name == "enter" && asks_for_value_)
+            screen_.set_value(request.at("text"));
+        else if (name == "enter")
+            screen_.set_key(request.at("text"));
+        else if (name != "look")
+            return unknown_command(name);
+        return Json::object();
+    }
+
+    Json place() override {
+        const sandbox::Sandbox& model = screen_.sandbox();
+        return {{"sandbox", script_text(model.script())},
+                {"at", model.now().ns},
+                {"live", model.live().ns}};
+    }
+
+private:
+    Json press(const std::string& entity, double across) {
+        const sandbox::Request request = screen_.press(entity, across);
+        asks_for_value_ = request == sandbox::Request::ask_for_value;
+        switch (request) {
+            case sandbox::Request::save:
+                return {{"download",
+                         {{"name", "sandbox.yaml"}, {"text", screen_.sandbox().scenario_text()}}}};
+            case sandbox::Request::ask_for_key:
+                return {
+                    {"ask",
+                     {{"label", context_.say({"Key of the records that you send (empty for none):",
+                                              "你发送的消息的键（留空表示没有键）："})},
+                      {"text", screen_.state().key}}}};
+            case sandbox::Request::ask_for_value:
+                return {{"ask",
+                         {{"label",
+                           context_.say({"Value of the records that you send (empty for a number):",
+                                         "你发送的消息的值（留空则使用数字）："})},
+                          {"text", screen_.state().value}}}};
+            case sandbox::Request::explain: return explanation();
+            case sandbox::Request::search: search(); break;
+            case sandbox::Request::stop_search:
+            case sandbox::Request::none: break;
+        }
+        return Json::object();
+    }
+
+    Json explanation() const {
+        const sandbox::Focus focus = screen_.focus().value_or(sandbox::Focus{});
+        return {{"go", {{"text", screen_.sandbox().scenario_text()}, {"at", focus.time.ns}}},
+                {"explain", focus.check.empty() ? Json{{"record", focus.record}}
+                                                : Json{{"check", focus.check}}}};
+    }
+
+    void search() {
+        const auto report = [&](std::uint64_t done, std::uint64_t total) {
+            context_.host.on_progress(
+                static_cast<double>(done) / static_cast<double>(total),
+                context_.say({"Searching for a fault that does harm: {} runs so far",
+                              "正在寻找会造成损害的故障：已运行 {} 次"},
+                             done));
+            return true;
+        };
+        screen_.end_search(sandbox::break_it(screen_.sandbox().deployment().setup(), report));
+    }
+
+    const Context& context_;
+    sandbox::Screen screen_;
+    bool asks_for_value_ = false;  ///< else the text that is entered is the key
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Page>> open_sandbox(const Json& place, const Context& context) {
+    auto page = std::make_unique<SandboxPage>(context);
+    const std::string text = place.at("sandbox");
+    if (text.empty()) return page;
+    auto script = parse_script(text);
+    const core::Instant now{place.value("at", sandbox::Sandbox::opening.ns)};
+    const core::Instant live = std::max(now, core::Instant{place.value("live", now.ns)});
+    if (!script || now.ns < 0 || live > sandbox::time_max)
+        return std::unexpected(
+            context.say({"This sandbox link is damaged, or exceeds the sandbox's limits.",
+                         "沙盒链接已损坏，或超出了沙盒的限制。"}));
+    page->screen().open(std::move(*script), now, live);
+    return page;
+}
+
+}  // namespace brokerscope::sim::web

@@ -1,0 +1,14 @@
+#pragma once
+// The sandbox as a page: it passes presses and time to sim/teach/sandbox/screen, and serves its
+// requests.
+
+#include "sim/app/web/page.h"
+
+#include <memory>
+
+namespace brokerscope::sim::web {
+
+/// `place` is `{sandbox: SCRIPT, at, live}`; an empty script is the default cluster, running.
+Result<std::unique_ptr<Page>> open_sandbox(const Json& place, const Context& context);
+
+}  // namespace brokerscope::sim::web

@@ -1,7 +1,0 @@
-brokerscope_library(sim/audit
-    SOURCES audit.cpp audit_html.cpp audit_json.cpp audit_text.cpp fixes.cpp intake.cpp
-            intake_cluster.cpp intake_version.cpp proof.cpp remedies.cpp searches.cpp setup.cpp
-            wording.cpp
-    DEPENDS sim/config_files sim/fault_search sim/session sim/run sim/tell/explain sim/tell/export
-            sim/tell/report sim/judge/verdict sim/scenario core/base
-    LIBRARIES fmt::fmt)

@@ -1,0 +1,310 @@
+#include "sim/experiment/audit/audit.h"
+
+#include "core/base/printable.h"
+#include "sim/experiment/audit/findings.h"
+#include "sim/scenario/load.h"
+
+namespace brokerscope::sim::audit {
+namespace {
+
+using scenario::FaultModel;
+
+bool needs_answer(std::string_view guarantee, Question question, bool is_transactional) {
+    if (question == Question::exactly_once) return is_transactional && guarantee == "exactly-once";
+    if (guarantee == "ordered") return question == Question::order;
+    if (question == Question::duplicates)
+        return guarantee == "at-most-once" || (guarantee == "exactly-once" && !is_transactional);
+    return guarantee != "at-most-once" &&
+           (question == Question::loss || question == Question::skipped);
+}
+
+class Auditor {
+public:
+    Auditor(Intake intake, const AuditOptions& options)
+        : intake_(std::move(intake)),
+          options_(options),
+          say_{options.language},
+          searches_(options) {}
+
+    Audit run() {
+        audit_.language = options_.language;
+        audit_.files = intake_.files;
+        audit_.assumed = intake_.assumed;
+        audit_.warnings = intake_.warnings;
+        audit_.simulated = describe(intake_.setup, say_);
+        for (const Gap& gap : intake_.gaps) audit_.not_modeled.push_back(gap.text);
+        choose_models();
+        if (is_transactional())
+            audit_.assumed.push_back(
+                say_("the producer commits every 4 records; exactly-once is judged from topic to "
+                     "topic, for a processor that commits its offsets in its transactions",
+                     "生产者每 4 条消息提交一次；“精确一次”针对在事务中提交 offset 的处理程序，从 "
+                     "topic 到 topic 判定"));
+        faultless_ = searches_.run(intake_.setup);
+        search_all_models();
+        answer_all();
+        for (const FaultModel model : audit_.models) search_longer_for_gate(model);
+        list_defects();
+        add_details();
+        if (!is_transactional())
+            for (const FaultModel model : audit_.models)
+                audit_.findings.push_back(without_transactions(model));
+        for (const std::string& guarantee : options_.required)
+            audit_.required.push_back(judge(guarantee));
+        audit_.runs = searches_.runs();
+        audit_.is_complete = !searches_.was_stopped();
+        return std::move(audit_);
+    }
+
+private:
+    /// The share of an audit that the first searches usually take, and the share after the proofs.
+    static constexpr double searched = 0.35;
+    static constexpr double proved = 0.45;
+    static constexpr std::uint64_t gate_factor = 4;
+
+    bool is_transactional() const { return intake_.setup.is_transactional(); }
+
+    /// Without transactions, exactly-once is broken by any duplicate, loss or skip.
+    Finding without_transactions(FaultModel model) const {
+        const auto rank = [](const Finding& one) {
+            return std::pair(one.possible.value_or(false) ? 0
+                             : !one.possible              ? 1
+                             : !one.reason.empty()        ? 2
+                                                          : 3,
+                             one.question != Question::duplicates);
+        };
+        const Finding* worst = nullptr;
+        for (const Finding& other : audit_.findings)
+            if (other.model == model && needs_answer("exactly-once", other.question, false) &&
+                (worst == nullptr || rank(other) < rank(*worst)))
+                worst = &other;
+        ASSERT(worst != nullptr);
+        Finding finding = *worst;
+        finding.question = Question::exactly_once;
+        if (!finding.possible.value_or(false)) return finding;
+        finding.same_as = worst->name();
+        if (const std::size_t id = finding.scenario_text.find(finding.same_as);
+            id != std::string::npos)
+            finding.scenario_text.replace(id, finding.same_as.size(), finding.name());
+        return finding;
+    }
+
+    void choose_models() {
+        using enum FaultModel;
+        audit_.models = options_.models;
+        if (!audit_.models.empty()) return;
+        audit_.models = {one_broker, network, clients};
+        if (!options_.required.empty()) return;
+        if (intake_.setup.has_racks())
+            audit_.models.insert(audit_.models.begin() + 1, one_rack);
+        else
+            audit_.assumed.push_back(
+                say_("no racks, so one-rack is not searched", "没有机架信息，因此不搜索 one-rack"));
+        audit_.models.push_back(power);
+    }
+
+    void begin_step(double from, double to, std::size_t step, std::size_t steps) {
+        const double size = (to - from) / static_cast<double>(steps);
+        const double start = from + (size * static_cast<double>(step));
+        searches_.begin_step(start, start + size);
+    }
+
+    void search_all_models() {
+        for (std::size_t i = 0; i < audit_.models.size(); ++i) {
+            const FaultModel model = audit_.models[i];
+            Evidence& evidence = evidence_[model];
+            begin_step(0, searched, i, audit_.models.size());
+            if (model == FaultModel::one_rack && !intake_.setup.has_racks())
+                evidence.error =
+                    say_("no file gives the brokers' racks", "没有文件给出 broker 的机架");
+            else
+                evidence = searches_.search(intake_.setup, model);
+        }
+    }
+
+    void answer_all() {
+        audit_.findings.clear();
+        for (std::size_t question = 0; question < question_names.size(); ++question)
+            for (const FaultModel model : audit_.models)
+                if (is_transactional() || static_cast<Question>(question) != Question::exactly_once)
+                    audit_.findings.push_back(answer(static_cast<Question>(question), model));
+    }
+
+    /// A guarantee must not pass on a short search while the settings do not provide it.
+    void search_longer_for_gate(FaultModel model) {
+        SymptomSet doubtful;
+        for (const std::string& guarantee : options_.required) {
+            if (!judge(guarantee).holds.value_or(false)) continue;
+            for (const Finding& finding : audit_.findings)
+                if (finding.model == model &&
+                    needs_answer(guarantee, finding.question, is_transactional()) &&
+                    !finding.reason.empty())
+                    std::ranges::copy(symptoms_of(finding.question), std::back_inserter(doubtful));
+        }
+        if (doubtful.empty()) return;
+        searches_.begin_step(searched, searched);
+        searches_.set_budget(gate_factor * options_.runs);
+        evidence_[model] = searches_.search(intake_.setup, model, doubtful);
+        answer_all();
+    }
+
+    void list_defects() {
+        for (const auto& [model, evidence] : evidence_) {
+            if (evidence.defects.empty()) continue;
+            const DefectiveRun& first = evidence.defects.front();
+            audit_.defects.push_back(say_("{}, seed {}: {}", "{}，种子 {}：{}",
+                                          scenario::to_string(model), first.seed, first.what));
+        }
+    }
+
+    /// Why a search that found nothing does not show that nothing can happen; empty if it does.
+    std::string doubt_about(const Evidence& evidence, Question question) const {
+        const SymptomSet wanted = symptoms_of(question);
+        if (!evidence.error.empty()) return evidence.error;
+        if (!evidence.is_complete || !faultless_)
+            return say_("the search was stopped", "搜索已停止");
+        if (evidence.runs_with_faults == 0) return say_("no fault had an effect", "没有故障生效");
+        if (!evidence.defects.empty())
+            return say_("some runs showed a bug in Brokerscope",
+                        "有些运行触发了 Brokerscope 的缺陷");
+        const bool needs_consumer = symptoms[wanted.back()].needs_consumer;
+        const Counts& counts = faultless_->counts;
+        if (counts.acked == 0 && question != Question::availability)
+            return say_("no record is acknowledged, even without faults",
+                        "即使没有故障，也没有消息被确认");
+        if (counts.processed == 0 && needs_consumer)
+            return say_("the consumer processes no record, even without faults{}",
+                        "即使没有故障，消费者也处理不了消息{}", consumer_error());
+        if (!evidence.rules_out(wanted))
+            return say_("some runs ended with records unread or unreadable",
+                        "有些运行结束时仍有消息未读或不可读");
+        std::vector<std::string> keys;
+        for (const Gap& gap : intake_.gaps)
+            if ((needs_consumer || !gap.only_consumer) && std::ranges::count(keys, gap.key) == 0)
+                keys.push_back(gap.key);
+        if (keys.empty()) return {};
+        return say_("nothing was found, but the runs lack {}; --ignore {} accepts that",
+                    "未发现问题，但模拟中缺少 {}；可用 --ignore {} 接受这一点", say_.list(keys),
+                    fmt::format("{}", fmt::join(keys, ",")));
+    }
+
+    std::string consumer_error() const {
+        if (!faultless_) return {};
+        for (const ClientRow& client : faultless_->clients)
+            if (!client.produces && !client.stopped_by.empty())
+                return say_(" ({})", "（{}）", client.stopped_by);
+        return {};
+    }
+
+    Finding answer(Question question, FaultModel model) const {
+        const Evidence& evidence = evidence_.at(model);
+        const SymptomSet wanted = symptoms_of(question);
+        Finding finding{.question = question, .model = model, .runs = evidence.runs};
+        if (const FailingRun* failing = failing_run(finding)) {
+            finding.possible = true;
+            finding.runs = failing->seed;
+            return finding;
+        }
+        finding.reason = doubt_about(evidence, question);
+        if (!finding.reason.empty() || !faultless_) return finding;
+        finding.possible = false;
+        finding.reason = missing_guarantee(*faultless_, wanted, say_);
+        if (question == Question::availability && model == FaultModel::network)
+            finding.reason = say_("a link can stay cut for longer than delivery.timeout.ms",
+                                  "链路中断的时间可能超过 delivery.timeout.ms");
+        return finding;
+    }
+
+    const FailingRun* failing_run(const Finding& finding) const {
+        const Evidence& evidence = evidence_.at(finding.model);
+        for (const std::size_t symptom : symptoms_of(finding.question))
+            if (const std::optional<FailingRun>& run = evidence.found[symptom]) return &*run;
+        return nullptr;
+    }
+
+    /// All proofs come before any fix, in case the audit is stopped.
+    void add_details() {
+        std::vector<Finding*> possible;
+        for (Finding& finding : audit_.findings)
+            if (finding.possible.value_or(false)) possible.push_back(&finding);
+        for (std::size_t i = 0; i < possible.size(); ++i) {
+            Finding& finding = *possible[i];
+            const std::size_t symptom =
+                evidence_.at(finding.model).first_of(symptoms_of(finding.question)).value_or(0);
+            begin_step(searched, proved, i, possible.size());
+            add_proof(finding, intake_.setup, symptoms[symptom], failing_run(finding)->scenario,
+                      searches_, say_);
+        }
+        for (std::size_t i = 0; i < possible.size(); ++i) {
+            begin_step(proved, 1, i, possible.size());
+            searches_.set_budget(possible[i]->runs > options_.runs ? gate_factor * options_.runs
+                                                                   : options_.runs);
+            add_fix(*possible[i], intake_.setup, evidence_.at(possible[i]->model), searches_, say_);
+        }
+    }
+
+    Requirement judge(const std::string& guarantee) const {
+        std::vector<std::string> failed, unknown;
+        for (const Finding& finding : audit_.findings)
+            if (needs_answer(guarantee, finding.question, is_transactional()) &&
+                finding.possible.value_or(true))
+                (finding.possible ? failed : unknown).push_back(finding.name());
+        if (!failed.empty())
+            return {guarantee, false,
+                    say_("{} does not hold: {}", "{} 不成立：{}", guarantee, say_.list(failed))};
+        if (!unknown.empty())
+            return {guarantee, std::nullopt,
+                    say_("{} could not be judged: {}", "{} 无法判定：{}", guarantee,
+                         say_.list(unknown))};
+        if (!intake_.other_topics.empty())
+            return {guarantee, std::nullopt,
+                    say_("{} held for {}, but {} has other settings; audit each topic with --topic",
+                         "{} 对 {} 成立，但 {} 的配置不同；请用 --topic 逐个审计", guarantee,
+                         intake_.setup.topic_name, intake_.other_topics.front())};
+        if (guarantee == "exactly-once" && is_transactional())
+            return {guarantee, true,
+                    say_("exactly-once held from topic to topic in every run under {}; it does not "
+                         "cover side effects",
+                         "从 topic 到 topic 的 exactly-once 在 {} "
+                         "下的每次运行中都成立；它不包括业务效果",
+                         scenario::to_string(audit_.models))};
+        return {guarantee, true,
+                say_("{} held in every run under {}", "{} 在 {} 下的每次运行中都成立", guarantee,
+                     scenario::to_string(audit_.models))};
+    }
+
+    Intake intake_;
+    const AuditOptions& options_;
+    Wording say_;
+    Searches searches_;
+    Audit audit_;
+    std::optional<Report> faultless_;
+    std::map<FaultModel, Evidence> evidence_;
+};
+
+}  // namespace
+
+std::string Finding::name() const {
+    return fmt::format("{}-{}", question_names[static_cast<std::size_t>(question)],
+                       scenario::to_string(model));
+}
+
+std::expected<Audit, std::string> audit(const std::vector<config_files::ConfigFile>& files,
+                                        const AuditOptions& options) {
+    auto intake = take_in(files, options);
+    if (!intake) return std::unexpected(intake.error());
+    const auto loaded = scenario::load(scenario_text(intake->setup), "audit");
+    if (!loaded) {
+        std::vector<std::string> paths;
+        paths.reserve(files.size());
+        for (const ConfigFile& file : files) paths.push_back(core::printable(file.path));
+        return std::unexpected(
+            fmt::format("{}: {}", fmt::join(paths, ", "), loaded.error().list().front().message));
+    }
+    // Without their place, which is in the generated scenario.
+    for (const std::string& remark : loaded->remarks.lines)
+        intake->assumed.push_back(remark.substr(remark.find(' ') + 1));
+    return Auditor(std::move(*intake), options).run();
+}
+
+}  // namespace brokerscope::sim::audit

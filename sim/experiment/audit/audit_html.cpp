@@ -1,0 +1,141 @@
+// An audit as one HTML page, without scripts or links to other files.
+
+#include "sim/experiment/audit/wording.h"
+#include "sim/tell/export/xml_text.h"
+
+namespace brokerscope::sim::audit {
+namespace {
+
+constexpr std::string_view page_style = R"css(
+:root { color-scheme: light dark; --text: #1c2330; --faint: #5b6575; --line: #d9dee6;
+  --page: #fff; --box: #f4f6f9; --yes: #a51d1d; --yes-box: #fdeaea; --no: #17663a;
+  --no-box: #e8f6ed; --unknown: #7a5500; --unknown-box: #fdf3d7; }
+@media (prefers-color-scheme: dark) { :root { --text: #e4e8ef; --faint: #9ba5b5; --line: #38404d;
+  --page: #15191f; --box: #1f252e; --yes: #ff9c9c; --yes-box: #401d1d; --no: #86dba8;
+  --no-box: #16301f; --unknown: #f0cd74; --unknown-box: #3a3011; } }
+body { font: 16px/1.5 system-ui, sans-serif; color: var(--text); background: var(--page);
+  max-width: 60rem; margin: 0 auto; padding: 1.5rem 1rem 4rem; overflow-wrap: break-word; }
+h1 { font-size: 1.7rem; margin: 0 0 .5rem; }
+h2 { font-size: 1.1rem; margin: 2rem 0 .5rem; }
+p, ul { margin: .4rem 0; }
+small, dt, .faint { color: var(--faint); font-weight: normal; }
+code, pre { font: .875rem/1.5 ui-monospace, monospace; background: var(--box); border-radius: 4px; }
+code { padding: .1rem .35rem; }
+pre { padding: .75rem; overflow-x: auto; }
+.table { overflow-x: auto; margin-top: 1rem; }
+table { border-collapse: separate; border-spacing: 4px; width: 100%; }
+th, td { padding: .45rem .6rem; text-align: center; border-radius: 6px; }
+thead th { vertical-align: top; }
+tbody th { text-align: left; padding-left: 0; }
+table small { display: block; font-size: .78rem; }
+td a { color: inherit; display: block; text-decoration: none; }
+td a small { text-decoration: underline; }
+.yes { color: var(--yes); background: var(--yes-box); }
+.no { color: var(--no); background: var(--no-box); }
+.unknown { color: var(--unknown); background: var(--unknown-box); }
+.verdict { padding: .6rem .9rem; border-radius: 6px; font-weight: 600; margin-top: 1rem; }
+article { border: 1px solid var(--line); border-radius: 8px; padding: .9rem 1.1rem;
+  margin-top: 1rem; }
+article:target { border-color: var(--yes); }
+article h2 { margin-top: 0; }
+dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: .3rem 1rem; margin: 0; }
+dd { margin: 0; }
+summary { cursor: pointer; color: var(--faint); margin-top: .6rem; }
+)css";
+
+std::string_view class_of(std::optional<bool> is_bad) {
+    if (!is_bad) return "unknown";
+    return *is_bad ? "yes" : "no";
+}
+
+std::string html_cell(const Finding& finding, const Wording& say) {
+    const bool is_possible = finding.possible.value_or(false);
+    const bool is_starred = finding.possible && !finding.reason.empty();
+    std::string content =
+        fmt::format("<b>{}{}</b><small>{}</small>", say.answer(finding), is_starred ? "*" : "",
+                    is_possible ? say("details", "详情") : say.runs(finding.runs));
+    if (is_possible)
+        content = fmt::format("<a href=\"#{}\">{}</a>",
+                              finding.same_as.empty() ? finding.name() : finding.same_as, content);
+    return fmt::format("<td class=\"{}\">{}</td>", class_of(finding.possible), content);
+}
+
+std::string html_table(const Audit& audit, const Wording& say) {
+    std::string html = "<div class=\"table\"><table>\n<thead><tr><td></td>";
+    for (const scenario::FaultModel model : audit.models)
+        html += fmt::format("<th scope=\"col\">{}<small>{}</small></th>",
+                            scenario::to_string(model), say.model(model));
+    html += "</tr></thead>\n<tbody>\n";
+    for (const Finding& finding : audit.findings) {
+        if (finding.model == audit.models.front())
+            html += fmt::format("<tr><th scope=\"row\">{}</th>", say.question(finding.question));
+        html += html_cell(finding, say);
+        if (finding.model == audit.models.back()) html += "</tr>\n";
+    }
+    return html + "</tbody></table></div>\n<p><small>" +
+           say("“No” means that none of these runs found it. That is evidence, not proof. "
+               "* means that the settings do not guarantee it.",
+               "“未发现”表示这些运行都没有发现该问题。这是证据，不是证明。* 表示配置并不保证。") +
+           "</small></p>\n";
+}
+
+std::string html_finding(const Finding& finding, const Wording& say) {
+    std::string html =
+        fmt::format("<article id=\"{}\">\n<h2>{} <small>{}</small></h2>\n<dl>\n", finding.name(),
+                    say.question(finding.question), scenario::to_string(finding.model));
+    const auto field = [&](const std::string& label, const std::string& content) {
+        if (!content.empty()) html += fmt::format("<dt>{}</dt><dd>{}</dd>\n", label, content);
+    };
+    field(say("Fault", "故障"), xml_text(finding.faults));
+    field(say("Result", "结果"), xml_text(finding.result));
+    field(say("Cause", "原因"), xml_text(finding.cause));
+    std::string fix;
+    for (const FileChange& change : finding.fix)
+        fix += fmt::format("<code><b>{}</b></code> <small>{}</small><br>",
+                           xml_text(change.spelled.text), xml_text(say.place(change)));
+    field(say("Fix", "修改"),
+          fix + xml_text(fmt::format("{}", fmt::join(finding.advice, say(" ", "")))));
+    if (!finding.scenario_path.empty())
+        field(say("Replay", "重现"),
+              "<code>brokerscope run " + xml_text(finding.scenario_path) + "</code>");
+    return html +
+           fmt::format("</dl>\n<details><summary>{}</summary><pre>{}</pre></details>\n</article>\n",
+                       say("Scenario for brokerscope run", "供 brokerscope run 使用的场景"),
+                       xml_text(finding.scenario_text));
+}
+
+}  // namespace
+
+std::string to_html(const Audit& audit) {
+    const Wording say{audit.language};
+    std::string html = fmt::format(
+        "<!doctype html>\n<html lang=\"{0}\">\n<meta charset=\"utf-8\">\n"
+        "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
+        "<title>{1}</title>\n<style>{2}</style>\n<h1>{1}</h1>\n<p>",
+        say("en", "zh"), say("Kafka configuration audit", "Kafka 配置审计"), page_style);
+    for (const AuditedFile& file : audit.files)
+        html += fmt::format("<code>{}</code> <small>{}</small> ", xml_text(file.path),
+                            to_string(file.kind));
+    html += fmt::format("</p>\n<p class=\"faint\">{}</p>\n",
+                        xml_text(say("Simulated: {}", "模拟的配置：{}", audit.simulated)));
+    for (const Requirement& required : audit.required)
+        html +=
+            fmt::format("<p class=\"verdict {}\">{}</p>\n",
+                        class_of(required.holds ? std::optional(!*required.holds) : std::nullopt),
+                        xml_text(required.text));
+    html += html_table(audit, say);
+    for (const Finding& finding : audit.findings)
+        if (finding.possible.value_or(false) && finding.same_as.empty())
+            html += html_finding(finding, say);
+    for (const NoteSection& section : note_sections(audit)) {
+        html += fmt::format("<h2>{}</h2>\n<ul>\n", section.title);
+        for (const std::string& note : section.notes)
+            html += fmt::format("<li>{}</li>\n", xml_text(note));
+        html += "</ul>\n";
+    }
+    return html +
+           fmt::format("<p><small>{}</small></p>\n</html>\n",
+                       say("Brokerscope, {} in all", "Brokerscope，共 {}", say.runs(audit.runs)));
+}
+
+}  // namespace brokerscope::sim::audit

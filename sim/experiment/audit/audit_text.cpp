@@ -1,0 +1,127 @@
+// An audit as text for a terminal.
+
+#include "core/base/printable.h"
+#include "sim/experiment/audit/wording.h"
+#include "sim/experiment/explain/wrapped_text.h"
+#include "sim/tell/report/figure_text.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::audit {
+namespace {
+
+class AuditText {
+public:
+    AuditText(const Audit& audit, bool color, bool verbose)
+        : audit_(audit), say_{audit.language}, color_(color), verbose_(verbose) {}
+
+    std::string write() && {
+        std::vector<std::string> files;
+        files.reserve(audit_.files.size());
+        for (const AuditedFile& file : audit_.files)
+            files.push_back(fmt::format("{} ({})", file.path, to_string(file.kind)));
+        text_ += wrapped(say_("Audit of {}", "审计：{}", say_.list(files)), 0, 2);
+        text_ += wrapped(say_("Simulated: {}", "模拟的配置：{}", audit_.simulated), 0, 2);
+        write_table();
+        int number = 0;
+        for (const Finding& finding : audit_.findings)
+            if (finding.possible.value_or(false) && finding.same_as.empty())
+                write_finding(finding, ++number);
+        for (const NoteSection& section : note_sections(audit_)) {
+            text_ += "\n" + styled(section.title, "1") + "\n";
+            for (const std::string& note : section.notes) text_ += "  - " + wrapped(note, 4, 4);
+        }
+        if (number > 0 && std::ranges::all_of(audit_.findings, [](const Finding& one) {
+                return one.scenario_path.empty();
+            }))
+            text_ += "\n" + say_("Add --save FOLDER to keep a scenario for each finding.\n",
+                                 "加上 --save FOLDER 可保存每个问题的场景文件。\n");
+        if (!audit_.required.empty()) text_ += "\n";
+        for (const Requirement& required : audit_.required)
+            text_ += styled(required.text, required.holds.value_or(false) ? "1;32" : "1;31") + "\n";
+        return std::move(text_);
+    }
+
+private:
+    std::string styled(const std::string& text, std::string_view style) const {
+        return color_ ? fmt::format("\x1b[{}m{}\x1b[0m", style, text) : text;
+    }
+
+    std::string cell(const Finding& finding) const {
+        if (!finding.possible) return say_.answer(finding);
+        if (*finding.possible)
+            return fmt::format("{} [{}]", say_.answer(finding), number_of(audit_, finding));
+        return fmt::format("{}{} ({})", say_.answer(finding), finding.reason.empty() ? "" : "*",
+                           finding.runs);
+    }
+
+    void write_table() {
+        TextTable table(SIZE_MAX);
+        std::vector<std::string> row{""};
+        for (const scenario::FaultModel model : audit_.models)
+            row.emplace_back(scenario::to_string(model));
+        const std::size_t columns = row.size();
+        table.add(std::exchange(row, {}));
+        for (const Finding& finding : audit_.findings) {
+            if (row.empty()) row.push_back(say_.question(finding.question));
+            row.push_back(cell(finding));
+            if (row.size() == columns) table.add(std::exchange(row, {}));
+        }
+        std::string text = table.text();
+        const std::string yes = say_.answer({.possible = true});
+        const std::string highlighted = styled(yes, "1;31");
+        for (std::size_t at = text.find(yes); at != std::string::npos;
+             at = text.find(yes, at + highlighted.size()))
+            text.replace(at, yes.size(), highlighted);
+        text_ += "\n" + text + "\n";
+        text_ += say_("  no (N): none of N runs found it. That is evidence, not proof.\n",
+                      "  未发现 (N)：N 次运行都没有发现。这是证据，不是证明。\n");
+    }
+
+    void field(const std::string& label, const std::string& text) {
+        if (!text.empty()) text_ += labeled(label) + wrapped(text, indent, indent);
+    }
+
+    static std::string labeled(const std::string& label) {
+        return "    " + label + std::string(indent - 4 - columns_of(label), ' ');
+    }
+
+    void write_finding(const Finding& finding, int number) {
+        text_ += "\n" +
+                 styled(say_("[{}] {}: {} (found in run {})", "[{}] {}：{}（第 {} 次运行发现）",
+                             number, say_.question(finding.question),
+                             scenario::to_string(finding.model), finding.runs),
+                        "1") +
+                 "\n";
+        field(say_("Fault:", "故障："), finding.faults);
+        field(say_("Result:", "结果："), finding.result);
+        field(say_("Cause:", "原因："), finding.cause);
+        std::string label = say_("Fix:", "修改：");
+        // Commands and settings are not wrapped, so that they can be copied.
+        for (const FileChange& change : finding.fix)
+            text_ += labeled(std::exchange(label, "")) +
+                     styled(core::printable(change.spelled.text), "1") +
+                     core::printable(fmt::format("   ({})", say_.place(change))) + "\n";
+        field(label, fmt::format("{}", fmt::join(finding.advice, say_(" ", ""))));
+        if (!finding.scenario_path.empty())
+            text_ += labeled(say_("Replay:", "重现：")) + "brokerscope run " +
+                     core::printable(finding.scenario_path) + "\n";
+        if (verbose_) text_ += "\n" + core::printable_lines(finding.scenario_text);
+    }
+
+    static constexpr std::size_t indent = 12;
+
+    const Audit& audit_;
+    Wording say_;
+    bool color_;
+    bool verbose_;
+    std::string text_;
+};
+
+}  // namespace
+
+std::string to_text(const Audit& audit, bool color, bool verbose) {
+    return AuditText(audit, color, verbose).write();
+}
+
+}  // namespace brokerscope::sim::audit

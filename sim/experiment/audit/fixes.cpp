@@ -1,0 +1,191 @@
+// Finds the smallest set of remedies under which the fault search finds nothing.
+//
+// A search is dozens of runs and a replay is one. So remedies are dropped as long as the known
+// failing runs stay harmless, and only the result is searched. If that search finds another failing
+// run, it joins the known ones, and the process starts over.
+
+#include "sim/experiment/audit/findings.h"
+#include "sim/experiment/audit/remedies.h"
+#include "sim/tell/report/report_text.h"
+
+namespace brokerscope::sim::audit {
+namespace {
+
+struct FixResult {
+    enum class Kind : std::uint8_t { found, impossible, undecided };
+    Kind kind = Kind::undecided;
+    std::vector<Remedy> remedies;
+};
+
+class FixSearch {
+public:
+    FixSearch(const Setup& setup, scenario::FaultModel model, SymptomSet wanted, Searches& searches)
+        : setup_(setup), model_(model), wanted_(std::move(wanted)), searches_(searches) {}
+
+    FixResult run(const std::vector<Remedy>& all, const Evidence& original) {
+        if (all.empty()) return {FixResult::Kind::impossible};
+        learn_from(original);
+        constexpr int rounds_max = 5;
+        for (int round = 0; round < rounds_max; ++round) {
+            if (fails_in_replay(all)) {
+                // With other settings, the old faults may exceed a model's limit. The search knows.
+                if (!has_limit()) return {FixResult::Kind::impossible};
+                break;
+            }
+            std::vector<Remedy> kept = without_unneeded(all);
+            const Evidence& evidence =
+                searches_.search(with_remedies(setup_, kept), model_, wanted_);
+            if (evidence.rules_out(wanted_)) return {FixResult::Kind::found, std::move(kept)};
+            if (!learn_from(evidence) || kept.size() == all.size()) break;
+        }
+        const Evidence& evidence = searches_.search(with_remedies(setup_, all), model_, wanted_);
+        if (evidence.rules_out(wanted_)) return {FixResult::Kind::found, all};
+        return {evidence.first_of(wanted_) ? FixResult::Kind::impossible
+                                           : FixResult::Kind::undecided};
+    }
+
+private:
+    bool has_limit() const {
+        return model_ == scenario::FaultModel::one_broker ||
+               model_ == scenario::FaultModel::one_rack;
+    }
+
+    bool learn_from(const Evidence& evidence) {
+        const std::size_t before = failing_.size();
+        for (const std::size_t symptom : wanted_)
+            if (const std::optional<FailingRun>& run = evidence.found[symptom])
+                failing_.push_back(&run->scenario);
+        return failing_.size() > before;
+    }
+
+    bool fails_in_replay(const std::vector<Remedy>& remedies) {
+        const Setup changed = with_remedies(setup_, remedies);
+        // Rejecting every write loses no record, but is no fix.
+        if (const auto faultless = searches_.run(changed);
+            faultless && faultless->counts.acked == 0)
+            return true;
+        return std::any_of(failing_.rbegin(), failing_.rend(),
+                           [&](const scenario::Scenario* failing) {
+                               const std::optional<Report> report = searches_.run(changed, failing);
+                               return report && std::ranges::any_of(wanted_, [&](std::size_t i) {
+                                          return symptoms[i].shows_in(*report);
+                                      });
+                           });
+    }
+
+    std::vector<Remedy> without_unneeded(std::vector<Remedy> kept) {
+        for (std::size_t i = 0; i < kept.size() && kept.size() > 1;) {
+            std::vector<Remedy> fewer = kept;
+            fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
+            if (fails_in_replay(fewer))
+                ++i;
+            else
+                kept = std::move(fewer);
+        }
+        return kept;
+    }
+
+    const Setup& setup_;
+    scenario::FaultModel model_;
+    SymptomSet wanted_;
+    Searches& searches_;
+    std::vector<const scenario::Scenario*> failing_;
+};
+
+std::string why_no_setting_helps(Question question, const Wording& say) {
+    if (question == Question::duplicates)
+        return say(
+            "A consumer that processes before it commits will repeat records after a failure. Make "
+            "its processing idempotent, for example with a unique key in its database.",
+            "先处理后提交的消费者在故障后必然会重复处理。请让处理过程幂等，例如在数据库中使用唯一键"
+            "。");
+    if (question == Question::exactly_once)
+        return say(
+            "Late requests and markers are ruled out only by Kafka 4.2 with a Java client of 4.0 "
+            "or later (KIP-890, KIP-1228).",
+            "只有 Kafka 4.2 加上 4.0 及以上的 Java "
+            "客户端才能排除迟到的请求和标记（KIP-890、KIP-1228）。");
+    if (question == Question::availability)
+        return say(
+            "A send fails if an outage outlasts delivery.timeout.ms, so the application must "
+            "handle "
+            "failed sends.",
+            "故障时间超过 delivery.timeout.ms 时发送就会失败，应用必须处理发送失败。");
+    return {};
+}
+
+void describe_fix(Finding& finding, const Setup& setup, const Evidence& original,
+                  const std::vector<Remedy>& remedies, const SymptomSet& wanted, Searches& searches,
+                  const Wording& say) {
+    const Setup changed = with_remedies(setup, remedies);
+    const Evidence& evidence = searches.search(changed, finding.model);
+    finding.fix = spell(setup, remedies, say);
+    finding.advice.push_back(
+        finding.is_fix_complete
+            ? say("Tested: with this change, the same search finds nothing in {}.",
+                  "已验证：修改后，同样的搜索在 {}中没有再发现。", say.runs(evidence.runs))
+            : say("Tested: with this change, the same search finds no {} in {}. The consumer can "
+                  "still cause "
+                  "it, and no setting prevents that.",
+                  "已验证：修改后，同样的搜索没有再发现 "
+                  "{}（{}）。消费者一侧仍可能出现，且没有配置能防止。",
+                  finding.check, say.runs(evidence.runs)));
+    if (const std::optional<Report> report = searches.run(changed))
+        if (const std::string why = missing_guarantee(*report, wanted, say); !why.empty())
+            finding.advice.push_back(
+                say("It is still not guaranteed, because {}.", "但仍无保证，因为 {}。", why));
+    for (const Remedy& remedy : remedies)
+        if (!remedy.note.empty()) finding.advice.push_back(remedy.note);
+    std::vector<std::string> worse;
+    for (std::size_t i = 0; i < question_names.size(); ++i) {
+        const auto question = static_cast<Question>(i);
+        if (evidence.first_of(symptoms_of(question)) && !original.first_of(symptoms_of(question)))
+            worse.push_back(say.question(question));
+    }
+    if (!worse.empty())
+        finding.advice.push_back(
+            say("Newly possible with it: {}.", "修改后新出现的问题：{}。", say.list(worse)));
+}
+
+}  // namespace
+
+std::string missing_guarantee(const Report& report, const SymptomSet& wanted, const Wording& say) {
+    for (const std::size_t symptom : wanted) {
+        const CheckRow* row = symptoms[symptom].row_in(report);
+        if (row != nullptr && !row->configured.given)
+            return in_words({.because = row->configured.because}, say.language);
+    }
+    return {};
+}
+
+void add_fix(Finding& finding, const Setup& setup, const Evidence& evidence, Searches& searches,
+             const Wording& say) {
+    const std::vector<Remedy> all = remedies_for(setup, finding.question, finding.model, say);
+    SymptomSet wanted = symptoms_of(finding.question);
+    FixResult result = FixSearch(setup, finding.model, wanted, searches).run(all, evidence);
+    finding.is_fix_complete = result.kind == FixResult::Kind::found;
+    if (result.kind == FixResult::Kind::impossible && wanted.size() > 1 &&
+        evidence.found[wanted.front()]) {
+        wanted.resize(1);
+        result = FixSearch(setup, finding.model, wanted, searches).run(all, evidence);
+    }
+    if (result.kind == FixResult::Kind::found) {
+        describe_fix(finding, setup, evidence, result.remedies, wanted, searches, say);
+    } else if (searches.was_stopped()) {
+        finding.advice.push_back(
+            say("The audit was stopped before a fix was tested.", "审计在验证修改之前已停止。"));
+        return;
+    } else if (result.kind == FixResult::Kind::undecided) {
+        finding.advice.push_back(
+            say("No fix could be confirmed, because some of its runs could not be judged.",
+                "无法确认任何修改，因为其中有些运行无法判定。"));
+        return;
+    } else {
+        finding.advice.push_back(say("No setting prevents it.", "没有配置能防止它。"));
+    }
+    if (finding.is_fix_complete) return;
+    if (std::string why = why_no_setting_helps(finding.question, say); !why.empty())
+        finding.advice.push_back(std::move(why));
+}
+
+}  // namespace brokerscope::sim::audit

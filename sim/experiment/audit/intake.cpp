@@ -1,0 +1,342 @@
+#include "sim/experiment/audit/intake.h"
+
+#include "core/base/printable.h"
+#include "sim/scenario/diagnostics.h"
+#include "sim/scenario/forms.h"
+#include "sim/scenario/setting_catalog.h"
+#include "sim/scenario/settings.h"
+
+#include <algorithm>
+#include <array>
+
+namespace brokerscope::sim::audit {
+namespace {
+
+using config_files::Setting;
+using SettingKind = scenario::SettingClass::Kind;
+
+bool is_among(std::string_view name, std::initializer_list<std::string_view> names) {
+    return std::ranges::find(names, name) != names.end();
+}
+
+/// Modeled settings for which the audit's scenario has its own values.
+bool is_replaced(std::string_view name) {
+    return is_among(name, {"bootstrap.servers", "group.id", "log.dir", "log.dirs",
+                           "metadata.log.dir", "num.io.threads", "broker.rack",
+                           "offsets.topic.num.partitions", "transaction.state.log.num.partitions",
+                           "group.initial.rebalance.delay.ms", "metadata.max.idle.interval.ms"});
+}
+
+bool is_setting_anywhere(std::string_view name) {
+    using enum ConfigRole;
+    return std::ranges::any_of(std::array{broker, topic, producer, consumer}, [&](ConfigRole role) {
+        return scenario::is_known_setting(role, name);
+    });
+}
+
+std::string place_of(const config_files::Origin& origin) {
+    return origin.line > 0 ? fmt::format("{}:{}", origin.file, origin.line) : origin.file;
+}
+
+/// A value can contain anything, so the message does not repeat it.
+std::string invalid_value_message(const Setting& setting, std::string why) {
+    why = why.substr(0, why.find(", found"));
+    if (why.starts_with(setting.name + ": ")) why.erase(0, setting.name.size() + 2);
+    if (why.contains('"' + setting.value + '"') ||
+        (why.contains(setting.value) && setting.value.size() > 8))
+        why = "invalid value";
+    if (setting.value.starts_with('"')) why += ". Quotes are part of the value; remove them";
+    return fmt::format("{}: {}: {}.{} To audit without this setting, add --ignore {}.",
+                       core::printable(place_of(setting.origin)), setting.origin.spelling, why,
+                       setting.value.contains('#') ? " A comment must be on its own line." : "",
+                       setting.name);
+}
+
+void take_in_client(IntakeBuilder& builder, SetupPart& part) {
+    const Wording& say = builder.say;
+    const auto client_of =
+        [&](const ConfigFile& file) -> const std::optional<config_files::Client>& {
+        return part.role == ConfigRole::producer ? file.producer : file.consumer;
+    };
+    // A file with only the keys that both libraries have follows the others.
+    std::vector<std::string> paths;
+    for (const ConfigFile& file : builder.files) {
+        const auto& client = client_of(file);
+        if (!client) continue;
+        if (client->library == config_files::Library::librdkafka) part.profile = "librdkafka-2.0";
+        paths.push_back(file.path);
+    }
+    for (const ConfigFile& file : builder.files) {
+        const auto& client = client_of(file);
+        if (!client) continue;
+        if (part.is_librdkafka() && file.kind == config_files::FileKind::spring)
+            builder.fail(fmt::format(
+                "{}: another file configures a librdkafka {}. Audit each application separately.",
+                core::printable(file.path), to_string(part.role)));
+        if (part.file == nullptr || file.kind != config_files::FileKind::client) part.file = &file;
+        builder.add(part, file, client->settings);
+    }
+    for (const ConfigFile& file : builder.files)
+        if (client_of(file)) builder.check_placeholders(part, file);
+    if (paths.size() > 1)
+        builder.assume(say("{} configure the same {}; a later file overrides an earlier one",
+                           "{} 配置的是同一个 {}；后面的文件覆盖前面的", say.list(paths),
+                           to_string(part.role)));
+}
+
+/// How the application commits, which Spring's listener container states and other files do not.
+void take_in_commits(IntakeBuilder& builder) {
+    const Wording& say = builder.say;
+    Setup& setup = builder.result.setup;
+    config_files::Settings listener;
+    for (const ConfigFile& file : builder.files)
+        for (const Setting& setting : file.listener)
+            listener.insert(setting.origin.line > 0 ? listener.begin() : listener.end(), setting);
+    const auto value = [&](std::string_view name) {
+        const Setting* setting = config_files::find_setting(listener, name);
+        return setting == nullptr ? std::string() : setting->value;
+    };
+    const std::string mode = value("ack-mode");
+    if (setup.consumer.get("enable.auto.commit") == "true") {
+        if (mode.starts_with("manual"))
+            builder.assume(
+                say("auto-commit is on, although Spring refuses to start a listener with it and "
+                    "ack-mode {}",
+                    "自动提交已开启，但 Spring 不允许它与 ack-mode {} 同时使用", mode));
+        builder.assume(
+            setup.consumer.get("enable.auto.offset.store") == "false"
+                ? say("the application stores each offset after it has processed the record",
+                      "应用处理完一条消息后才保存其 offset")
+                : say("the consumer processes records in its poll loop; with auto-commit, a "
+                      "thread pool could skip records",
+                      "消费者在 poll 循环中处理消息；自动提交时若使用线程池，可能跳过消息"));
+        return;
+    }
+    if (mode == "record" || mode == "manual_immediate") setup.commit_every = 1;
+    // A group that ends with fewer records than ack-count would never commit them.
+    if (mode.starts_with("count") || mode == "time")
+        builder.assume(
+            say("ack-mode {} is simulated as batch; committing later only adds duplicates",
+                "ack-mode {} 按 batch 模拟；更晚提交只会增加重复", mode));
+    if (mode.starts_with("manual"))
+        builder.assume(say("the listener calls acknowledge() after it has processed each record",
+                           "监听器处理完每条消息后调用 acknowledge()"));
+    if (mode.empty() && setup.consumer.file != nullptr)
+        builder.assume(say("the application commits after it has processed each poll",
+                           "应用处理完每次 poll 的消息后提交 offset"));
+    if (!mode.empty())
+        builder.assume(
+            say("the listener throws no exception; by default, Spring skips a record after ten "
+                "failed attempts",
+                "监听器不抛异常；Spring 默认在十次失败后跳过该消息"));
+}
+
+void take_in_clients(IntakeBuilder& builder) {
+    const Wording& say = builder.say;
+    Setup& setup = builder.result.setup;
+    take_in_client(builder, setup.producer);
+    take_in_client(builder, setup.consumer);
+    if (setup.producer.file == nullptr)
+        builder.assume(say(
+            "a producer with the defaults of the Java client 4.1, because no file configures one",
+            "没有文件配置生产者，使用 Java 客户端 4.1 的默认值"));
+    if (setup.consumer.file == nullptr) {
+        setup.consumer.set("auto.offset.reset", "earliest");
+        setup.consumer.set("enable.auto.commit", "false");
+        builder.assume(
+            say("a consumer that starts at the earliest offset and commits after processing, "
+                "because no file configures one",
+                "没有文件配置消费者，假设它从最早的 offset 开始，处理完再提交"));
+    }
+    if (setup.consumer.values.contains("group.instance.id"))
+        setup.consumer.set("group.instance.id", "member");
+    take_in_commits(builder);
+}
+
+/// Short polling intervals multiply the cost of a simulated outage, and decide nothing.
+void slow_down_polling(IntakeBuilder& builder) {
+    Setup& setup = builder.result.setup;
+    std::vector<std::string> raised;
+    const auto at_least = [&](SetupPart& part, const std::string& name, std::int64_t floor) {
+        const auto found = part.values.find(name);
+        if (found == part.values.end() || part.number(name) >= floor) return;
+        part.set(name, std::to_string(floor));
+        raised.push_back(fmt::format("{}={}", found->second.written_name, floor));
+    };
+    at_least(setup.consumer, "fetch.max.wait.ms", 500);
+    at_least(setup.consumer, "auto.commit.interval.ms", 1000);
+    at_least(setup.consumer, "heartbeat.interval.ms",
+             std::min<std::int64_t>(1000, setup.consumer.number("session.timeout.ms") / 3));
+    at_least(setup.broker, "replica.fetch.wait.max.ms",
+             std::min<std::int64_t>(500, setup.broker.number("replica.lag.time.max.ms") / 2));
+    if (!raised.empty())
+        builder.assume(builder.say("longer polling intervals, to keep runs short: {}",
+                                   "为缩短运行时间，加长了轮询间隔：{}", builder.say.list(raised)));
+}
+
+}  // namespace
+
+void IntakeBuilder::add(SetupPart& part, const ConfigFile& file,
+                        const config_files::Settings& settings) {
+    for (const Setting& setting : settings) {
+        const Use use = add_setting(part, file, setting);
+        if (setting.origin.line == 0) continue;
+        Use& highest = uses_[{file.path, setting.origin.spelling}];
+        highest = std::max(highest, use);
+    }
+}
+
+IntakeBuilder::Use IntakeBuilder::add_setting(SetupPart& part, const ConfigFile& file,
+                                              const Setting& setting) {
+    const scenario::SettingClass found =
+        scenario::classify_setting(part.role, part.profile, setting.name, setting.value);
+    if (found.kind == SettingKind::unknown) {
+        const std::string_view meant =
+            scenario::nearest(setting.name, scenario::known_setting_names(part.role, part.profile));
+        if (!meant.empty() && !is_setting_anywhere(setting.name))
+            meant_.try_emplace(setting.origin.spelling, meant);
+        return Use::unknown;
+    }
+    if (found.kind == SettingKind::no_bearing || is_replaced(setting.name) ||
+        is_replaced(found.name) || setting.value.ends_with(".DefaultPartitioner"))
+        return Use::ignored;
+    const std::string where = place_of(setting.origin);
+    const std::string& key = setting.origin.spelling;
+    if (is_waived(setting.name, key)) {
+        assume(say("{}: {} is not set (--ignore)", "{}：视为未设置 {}（--ignore）", where, key));
+        return Use::used;
+    }
+    const auto value =
+        scenario::normalize_setting(part.role, part.profile, setting.name, setting.value);
+    const bool is_custom_class =
+        !value && is_among(found.name, {"partitioner.class", "partition.assignment.strategy",
+                                        "group.consumer.assignors"});
+    if (found.kind == SettingKind::not_modeled || is_custom_class) {
+        add_gap(setting.name,
+                is_custom_class
+                    ? say("{}: {} names a custom class", "{}：{} 指定了自定义类", where, key)
+                    : say("{}: {} is not modeled", "{}：{} 未建模", where, key),
+                part.role == ConfigRole::consumer);
+        return Use::used;
+    }
+    if (!value) {
+        fail(invalid_value_message(setting, value.error()));
+        return Use::used;
+    }
+    // These two librdkafka settings only resemble their Java counterparts, which take precedence.
+    const bool yields =
+        setting.origin.line == 0 ||
+        is_among(setting.name, {"socket.timeout.ms", "topic.metadata.refresh.interval.ms"});
+    if (!yields || !part.values.contains(found.name))
+        part.values.insert_or_assign(found.name,
+                                     SetupValue{setting.name, setting.value, *value, &file});
+    return Use::used;
+}
+
+void IntakeBuilder::check_placeholders(const SetupPart& part, const ConfigFile& file) {
+    for (const config_files::Placeholder& placeholder : file.placeholders) {
+        const std::string& name = placeholder.setting;
+        if (placeholder.filled || is_waived(name, placeholder.origin.spelling)) continue;
+        const scenario::SettingClass found =
+            scenario::classify_setting(part.role, part.profile, name, "?");
+        const bool is_structure = part.role == ConfigRole::topic &&
+                                  is_among(name, {"replication.factor", "replicas", "topics"});
+        const bool matters =
+            (found.kind == SettingKind::modeled || found.kind == SettingKind::not_modeled) &&
+            !is_replaced(name) && !is_replaced(found.name) &&
+            !is_among(name, {"group.instance.id", "num.partitions"});
+        // Another file may have supplied the value.
+        const auto given = part.values.find(found.name);
+        if (!is_structure &&
+            (!matters || (given != part.values.end() && given->second.file > &file)))
+            continue;
+        add_gap(
+            name,
+            say("{}: {} depends on {}; give its value with --define {}=VALUE",
+                "{}：{} 取决于 {}；请用 --define {}=VALUE 给出它的值", place_of(placeholder.origin),
+                placeholder.origin.spelling, placeholder.variable, placeholder.variable),
+            part.role == ConfigRole::consumer);
+    }
+}
+
+void IntakeBuilder::add_gap(const std::string& key, std::string text, bool only_consumer) {
+    if (std::ranges::find(result.gaps, text, &Gap::text) == result.gaps.end())
+        result.gaps.push_back({key, std::move(text), only_consumer});
+}
+
+void IntakeBuilder::assume(std::string text) {
+    if (std::ranges::find(result.assumed, text) == result.assumed.end())
+        result.assumed.push_back(std::move(text));
+}
+
+void IntakeBuilder::fail(std::string message) {
+    if (error.empty()) error = std::move(message);
+}
+
+bool IntakeBuilder::is_waived(std::string_view name, std::string_view spelling) const {
+    return std::ranges::any_of(
+        options.ignored, [&](const std::string& key) { return key == name || key == spelling; });
+}
+
+void IntakeBuilder::list_files() {
+    for (const ConfigFile& file : files) {
+        std::set<std::string> ignored(file.ignored.begin(), file.ignored.end());
+        std::vector<std::string> unknown;
+        for (const auto& [where, use] : uses_) {
+            if (where.first != file.path || use == Use::used) continue;
+            ignored.insert(where.second);
+            if (use != Use::unknown) continue;
+            if (const auto meant = meant_.find(where.second); meant != meant_.end())
+                assume(say("{}: {} is not a setting, so Kafka ignores it. Did you mean {}?",
+                           "{}：{} 不是配置项，Kafka 会忽略它。是不是想写 {}？", file.path,
+                           where.second, meant->second));
+            else
+                unknown.push_back(where.second);
+        }
+        if (!unknown.empty())
+            assume(say("{}: no effect, because they are not settings for this kind of file: {}",
+                       "{}：以下不是这类文件的配置项，不起作用：{}", file.path, say.list(unknown)));
+        for (const config_files::Sentence& sentence : file.assumptions)
+            assume(say("{}: {}", "{}：{}", file.path,
+                       say.language == "zh" ? sentence.zh : sentence.en));
+        std::set<std::string> defaulted, missing;
+        for (const config_files::Placeholder& placeholder : file.placeholders)
+            (placeholder.filled ? defaulted : missing)
+                .insert(fmt::format("${{{}}} in {}", placeholder.variable,
+                                    placeholder.origin.spelling));
+        if (!defaulted.empty())
+            assume(say("{}: placeholders that take their default: {}", "{}：取默认值的占位符：{}",
+                       file.path, say.list({defaulted.begin(), defaulted.end()})));
+        if (!missing.empty())
+            assume(say("{}: placeholders without a value, treated as not set: {}",
+                       "{}：没有值的占位符，视为未设置：{}", file.path,
+                       say.list({missing.begin(), missing.end()})));
+        for (const std::string& key : file.not_modeled) {
+            const std::string name = key.substr(0, key.find(':'));
+            if (is_waived(name, key))
+                assume(say("{}: {} is not set (--ignore)", "{}：视为未设置 {}（--ignore）",
+                           file.path, name));
+            else
+                add_gap(name, say("{}: {} is not modeled", "{}：{} 未建模", file.path, key), false);
+        }
+        result.files.push_back({file.path, file.kind, {ignored.begin(), ignored.end()}});
+    }
+}
+
+std::expected<Intake, std::string> take_in(const std::vector<ConfigFile>& files,
+                                           const AuditOptions& options) {
+    IntakeBuilder builder(files, options);
+    take_in_cluster(builder);
+    take_in_clients(builder);
+    slow_down_polling(builder);
+    take_in_version(builder);
+    builder.assume(builder.say(
+        "clients with the fixes of Kafka 4.1, two consumers in the group, and a producer that does "
+        "not resend after a failed send",
+        "客户端带有 Kafka 4.1 的修复，消费组有两个消费者，发送失败后应用不重发"));
+    builder.list_files();
+    if (!builder.error.empty()) return std::unexpected(std::move(builder.error));
+    return std::move(builder.result);
+}
+
+}  // namespace brokerscope::sim::audit

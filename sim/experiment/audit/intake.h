@@ -1,0 +1,52 @@
+#pragma once
+// The state of `take_in` while it turns files into a setup. Internal to this module.
+
+#include "sim/experiment/audit/setup.h"
+
+#include <set>
+
+namespace brokerscope::sim::audit {
+
+class IntakeBuilder {
+public:
+    IntakeBuilder(const std::vector<ConfigFile>& all_files, const AuditOptions& audit_options)
+        : files(all_files), options(audit_options), say{audit_options.language} {}
+
+    const std::vector<ConfigFile>& files;
+    const AuditOptions& options;
+    const Wording say;
+    Intake result;
+    std::string error;  ///< the first one
+
+    /// Adds the modeled settings to `part`, and takes note of the others. A default of a framework
+    /// or image does not replace a value that `part` has.
+    void add(SetupPart& part, const ConfigFile& file, const config_files::Settings& settings);
+    /// Records a gap if `file` has a placeholder without a value for a setting of `part` that
+    /// matters.
+    void check_placeholders(const SetupPart& part, const ConfigFile& file);
+    void add_gap(const std::string& key, std::string text, bool only_consumer);
+    void assume(std::string text);
+    void fail(std::string message);
+    /// Whether the user has asked to treat this key as not set.
+    bool is_waived(std::string_view name, std::string_view spelling) const;
+    /// Fills in `result.files`, and notes unknown keys and placeholders.
+    void list_files();
+
+private:
+    /// What became of a key. If several roles read it, the highest counts.
+    enum class Use : std::uint8_t { unknown, ignored, used };
+
+    Use add_setting(SetupPart& part, const ConfigFile& file, const config_files::Setting& setting);
+
+    /// By file and spelling.
+    std::map<std::pair<std::string, std::string>, Use> uses_;
+    /// For an unknown key as written, what it was probably meant to be.
+    std::map<std::string, std::string> meant_;
+};
+
+/// Fills in the brokers and the topic.
+void take_in_cluster(IntakeBuilder& builder);
+/// Fills in the release.
+void take_in_version(IntakeBuilder& builder);
+
+}  // namespace brokerscope::sim::audit

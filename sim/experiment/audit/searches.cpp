@@ -1,0 +1,122 @@
+#include "sim/experiment/audit/searches.h"
+
+#include "sim/run/run.h"
+#include "sim/scenario/load.h"
+#include "sim/scenario/writer.h"
+
+namespace brokerscope::sim::audit {
+namespace {
+
+/// The most dangerous faults come first, so most failures show within this many runs.
+constexpr std::uint64_t first_runs = 16;
+constexpr std::uint64_t shrink_runs_max = 14;
+
+Watch watch_for(const Symptom& symptom) {
+    return {std::string(symptom.check),
+            [&symptom](const Report& report) { return symptom.shows_in(report); }};
+}
+
+}  // namespace
+
+std::optional<std::size_t> Evidence::first_of(const SymptomSet& wanted) const {
+    for (const std::size_t symptom : wanted)
+        if (found[symptom]) return symptom;
+    return std::nullopt;
+}
+
+bool Evidence::rules_out(const SymptomSet& wanted) const {
+    return is_complete && runs_with_faults > 0 && defects.empty() &&
+           std::ranges::none_of(wanted, [&](std::size_t i) { return found[i] || unjudged[i]; });
+}
+
+const Evidence& Searches::search(const Setup& setup, scenario::FaultModel model,
+                                 const SymptomSet& enough) {
+    const std::string text = scenario_text(setup);
+    Evidence& evidence = done_[{text, model}];
+    evidence.is_complete = evidence.runs >= budget_;
+    const auto loaded = scenario::load(text, "audit");
+    if (!loaded) evidence.error = loaded.error().list().front().message;
+    while (evidence.error.empty() && !evidence.is_complete && !evidence.first_of(enough) &&
+           go_on()) {
+        const bool may_end_early = !enough.empty() && evidence.runs < first_runs;
+        extend(evidence, *loaded, model, may_end_early ? std::min(first_runs, budget_) : budget_);
+    }
+    return evidence;
+}
+
+void Searches::extend(Evidence& evidence, const scenario::Scenario& scenario,
+                      scenario::FaultModel model, std::uint64_t last_seed) {
+    FaultSearchOptions options{
+        .models = {model},
+        .seeds = {evidence.runs + 1, last_seed},
+        .workers = options_.workers,
+        .stops_when_all_found = false,
+        .go_on = [&](std::uint64_t done, std::uint64_t) { return go_on(done); }};
+    for (const Symptom& symptom : symptoms) {
+        options.watches.push_back(watch_for(symptom));
+        options.watches.push_back({"not judged", [&symptom](const Report& report) {
+                                       return symptom.is_unjudged_in(report);
+                                   }});
+    }
+    auto result = search_faults(scenario, options);
+    if (!result) {
+        evidence.error = result.error();
+        return;
+    }
+    for (std::size_t i = 0; i < symptoms.size(); ++i) {
+        if (!evidence.found[i]) evidence.found[i] = std::move(result->found[2 * i]);
+        if (result->found[(2 * i) + 1]) evidence.unjudged[i] = true;
+    }
+    evidence.defects.insert(evidence.defects.end(), result->defects.begin(), result->defects.end());
+    evidence.runs += result->tried.runs;
+    evidence.runs_with_faults += result->tried.runs_with_faults;
+    evidence.is_complete = evidence.runs >= budget_;
+    runs_ += result->tried.runs;
+}
+
+std::optional<Report> Searches::run(const Setup& setup, const scenario::Scenario* like) {
+    std::string text = scenario_text(setup);
+    if (like != nullptr && !like->faults.empty()) {
+        text += "faults:\n";
+        for (const scenario::Fault& fault : like->faults)
+            text += "  - " + scenario::to_yaml(fault) + "\n";
+    }
+    auto loaded = scenario::load(text, "audit", {.seed = like != nullptr ? like->seed : 1});
+    if (!loaded || !go_on()) return std::nullopt;
+    Run run(std::move(*loaded), {.record = false});
+    run.finish([&] { return go_on(); });
+    ++runs_;
+    if (!run.has_ended() || !run.boot_error().empty()) return std::nullopt;
+    return run.report();
+}
+
+ShrunkFailure Searches::shrink(const scenario::Scenario& failing, const Symptom& symptom) {
+    if (go_on()) {
+        auto shrunk = shrink_failure(failing, watch_for(symptom),
+                                     {.workers = options_.workers,
+                                      .runs_max = shrink_runs_max,
+                                      .go_on = [&](std::uint64_t done) { return go_on(done); }});
+        if (shrunk) {
+            runs_ += shrunk->runs;
+            return std::move(*shrunk);
+        }
+    }
+    return {failing, scenario::to_yaml(failing)};
+}
+
+void Searches::begin_step(double from, double to) {
+    step_from_ = from;
+    step_to_ = to;
+    runs_before_step_ = runs_;
+}
+
+bool Searches::go_on(std::uint64_t runs_in_progress) {
+    if (stopped_ || !options_.go_on) return !stopped_;
+    const std::uint64_t runs = runs_ + runs_in_progress;
+    const double share =
+        std::min(1.0, static_cast<double>(runs - runs_before_step_) / static_cast<double>(budget_));
+    stopped_ = !options_.go_on(step_from_ + (share * (step_to_ - step_from_)), runs);
+    return !stopped_;
+}
+
+}  // namespace brokerscope::sim::audit

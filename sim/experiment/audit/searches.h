@@ -1,0 +1,64 @@
+#pragma once
+// The fault searches and single runs of one audit. No search is done twice. Internal to this
+// module.
+
+#include "sim/experiment/audit/setup.h"
+#include "sim/experiment/audit/symptoms.h"
+#include "sim/experiment/fault_search/fault_search.h"
+
+namespace brokerscope::sim::audit {
+
+/// What a search of one setup under one model has seen so far.
+struct Evidence {
+    std::array<std::optional<FailingRun>, symptoms.size()> found;
+    std::array<bool, symptoms.size()> unjudged{};  ///< in at least one run
+    std::uint64_t runs = 0;
+    std::uint64_t runs_with_faults = 0;
+    std::vector<DefectiveRun> defects;
+    std::string error;  ///< why the search could not be done
+    bool is_complete = false;
+
+    /// The first of `wanted` that was found.
+    std::optional<std::size_t> first_of(const SymptomSet& wanted) const;
+    /// Whether a complete search has judged `wanted` in every run, and found none of them.
+    bool rules_out(const SymptomSet& wanted) const;
+};
+
+class Searches {
+public:
+    explicit Searches(const AuditOptions& options) : options_(options), budget_(options.runs) {}
+
+    /// The number of runs in later searches. A search that was complete continues up to it.
+    void set_budget(std::uint64_t runs) { budget_ = runs; }
+    /// Searches until the budget is spent, or soon after one of `enough` is found. The result stays
+    /// valid as long as this object.
+    const Evidence& search(const Setup& setup, scenario::FaultModel model,
+                           const SymptomSet& enough = {});
+    /// One run, with the seed and faults of `like` if that is given. Nothing if the faults do not
+    /// fit the setup, or the run was stopped.
+    std::optional<Report> run(const Setup& setup, const scenario::Scenario* like = nullptr);
+    /// The smallest version of `failing` that a few runs reach.
+    ShrunkFailure shrink(const scenario::Scenario& failing, const Symptom& symptom);
+
+    /// Sets the share of the audit that is done when the next step starts and ends.
+    void begin_step(double from, double to);
+    /// Reports progress. Once it has returned false, it always does.
+    bool go_on(std::uint64_t runs_in_progress = 0);
+    bool was_stopped() const { return stopped_; }
+    std::uint64_t runs() const { return runs_; }
+
+private:
+    void extend(Evidence& evidence, const scenario::Scenario& scenario, scenario::FaultModel model,
+                std::uint64_t last_seed);
+
+    const AuditOptions& options_;
+    std::uint64_t budget_;
+    std::map<std::pair<std::string, scenario::FaultModel>, Evidence> done_;  ///< by scenario text
+    std::uint64_t runs_ = 0;
+    std::uint64_t runs_before_step_ = 0;
+    double step_from_ = 0;
+    double step_to_ = 0;
+    bool stopped_ = false;
+};
+
+}  // namespace brokerscope::sim::audit

@@ -1,0 +1,43 @@
+#pragma once
+// Text in English or Chinese, and the labels that all outputs share. Internal to this module.
+
+#include "sim/experiment/audit/audit.h"
+
+#include <fmt/format.h>
+
+namespace brokerscope::sim::audit {
+
+struct Wording {
+    std::string language = "en";
+
+    template <class... Arguments>
+    std::string operator()(std::string_view en, std::string_view zh,
+                           const Arguments&... arguments) const {
+        return fmt::vformat(language == "zh" ? zh : en, fmt::make_format_args(arguments...));
+    }
+
+    std::string list(const std::vector<std::string>& items) const;
+    /// `Acknowledged records are lost`.
+    std::string question(Question question) const;
+    /// `one broker fails at a time`.
+    std::string model(scenario::FaultModel model) const;
+    /// `producer.properties:3`, with the section if the change has one.
+    std::string place(const FileChange& change) const;
+    /// What a cell of the table says: `yes`, `no` or `unknown`.
+    std::string answer(const Finding& finding) const;
+    /// `100 runs`.
+    std::string runs(std::uint64_t count) const;
+};
+
+struct NoteSection {
+    std::string title;
+    std::vector<std::string> notes;
+};
+
+/// Everything that follows the findings. Sections without notes are omitted.
+std::vector<NoteSection> note_sections(const Audit& audit);
+
+/// The number under which a possible failure is described, from 1.
+int number_of(const Audit& audit, const Finding& finding);
+
+}  // namespace brokerscope::sim::audit

@@ -1,0 +1,118 @@
+#include "sim/experiment/fault_search/fault_sweep.h"
+
+#include "sim/experiment/fault_search/failure_limit.h"
+#include "sim/scenario/check_table.h"
+#include "sim/scenario/fault_models.h"
+#include "sim/scenario/writer.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// Changes with the way that seeds become faults, so that such results are never added up.
+std::string plan_fingerprint(const FaultPlans& plans) {
+    constexpr std::uint64_t random_sample = 100;
+    std::string text;
+    for (std::uint64_t seed = 1; seed <= plans.aimed_count() + random_sample; ++seed)
+        for (const PlannedFault& fault : plans.plan(seed))
+            text += fmt::format("{} {} {} {} {}\n", seed, plans.kinds()[fault.kind].name(),
+                                to_string(fault.step), fault.skipped, fault.details.duration.ns);
+    return text;
+}
+
+std::string describe_added(const SearchSpace& space, const SearchRun& searched) {
+    std::vector<std::string> faults;
+    faults.reserve(searched.faults.size());
+    for (const AddedFault& fault : searched.faults)
+        faults.push_back(fmt::format("{} at {}", space.plans().kinds()[fault.kind].name(),
+                                     to_string(fault.step)));
+    return faults.empty() ? "no fault was added"
+                          : fmt::format("faults: {}", fmt::join(faults, ", then "));
+}
+
+/// Whether `what` consists of violations only. A smaller workload can miss any other expectation,
+/// such as `acked: 200` or `dup-log: 1`, for a reason that has nothing to do with the failure.
+bool is_about_violations(std::string_view what, const scenario::Expect& expect) {
+    for (std::size_t start = 0; start < what.size();) {
+        const std::size_t end = std::min(what.find(", ", start), what.size());
+        const std::string_view name = what.substr(start, end - start);
+        start = end + 2;
+        const bool expects_findings = std::ranges::any_of(expect.checks, [&](const auto& check) {
+            return check.name == name && !check.must.holds(0, 1);
+        });
+        if (expects_findings || std::ranges::find(check_names, name) == check_names.end())
+            return false;
+    }
+    return true;
+}
+
+class LimitWatcher final : public core::trace::EventSink {
+public:
+    explicit LimitWatcher(Run& run) : limit(run.scenario(), run.world().names()) {}
+    void on_event(const core::trace::Event& event) override { limit.on_event(event); }
+
+    FailureLimit limit;
+};
+
+}  // namespace
+
+SweptScenario swept_with_faults(const std::shared_ptr<const SearchSpace>& space, std::string name,
+                                std::string replay) {
+    const scenario::Scenario& scenario = space->scenario();
+    SweptScenario result = swept(scenario, std::move(name), std::move(replay));
+    result.content = sweep_content(result.content + plan_fingerprint(space->plans()));
+    for (const scenario::FaultModel model : scenario.fault_models)
+        result.search.models.emplace_back(to_string(model));
+    result.search.aimed_seeds = space->plans().aimed_count();
+    for (const ProtocolStep step : space->plans().aimed_steps())
+        result.search.steps.emplace_back(to_string(step));
+    result.judge = [space](std::uint64_t seed) {
+        const SearchRun searched = space->run(seed);
+        RunOutcome outcome = outcome_of(*searched.run);
+        outcome.struck.resize(std::min(outcome.struck.size(), space->scenario().faults.size()));
+        outcome.coverage.tried = space->tried_in(searched);
+        if (is_failure(outcome.fate))
+            outcome.example +=
+                (outcome.example.empty() ? "" : "; ") + describe_added(*space, searched);
+        return outcome;
+    };
+    return result;
+}
+
+ShrinkOptions within_fault_models(ShrinkOptions options) {
+    options.keeps_configuration = true;
+    options.hooks.finish = [](Run& run, const std::function<bool()>& go_on) {
+        LimitWatcher watcher(run);
+        run.world().subscribe(watcher);
+        run.finish(go_on);
+        run.world().unsubscribe(watcher);
+        return static_cast<std::int64_t>(watcher.limit.breaches().size());
+    };
+    return options;
+}
+
+std::expected<std::string, std::string> shrink_finding(
+    const SearchSpace& space, const std::string& what, const Finding& finding, int workers,
+    const std::function<bool(std::uint64_t runs)>& go_on) {
+    auto failing = space.scenario_of(finding.seeds.front(), [&] { return !go_on || go_on(0); });
+    if (!failing) return std::unexpected(failing.error());
+    failing->title.by_language = {{"", "Minimal scenario for " + what}};
+    failing->summary = {};
+    failing->teaches.clear();
+    failing->source.clear();
+    ShrinkOptions options = within_fault_models({.workers = workers, .go_on = go_on});
+    if (finding.fate != Fate::died)
+        options.hooks.fails = [&](const Report& report) { return outcome_of(report).what == what; };
+    if (finding.fate == Fate::not_as_expected && !is_about_violations(what, failing->expect))
+        options.first_removable_fault = space.scenario().faults.size();
+    const auto shrunk = shrink(*failing, options);
+    // A run that does not finish cannot be shrunk, but it can be saved.
+    return shrunk ? shrunk->text : to_short_yaml(*failing);
+}
+
+}  // namespace brokerscope::sim

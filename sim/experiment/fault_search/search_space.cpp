@@ -1,0 +1,280 @@
+#include "sim/experiment/fault_search/search_space.h"
+
+#include "core/base/assert.h"
+#include "sim/experiment/sweep/crew.h"
+#include "sim/scenario/fault_models.h"
+#include "sim/scenario/load.h"
+#include "sim/scenario/writer.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <sstream>
+
+namespace brokerscope::sim {
+
+namespace trace = core::trace;
+
+namespace {
+
+/// The survey does not depend on the scenario's own seed, which a search replaces.
+constexpr std::uint64_t survey_seed = 1;
+/// Marks a worker's result as an error message.
+constexpr char survey_error = '!';
+
+StepSurvey empty_survey(std::size_t kinds) {
+    StepSurvey survey;
+    survey.fill(std::vector<std::int64_t>(kinds));
+    return survey;
+}
+
+scenario::Scenario load_searched(const std::string& text, std::uint64_t seed) {
+    auto loaded = scenario::load(text, "the searched scenario", {.seed = seed});
+    ASSERT(loaded.has_value(), "the search has written an invalid fault");
+    return std::move(*loaded);
+}
+
+}  // namespace
+
+/// One run with the faults placed so far, which looks for the place of the next.
+class SearchSpace::Attempt final : public trace::EventSink {
+public:
+    /// `next` and `survey` may be null.
+    Attempt(Run& run, const FaultPlans& plans, const std::vector<AddedFault>& placed,
+            const PlannedFault* next, StepSurvey* survey)
+        : run_(run),
+          plans_(plans),
+          placed_(placed),
+          next_(next),
+          survey_(survey),
+          first_added_(run.scenario().faults.size() - placed.size()),
+          limit_(run.scenario(), run.world().names()),
+          context_{run.scenario(), run.world().names(), limit_},
+          steps_(run.scenario(), run.world().names(), limit_.health(),
+                 [this](const StepOccurrence& occurrence) { on_step(occurrence); }) {
+        run_.world().subscribe(*this);
+    }
+    ~Attempt() override { run_.world().unsubscribe(*this); }
+    Attempt(const Attempt&) = delete;
+    Attempt& operator=(const Attempt&) = delete;
+
+    void on_event(const trace::Event& event) override {
+        limit_.on_event(event);
+        if (const auto* fired = std::get_if<trace::FaultFired>(&event.payload)) {
+            if (on_time_ < placed_.size() && event.cause == placed_[on_time_].event &&
+                static_cast<std::size_t>(fired->fault) == first_added_ + on_time_)
+                ++on_time_;
+        }
+        if (next_ != nullptr || survey_ != nullptr) steps_.on_event(event);
+    }
+
+    /// The next fault has its place, so the rest of this run is not needed.
+    bool is_decided() const { return next_ != nullptr && suitable_ > next_->skipped; }
+
+    std::optional<AddedFault> next_fault() const {
+        if (at_step_ || elsewhere_.empty()) return at_step_;
+        const auto choice = static_cast<std::ptrdiff_t>(next_->details.pick % elsewhere_.size());
+        return std::next(elsewhere_.begin(), choice)->second;
+    }
+
+    /// How many of the placed faults, from the first, fired at their step, had an effect and kept
+    /// the limits. Pre: the run is over.
+    std::size_t valid_faults() const {
+        std::size_t valid = on_time_;
+        for (std::size_t i = 0; i < valid; ++i)
+            if (run_.faults()[first_added_ + i].vacuous()) valid = i;
+        for (const std::int32_t fault : limit_.breaches())
+            if (static_cast<std::size_t>(fault) >= first_added_)
+                valid = std::min(valid, static_cast<std::size_t>(fault) - first_added_);
+        return valid;
+    }
+
+private:
+    void on_step(const StepOccurrence& occurrence) {
+        if (on_time_ < placed_.size() || is_decided()) return;
+        if (next_ == nullptr) return add_to_survey(occurrence);
+        if (next_->waits_for_recovery && !limit_.health().is_healthy()) return;
+        const bool is_wanted = occurrence.step == next_->step;
+        if (!is_wanted && (!next_->takes_any_step || elsewhere_.contains(occurrence.step))) return;
+        auto action = action_at(occurrence, plans_.kinds()[next_->kind], next_->details, context_);
+        if (!action) return;
+        AddedFault fault{next_->kind, occurrence.step, occurrence.event,
+                         occurrence.trigger(context_.names), std::move(*action)};
+        if (is_wanted) {
+            at_step_ = std::move(fault);
+            ++suitable_;
+        } else {
+            elsewhere_.emplace(occurrence.step, std::move(fault));
+        }
+    }
+
+    void add_to_survey(const StepOccurrence& occurrence) {
+        std::vector<std::int64_t>& counts = (*survey_)[static_cast<std::size_t>(occurrence.step)];
+        for (std::size_t kind = 0; kind < counts.size(); ++kind)
+            if (action_at(occurrence, plans_.kinds()[kind], {}, context_)) ++counts[kind];
+    }
+
+    Run& run_;
+    const FaultPlans& plans_;
+    const std::vector<AddedFault>& placed_;
+    const PlannedFault* next_;
+    StepSurvey* survey_;
+    std::size_t first_added_;
+    FailureLimit limit_;
+    StepContext context_;
+    StepFinder steps_;
+    std::size_t on_time_ = 0;    ///< placed faults that have fired at their event
+    std::int64_t suitable_ = 0;  ///< occurrences of the next fault's step
+    std::optional<AddedFault> at_step_;
+    std::map<ProtocolStep, AddedFault> elsewhere_;  ///< at the first occurrence of other steps
+};
+
+SearchSpace::SearchSpace(scenario::Scenario scenario)
+    : scenario_(std::move(scenario)), plans_(scenario_, scenario_.fault_models) {
+    scenario::Scenario faultless = scenario_;
+    faultless.faults.clear();
+    text_ = to_yaml(faultless);
+}
+
+std::string SearchSpace::text_with(const std::vector<AddedFault>& faults) const {
+    if (scenario_.faults.empty() && faults.empty()) return text_;
+    std::string text = text_ + "faults:\n";
+    for (const scenario::Fault& fault : scenario_.faults)
+        text += fmt::format("  - {}\n", to_yaml(fault));
+    for (const AddedFault& fault : faults)
+        text += fmt::format("  - {{when: {}, {}}}\n", fault.trigger, fault.action);
+    return text;
+}
+
+SearchRun SearchSpace::execute(const FaultPlan& plan, std::uint64_t seed, StepSurvey* survey,
+                               const BeforeAttempt& before) const {
+    SearchRun searched;
+    for (std::size_t planned = 0;;) {
+        if (before && !before(searched.faults)) return {};
+        searched.run = std::make_unique<Run>(load_searched(text_with(searched.faults), seed),
+                                             RunOptions{.record = false});
+        Run& run = *searched.run;
+        const PlannedFault* next = planned < plan.size() ? &plan[planned] : nullptr;
+        Attempt attempt(run, plans_, searched.faults, next, next == nullptr ? survey : nullptr);
+        while (!attempt.is_decided() && run.inputs() < inputs_max_ && run.step()) {
+        }
+        if (auto fault = attempt.next_fault()) {
+            searched.faults.push_back(std::move(*fault));
+            ++planned;
+            continue;
+        }
+        const std::size_t valid = attempt.valid_faults();
+        if (valid == searched.faults.size()) return searched;
+        // The triggers of later faults were counted in a run that had the invalid one.
+        searched.faults.resize(valid);
+        planned = plan.size();
+    }
+}
+
+SearchRun SearchSpace::run(std::uint64_t seed) const {
+    return execute(plans_.plan(seed), seed, nullptr, {});
+}
+
+FaultsTried SearchSpace::tried_in(const SearchRun& searched) const {
+    FaultsTried tried{.runs = 1, .runs_with_faults = searched.faults.empty() ? 0u : 1u};
+    for (const AddedFault& fault : searched.faults) {
+        const FaultKind& kind = plans_.kinds()[fault.kind];
+        ++tried.by_model[std::string(to_string(kind.model))];
+        ++tried.by_kind[kind.name()];
+        ++tried.by_step[std::string(to_string(fault.step))];
+    }
+    return tried;
+}
+
+std::string SearchSpace::survey_in_worker(const FaultPlan& plan) const {
+    StepSurvey survey = empty_survey(plans_.kinds().size());
+    const SearchRun searched = execute(plan, survey_seed, &survey, {});
+    if (!searched.run->boot_error().empty())
+        return fmt::format("{}the cluster was not up by time 0: {}", survey_error,
+                           searched.run->boot_error());
+    if (searched.faults.size() < plan.size()) survey = empty_survey(plans_.kinds().size());
+    std::string text = std::to_string(searched.run->inputs());
+    for (const std::vector<std::int64_t>& counts : survey)
+        for (const std::int64_t count : counts) text += fmt::format(" {}", count);
+    return text;
+}
+
+std::expected<SearchSpace, std::string> SearchSpace::survey(
+    scenario::Scenario scenario, std::vector<scenario::FaultModel> models, int workers,
+    const std::function<bool()>& go_on) {
+    if (std::ranges::any_of(scenario.clients, &scenario::Client::is_real))
+        return std::unexpected("the scenario needs real clients, which only `serve` can connect");
+    std::ranges::sort(models);
+    models.erase(std::ranges::unique(models).begin(), models.end());
+    scenario.fault_models = std::move(models);
+    scenario.seed = survey_seed;
+    SearchSpace space(std::move(scenario));
+    // The scenario must stay within the limits of a file when faults are added.
+    const AddedFault filler{.trigger = "{isr.expanded: {}}", .action = "do: {heal: all}"};
+    if (const auto full = scenario::load(
+            space.text_with(std::vector(FaultPlans::faults_max, filler)), "the scenario");
+        !full)
+        return std::unexpected("no faults can be added: " + full.error().lines().front());
+
+    const std::vector<FaultPlan> plans = space.plans_.survey_plans();
+    // A survey that crashes stays empty. The runs of the search then report the crash.
+    std::vector<StepSurvey> surveys(plans.size(), empty_survey(space.plans_.kinds().size()));
+    std::uint64_t inputs_most = 0;
+    std::string error;
+    do_apart(
+        plans.size(), workers,
+        [&](std::uint64_t piece) { return space.survey_in_worker(plans[piece]); },
+        [&](const PieceDone* done) {
+            if (done != nullptr && !done->died && done->text.starts_with(survey_error)) {
+                error = done->text.substr(1);
+            } else if (done != nullptr && !done->died) {
+                std::istringstream in(done->text);
+                std::uint64_t inputs = 0;
+                in >> inputs;
+                inputs_most = std::max(inputs_most, inputs);
+                for (std::vector<std::int64_t>& counts : surveys[done->piece])
+                    for (std::int64_t& count : counts) in >> count;
+            }
+            if (go_on && !go_on()) error = "interrupted";
+            return error.empty();
+        });
+    if (!error.empty()) return std::unexpected(error);
+    space.plans_.aim(surveys);
+    space.inputs_max_ = inputs_most * 100 + 20'000'000;
+    return space;
+}
+
+std::expected<scenario::Scenario, std::string> SearchSpace::scenario_of(
+    std::uint64_t seed, const std::function<bool()>& go_on) const {
+    bool is_interrupted = false;
+    // The faults of the attempt with this number, or of the last one; empty after a crash.
+    const auto text_of_attempt = [&](std::size_t wanted) {
+        std::string result;
+        const auto work = [&](std::uint64_t) {
+            std::string text;
+            std::size_t attempts = 0;
+            execute(plans_.plan(seed), seed, nullptr, [&](const std::vector<AddedFault>& faults) {
+                text = text_with(faults);
+                return ++attempts < wanted;
+            });
+            return text;
+        };
+        do_apart(1, 1, work, [&](const PieceDone* done) {
+            if (done != nullptr && !done->died) result = done->text;
+            is_interrupted = is_interrupted || (go_on && !go_on());
+            return !is_interrupted;
+        });
+        return result;
+    };
+    std::string text = text_of_attempt(SIZE_MAX);
+    // After a crash: the last attempt that can be reached is the one that crashes.
+    for (std::size_t wanted = 2 * FaultPlans::faults_max + 1;
+         text.empty() && wanted > 0 && !is_interrupted; --wanted)
+        text = text_of_attempt(wanted);
+    if (text.empty()) return std::unexpected("interrupted");
+    return load_searched(text, seed);
+}
+
+}  // namespace brokerscope::sim

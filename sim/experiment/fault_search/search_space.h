@@ -1,0 +1,77 @@
+#pragma once
+// One scenario under some fault models: turns a seed into a run with explicit faults.
+//
+// A plan's faults are placed one at a time. The scenario runs with the faults placed so far until
+// the next one's step occurs; that fault is written down with a trigger on this very event, and the
+// run starts over. Runs are deterministic, so each reaches the same event again. The last run is
+// therefore exactly what `brokerscope run` does with the resulting file.
+
+#include "sim/experiment/fault_search/fault_plans.h"
+#include "sim/experiment/sweep/faults_tried.h"
+#include "sim/run/run.h"
+#include "sim/scenario/scenario.h"
+
+#include <cstdint>
+#include <expected>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace brokerscope::sim {
+
+struct AddedFault {
+    std::size_t kind = 0;  ///< an index into `FaultPlans::kinds()`
+    ProtocolStep step = ProtocolStep::heartbeat;
+    core::trace::EventId event;  ///< that triggers it
+    std::string trigger;
+    std::string action;
+};
+
+struct SearchRun {
+    /// Has ended, unless it exceeded its limit of inputs. Its scenario has the added faults last.
+    std::unique_ptr<Run> run;
+    /// Each of them had an effect, within the limits of the models.
+    std::vector<AddedFault> faults;
+};
+
+class SearchSpace {
+public:
+    /// Surveys the scenario's protocol steps, with a few runs in worker processes. Fails if the
+    /// scenario cannot be run, or if `go_on` returns false.
+    static std::expected<SearchSpace, std::string> survey(scenario::Scenario scenario,
+                                                          std::vector<scenario::FaultModel> models,
+                                                          int workers,
+                                                          const std::function<bool()>& go_on);
+
+    /// Without added faults, and with the models as `fault_models`.
+    const scenario::Scenario& scenario() const { return scenario_; }
+    const FaultPlans& plans() const { return plans_; }
+
+    /// Runs in this process.
+    SearchRun run(std::uint64_t seed) const;
+    FaultsTried tried_in(const SearchRun& searched) const;
+    /// The scenario that `run(seed)` ends with, or crashes on. It runs in a worker process. Fails
+    /// only if `go_on` returns false.
+    std::expected<scenario::Scenario, std::string> scenario_of(
+        std::uint64_t seed, const std::function<bool()>& go_on) const;
+
+private:
+    class Attempt;
+    /// Called with the faults of each attempt before it runs; false ends `execute` without a run.
+    using BeforeAttempt = std::function<bool(const std::vector<AddedFault>&)>;
+
+    explicit SearchSpace(scenario::Scenario scenario);
+    std::string text_with(const std::vector<AddedFault>& faults) const;
+    /// `survey`, if not null, receives the steps that occur after the plan's last fault.
+    SearchRun execute(const FaultPlan& plan, std::uint64_t seed, StepSurvey* survey,
+                      const BeforeAttempt& before) const;
+    std::string survey_in_worker(const FaultPlan& plan) const;
+
+    scenario::Scenario scenario_;
+    std::string text_;  ///< the scenario without any faults
+    FaultPlans plans_;
+    std::uint64_t inputs_max_ = UINT64_MAX;  ///< after which a run is given up as endless
+};
+
+}  // namespace brokerscope::sim

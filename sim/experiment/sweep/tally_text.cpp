@@ -1,0 +1,288 @@
+#include "sim/experiment/sweep/tally.h"
+
+#include "core/base/printable.h"
+#include "sim/judge/metrics/rare_states.h"
+#include "sim/tell/report/junit_text.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// Chooses between the English and the Chinese wording.
+struct SweepWords {
+    bool is_chinese = false;
+
+    template <class... Values>
+    std::string operator()(std::string_view english, std::string_view chinese,
+                           const Values&... values) const {
+        return fmt::format(fmt::runtime(is_chinese ? chinese : english), values...);
+    }
+    std::string runs(std::uint64_t count) const {
+        return (*this)(count == 1 ? "{} run" : "{} runs", "{} 次运行", count);
+    }
+    std::string faults(std::uint64_t count) const {
+        return (*this)(count == 1 ? "{} fault" : "{} faults", "{} 个故障", count);
+    }
+};
+
+std::string words_of(const std::vector<std::uint64_t>& seeds, std::uint64_t runs, SweepWords say) {
+    return fmt::format("{} {}{}", say(runs == 1 ? "seed" : "seeds", "种子"), fmt::join(seeds, ", "),
+                       runs > seeds.size() ? " …" : "");
+}
+
+/// Findings, the most frequent first.
+std::vector<const std::pair<const std::string, Finding>*> by_weight(const ScenarioTally& tally) {
+    std::vector<const std::pair<const std::string, Finding>*> list;
+    for (const auto& entry : tally.findings) list.push_back(&entry);
+    std::ranges::stable_sort(list, [](const auto* one, const auto* other) {
+        return std::pair(one->second.fate, one->second.runs) >
+               std::pair(other->second.fate, other->second.runs);
+    });
+    return list;
+}
+
+std::string explain(const ScenarioTally& tally, SweepWords say) {
+    std::string text;
+    for (const auto* entry : by_weight(tally)) {
+        const auto& [what, finding] = *entry;
+        text += fmt::format("    {}  {}, {}\n", core::printable(what), say.runs(finding.runs),
+                            words_of(finding.seeds, finding.runs, say));
+        if (!finding.example.empty() && finding.example != what)
+            text += fmt::format("      {}\n", core::printable(finding.example));
+        text += fmt::format("      {}\n", core::printable(tally.replay_of(finding.seeds.front())));
+        if (!finding.saved.empty())
+            text += say("      minimized: {}\n", "      最小场景：{}\n",
+                        core::printable(finding.saved));
+    }
+    if (tally.verdict() != SweepVerdict::vacuous) return text;
+    if (tally.added_no_fault())
+        text += say("    no fault was added, so these runs tested no failure\n",
+                    "    没有注入任何故障，这些运行没有测试到故障\n");
+    for (const SweptFault& fault : tally.faults)
+        if (fault.struck_in == 0)
+            text += say("    fault {} had no effect with any seed\n",
+                        "    故障 {} 在所有种子下都没有产生影响\n", core::printable(fault.name));
+    return text;
+}
+
+std::string fault_recipe(SweepWords say) {
+    return say(
+        "To search for failures, add --faults one-broker,network,clients (docs/fault-search.md).",
+        "要搜索故障，请加上 --faults one-broker,network,clients（见 docs/fault-search.md）。");
+}
+
+bool tried_no_fault(const ScenarioTally& tally) {
+    return tally.search.models.empty() && tally.coverage.runs > 0 &&
+           tally.coverage.without_faults == tally.coverage.runs;
+}
+
+/// Checks with equal counts share a row. The most often guaranteed come first.
+std::string enforcement_table(const SweepCoverage& coverage, SweepWords say) {
+    constexpr std::size_t names_width = 72;
+    std::map<Enforcement, std::vector<std::string>, std::greater<>> rows;
+    for (const auto& [check, enforcement] : coverage.checks) {
+        std::vector<std::string>& lines = rows[enforcement];
+        const std::string name = core::printable(check);
+        if (!lines.empty()) lines.back() += ',';
+        if (lines.empty() || lines.back().size() + name.size() >= names_width)
+            lines.push_back(name);
+        else
+            lines.back() += ' ' + name;
+    }
+    std::string text = say("  guaranteed  not judged  check\n", "      有保证    无法判定  检查\n");
+    for (const auto& [enforcement, lines] : rows)
+        text += fmt::format("  {:>10}  {:>10}  {}\n", enforcement.guaranteed,
+                            enforcement.not_judged, fmt::join(lines, "\n" + std::string(26, ' ')));
+    return text;
+}
+
+/// `heading`, and the counts after it on as many lines as they need.
+std::string count_lines(const std::string& heading,
+                        const std::map<std::string, std::uint64_t>& counts) {
+    constexpr std::size_t width = 100;
+    std::string text, line = heading;
+    for (const auto& [name, count] : counts) {
+        const std::string item = fmt::format(" {} {},", core::printable(name), count);
+        if (line.size() + item.size() > width) text += std::exchange(line, "     ") + '\n';
+        line += item;
+    }
+    line.back() = '\n';
+    return text + line;
+}
+
+std::uint64_t fault_count(const FaultsTried& tried) {
+    std::uint64_t faults = 0;
+    for (const auto& [kind, count] : tried.by_kind) faults += count;
+    return faults;
+}
+
+/// What a fault search has tried, and what it has not.
+std::string describe_search(const ScenarioTally& tally, SweepWords say) {
+    const FaultsTried& tried = tally.coverage.tried;
+    const FaultSearchPlan& search = tally.search;
+    std::string text;
+    if (tried.runs_with_faults > 0) {
+        text = say("  Added {0} in {1} of {2}.\n", "  在 {2}中的 {1} 次里注入了 {0}。\n",
+                   say.faults(fault_count(tried)), tried.runs_with_faults, say.runs(tried.runs));
+        text += count_lines(say("    by kind:", "    按类型："), tried.by_kind);
+        text += count_lines(say("    by step:", "    按步骤："), tried.by_step);
+    }
+    const auto list_untried = [&](const std::string& heading, std::vector<std::string> names,
+                                  const std::map<std::string, std::uint64_t>& counts) {
+        std::erase_if(names, [&](const std::string& name) { return counts.contains(name); });
+        if (!names.empty())
+            text += heading + core::printable(fmt::format("{}", fmt::join(names, ", "))) + '\n';
+    };
+    list_untried(say("  Models that added no fault: ", "  没有注入故障的模型："), search.models,
+                 tried.by_model);
+    list_untried(say("  Steps without a fault: ", "  没有注入故障的步骤："), search.steps,
+                 tried.by_step);
+    if (search.aimed_seeds > 0 && !tally.seeds.missing({1, search.aimed_seeds}).empty())
+        text += say("  To try each kind of fault at each step, run seeds 1..{}.\n",
+                    "  要在每个步骤上尝试每种故障，请运行种子 1..{}。\n", search.aimed_seeds);
+    return text;
+}
+
+std::string describe_rare_states(const SweepCoverage& coverage, SweepWords say) {
+    if (coverage.rare_states.empty()) return "";
+    const std::array<std::string, RareStates::all.size()> descriptions{
+        say("two controllers believe that they lead", "两个控制器都认为自己是 leader"),
+        say("a controller election with metadata in flight", "元数据尚未提交时发生控制器选举"),
+        say("a lagging voter fetches a snapshot", "落后的投票者拉取快照"),
+        say("a leader changes during a reassignment", "分区迁移期间更换 leader")};
+    std::string text = say("  Runs that reached a rare state:\n", "  到达罕见状态的运行次数：\n");
+    for (std::size_t i = 0; i < descriptions.size(); ++i) {
+        const auto found = coverage.rare_states.find(std::string(RareStates::all[i]));
+        text +=
+            fmt::format("  {:>10}  {}\n", found == coverage.rare_states.end() ? 0 : found->second,
+                        descriptions[i]);
+    }
+    return text;
+}
+
+std::string describe_coverage(const ScenarioTally& tally, bool with_table, SweepWords say) {
+    const SweepCoverage& coverage = tally.coverage;
+    if (coverage.runs == 0) return "";
+    std::string text;
+    if (with_table && coverage.runs != tally.seeds.count())
+        text += say("  The following counts cover only {0} of the {1}.\n",
+                    "  以下统计只涵盖 {1}中的 {0} 次。\n", coverage.runs,
+                    say.runs(tally.seeds.count()));
+    if (with_table) text += enforcement_table(coverage, say) + describe_rare_states(coverage, say);
+    if (tried_no_fault(tally))
+        return text + say("  No fault was tried: seeds do not add faults to a scenario.\n  {}\n",
+                          "  没有尝试任何故障：种子不会给场景添加故障。\n  {}\n",
+                          fault_recipe(say));
+    if (tally.search.models.empty() || !tally.faults.empty())
+        text += say("  A fault had no effect in {0} of {1} ({2:.1f}%).\n",
+                    "  {1}中有 {0} 次（{2:.1f}%）存在没有产生影响的故障。\n",
+                    coverage.with_idle_fault, say.runs(coverage.runs),
+                    100.0 * static_cast<double>(coverage.with_idle_fault) /
+                        static_cast<double>(coverage.runs));
+    return tally.search.models.empty() ? text : text + describe_search(tally, say);
+}
+
+/// The last lines for a sweep of several scenarios, of which `passed` are as expected.
+std::string describe_totals(const Tally& tally, std::ptrdiff_t passed, SweepWords say) {
+    std::string text =
+        say("{0} of {1} scenarios as expected, {2}\n", "{1} 个场景中有 {0} 个符合预期，{2}\n",
+            passed, tally.scenarios.size(), say.runs(tally.runs()));
+    FaultsTried tried;
+    for (const ScenarioTally& scenario : tally.scenarios) tried.add(scenario.coverage.tried);
+    if (tried.runs > 0)
+        text += say("Added {0} in {1}; --verbose lists them.\n",
+                    "在 {1}中注入了 {0}；详见 --verbose。\n", say.faults(fault_count(tried)),
+                    say.runs(tried.runs_with_faults));
+    if (const auto faultless = std::ranges::count_if(tally.scenarios, tried_no_fault);
+        faultless > 0)
+        text += say("No fault was tried in {} of them. {}\n", "其中 {} 个没有尝试任何故障。{}\n",
+                    faultless, fault_recipe(say));
+    return text;
+}
+
+}  // namespace
+
+std::vector<std::string> describe_missing_shards(const ScenarioTally& tally) {
+    std::vector<std::string> sentences;
+    for (const SeedSplit& split : tally.unfinished_splits()) {
+        SeedSet seeds, shards;
+        for (const SeedRange& range : tally.seeds.missing(split.seeds)) {
+            seeds.add(range);
+            shards.add({shard_of(range.first, split.seeds, split.shards),
+                        shard_of(range.last, split.seeds, split.shards)});
+        }
+        const bool is_one = shards.count() == 1;
+        sentences.push_back(fmt::format(
+            "{} {} of {} {} missing or unfinished: no results for {} {}",
+            is_one ? "shard" : "shards", shards.text(), split.shards, is_one ? "is" : "are",
+            seeds.count() == 1 ? "seed" : "seeds", seeds.text()));
+    }
+    return sentences;
+}
+
+std::string to_text(const Tally& tally, bool colour, bool verbose, std::string_view language) {
+    const SweepWords say{language == "zh"};
+    const auto passes = [&](const ScenarioTally& scenario) {
+        return scenario.verdict() == SweepVerdict::as_expected && !tally.lacks_shards(scenario);
+    };
+    const auto painted = [&](SweepVerdict verdict) {
+        const bool is_well = verdict == SweepVerdict::as_expected && !tally.lacks_shards();
+        const std::string_view name = verdict_name(verdict, tally.lacks_shards());
+        return colour ? fmt::format("\x1b[{}m{}\x1b[0m", is_well ? 32 : 31, name)
+                      : std::string(name);
+    };
+    std::string text;
+    for (const ScenarioTally& scenario : tally.scenarios) {
+        if (passes(scenario) && tally.scenarios.size() > 1 && !verbose) continue;
+        text += say("{}  {}, seeds {}\n", "{}  {}，种子 {}\n", core::printable(scenario.name),
+                    say.runs(scenario.seeds.count()), scenario.seeds.text());
+        for (std::size_t i = 0; i < fate_names.size(); ++i)
+            if (scenario.fates[i] > 0)
+                text += fmt::format("  {:<17} {:>8}\n", fate_names[i], scenario.fates[i]);
+        text += explain(scenario, say);
+        text += describe_coverage(scenario, tally.scenarios.size() == 1 || verbose, say);
+    }
+    if (tally.scenarios.size() > 1)
+        text += describe_totals(tally, std::ranges::count_if(tally.scenarios, passes), say);
+    return text + say("verdict: {}\n", "结论：{}\n", painted(tally.verdict()));
+}
+
+std::string to_junit(const Tally& tally) {
+    std::size_t failures = 0;
+    std::string cases;
+    for (const ScenarioTally& scenario : tally.scenarios) {
+        const SweepVerdict verdict = scenario.verdict();
+        const std::string head =
+            fmt::format("  <testcase classname=\"brokerscope.sweep\" name=\"{}\"",
+                        junit_text(core::printable(scenario.name)));
+        const bool lacks_shards = tally.lacks_shards(scenario);
+        if (verdict == SweepVerdict::as_expected && !lacks_shards) {
+            cases += head + "/>\n";
+            continue;
+        }
+        ++failures;
+        std::string details = explain(scenario, {});
+        if (lacks_shards)
+            for (const std::string& missing : describe_missing_shards(scenario))
+                details += fmt::format("    {}\n", missing);
+        cases += fmt::format(
+            "{}>\n    <failure type=\"{}\" message=\"{} of {}\">{}</failure>\n  "
+            "</testcase>\n",
+            head, verdict_name(verdict, lacks_shards), scenario.failures(),
+            SweepWords{}.runs(scenario.seeds.count()), junit_text(details));
+    }
+    return fmt::format(
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+        "<testsuite name=\"brokerscope sweep\" tests=\"{}\" failures=\"{}\">\n{}"
+        "</testsuite>\n",
+        tally.scenarios.size(), failures, cases);
+}
+
+}  // namespace brokerscope::sim

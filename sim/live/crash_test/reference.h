@@ -1,0 +1,25 @@
+#pragma once
+// The two runs without faults, whose results every trial is compared with.
+
+#include "sim/live/crash_test/search.h"
+#include "sim/live/crash_test/trial_pool.h"
+
+#include <expected>
+#include <functional>
+#include <vector>
+
+namespace brokerscope::sim::crash_test {
+
+struct Reference {
+    std::vector<ReferenceResult> results;
+    Outcome outcome;
+    TrialPlan plan;           ///< for the trials, but for their fault
+    bool runs_alone = false;  ///< two copies at a time do not work
+};
+
+/// Returns an empty problem if `go_on` says no.
+std::expected<Reference, Problem> find_reference(const Spec& spec, const SearchOptions& options,
+                                                 TrialPool& pool,
+                                                 const std::function<bool()>& go_on);
+
+}  // namespace brokerscope::sim::crash_test

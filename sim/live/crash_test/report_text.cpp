@@ -1,0 +1,194 @@
+// The report that a person reads on a terminal.
+
+#include "core/base/printable.h"
+#include "sim/live/crash_test/report.h"
+#include "sim/live/crash_test/wording.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <map>
+#include <sstream>
+
+namespace brokerscope::sim::crash_test {
+
+namespace {
+
+constexpr std::ptrdiff_t moments_before = 6;
+constexpr std::ptrdiff_t moments_after = 10;
+
+std::string indented(const std::string& lines, std::string_view prefix) {
+    std::string text;
+    std::istringstream in(lines);
+    for (std::string line; std::getline(in, line);) text += fmt::format("{}{}\n", prefix, line);
+    return text;
+}
+
+/// Consecutive requests of one kind become one line.
+std::vector<Moment> condensed(const std::vector<Moment>& timeline, const Speech& say) {
+    const auto kind_of = [](const Moment& moment) {
+        return moment.text.substr(0, moment.text.find(' '));
+    };
+    std::vector<Moment> moments;
+    for (std::size_t first = 0, end = 0; first < timeline.size(); first = end) {
+        const Moment& moment = timeline[first];
+        const bool is_repeated =
+            !moment.is_fault && (kind_of(moment) == "Produce" || kind_of(moment) == "JoinGroup");
+        for (++end; is_repeated && end < timeline.size() && !timeline[end].is_fault &&
+                    timeline[end].instance == moment.instance &&
+                    kind_of(timeline[end]) == kind_of(moment);)
+            ++end;
+        moments.push_back(moment);
+        if (end - first > 1)
+            moments.back().text += say.fill(" (and {} more)", "（还有 {} 个）", end - first - 1);
+    }
+    return moments;
+}
+
+std::string timeline_of(const TrialResult& trial, const ReportContext& context, const Speech& say) {
+    const std::vector<Moment> moments = condensed(trial.outcome.timeline, say);
+    const std::ptrdiff_t count = std::ssize(moments);
+    const std::ptrdiff_t fault = std::ranges::find_if(moments, &Moment::is_fault) - moments.begin();
+    const std::ptrdiff_t first =
+        context.is_verbose ? 0 : std::max(fault - moments_before, std::ptrdiff_t{0});
+    const std::ptrdiff_t end =
+        context.is_verbose ? count : std::min(fault + 1 + moments_after, count);
+    std::string text;
+    for (std::ptrdiff_t i = first; i < end; ++i) {
+        const Moment& moment = moments[static_cast<std::size_t>(i)];
+        const std::string who = context.spec.instances > 1
+                                    ? say.fill("instance {}: ", "实例 {}：", moment.instance)
+                                    : "";
+        text += fmt::format("  {} {:6.2f} s  {}{}\n", moment.is_fault ? '*' : ' ', moment.at, who,
+                            moment.text);
+    }
+    return text;
+}
+
+/// The first failure in full. Others mostly have the same cause, and get a line each.
+std::string trials_of(const SearchResult& result, const ReportContext& context, const Speech& say) {
+    const TrialStatus shown =
+        result.count(TrialStatus::failed) > 0 ? TrialStatus::failed : TrialStatus::unconfirmed;
+    const std::array words{say("passed", "通过"), say("also failed", "也失败了"),
+                           say("not confirmed", "未能确认"), say("not reached", "未到达")};
+    std::string full;
+    std::string lines;
+    for (const TrialResult& trial : result.trials) {
+        const bool has_failed =
+            trial.status == TrialStatus::failed || trial.status == TrialStatus::unconfirmed;
+        if (context.is_verbose ? has_failed : trial.status == shown && full.empty()) {
+            full += "\n" + to_text(trial, context);
+        } else if (has_failed || context.is_verbose) {
+            lines += fmt::format("{}: {}\n", words[static_cast<std::size_t>(trial.status)],
+                                 describe(trial.fault, say));
+            if (has_failed) lines += fmt::format("  {}\n", describe_harm(trial, say).front());
+        }
+    }
+    for (const TrialResult& trial : result.trials)
+        if (trial.status == TrialStatus::passed && trial.outcome.needed_restart)
+            lines +=
+                say.fill("note: when {}, the program stops working until it is restarted\n",
+                         "注意：{} 时，程序会停止工作，直到被重启\n", describe(trial.fault, say));
+    return lines.empty() ? full : full + "\n" + lines;
+}
+
+std::string summary_of(const SearchResult& result, const Speech& say) {
+    std::map<FaultKind, int> kinds;
+    for (const TrialResult& trial : result.trials)
+        if (trial.status != TrialStatus::not_reached) ++kinds[trial.fault.kind];
+    std::vector<std::string> counts;
+    counts.reserve(kinds.size());
+    for (const auto& [kind, count] : kinds)
+        counts.push_back(fmt::format("{} {}", count, name_of(kind)));
+    std::string text = say.fill("Ran {} of {} trials in {:.0f} s, {} at a time",
+                                "用 {2:.0f} 秒运行了 {1} 个试验中的 {0} 个，每次 {3} 个",
+                                result.trials.size(), result.planned, result.duration, result.jobs);
+    text += counts.empty() ? "\n" : fmt::format(": {}\n", fmt::join(counts, ", "));
+    if (const std::size_t missed = result.count(TrialStatus::not_reached); missed > 0)
+        text += say.fill(
+            "In {} of them, the program did not come to the step, so there was no fault.\n",
+            "其中 {} 个试验里程序没有走到那一步，所以没有故障。\n", missed);
+    for (const std::string& topic : result.untested_topics)
+        text += say.fill(
+            "The program writes to {} only while it shuts down, so no fault tested those writes.\n",
+            "程序只在关闭时写入 {}，所以没有故障测试过这些写入。\n", core::printable(topic));
+    if (result.verdict() == SearchVerdict::passed && result.trials.size() < result.planned &&
+        !result.is_interrupted)
+        text += say("A larger --budget runs the rest.\n", "调大 --budget 可以运行其余的试验。\n");
+    return text;
+}
+
+}  // namespace
+
+std::string kept_file(const TrialResult& trial, const char* name) {
+    const std::string path = trial.folder + "/" + name;
+    std::error_code ignored;
+    return !trial.folder.empty() && std::filesystem::exists(path, ignored) ? path : "";
+}
+
+std::string to_text(const TrialResult& trial, const ReportContext& context) {
+    const Speech say(context.spec.language);
+    const bool is_confirmed = trial.status == TrialStatus::failed;
+    std::string text = fmt::format(
+        "{}: {}\n", is_confirmed ? say("FAILED", "失败") : say("Not confirmed", "未能确认"),
+        describe(trial.fault, say));
+    for (const std::string& line : describe_harm(trial, say)) text += fmt::format("  {}\n", line);
+    text += is_confirmed ? say.fill("  It failed in 2 of {} runs.\n",
+                                    "  {} 次运行中失败了 2 次。\n", trial.runs)
+                         : say.fill("  It failed in only 1 of {} runs.\n",
+                                    "  {} 次运行中只失败了 1 次。\n", trial.runs);
+    text += fmt::format("\n  {}\n{}", say("What the program did", "程序做了什么"),
+                        timeline_of(trial, context, say));
+    const Diagnosis diagnosis = diagnose(trial, say);
+    text += say.fill("\n  Likely cause: {}\n  Fix: {}\n", "\n  可能的原因：{}\n  修复：{}\n",
+                     diagnosis.why, diagnosis.fix);
+    if (!trial.output.empty())
+        text += fmt::format("\n  {}\n{}", say("The end of its output", "程序输出的末尾"),
+                            indented(trial.output, "  | "));
+    if (trial.folder.empty())
+        return text + std::string(say("\n  The trial's folder could not be kept.\n",
+                                      "\n  无法保存该试验的目录。\n"));
+    text += say.fill("\n  Files:     {}\n", "\n  文件：{}\n", core::printable(trial.folder));
+    if (const std::string recording = kept_file(trial, recording_file); !recording.empty())
+        text += say.fill("  Recording: {}\n", "  录制：{}\n", core::printable(recording));
+    return text + say.fill("  Repeat:    {}\n", "  重现：{}\n",
+                           core::printable(context.repeat_command(kept_file(trial, trial_file))));
+}
+
+std::string to_text(const SearchResult& result, const ReportContext& context) {
+    if (result.reference.empty()) return {};
+    const Speech say(context.spec.language);
+    std::string text = say.fill("Without faults, the program takes {} steps and leaves:\n",
+                                "没有故障时，程序走了 {} 步，留下：\n", result.steps);
+    for (const auto& [check, items] : result.reference)
+        text += fmt::format(
+            "  {} {} {} ({})\n", items.size(),
+            check.is_topic() ? say("records in", "条消息，在") : say("lines from", "行，来自"),
+            core::printable(check.what), check.is_exactly_once ? "exactly-once" : "at-least-once");
+    for (const std::string& group : result.rewound_groups)
+        text += say.fill(
+            "Group {} would skip the input (auto.offset.reset=latest), so it starts with offsets "
+            "at the beginning.\n",
+            "组 {} 会跳过输入（auto.offset.reset=latest），所以预先把它的偏移量设在开头。\n",
+            core::printable(group));
+    text += trials_of(result, context, say);
+    const SearchVerdict verdict = result.verdict();
+    return text + "\n" + summary_of(result, say) +
+           say.fill("verdict: {}\n", "结论：{}\n",
+                    verdict == SearchVerdict::passed   ? say("passed", "通过")
+                    : verdict == SearchVerdict::failed ? say("failed", "失败")
+                                                       : say("inconclusive", "无法判定"));
+}
+
+std::string to_text(const Problem& problem, const Spec& spec) {
+    if (problem.output.empty()) return problem.message + "\n";
+    return fmt::format(
+        "{}\n{}\n{}", problem.message,
+        Speech(spec.language)("The end of the program's output:", "程序输出的末尾："),
+        indented(problem.output, "  | "));
+}
+
+}  // namespace brokerscope::sim::crash_test

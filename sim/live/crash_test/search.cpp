@@ -1,0 +1,244 @@
+#include "sim/live/crash_test/search.h"
+
+#include "sim/live/crash_test/reference.h"
+#include "sim/live/crash_test/trial_folders.h"
+#include "sim/live/crash_test/trial_pool.h"
+#include "sim/live/crash_test/wording.h"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+
+namespace brokerscope::sim::crash_test {
+
+namespace {
+
+/// A trial that is still active after so long, plus a multiple of the run without faults, is in a
+/// loop.
+constexpr Seconds trial_limit = 30;
+constexpr int jobs_per_core_max = 6;
+/// A later first commit is probably automatic: auto.commit.interval.ms is 5 s by default.
+constexpr Seconds prompt_commit_max = 2;
+
+/// Programs mostly wait for their own timers, so a core can serve several.
+int jobs_for(const Reference& reference, const SearchOptions& options) {
+    if (options.jobs) return *options.jobs;
+    if (reference.runs_alone) return 1;
+    const Outcome& run = reference.outcome;
+    const double per_core = std::clamp(run.duration / std::max(run.cpu_time, 0.01), 1.0,
+                                       static_cast<double>(jobs_per_core_max));
+    return std::max(options.cores, static_cast<int>(per_core * options.cores * 0.75));
+}
+
+/// How often a trial that has failed is run in all before it is given up. Missing results may only
+/// have been late, unless the program had committed their offsets.
+int runs_max(const TrialResult& trial) {
+    if (trial.has_surplus()) return 4;
+    return trial.outcome.has_committed_all ? 3 : 2;
+}
+
+class Search {
+public:
+    Search(const Spec& spec, const SearchOptions& options, Reference reference, TrialPool& pool)
+        : spec_(spec),
+          options_(options),
+          reference_(std::move(reference)),
+          pool_(pool),
+          out_(options.out) {
+        const bool commits_on_timer = reference_.plan.baseline.commit_delay > prompt_commit_max;
+        faults_ = options.only ? std::vector{*options.only}
+                               : plan_faults(reference_.outcome.steps, commits_on_timer);
+        result_.reference = reference_.results;
+        result_.steps = reference_.outcome.steps.size();
+        result_.planned = faults_.size();
+        if (std::ranges::count(reference_.outcome.steps, "Produce", &Step::name) == 0)
+            for (const ReferenceResult& one : reference_.results)
+                if (one.check.is_topic())
+                    result_.untested_topics.emplace_back(one.check.argument());
+        result_.rewound_groups = reference_.plan.rewound_groups;
+        result_.jobs = jobs_for(reference_, options);
+    }
+
+    std::expected<SearchResult, Problem> run(
+        Seconds began, const std::function<bool(const SearchResult&)>& go_on) {
+        while (!is_decided()) {
+            result_.duration = clock_now() - began;
+            result_.is_interrupted = !go_on(result_);
+            if (result_.is_interrupted) break;
+            start_more();
+            if (pool_.running() == 0) break;
+            auto finished = pool_.next();
+            if (!finished) continue;
+            const Outcome& outcome = finished->outcome;
+            if (outcome.ending >= Ending::cannot_serve)
+                return std::unexpected(
+                    Problem{.message = describe_calm_ending(outcome, spec_, Speech(spec_.language)),
+                            .is_defect = outcome.ending == Ending::defect});
+            take(*std::move(finished));
+        }
+        pool_.cancel();
+        if (result_.verdict() != SearchVerdict::failed)
+            while (!suspects_.empty()) close(suspects_.begin()->first, TrialStatus::unconfirmed);
+        return std::move(result_);
+    }
+
+private:
+    /// A trial that has failed, and its folder.
+    struct Suspect {
+        TrialResult trial;
+        std::string folder;
+    };
+
+    /// A confirmed failure ends the search, unless an earlier one in the plan is being repeated.
+    bool is_decided() const {
+        return !options_.keeps_going && first_failure_ &&
+               (suspects_.empty() || suspects_.begin()->first > *first_failure_);
+    }
+
+    void start(std::size_t index, bool is_patient) {
+        TrialPlan plan = reference_.plan;
+        plan.fault = faults_[index];
+        plan.is_patient = is_patient;
+        plan.time_limit =
+            (trial_limit + 2 * spec_.patience + 5 * plan.baseline.duration) * (is_patient ? 2 : 1);
+        pool_.start(plan, index);
+    }
+
+    void start_more() {
+        const auto has_room = [&] {
+            return pool_.running() < static_cast<std::size_t>(result_.jobs);
+        };
+        for (; has_room() && !repeats_.empty(); repeats_.pop_front())
+            start(repeats_.front(), !suspects_.at(repeats_.front()).trial.has_surplus());
+        if (!options_.keeps_going && (first_failure_ || !suspects_.empty())) return;
+        const bool has_time = result_.duration + reference_.outcome.duration < options_.budget;
+        // Even the shortest budget gets one round.
+        while (has_room() && next_ < faults_.size() &&
+               (has_time || next_ < static_cast<std::size_t>(result_.jobs)))
+            start(next_++, false);
+    }
+
+    void take(FinishedTrial finished) {
+        const std::size_t index = finished.tag;
+        TrialResult trial{
+            .fault = faults_[index], .runs = 1, .duration = finished.outcome.duration};
+        for (const auto& [check, items] : reference_.results) {
+            const auto found = finished.outcome.results.find(check.what);
+            if (found == finished.outcome.results.end()) continue;
+            if (Difference one = compare(check, items, found->second); !one.is_empty())
+                trial.differences.push_back(std::move(one));
+        }
+        const bool has_failed =
+            finished.outcome.ending != Ending::caught_up || !trial.differences.empty();
+        const bool is_injected = finished.outcome.is_injected;
+        const auto known = suspects_.find(index);
+        if (has_failed) {
+            const bool is_repeat = known != suspects_.end();
+            if (is_repeat) {
+                trial.runs += known->second.trial.runs;
+                remove_folder(known->second.folder);
+            }
+            finished.outcome.results.clear();
+            trial.outcome = std::move(finished.outcome);
+            trial.output = last_output(finished.folder);
+            suspects_[index] = {std::move(trial), std::move(finished.folder)};
+            return is_repeat ? close(index, TrialStatus::failed) : repeats_.push_back(index);
+        }
+        remove_folder(finished.folder);
+        if (known == suspects_.end()) {
+            trial.outcome.needed_restart = finished.outcome.needed_restart;
+            trial.status = is_injected ? TrialStatus::passed : TrialStatus::not_reached;
+            return add(index, std::move(trial));
+        }
+        TrialResult& earlier = known->second.trial;
+        if (++earlier.runs < runs_max(earlier)) return repeats_.push_back(index);
+        const bool was_only_late = !earlier.has_surplus() && !earlier.outcome.has_committed_all;
+        close(index, was_only_late && is_injected ? TrialStatus::passed : TrialStatus::unconfirmed);
+    }
+
+    void close(std::size_t index, TrialStatus status) {
+        auto [trial, folder] = std::move(suspects_.at(index));
+        suspects_.erase(index);
+        trial.status = status;
+        if (status != TrialStatus::passed) {
+            if (out_.empty()) out_ = make_temporary_folder().value_or("");
+            if (!out_.empty()) trial.folder = keep_trial(folder, trial.fault, out_);
+        }
+        remove_folder(folder);
+        if (status == TrialStatus::failed)
+            first_failure_ = std::min(first_failure_.value_or(index), index);
+        add(index, std::move(trial));
+    }
+
+    void add(std::size_t index, TrialResult trial) {
+        const auto place = std::ranges::upper_bound(indexes_, index);
+        result_.trials.insert(result_.trials.begin() + (place - indexes_.begin()),
+                              std::move(trial));
+        indexes_.insert(place, index);
+    }
+
+    const Spec& spec_;
+    const SearchOptions& options_;
+    const Reference reference_;
+    TrialPool& pool_;
+    std::string out_;
+    std::vector<Fault> faults_;
+    std::size_t next_ = 0;
+    std::map<std::size_t, Suspect> suspects_;
+    std::deque<std::size_t> repeats_;
+    std::optional<std::size_t> first_failure_;
+    SearchResult result_;
+    std::vector<std::size_t> indexes_;  ///< in the plan, of `result_.trials`
+};
+
+std::expected<SearchResult, Problem> search_in(
+    const std::string& folder, Spec& spec, const SearchOptions& options,
+    const std::function<bool(const SearchResult&)>& go_on) {
+    const Seconds began = clock_now();
+    TrialPool pool(spec, folder);
+    SearchResult nothing;
+    auto reference = find_reference(spec, options, pool, [&] {
+        nothing.duration = clock_now() - began;
+        nothing.is_interrupted = !go_on(nothing);
+        return !nothing.is_interrupted;
+    });
+    if (nothing.is_interrupted) return nothing;
+    if (!reference) return std::unexpected(reference.error());
+    spec.checks.clear();
+    for (const ReferenceResult& result : reference->results) spec.checks.push_back(result.check);
+    return Search(spec, options, *std::move(reference), pool).run(began, go_on);
+}
+
+}  // namespace
+
+bool TrialResult::has_surplus() const {
+    // A result that differs in other ways, too, may be an unfinished one, such as a sum.
+    return std::ranges::any_of(differences, [](const Difference& one) {
+        return !one.duplicated.empty() || (one.has_surplus() && one.missing.empty());
+    });
+}
+
+std::size_t SearchResult::count(TrialStatus status) const {
+    return static_cast<std::size_t>(std::ranges::count(trials, status, &TrialResult::status));
+}
+
+SearchVerdict SearchResult::verdict() const {
+    if (count(TrialStatus::failed) > 0) return SearchVerdict::failed;
+    const bool has_doubt = std::ranges::any_of(trials, [](const TrialResult& trial) {
+        return trial.status == TrialStatus::unconfirmed && trial.has_lasting_difference();
+    });
+    return has_doubt || !untested_topics.empty() || count(TrialStatus::passed) == 0
+               ? SearchVerdict::inconclusive
+               : SearchVerdict::passed;
+}
+
+std::expected<SearchResult, Problem> search(Spec spec, const SearchOptions& options,
+                                            const std::function<bool(const SearchResult&)>& go_on) {
+    const auto folder = make_temporary_folder();
+    if (!folder) return std::unexpected(Problem{folder.error()});
+    auto result = search_in(*folder, spec, options, go_on);
+    remove_folder(*folder);
+    return result;
+}
+
+}  // namespace brokerscope::sim::crash_test

@@ -1,0 +1,97 @@
+#pragma once
+// The crash test as a whole: two runs without faults, then one trial for each planned fault, and
+// repetitions of those that fail.
+
+#include "sim/live/crash_test/difference.h"
+#include "sim/live/crash_test/outcome.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace brokerscope::sim::crash_test {
+
+struct SearchOptions {
+    Seconds budget = 120;
+    int cores = 1;
+    /// Nothing: as many as keep the cores busy, by what the run without faults has used.
+    std::optional<int> jobs = std::nullopt;
+    std::optional<Fault> only = std::nullopt;
+    /// How many items each result must have without faults.
+    std::optional<std::size_t> count = std::nullopt;
+    bool keeps_going = false;
+    /// Where failed trials are kept. Empty: in a new temporary folder.
+    std::string out = {};
+};
+
+enum class TrialStatus : std::uint8_t {
+    passed,
+    failed,
+    unconfirmed,  ///< it failed once, and passed when it was repeated
+    not_reached,  ///< the program did not come to the step this time
+};
+
+struct TrialResult {
+    Fault fault;
+    TrialStatus status = TrialStatus::passed;
+    int runs = 0;
+    Seconds duration = 0;
+    // Of the last run that failed, but for `outcome.needed_restart`.
+    Outcome outcome = {};
+    std::vector<Difference> differences = {};
+    std::string output = {};  ///< the program's last lines
+    std::string folder = {};  ///< where it is kept; empty if that was not possible
+
+    bool has_surplus() const;
+    /// Whether its results differ in a way that waiting cannot explain.
+    bool has_lasting_difference() const {
+        return has_surplus() || (outcome.has_committed_all && !differences.empty());
+    }
+};
+
+struct ReferenceResult {
+    ResultCheck check;
+    Items items;
+};
+
+enum class SearchVerdict : std::uint8_t {
+    passed,
+    failed,
+    /// No fault was injected, or a duplicate was seen that did not appear again.
+    inconclusive,
+};
+
+struct SearchResult {
+    std::vector<ReferenceResult> reference;
+    std::size_t steps = 0;
+    std::size_t planned = 0;
+    std::set<std::string> rewound_groups;
+    std::vector<TrialResult> trials;  ///< in the order of the plan
+    int jobs = 1;
+    Seconds duration = 0;
+    bool is_interrupted = false;
+    /// Checked topics that the program writes only while it shuts down, where no fault aims.
+    std::vector<std::string> untested_topics = {};
+
+    SearchVerdict verdict() const;
+    std::size_t count(TrialStatus status) const;
+};
+
+/// Why there is no result.
+struct Problem {
+    std::string message;
+    std::string output = {};  ///< the program's last lines
+    bool is_defect = false;   ///< of Brokerscope
+};
+
+/// Calls `go_on` many times a second with the result so far; false interrupts the search. Pre: this
+/// process has one thread.
+std::expected<SearchResult, Problem> search(Spec spec, const SearchOptions& options,
+                                            const std::function<bool(const SearchResult&)>& go_on);
+
+}  // namespace brokerscope::sim::crash_test

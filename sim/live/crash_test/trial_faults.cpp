@@ -1,0 +1,191 @@
+// What each fault does. When one begins, the request of its step is held back. See trial.h.
+
+#include "core/protocol/consumer_group_heartbeat.h"
+#include "core/protocol/join_group.h"
+#include "core/protocol/message.h"
+#include "sim/live/crash_test/trial.h"
+#include "sim/live/crash_test/wording.h"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <csignal>
+
+namespace brokerscope::sim::crash_test {
+
+namespace {
+
+/// A program notices a change of its group at its next heartbeat: after 3 s, or 5 s with KIP-848.
+constexpr Seconds next_heartbeat_max = 6;
+constexpr Seconds stall_max = 10;
+constexpr Seconds termination_grace = 10;
+
+/// The program's own request to join, as a new member would send it.
+std::optional<core::Bytes> join_of_another(const core::SharedBytes& frame) {
+    const std::string client(own_client_id);
+    if (auto join = core::decode_request<core::JoinGroupRequest>(frame);
+        join && join->header.api_key == core::ApiKey::join_group) {
+        join->body.member_id.clear();
+        join->body.group_instance_id.reset();
+        join->body.reason.reset();
+        // From version 4 on, a new member would have to ask twice.
+        return core::encode_request({core::ApiKey::join_group, 2, 1, client}, join->body);
+    }
+    auto heartbeat = core::decode_request<core::ConsumerGroupHeartbeatRequest>(frame);
+    if (!heartbeat) return std::nullopt;
+    heartbeat->header.client_id = heartbeat->body.member_id = client;
+    heartbeat->body.instance_id.reset();
+    return core::encode_request(heartbeat->header, heartbeat->body);
+}
+
+void signal(const std::unique_ptr<ProcessTree>& process, int number) {
+    if (process) process->signal(number);
+}
+
+}  // namespace
+
+void Trial::inject(const Fault& fault, Instance& instance) {
+    note(instance, describe(fault, say_), true);
+    switch (fault.kind) {
+        case FaultKind::kill_before: kill_before(instance); break;
+        case FaultKind::kill_after: kill_after(instance); break;
+        case FaultKind::terminate: terminate(instance); break;
+        case FaultKind::stall_then_kill: stall_then_kill(instance); break;
+        case FaultKind::failover: fail_over(); break;
+        case FaultKind::pause: pause(instance); break;
+        case FaultKind::rebalance: rebalance(); break;
+        case FaultKind::lose_request:
+        case FaultKind::lose_response:
+        case FaultKind::retriable_error:
+        case FaultKind::fatal_error: treat_message(fault); break;
+    }
+    release();
+}
+
+/// Whatever the program does without waiting for the response still happens.
+void Trial::kill_before(Instance& instance) {
+    if (target_ && target_->request) {
+        instance.life.holds_produce = plan_.fault && plan_.fault->step.name == "Produce";
+        wait_until([&] { return clock_.quiet() > 0.2; }, 2);
+    }
+    kill(instance);
+}
+
+/// The program is frozen at once, so it never sees the response.
+void Trial::kill_after(Instance& instance) {
+    signal(instance.life.process, SIGSTOP);
+    const GuestLink link = target_ && target_->request ? target_->request->link : GuestLink{};
+    release();
+    for (int i = 0; i < 100 && server_.switchboard().awaits_response(link); ++i)
+        server_.skip(core::milliseconds(5));
+    kill(instance);
+}
+
+/// A program that exits without waiting for its acknowledgments loses these records.
+void Trial::terminate(Instance& instance) {
+    const bool was_produce = plan_.fault && plan_.fault->step.name == "Produce";
+    if (target_ && target_->request && !was_produce) release();
+    instance.life.holds_produce = instance.life.is_terminated = true;
+    signal(instance.life.process, SIGTERM);
+    const auto has_ended = [&] { return !instance.life.is_terminated; };
+    wait_until([&] { return has_ended() || (!held_.empty() && clock_.quiet() > 1.5); },
+               termination_grace);
+    release();
+    if (!wait_until(has_ended, termination_grace)) kill(instance);
+}
+
+/// A timer that commits offsets elapses during the stall, while the work is not done.
+void Trial::stall_then_kill(Instance& instance) {
+    signal(instance.life.process, SIGSTOP);
+    instance.life.is_paused = true;
+    wait_until([] { return false; }, std::min(baseline_.commit_delay + 1, stall_max));
+    instance.life.is_paused = false;
+    awaited_ = Step{.name = "OffsetCommit", .nth = 0};
+    signal(instance.life.process, SIGCONT);
+    release();
+    wait_until([&] { return !awaited_; }, next_heartbeat_max);
+    awaited_.reset();
+    kill_after(instance);
+}
+
+void Trial::treat_message(const Fault& fault) {
+    if (!target_ || !target_->request) return;
+    const GuestInput& request = *target_->request;
+    server_.switchboard().route(request);
+    const std::string node = server_.run().guests()->name_at(request.link);
+    if (node.empty()) {
+        outcome_.is_injected = false;
+        return;
+    }
+    const bool is_response = fault.kind == FaultKind::lose_response;
+    nlohmann::ordered_json message{{"api", fault.step.name},
+                                   {"kind", is_response ? "response" : "request"},
+                                   {is_response ? "to" : "from", fmt::format("client({})", node)}};
+    if (fault.kind == FaultKind::retriable_error && fault.step.name == "Produce") {
+        // A small ISR also rejects the batches in flight behind this one. Otherwise the second
+        // batch of a new producer could overtake the first, which no program can prevent.
+        message["error"] = error_of(fault);
+        return act({{"do", {{"answer", message}}}, {"for", "50ms"}});
+    }
+    message["correlation_id"] = target_->correlation_id;
+    nlohmann::ordered_json action = "lose";
+    if (!is_response && fault.kind != FaultKind::lose_request)
+        action = {{"answer", error_of(fault)}};
+    act({{"when", {{"message.sent", message}}}, {"do", action}});
+}
+
+/// The broker handles the request, cannot replicate it, and crashes.
+void Trial::fail_over() {
+    if (!target_ || !target_->request) return;
+    const std::vector<scenario::Broker>& brokers = spec_.scenario.cluster.brokers;
+    const std::string& broker = brokers[server_.switchboard().broker_of(target_->request->link)].id;
+    std::vector<std::string> others;
+    for (const scenario::Broker& other : brokers)
+        if (other.id != broker) others.push_back(other.id);
+    if (!others.empty())
+        act({{"do", {{"cut", nlohmann::ordered_json::array({broker, others})}}}, {"for", "10s"}});
+    release();
+    wait_until([] { return false; }, 0.2);
+    act({{"do", {{"crash", broker}}}, {"for", "10s"}});
+    // The controller notices after broker.session.timeout.ms, which is 9 s by default.
+    server_.skip(core::seconds(11));
+}
+
+void Trial::pause(Instance& instance) {
+    signal(instance.life.process, SIGSTOP);
+    instance.life.is_paused = true;
+    expire(instance.life);
+    server_.skip(core::milliseconds(100));
+    if (instances_.size() > 1 && last_join_) {
+        // Another instance takes over, and gets as far as it can.
+        awaits_rejoin_until_ = clock_now() + next_heartbeat_max;
+        wait_until([&] { return clock_now() > awaits_rejoin_until_; }, next_heartbeat_max);
+        clock_.restart();
+        wait_until([&] { return clock_.quiet() > 2 * spec_.settle; }, stall_max);
+    }
+    instance.life.is_paused = false;
+    signal(instance.life.process, SIGCONT);
+    note(instance, std::string(say_("continues", "继续运行")));
+    if (last_join_) awaits_rejoin_until_ = clock_now() + next_heartbeat_max;
+}
+
+/// Another member joins the group, and disappears as soon as the program has heard of it.
+void Trial::rebalance() {
+    const auto request = last_join_ ? join_of_another(last_join_->frame) : std::nullopt;
+    if (!last_join_ || !request) {
+        outcome_.is_injected = false;
+        return;
+    }
+    const std::string group = last_join_->group;
+    const GuestLink link = server_.switchboard().send_own(last_join_->broker, *request);
+    server_.skip(core::milliseconds(50));
+    awaits_rejoin_until_ = clock_now() + 2 * next_heartbeat_max;
+    wait_until([&, before = heartbeats_] { return heartbeats_ > before; }, next_heartbeat_max);
+    release();
+    server_.skip(core::milliseconds(50));
+    act({{"do", {{"expire", {{"group", group}, {"member", own_client_id}}}}}});
+    server_.switchboard().close_own(link);
+}
+
+}  // namespace brokerscope::sim::crash_test

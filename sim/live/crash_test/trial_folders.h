@@ -1,0 +1,22 @@
+#pragma once
+// The folders in which trials run, and those in which failed ones are kept.
+
+#include "sim/live/crash_test/faults.h"
+
+#include <expected>
+#include <string>
+
+namespace brokerscope::sim::crash_test {
+
+/// A new folder for temporary files, which only its owner can open.
+std::expected<std::string, std::string> make_temporary_folder();
+void remove_folder(const std::string& folder);
+
+/// The end of the program's output in this trial, as printable lines.
+std::string last_output(const std::string& folder);
+
+/// Moves a trial's folder into `out`, with the file that repeats it, and returns its new path. An
+/// earlier trial of that name is replaced. Returns an empty path if it cannot be written.
+std::string keep_trial(const std::string& folder, const Fault& fault, const std::string& out);
+
+}  // namespace brokerscope::sim::crash_test

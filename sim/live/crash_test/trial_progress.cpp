@@ -1,0 +1,242 @@
+// Decides when the program is done, and when simulated time may run ahead. See trial.h.
+
+#include "core/base/printable.h"
+#include "sim/live/crash_test/trial.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim::crash_test {
+
+namespace {
+
+/// Longer than the default of auto.commit.interval.ms.
+constexpr Seconds commit_wait = 6.5;
+constexpr Seconds patient_settle = 5;
+/// Files that change for so long without any request are a log, not results.
+constexpr Seconds constant_writing = 12;
+
+/// Other consumers of the same process get this long to join, too.
+constexpr Seconds join_wait = 0.2;
+/// After this long, a rebalance is completed even if that expires running members.
+constexpr Seconds join_wait_max = 6;
+/// Longer than the default of heartbeat.interval.ms.
+constexpr Seconds heartbeat_wait = 4;
+/// Longer than the default of max.poll.interval.ms, for which a rebalance can wait.
+constexpr core::Duration rebalance_max = core::seconds(310);
+/// Longer than the default session timeout, and than the transaction timeout plus its check.
+constexpr core::Duration timeouts_max = core::seconds(75);
+
+}  // namespace
+
+void Trial::sample() {
+    const bool is_busy =
+        !baseline_.is_always_busy && std::ranges::any_of(instances_, [](Instance& one) {
+            return one.life.process && one.life.process->is_busy();
+        });
+    if (!clock_.sample(is_busy) || baseline_.writes_constantly) return;
+    if (is_reference() && clock_.without_requests() > constant_writing)
+        baseline_.writes_constantly = true;
+    on_gap();
+    clock_.restart_for_file();
+}
+
+/// A silence has ended.
+void Trial::on_gap() {
+    if (!is_reference() || is_stopping_ || (!first_fetch_at_ && outcome_.written_topics.empty()))
+        return;
+    Seconds& longest = was_caught_up_ ? baseline_.settling_gap : baseline_.working_gap;
+    longest = std::max(longest, clock_.quiet());
+}
+
+void Trial::on_activity() {
+    on_gap();
+    clock_.restart();
+}
+
+bool Trial::has_read(const core::TopicPartition& partition) {
+    if (!groups_.has_records_from(partition, core::Offset{0})) return true;
+    return std::ranges::any_of(instances_, [&](const Instance& instance) {
+        const auto position = instance.life.positions.find(partition);
+        return position != instance.life.positions.end() &&
+               !groups_.has_records_from(partition, position->second);
+    });
+}
+
+bool Trial::has_read_all() {
+    return std::ranges::all_of(is_reference() ? fetched_ : baseline_.inputs,
+                               [&](const core::TopicPartition& one) { return has_read(one); });
+}
+
+/// Without a baseline: every partition of the topics that it fetches, for one of its groups.
+bool Trial::has_committed_all() {
+    for (const auto& [group, partitions] : baseline_.commits)
+        for (const core::TopicPartition& partition : partitions)
+            if (!groups_.has_committed_all(group, partition)) return false;
+    if (!is_reference()) return true;
+    std::set<core::TopicPartition> partitions = fetched_;
+    for (const core::TopicPartition& partition : fetched_)
+        if (const scenario::Topic* topic = spec_.scenario.topic(partition.topic))
+            for (std::int32_t index = 0; index < topic->partitions; ++index)
+                partitions.insert({topic->name, index});
+    return !partitions.empty() && std::ranges::all_of(partitions, [&](const auto& partition) {
+        return std::ranges::any_of(outcome_.groups, [&](const std::string& group) {
+            return groups_.has_committed_all(group, partition);
+        });
+    });
+}
+
+std::int64_t Trial::committed_total() const {
+    std::int64_t total = 0;
+    for (const std::string& group : outcome_.groups)
+        for (const auto& [partition, offset] : groups_.group(group).offsets) total += offset.value;
+    return total;
+}
+
+std::optional<Ending> Trial::ending_of_reference() {
+    if (std::ranges::all_of(instances_, &Instance::is_finished)) return Ending::caught_up;
+    const Seconds quiet = clock_.quiet();
+    if (!has_connected_) {
+        if (quiet > 2 * spec_.patience) return Ending::never_connects;
+        return std::nullopt;
+    }
+    const bool has_read = has_read_all();
+    was_caught_up_ = has_committed_all();
+    const Seconds settle = 3 * spec_.settle;
+    if (has_read && was_caught_up_ && quiet > settle) return Ending::caught_up;
+    if ((has_read || was_caught_up_) && quiet > std::max(settle, commit_wait))
+        return Ending::caught_up;
+    if (quiet > std::max(settle, 2 * spec_.patience)) return Ending::stalled;
+    return std::nullopt;
+}
+
+std::optional<Ending> Trial::ending_of_trial() {
+    if (std::ranges::all_of(instances_, &Instance::is_finished)) return Ending::caught_up;
+    if (clock_now() < awaits_rejoin_until_) return std::nullopt;
+    const Seconds quiet = clock_.quiet();
+    Seconds settle = std::max(spec_.settle, 1.5 * baseline_.settling_gap);
+    Seconds patience = spec_.patience + baseline_.working_gap;
+    if (plan_.is_patient) {
+        settle = std::max(2 * settle, patient_settle);
+        patience *= 2;
+    }
+    // A producer that has nothing left to send may never connect.
+    const bool is_up = std::ranges::all_of(instances_, [&](const Instance& one) {
+        return one.is_finished || one.life.has_connected ||
+               (one.life.process && quiet > settle + 2 * baseline_.startup);
+    });
+    const bool has_read = has_read_all();
+    const bool has_committed = has_committed_all();
+    // A job says that it is done by exiting. Until then, it may still write duplicates.
+    if (baseline_.is_job && has_read && has_committed && quiet <= patience) return std::nullopt;
+    if (is_up && has_read && has_committed && quiet > settle) return Ending::caught_up;
+    if (!(has_read && has_committed) && quiet > heartbeat_wait + baseline_.working_gap &&
+        restart_after_fatal_error())
+        return std::nullopt;
+    // A commit that has failed need not be repeated, and a consumer with nothing to do need not
+    // fetch.
+    const Seconds last_wait =
+        plan_.is_patient ? patience : settle + 1 + 1.5 * baseline_.working_gap + baseline_.startup;
+    if (is_up && (has_read || (has_committed && !baseline_.commits.empty())) && quiet > last_wait)
+        return Ending::caught_up;
+    if (quiet > heartbeat_wait) skip_leftovers();
+    if (quiet > std::max(patience, last_wait) + settle) return Ending::stalled;
+    return std::nullopt;
+}
+
+std::string Trial::backlog() {
+    std::vector<std::string> names;
+    for (const core::TopicPartition& partition : is_reference() ? fetched_ : baseline_.inputs)
+        if (!has_read(partition)) names.push_back(core::printable(core::to_string(partition)));
+    constexpr std::size_t shown_max = 5;
+    if (names.size() > shown_max) {
+        names.resize(shown_max);
+        names.emplace_back("…");
+    }
+    return fmt::format("{}", fmt::join(names, ", "));
+}
+
+void Trial::complete_baseline() {
+    for (const core::TopicPartition& partition : fetched_) {
+        if (has_read(partition) || baseline_.is_job) baseline_.inputs.insert(partition);
+        for (const std::string& group : outcome_.groups)
+            if (groups_.group(group).offsets.contains(partition) &&
+                groups_.has_committed_all(group, partition))
+                baseline_.commits[group].insert(partition);
+    }
+    if (baseline_.commits.empty())
+        baseline_.settling_gap = std::max(baseline_.settling_gap, baseline_.working_gap);
+    baseline_.is_always_busy = !baseline_.is_job && clock_.is_always_busy();
+    baseline_.duration = elapsed();
+}
+
+/// A member's session does not run while its JoinGroup or SyncGroup waits. If that goes for all
+/// running members, the coordinator only waits for a timer, and time can run ahead.
+void Trial::skip_rebalance_delay() {
+    const Seconds now = clock_now();
+    const auto waits = [&](GuestLink link) {
+        const auto known = links_.find(link);
+        return known != links_.end() && known->second.joining_since && !known->second.is_held &&
+               server_.switchboard().awaits_response(link);
+    };
+    std::vector<GuestLink> waiting;
+    std::set<int> waiting_instances;
+    Seconds shortest = join_wait_max;
+    for (const auto& [number, link] : links_) {
+        if (link.owner == nullptr || !link.joining_since || !waits(number)) continue;
+        waiting.push_back(number);
+        waiting_instances.insert(link.owner->number);
+        shortest = std::min(shortest, now - *link.joining_since);
+    }
+    if (waiting.empty() || shortest < join_wait || !held_.empty()) return;
+    const auto is_running = [&](const Instance& instance) {
+        if (instance.is_finished || instance.life.is_paused) return false;
+        return !waiting_instances.contains(instance.number) ||
+               std::ranges::any_of(instance.life.members, [&](const auto& member) {
+                   return member.second.heard_at > now - heartbeat_wait &&
+                          !waits(member.second.link);
+               });
+    };
+    if (shortest < join_wait_max && std::ranges::any_of(instances_, is_running)) return;
+    const core::Instant limit = server_.run().now() + rebalance_max;
+    while (std::ranges::all_of(waiting, waits) && server_.run().now() < limit)
+        server_.skip(core::milliseconds(500));
+    for (const GuestLink link : waiting)
+        if (waits(link)) links_[link].joining_since = clock_now();
+}
+
+/// A program can handle a failed send or commit. After other fatal errors, client libraries may
+/// give up for good, and somebody has to restart the process. Returns true if that was done now.
+bool Trial::restart_after_fatal_error() {
+    if (!plan_.fault || plan_.fault->kind != FaultKind::fatal_error || !outcome_.is_injected ||
+        plan_.fault->step.name == "Produce" || plan_.fault->step.name == "OffsetCommit" ||
+        std::exchange(outcome_.needed_restart, true))
+        return false;
+    for (Instance& instance : instances_) kill(instance);
+    clock_.restart();
+    return true;
+}
+
+/// The program may wait for the timeout of a member or a transaction that no process has anymore.
+void Trial::skip_leftovers() {
+    const auto is_owned = [&](const auto& has) {
+        return std::ranges::any_of(instances_, [&](const Instance& one) { return has(one.life); });
+    };
+    bool has_leftovers = false;
+    for (const std::string& group : outcome_.groups)
+        for (const std::string& member : groups_.group(group).members)
+            has_leftovers |= !is_owned([&](const Life& life) {
+                const auto known = life.members.find({group, member});
+                return known != life.members.end() && known->second.heard_at > 0;
+            });
+    for (const std::string& id : groups_.open_transactions())
+        has_leftovers |=
+            !is_owned([&](const Life& life) { return life.transactions.contains(id); });
+    if (!has_leftovers || std::exchange(has_skipped_leftovers_, true)) return;
+    server_.skip(timeouts_max);
+    clock_.restart();
+}
+
+}  // namespace brokerscope::sim::crash_test

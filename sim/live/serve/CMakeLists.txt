@@ -1,0 +1,7 @@
+brokerscope_library(sim/live/serve
+    SOURCES client_names.cpp client_request.cpp control.cpp control_records.cpp control_socket.cpp
+            control_waits.cpp gateway.cpp group_watch.cpp record_writer.cpp request_frames.cpp
+            server.cpp socket_owner.cpp switchboard.cpp
+    DEPENDS sim/run sim/session/inspect sim/tell/report sim/world/guest sim/judge/trace sim/scenario
+            core/producer core/protocol core/record core/trace core/base
+    LIBRARIES fmt::fmt Threads::Threads)

@@ -1,0 +1,481 @@
+#include "sim/live/serve/gateway.h"
+
+#include "core/base/printable.h"
+#include "sim/live/serve/request_frames.h"
+
+#include <fmt/format.h>
+#include <boost/asio/ip/host_name.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/write.hpp>
+
+#include <algorithm>
+#include <array>
+#include <deque>
+#include <map>
+#include <utility>
+
+namespace brokerscope::sim {
+
+namespace asio = boost::asio;
+using asio::ip::tcp;
+using boost::system::error_code;
+using Clock = std::chrono::steady_clock;
+
+namespace {
+
+/// Requests of one connection that the cluster has at a time; the rest waits in its socket.
+constexpr std::size_t requests_max = 100;
+/// Fetches among them: each may bring fetch.max.bytes, for a program that never reads them.
+constexpr std::ptrdiff_t fetches_max = 3;
+/// So often a socket is read before the others have their turn.
+constexpr int reads_max = 16;
+/// Answers that a program has not read: until it does, nothing more is taken from it.
+constexpr std::size_t unread_max = 4 << 20;
+/// Requests of all connections that the world has not taken: until it does, nobody is read.
+constexpr std::size_t untaken_max = 256 << 20;
+constexpr std::size_t notes_max = 1000;
+/// Two reasons that begin alike are the same one.
+constexpr std::size_t reason_words = 16;
+constexpr std::chrono::seconds repeat_after{10};
+
+std::string name_of(const tcp::endpoint& peer) {
+    return fmt::format("{}:{}", peer.address().to_string(), peer.port());
+}
+
+}  // namespace
+
+class Gateway::Impl {
+public:
+    explicit Impl(GatewayOptions options) : options_(std::move(options)), idle_(io_), alarm_(io_) {}
+    ~Impl() { stop(); }
+
+    std::expected<void, std::string> listen();
+    void start();
+
+    GatewayOptions options_;
+    std::vector<core::Endpoint> endpoints_;
+
+    struct Outgoing {
+        GuestLink link;
+        core::SharedBytes frame;
+        bool is_last = false;  ///< nothing more comes: close behind it
+    };
+    std::vector<Outgoing> outgoing_;
+    void flush();
+    std::vector<GuestInput> take(Clock::time_point until);
+    void wake() {
+        asio::post(io_, [this] { is_woken_ = true; });
+    }
+    void set_listening(std::size_t broker, bool is_listening);
+    void note_closed(const std::string& peer, std::string_view reason);
+    std::vector<std::string> notes_;
+    std::size_t connection_count() const { return connections_.size(); }
+    std::pair<std::uint16_t, std::uint16_t> ports_of(GuestLink link) const;
+
+private:
+    struct Connection {
+        Connection(tcp::socket opened, std::size_t to, const GatewayOptions& options)
+            : socket(std::move(opened)),
+              broker(to),
+              requests(options.request_bytes_max, options.release) {}
+        tcp::socket socket;
+        std::size_t broker;
+        std::string peer;
+        GuestLink link;  ///< 0 until the first request says who it is
+        RequestFrames requests;
+        std::deque<core::SharedBytes> unread;
+        std::size_t unread_bytes = 0;
+        std::vector<core::ApiKey> unanswered;  ///< the oldest first
+        bool is_reading = false;
+        bool is_writing = false;
+        bool is_closing = false;  ///< when all is written
+        bool is_closed = false;
+        Clock::time_point last_used = Clock::now();
+
+        bool may_ask() const {
+            return unanswered.size() < requests_max && unread_bytes <= unread_max &&
+                   std::ranges::count(unanswered, core::ApiKey::fetch) < fetches_max;
+        }
+        std::string_view why_idle() const {
+            if (unread_bytes > 0) return "it is not reading its responses";
+            if (requests.pending_bytes() > 0) return "its request is still incomplete";
+            return link.value == 0 ? "it has not sent a request" : "it has been idle for too long";
+        }
+    };
+    using Pointer = std::shared_ptr<Connection>;
+
+    void stop();
+    void accept(std::size_t broker);
+    void read(const Pointer& connection);
+    bool read_some(Connection& connection);
+    void take_requests(Connection& connection);
+    void write(const Pointer& connection);
+    void close(Connection& connection, std::string_view reason);
+    void look_for_idle();
+    /// Reports `line`, unless one of the same `kind` was reported a moment ago.
+    void note(std::string_view kind, std::string_view line);
+
+    asio::io_context io_{1};
+    std::vector<tcp::acceptor> acceptors_;
+    std::vector<tcp::endpoint> bound_;
+    std::vector<std::uint64_t> reopened_;  ///< how often each acceptor was replaced
+    std::vector<bool> should_listen_;
+    asio::steady_timer idle_;
+    asio::steady_timer alarm_;  ///< ends the wait of `take`
+    bool is_alarm_set_ = false;
+    bool is_woken_ = false;
+    std::vector<GuestInput> inbox_;
+    std::size_t untaken_bytes_ = 0;
+    bool is_full_ = false;
+    std::map<Connection*, Pointer> connections_;
+    std::array<std::byte, 64 << 10> buffer_;  ///< for whoever has something to read
+    std::map<GuestLink, Connection*> links_;
+    /// A library that is refused tries again, many times a second.
+    struct Said {
+        Clock::time_point at;
+        int unsaid = 0;
+    };
+    std::map<std::string, Said, std::less<>> said_;  ///< by how the reason begins
+    std::int64_t next_link_ = 1;
+};
+
+std::expected<void, std::string> Gateway::Impl::listen() {
+    error_code error;
+    const asio::ip::address address = asio::ip::make_address(options_.address, error);
+    if (error)
+        return std::unexpected(
+            fmt::format("\"{}\" is not an IP address; use one such as 127.0.0.1, ::1 or 0.0.0.0",
+                        core::printable(options_.address)));
+    std::string host = options_.advertised_host;
+    if (host.empty())
+        host = address.is_unspecified() ? asio::ip::host_name(error) : options_.address;
+    for (const std::uint16_t port : options_.ports) {
+        tcp::acceptor& acceptor = acceptors_.emplace_back(io_);
+        const tcp::endpoint endpoint(address, port);
+        (void)acceptor.open(endpoint.protocol(), error);
+        if (!error) (void)acceptor.set_option(tcp::acceptor::reuse_address(true), error);
+        if (!error) (void)acceptor.bind(endpoint, error);
+        if (!error) (void)acceptor.listen(asio::socket_base::max_listen_connections, error);
+        if (error)
+            return std::unexpected(fmt::format("cannot listen on {}:{}: {}",
+                                               core::printable(options_.address), port,
+                                               error.message()));
+        endpoints_.push_back({host, acceptor.local_endpoint().port()});
+        bound_.push_back(acceptor.local_endpoint());
+        should_listen_.push_back(true);
+    }
+    return {};
+}
+
+void Gateway::Impl::start() {
+    reopened_.resize(acceptors_.size());
+    for (std::size_t broker = 0; broker < acceptors_.size(); ++broker) accept(broker);
+    look_for_idle();
+}
+
+void Gateway::Impl::stop() {
+    // What was answered last still leaves; who does not read it is not waited for.
+    error_code ignored;
+    for (tcp::acceptor& acceptor : acceptors_) (void)acceptor.close(ignored);
+    const std::map<Connection*, Pointer> all = connections_;  // closing takes them away
+    for (const auto& [raw, connection] : all) {
+        connection->is_closing = true;
+        write(connection);
+    }
+    const auto deadline = Clock::now() + std::chrono::milliseconds(500);
+    while (!connections_.empty() && io_.run_one_until(deadline) > 0) {
+    }
+}
+
+/// A socket that is bound but does not listen refuses connections, and keeps the port from being
+/// handed out again.
+void Gateway::Impl::set_listening(std::size_t broker, bool is_listening) {
+    if (should_listen_.at(broker) == is_listening) return;
+    should_listen_[broker] = is_listening;
+    tcp::acceptor& acceptor = acceptors_[broker];
+    ++reopened_[broker];
+    error_code error;
+    (void)acceptor.close(error);
+    (void)acceptor.open(bound_[broker].protocol(), error);
+    if (!error) (void)acceptor.set_option(tcp::acceptor::reuse_address(true), error);
+    if (!error) (void)acceptor.bind(bound_[broker], error);
+    if (!is_listening) return;
+    if (!error) (void)acceptor.listen(asio::socket_base::max_listen_connections, error);
+    if (!error) return accept(broker);
+    note("listen",
+         fmt::format("cannot listen on {} again: {}", name_of(bound_[broker]), error.message()));
+}
+
+void Gateway::Impl::accept(std::size_t broker) {
+    const auto is_current = [this, broker, reopened = reopened_[broker]] {
+        return acceptors_[broker].is_open() && reopened_[broker] == reopened;
+    };
+    acceptors_[broker].async_accept([=, this](const error_code& error, tcp::socket socket) {
+        if (!is_current()) return;
+        if (!error && connections_.size() >= options_.connections_max)
+            note("max.connections", fmt::format("refused a connection: the limit of {} connections "
+                                                "is reached (max.connections)",
+                                                connections_.size()));
+        else if (!error) {
+            const auto connection =
+                std::make_shared<Connection>(std::move(socket), broker, options_);
+            error_code ignored;
+            connection->peer = name_of(connection->socket.remote_endpoint(ignored));
+            (void)connection->socket.set_option(tcp::no_delay(true), ignored);
+            (void)connection->socket.non_blocking(true, ignored);
+            connections_[connection.get()] = connection;
+            read(connection);
+        }
+        if (!error) return accept(broker);
+        note("accept",
+             fmt::format(
+                 "cannot accept connections: {}{}", error.message(),
+                 error == asio::error::no_descriptors ? "; raise the limit with ulimit -n" : ""));
+        // Out of file descriptors or memory: an immediate retry would fail too, and spin.
+        const auto later =
+            std::make_shared<asio::steady_timer>(io_, std::chrono::milliseconds(100));
+        later->async_wait([this, broker, is_current, later](const error_code&) {
+            if (is_current()) accept(broker);
+        });
+    });
+}
+
+void Gateway::Impl::read(const Pointer& connection) {
+    if (connection->is_reading || connection->is_closed || connection->is_closing) return;
+    take_requests(*connection);  // those that had to wait
+    if (connection->is_closed || !connection->may_ask()) return;
+    if (untaken_bytes_ > untaken_max) {
+        is_full_ = true;
+        return;
+    }
+    connection->is_reading = true;
+    // Who says nothing costs no buffer.
+    connection->socket.async_wait(tcp::socket::wait_read,
+                                  [this, connection](const error_code& failure) {
+                                      connection->is_reading = false;
+                                      if (connection->is_closed) return;
+                                      if (failure) return close(*connection, "");
+                                      for (int i = 0; i < reads_max; ++i)
+                                          if (!read_some(*connection)) break;
+                                      read(connection);
+                                  });
+}
+
+/// True: there may be more, and it is wanted.
+bool Gateway::Impl::read_some(Connection& connection) {
+    error_code error;
+    const std::size_t size = connection.socket.read_some(asio::buffer(buffer_), error);
+    if (error == asio::error::would_block) return false;
+    if (error) {
+        const std::size_t begun = connection.requests.pending_bytes();
+        close(connection,
+              begun == 0 ? ""
+                         : fmt::format("it disconnected in the middle of a request, after {} bytes",
+                                       begun));
+        return false;
+    }
+    connection.last_used = Clock::now();
+    connection.requests.add(core::BytesView(buffer_).first(size));
+    take_requests(connection);
+    return size == buffer_.size() && !connection.is_closed && connection.may_ask();
+}
+
+std::vector<GuestInput> Gateway::Impl::take(Clock::time_point until) {
+    if (inbox_.empty() && !is_woken_ && until > Clock::now()) {
+        // Setting a timer is a system call, so an earlier one stays and ends some wait too soon.
+        if (!is_alarm_set_ || until < alarm_.expiry()) {
+            is_alarm_set_ = true;
+            alarm_.expires_at(until);
+            alarm_.async_wait([this](const error_code& cancelled) {
+                if (cancelled) return;
+                is_alarm_set_ = false;
+                is_woken_ = true;
+            });
+        }
+        while (inbox_.empty() && !is_woken_) io_.run_one();
+    } else {
+        io_.poll();
+    }
+    is_woken_ = false;
+    untaken_bytes_ = 0;
+    std::vector<GuestInput> inputs = std::exchange(inbox_, {});
+    if (std::exchange(is_full_, false)) {
+        const std::map<Connection*, Pointer> all = connections_;  // reading may close some
+        for (const auto& [raw, connection] : all) read(connection);
+    }
+    return inputs;
+}
+
+/// Hands on what is whole, as far as the connection may ask.
+void Gateway::Impl::take_requests(Connection& connection) {
+    while (connection.may_ask()) {
+        auto next = connection.requests.next();
+        if (!next) return close(connection, next.error());
+        if (!*next) break;
+        ReceivedRequest& request = **next;
+        if (connection.link.value == 0) {
+            connection.link = GuestLink{next_link_++};
+            links_[connection.link] = &connection;
+            connection.peer =
+                fmt::format("{} at {}", program_name(request.client_id), connection.peer);
+            inbox_.push_back({.kind = GuestInput::Kind::open,
+                              .link = connection.link,
+                              .program = std::move(request.client_id),
+                              .broker = connection.broker});
+        }
+        if (request.is_answered) connection.unanswered.push_back(request.api);
+        untaken_bytes_ += request.frame.size();
+        inbox_.push_back({.kind = GuestInput::Kind::frame,
+                          .link = connection.link,
+                          .frame = std::move(request.frame)});
+    }
+}
+
+void Gateway::Impl::flush() {
+    bool has_queued = false;
+    for (Outgoing& one : std::exchange(outgoing_, {})) {
+        const auto link = links_.find(one.link);
+        if (link == links_.end()) continue;
+        const Pointer connection = connections_.at(link->second);
+        if (one.is_last) {
+            connection->is_closing = true;
+        } else {
+            if (!connection->unanswered.empty())
+                connection->unanswered.erase(connection->unanswered.begin());
+            connection->unread_bytes += one.frame.size();
+            connection->unread.push_back(std::move(one.frame));
+        }
+        has_queued = has_queued || connection->is_writing;
+        write(connection);
+    }
+    // A write starts immediately, unless it waits for the handler of the one before it.
+    if (has_queued) io_.poll();
+}
+
+void Gateway::Impl::write(const Pointer& connection) {
+    if (connection->is_writing || connection->is_closed) return;
+    if (connection->unread.empty()) {
+        if (connection->is_closing) close(*connection, "");
+        return;
+    }
+    connection->is_writing = true;
+    struct Batch {
+        std::deque<core::SharedBytes> frames;
+        std::deque<std::array<std::byte, 4>> lengths;
+    };
+    const auto batch = std::make_shared<Batch>();
+    batch->frames.swap(connection->unread);
+    std::vector<asio::const_buffer> buffers;
+    std::size_t size = 0;
+    for (const core::SharedBytes& frame : batch->frames) {
+        auto& length = batch->lengths.emplace_back();
+        core::store_big_endian(length.data(), static_cast<std::int32_t>(frame.size()));
+        buffers.push_back(asio::buffer(length));
+        buffers.push_back(asio::buffer(frame.data(), frame.size()));
+        size += frame.size();
+    }
+    asio::async_write(connection->socket, buffers,
+                      [this, connection, batch, size](const error_code& error, std::size_t) {
+                          connection->is_writing = false;
+                          connection->last_used = Clock::now();
+                          connection->unread_bytes -= size;
+                          if (error) return close(*connection, "");
+                          write(connection);
+                          read(connection);
+                      });
+}
+
+void Gateway::Impl::close(Connection& connection, std::string_view reason) {
+    if (std::exchange(connection.is_closed, true)) return;
+    if (!reason.empty()) note_closed(connection.peer, reason);
+    error_code ignored;
+    (void)connection.socket.shutdown(tcp::socket::shutdown_both, ignored);
+    (void)connection.socket.close(ignored);
+    if (connection.link.value != 0) {
+        links_.erase(connection.link);
+        inbox_.push_back({.kind = GuestInput::Kind::close, .link = connection.link});
+    }
+    const Pointer last = connections_.extract(&connection).mapped();
+}
+
+std::pair<std::uint16_t, std::uint16_t> Gateway::Impl::ports_of(GuestLink link) const {
+    const auto found = links_.find(link);
+    if (found == links_.end()) return {};
+    error_code ignored;
+    return {found->second->socket.remote_endpoint(ignored).port(),
+            bound_[found->second->broker].port()};
+}
+
+void Gateway::Impl::look_for_idle() {
+    idle_.expires_after(std::max(options_.idle_max / 4, std::chrono::milliseconds(10)));
+    idle_.async_wait([this](const error_code& error) {
+        if (error) return;
+        const Clock::time_point oldest = Clock::now() - options_.idle_max;
+        std::vector<Pointer> idle;
+        for (const auto& [raw, connection] : connections_)
+            if (connection->last_used < oldest && connection->unanswered.empty())
+                idle.push_back(connection);
+        for (const Pointer& connection : idle)
+            close(*connection, fmt::format("{} (connections.max.idle.ms)", connection->why_idle()));
+        look_for_idle();
+    });
+}
+
+void Gateway::Impl::note_closed(const std::string& peer, std::string_view reason) {
+    note(reason.substr(0, reason_words),
+         fmt::format("closed the connection from {}: {}", peer, reason));
+}
+
+void Gateway::Impl::note(std::string_view kind, std::string_view line) {
+    Said& said = said_[std::string(kind)];
+    if (said.at != Clock::time_point{} && Clock::now() - said.at < repeat_after) {
+        ++said.unsaid;
+        return;
+    }
+    std::string text = core::printable(line);
+    if (said.unsaid > 0) text += fmt::format(" ({} more since the last report)", said.unsaid);
+    said = {.at = Clock::now()};
+    if (notes_.size() < notes_max) notes_.push_back(std::move(text));
+}
+
+Gateway::Gateway(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+Gateway::~Gateway() = default;
+
+std::expected<std::unique_ptr<Gateway>, std::string> Gateway::open(const GatewayOptions& options) {
+    auto impl = std::make_unique<Impl>(options);
+    if (const auto listening = impl->listen(); !listening)
+        return std::unexpected(listening.error());
+    impl->start();
+    return std::unique_ptr<Gateway>(new Gateway(std::move(impl)));
+}
+
+const std::vector<core::Endpoint>& Gateway::endpoints() const { return impl_->endpoints_; }
+std::size_t Gateway::connections() const { return impl_->connection_count(); }
+std::vector<GuestInput> Gateway::take(Clock::time_point until) { return impl_->take(until); }
+std::pair<std::uint16_t, std::uint16_t> Gateway::ports_of(GuestLink link) const {
+    return impl_->ports_of(link);
+}
+void Gateway::wake() { impl_->wake(); }
+
+void Gateway::on_answer(GuestLink link, const core::SharedBytes& frame) {
+    impl_->outgoing_.push_back({.link = link, .frame = frame});
+}
+void Gateway::on_gone(GuestLink link) {
+    impl_->outgoing_.push_back({.link = link, .is_last = true});
+}
+
+void Gateway::set_listening(std::size_t broker, bool is_listening) {
+    impl_->set_listening(broker, is_listening);
+}
+
+void Gateway::flush() { impl_->flush(); }
+
+void Gateway::note_closed(const std::string& who, const std::string& why) {
+    impl_->note_closed(who, why);
+}
+
+std::vector<std::string> Gateway::notes() { return std::exchange(impl_->notes_, {}); }
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,74 @@
+#include "sim/live/serve/group_watch.h"
+
+#include "sim/run/run.h"
+#include "sim/session/inspect/topic_content.h"
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// So many offsets at the end of a log are not all markers and aborted records.
+constexpr std::int64_t hidden_tail_max = 10'000;
+constexpr std::size_t answers_max = 16;
+
+}  // namespace
+
+GroupWatch::GroupWatch(Run& run) : run_(run) { run_.world().subscribe(*this); }
+GroupWatch::~GroupWatch() { run_.world().unsubscribe(*this); }
+
+const GroupWatch::Group& GroupWatch::group(const std::string& id) const {
+    static const Group none;
+    const auto found = groups_.find(id);
+    return found == groups_.end() ? none : found->second;
+}
+
+void GroupWatch::on_event(const core::trace::Event& event) {
+    const auto text = [&](trace::Name name) {
+        return std::string(run_.world().names().text(name));
+    };
+    const trace::Payload& fact = event.payload;
+    if (const auto* commit = std::get_if<trace::OffsetsCommitted>(&fact)) {
+        const core::TopicPartition partition{text(commit->partition.topic),
+                                             commit->partition.index};
+        groups_[text(commit->group)].offsets[partition] = commit->offset;
+    } else if (const auto* expired = std::get_if<trace::OffsetsExpired>(&fact)) {
+        groups_[text(expired->group)].offsets.erase(
+            {text(expired->partition.topic), expired->partition.index});
+    } else if (const auto* joined = std::get_if<trace::MemberJoined>(&fact)) {
+        groups_[text(joined->group)].members.insert(text(joined->member));
+    } else if (const auto* left = std::get_if<trace::MemberLeft>(&fact)) {
+        groups_[text(left->group)].members.erase(text(left->member));
+    } else if (const auto* changed = std::get_if<trace::TxnChanged>(&fact)) {
+        if (changed->state == trace::TxnState::ongoing)
+            open_transactions_.insert(text(changed->transactional_id));
+        else
+            open_transactions_.erase(text(changed->transactional_id));
+    }
+}
+
+bool GroupWatch::has_records_from(const core::TopicPartition& partition, core::Offset offset) {
+    const core::Offset end = high_watermark_of(run_, partition);
+    if (offset >= end) return false;
+    if (offset > core::Offset{0} && end - offset > hidden_tail_max) return true;
+    std::map<core::Offset, Answer>& answers = answers_[partition];
+    if (answers.size() > answers_max) answers.clear();
+    Answer& answer = answers[offset];
+    if (answer.high_watermark == end || answer.has_records) return answer.has_records;
+    ContentChoice first{
+        .records_max = 1, .from = {{partition.partition, offset}}, .reads_committed = true};
+    answer = {end, !content_of(run_, {.name = partition.topic}, first).empty()};
+    first.includes_open = true;
+    answer.has_open =
+        !answer.has_records && !content_of(run_, {.name = partition.topic}, first).empty();
+    return answer.has_records;
+}
+
+bool GroupWatch::has_committed_all(const std::string& id, const core::TopicPartition& partition) {
+    const auto& offsets = group(id).offsets;
+    const auto committed = offsets.find(partition);
+    const core::Offset offset = committed == offsets.end() ? core::Offset{0} : committed->second;
+    return offset >= high_watermark_of(run_, partition) ||
+           (!has_records_from(partition, offset) && !answers_[partition][offset].has_open);
+}
+
+}  // namespace brokerscope::sim

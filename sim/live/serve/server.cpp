@@ -1,0 +1,155 @@
+#include "sim/live/serve/server.h"
+
+#include "core/base/printable.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// A world that is behind works slice by slice, and after `work_max` looks at its sockets again.
+constexpr core::Duration slice = core::milliseconds(10);
+constexpr std::chrono::milliseconds work_max{10};
+constexpr std::chrono::milliseconds ask_every{50};
+constexpr std::chrono::seconds exchange_limit{10};
+
+core::WallTime wall_clock() {
+    using namespace std::chrono;
+    return core::WallTime{
+        duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count()};
+}
+
+}  // namespace
+
+std::expected<std::unique_ptr<Server>, std::string> Server::start(scenario::Scenario scenario,
+                                                                  ServerOptions options) {
+    options.gateway.ports.resize(scenario.cluster.brokers.size());
+    options.gateway.release = scenario.cluster.fixes.release();
+    auto gateway = Gateway::open(options.gateway);
+    if (!gateway) return std::unexpected(gateway.error());
+    std::unique_ptr<Server> server(new Server(*std::move(gateway), options.speed));
+    scenario.came.outside = std::make_shared<Outside>(
+        Outside{.advertised = server->endpoints(),
+                .before = std::make_shared<scenario::Scenario>(scenario)});
+    scenario.came.time_zero = wall_clock();
+    server->run_ =
+        std::make_unique<Run>(std::move(scenario), RunOptions{.record = options.records,
+                                                              .store_trace = options.records,
+                                                              .listener = server.get(),
+                                                              .carrier = &server->switchboard_,
+                                                              .keep_inputs = options.records});
+    server->switchboard_.connect(*server->run_);
+    server->run_->run_until(core::Instant{0});
+    if (!server->run_->boot_error().empty())
+        return std::unexpected("the cluster was not up by time 0: " +
+                               core::printable(server->run_->boot_error()));
+    return server;
+}
+
+void Server::on_event(const core::trace::Event& event) {
+    const auto* rejected = std::get_if<core::trace::RequestRejected>(&event.payload);
+    if (rejected == nullptr) return;
+    const core::trace::NameTable& names = run_->world().names();
+    gateway_->note_closed(
+        program_name(names.text(rejected->client)),
+        fmt::format("its {} v{} request is malformed: {}", core::to_string(rejected->api),
+                    rejected->version, names.text(rejected->reason)));
+}
+
+std::string Server::bootstrap_servers() const {
+    std::string all;
+    for (const core::Endpoint& one : endpoints()) {
+        const std::string host = one.host.contains(':') ? '[' + one.host + ']' : one.host;
+        all += fmt::format("{}{}:{}", all.empty() ? "" : ",", host, one.port);
+    }
+    return all;
+}
+
+std::vector<std::string> Server::notes() {
+    std::vector<std::string> lines = gateway_->notes();
+    const std::vector<std::string>& advice = run_->guests()->advice();
+    for (; advice_told_ < advice.size(); ++advice_told_)
+        lines.push_back(core::printable(advice[advice_told_]));
+    return lines;
+}
+
+core::Duration Server::behind() const {
+    return std::max(core::Duration{}, time_.now() - run_->now());
+}
+
+bool Server::catch_up() {
+    const core::Instant now = time_.now();
+    const auto deadline = RealTime::Clock::now() + work_max;
+    do {
+        run_->run_until(std::min(now, run_->now() + slice));
+        for (std::size_t broker = 0; broker < endpoints().size(); ++broker)
+            gateway_->set_listening(broker, run_->guests()->is_listening(broker));
+        gateway_->flush();
+    } while (run_->now() < now && !run_->has_ended() && RealTime::Clock::now() < deadline);
+    if (control_) control_->answer_waits();
+    return run_->now() >= now;
+}
+
+std::vector<GuestInput> Server::take(std::chrono::milliseconds at_most) {
+    const auto until =
+        catch_up() ? time_.when(run_->world().next_time(), at_most) : RealTime::Clock::time_point{};
+    std::vector<GuestInput> inputs = gateway_->take(until);
+    // What has come is of now, not of when the wait began: else its latency would be over.
+    catch_up();
+    return inputs;
+}
+
+void Server::deliver(const GuestInput& input) {
+    switchboard_.deliver(input);
+    tell_inputs();
+    gateway_->flush();
+}
+
+void Server::tell_inputs() const {
+    if (on_inputs_) on_inputs_();
+}
+
+void Server::skip(core::Duration time) {
+    time_.skip(time);
+    const core::Instant until = time_.now();
+    while (run_->now() < until && !run_->has_ended()) catch_up();
+}
+
+std::optional<core::SharedBytes> Server::exchange(std::size_t broker, core::Bytes request) {
+    const GuestLink link = switchboard_.send_own(broker, std::move(request));
+    const auto deadline = RealTime::Clock::now() + exchange_limit;
+    while (switchboard_.awaits_response(link) && !run_->has_ended() &&
+           RealTime::Clock::now() < deadline)
+        for (const GuestInput& input : take(std::chrono::milliseconds(1))) deliver(input);
+    auto response = switchboard_.close_own(link);
+    tell_inputs();
+    return response;
+}
+
+void Server::serve(const std::function<bool()>& go_on) {
+    RealTime::Clock::time_point next_ask{};
+    while (!run_->has_ended()) {
+        for (const GuestInput& input : take(ask_every)) deliver(input);
+        if (control_) {
+            control_->serve();
+            if (control_->wants_end()) return;
+        }
+        if (const auto now = RealTime::Clock::now(); now >= next_ask) {
+            if (!go_on()) return;
+            next_ask = now + ask_every;
+        }
+    }
+}
+
+void Server::end(const std::function<bool()>& go_on) {
+    run_->receive({.kind = GuestInput::Kind::end});
+    run_->run_until(run_->now() + slice);
+    gateway_->flush();
+    run_->finish(go_on);
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,99 @@
+#include "sim/live/serve/switchboard.h"
+
+#include "core/protocol/message.h"
+#include "sim/live/serve/socket_owner.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace brokerscope::sim {
+
+Switchboard::Switchboard(Gateway& gateway)
+    : gateway_(gateway),
+      names_({.process_of = [this](GuestLink link) { return process_of(link); },
+              .topic_name = [this](const std::string& name,
+                                   const core::Uuid& id) { return run_->topic_name(name, id); }}) {}
+
+void Switchboard::route(const GuestInput& input) {
+    const auto found = links_.find(input.link);
+    // A move closes the connection inside the run, which would lose a response.
+    if (input.kind != GuestInput::Kind::frame || found == links_.end() || found->second.awaited)
+        return;
+    const auto name = names_.on_request(input.link, input.frame);
+    if (!name || run_->guests()->name_at(input.link).empty()) return;
+    run_->receive({.kind = GuestInput::Kind::close, .link = input.link});
+    run_->receive({.kind = GuestInput::Kind::open,
+                   .link = input.link,
+                   .program = *name,
+                   .broker = found->second.broker});
+}
+
+void Switchboard::deliver(const GuestInput& input) {
+    if (input.kind == GuestInput::Kind::open) {
+        links_[input.link] = {.broker = input.broker};
+        GuestInput named = input;
+        named.program = names_.open(input.link, input.program, input.broker);
+        return run_->receive(named);
+    }
+    route(input);
+    if (input.kind == GuestInput::Kind::close) {
+        names_.close(input.link);
+        links_.erase(input.link);
+        processes_.erase(input.link);
+    } else if (const auto found = links_.find(input.link); found != links_.end()) {
+        if (const auto header = core::peek_request_header(input.frame.view()))
+            found->second.awaited = header->correlation_id;
+    }
+    run_->receive(input);
+}
+
+bool Switchboard::awaits_response(GuestLink link) const {
+    const auto found = links_.find(link);
+    return found != links_.end() && found->second.awaited;
+}
+
+pid_t Switchboard::process_of(GuestLink link) {
+    if (const auto known = processes_.find(link); known != processes_.end()) return known->second;
+    std::vector<pid_t> likely;
+    for (const auto& [other, process] : processes_)
+        if (process != 0 && std::ranges::find(likely, process) == likely.end())
+            likely.push_back(process);
+    const auto [client_port, broker_port] = gateway_.ports_of(link);
+    return processes_[link] = socket_owner(client_port, broker_port, likely);
+}
+
+GuestLink Switchboard::send_own(std::size_t broker, core::Bytes request) {
+    const GuestLink link{next_own_link_++};
+    const core::SharedBytes frame(std::move(request));
+    const auto header = core::peek_request_header(frame.view());
+    links_[link] = {.broker = broker, .awaited = header ? header->correlation_id : 0};
+    run_->receive({.kind = GuestInput::Kind::open,
+                   .link = link,
+                   .program = std::string(own_client_id),
+                   .broker = broker});
+    run_->receive({.kind = GuestInput::Kind::frame, .link = link, .frame = frame});
+    return link;
+}
+
+std::optional<core::SharedBytes> Switchboard::close_own(GuestLink link) {
+    const auto closed = links_.extract(link);
+    run_->receive({.kind = GuestInput::Kind::close, .link = link});
+    return closed ? closed.mapped().own_response : std::nullopt;
+}
+
+void Switchboard::on_answer(GuestLink link, const core::SharedBytes& frame) {
+    const bool is_own = link.value >= first_own_link;
+    if (!is_own) gateway_.on_answer(link, frame);
+    const auto found = links_.find(link);
+    if (found == links_.end() || frame.size() < sizeof(std::int32_t)) return;
+    if (found->second.awaited == core::load_big_endian<std::int32_t>(frame.data()))
+        found->second.awaited.reset();
+    if (is_own) found->second.own_response = frame;
+}
+
+void Switchboard::on_gone(GuestLink link) {
+    if (link.value < first_own_link) gateway_.on_gone(link);
+    if (const auto found = links_.find(link); found != links_.end()) found->second.awaited.reset();
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,65 @@
+#pragma once
+// Connects the gateway's connections to their nodes in the run, and the server's own requests too.
+// The run receives and records only what comes out of here, so a replay needs no switchboard.
+
+#include "sim/live/serve/client_names.h"
+#include "sim/live/serve/gateway.h"
+#include "sim/run/run.h"
+
+#include <sys/types.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace brokerscope::sim {
+
+class Switchboard final : public GuestCarrier {
+public:
+    /// `gateway` outlives it.
+    explicit Switchboard(Gateway& gateway);
+    /// Pre for all below: this was called, with the run whose carrier this is.
+    void connect(Run& run) { run_ = &run; }
+
+    /// Names the node of a new connection, or changes it for the request in `input`. `deliver` does
+    /// so itself; call this first to aim a fault at that node.
+    void route(const GuestInput& input);
+    /// Passes an input of the gateway to the run.
+    void deliver(const GuestInput& input);
+
+    /// Has the run yet to respond to the connection's latest request?
+    bool awaits_response(GuestLink link) const;
+    /// Pre: the connection is open.
+    std::size_t broker_of(GuestLink link) const { return links_.at(link).broker; }
+    /// The process that has opened the connection; 0 if that cannot be found out.
+    pid_t process_of(GuestLink link);
+
+    /// Sends a request of the server itself, on a new connection. End it with `close_own`.
+    GuestLink send_own(std::size_t broker, core::Bytes request);
+    /// Returns the response, if there is one.
+    std::optional<core::SharedBytes> close_own(GuestLink link);
+
+    void on_answer(GuestLink link, const core::SharedBytes& frame) override;
+    void on_gone(GuestLink link) override;
+
+private:
+    struct Link {
+        std::size_t broker = 0;
+        std::optional<std::int32_t> awaited = std::nullopt;  ///< a correlation ID
+        std::optional<core::SharedBytes> own_response = std::nullopt;
+    };
+    /// Far from the gateway's numbers.
+    static constexpr std::int64_t first_own_link = std::int64_t{1} << 40;
+
+    Gateway& gateway_;
+    Run* run_ = nullptr;
+    ClientNames names_;
+    std::map<GuestLink, Link> links_;
+    std::map<GuestLink, pid_t> processes_;
+    std::int64_t next_own_link_ = first_own_link;
+};
+
+}  // namespace brokerscope::sim

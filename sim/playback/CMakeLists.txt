@@ -1,4 +1,0 @@
-brokerscope_library(sim/playback
-    SOURCES marks.cpp playhead.cpp playhead_pace.cpp views.cpp
-    DEPENDS sim/session sim/tell/scene sim/judge/view sim/scenario
-    LIBRARIES fmt::fmt)

@@ -1,0 +1,62 @@
+#pragma once
+// Lessons, course and glossary read from their files, with everything that is wrong with them.
+
+#include "sim/teach/lesson/model/lesson.h"
+
+#include <expected>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace brokerscope::sim::lesson {
+
+/// The lessons in the text of a scenario file; empty if it has none. A file whose scenario is not
+/// good gives the scenario's errors.
+std::expected<std::vector<Lesson>, scenario::Diagnostics> load_lessons(std::string_view text,
+                                                                       std::string_view file);
+
+struct Module {
+    std::string id;
+    scenario::Text title;
+    scenario::Text question;
+    std::vector<std::string> lessons;  ///< ids, in order
+    std::vector<std::string> further;  ///< ids: for the curious
+};
+struct Course {
+    std::string id;
+    scenario::Text title;
+    std::vector<Module> modules;
+};
+
+/// `{course, title, modules: [{id, title, question, lessons, further}]}`.
+std::expected<Course, scenario::Diagnostics> load_course(std::string_view text,
+                                                         std::string_view file);
+
+/// All that the library teaches.
+struct Library {
+    std::vector<Lesson> lessons;  ///< by scenario's path
+    Course course;                ///< empty if there is none
+    Glossary glossary;
+    std::vector<std::string> errors;  ///< lines; what they are about is left out
+
+    const Lesson* find(std::string_view id) const;
+    /// The lesson behind `id` in the course; null: the last, or not in it. Those that go further
+    /// are followed by each other, then by the next module.
+    const Lesson* next(std::string_view id) const;
+};
+
+/// Reads `folder` (default: library_folder()): all scenario files, course.yaml, glossary.yaml.
+Library load_library(const std::string& folder);
+
+/// Somebody's own lessons, beside the library's and before them: those of a scenario file, of a
+/// folder, or of a course file and the folder that it lies in. An id that the library has, too, is
+/// theirs from then on. Returns the ids, by file; what is wrong is added to `library.errors`.
+std::vector<std::string> add_own(Library& library, const std::string& path);
+
+/// The lesson that a person names: by its id; by a file with one in it (`name` is a path as in
+/// find_scenario); by `FILE#ID`, where the file has several. A file's lessons are added to the
+/// library. Errors: lines.
+std::expected<const Lesson*, std::vector<std::string>> find_lesson(Library& library,
+                                                                   const std::string& name);
+
+}  // namespace brokerscope::sim::lesson

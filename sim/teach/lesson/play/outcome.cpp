@@ -1,0 +1,210 @@
+#include "sim/teach/lesson/play/outcome.h"
+
+#include "sim/judge/view/record_at.h"
+#include "sim/teach/actions/acts.h"
+#include "sim/teach/lesson/model/challenge_words.h"
+#include "sim/tell/scene/bilingual.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+
+namespace brokerscope::sim::lesson {
+
+namespace {
+
+class OutcomeWords {
+public:
+    OutcomeWords(const Screen& screen, std::string_view language)
+        : screen_(screen), language_(language) {}
+
+    std::vector<Line> of_answer(const Cursor& cursor) const {
+        Line line;
+        if (screen_.phase == Phase::going && screen_.number)
+            line = {say({"You answered {}.", "你答 {}。"}, *screen_.number)};
+        if (screen_.phase == Phase::going && !screen_.pointed.empty())
+            line = {say({"You chose {}.", "你点了 {}。"}, name_of(screen_.pointed, cursor))};
+        if (screen_.phase == Phase::told) line = judged_answer(cursor);
+        std::vector<Line> lines;
+        if (!line.empty()) lines.push_back(std::move(line));
+        for (const Runs* runs : {&screen_.reveal, &screen_.debrief})
+            if (!runs->empty()) lines.push_back({Phrase{*runs}});
+        return lines;
+    }
+
+    std::vector<Line> of_challenge(std::string_view how_to_act,
+                                   const std::string* searching) const {
+        std::vector<std::string> allowed;
+        allowed.reserve(screen_.allowed.size() + 1);
+        for (const std::string& act : screen_.allowed) allowed.push_back(act_words(act, language_));
+        if (!screen_.choices.empty())
+            allowed.emplace_back(
+                scene::Bilingual{"change a setting", "更改一项配置"}.in(language_));
+        std::vector<Line> lines{{say({"Allowed actions (at most {}): {}", "最多 {} 个操作：{}"},
+                                     screen_.acts_max, fmt::join(allowed, " · "))}};
+        // A claim that was refuted: the solution is playing, or has played.
+        const bool refuted = !screen_.explored.empty() && (screen_.being_judged || screen_.judged);
+        if (refuted)
+            lines = {{toned(Tone::mistake, say({"✗ Not quite.", "✗ 不太对。"})),
+                      toned(Tone::strong, verbatim(screen_.explored))}};
+        if (screen_.attempts == 0 && screen_.phase == Phase::trying && !screen_.being_judged &&
+            !screen_.allowed.empty())
+            lines.push_back({verbatim(how_to_act)});
+        if (screen_.judged) add_attempt(lines, *screen_.judged);
+        if (searching != nullptr)
+            lines.push_back({verbatim(*searching)});
+        else if (!screen_.explored.empty() && !refuted)
+            lines.push_back({toned(Tone::strong, verbatim(screen_.explored))});
+        return lines;
+    }
+
+private:
+    static Phrase verbatim(std::string_view text) { return {{{std::string(text), {}}}}; }
+    static Phrase toned(Tone tone, Phrase phrase) { return {std::move(phrase.runs), tone}; }
+
+    template <class... Values>
+    Phrase say(const scene::Bilingual& words, Values&&... values) const {
+        return verbatim(
+            fmt::format(fmt::runtime(words.in(language_)), std::forward<Values>(values)...));
+    }
+
+    /// `record:orders/0@broker-1#2` is `order 3`.
+    std::string name_of(std::string_view entity, const Cursor& cursor) const {
+        const std::string_view id = entity.substr(entity.find(':') + 1);
+        if (!entity.starts_with("record:")) return std::string(id);
+        const std::string_view partition = id.substr(0, id.find('@'));
+        const std::string_view place = id.substr(id.find('@') + 1);
+        const std::string_view node = place.substr(0, place.find('#'));
+        const std::string_view offset = place.substr(place.find('#') + 1);
+        const auto number = [](std::string_view digits, auto value) {
+            std::from_chars(digits.data(), digits.data() + digits.size(), value);
+            return value;
+        };
+        const trace::NameTable& names = cursor.recording.names();
+        const trace::Name* topic = names.find(partition.substr(0, partition.rfind('/')));
+        const trace::Name* holder = names.find(node);
+        std::optional<RecordId> record;
+        if (topic != nullptr && holder != nullptr) {
+            const auto index = number(partition.substr(partition.rfind('/') + 1), std::int32_t{0});
+            record =
+                record_at(cursor.view.log_at({*topic, index}, *holder),
+                          core::Offset{number(offset, std::int64_t{0})}, cursor.recording.index());
+        }
+        if (!record)
+            return plain(say({"offset {1} on {0}", "{0} 上的偏移量 {1}"}, node, offset).runs);
+        if (!id.starts_with("orders/")) return to_string(*record, names);
+        return plain(say({"order {}", "订单 {}"}, record->number.value).runs);
+    }
+
+    /// The correct number, or the things to point at; empty for a choice.
+    std::string correct_answer(const Cursor& cursor) const {
+        if (screen_.kind == QuestionKind::number && screen_.right_number)
+            return fmt::to_string(*screen_.right_number);
+        std::string right;
+        if (screen_.kind != QuestionKind::point) return right;
+        for (const std::string& point : screen_.right_points) {
+            if (point.starts_with("record:") && !right.empty()) break;
+            right += (right.empty() ? "" : ", ") + name_of(point, cursor);
+        }
+        return right;
+    }
+
+    /// A student who means a broker may click what is stored on it.
+    Phrase pointing(const std::string& right, const Cursor& cursor) const {
+        const bool nodes = screen_.right_points.front().starts_with("node:");
+        const std::string chosen =
+            name_of(nodes ? node_under(screen_.pointed) : screen_.pointed, cursor);
+        if (!screen_.right.value_or(false))
+            return say({"You chose {}. The correct answer is {}.", "你点了 {}，实际是 {}。"},
+                       chosen, right);
+        if (screen_.right_points.size() > 1)
+            return say({"You chose {}. The correct answers are {}.", "你点了 {}，对的有 {}。"},
+                       chosen, right);
+        return say({"You chose {}.", "你点了 {}。"}, chosen);
+    }
+
+    Line judged_answer(const Cursor& cursor) const {
+        const std::string right = correct_answer(cursor);
+        if (!screen_.right)
+            return right.empty() ? Line{}
+                                 : Line{say({"The correct answer is {}.", "是 {}。"}, right)};
+        Line line{*screen_.right
+                      ? toned(Tone::good, say({"✓ Correct.", "✓ 你说对了。"}))
+                      : toned(Tone::mistake, say({"✗ Not quite.", screen_.moved ? "✗ 结果并非如此。"
+                                                                                : "✗ 不太对。"}))};
+        if (screen_.number && !right.empty())
+            line.push_back(
+                say({"You answered {}. The correct answer is {}.", "你答 {}，实际是 {}。"},
+                    *screen_.number, right));
+        if (!screen_.pointed.empty() && !right.empty()) line.push_back(pointing(right, cursor));
+        for (const AnswerRow& row : screen_.answers)
+            if (!row.why.empty()) line.push_back({row.why});
+        return line;
+    }
+
+    void add_attempt(std::vector<Line>& lines, const Judged& judged) const {
+        const auto add = [&](Phrase phrase) { lines.push_back({std::move(phrase)}); };
+        // After a wrong "It cannot be done", the run is not the student's.
+        const scene::Bilingual reached =
+            screen_.explored.empty()
+                ? scene::Bilingual{"✓ Goal reached.", "✓ 达成目标。"}
+                : scene::Bilingual{"✓ This solution reaches the goal.", "✓ 这种解法达成了目标。"};
+        add(judged.reached ? toned(Tone::good, say(reached))
+                           : toned(Tone::mistake, say({"✗ Not yet.", "✗ 还没达成。"})));
+        for (const Finding& finding : judged.goal)
+            lines.push_back({finding.holds ? toned(Tone::good, verbatim("✓"))
+                                           : toned(Tone::mistake, verbatim("✗")),
+                             verbatim(goal_words(finding, language_))});
+        for (const ActUse& act : judged.acts) {
+            if (act.vacuous)
+                add(say({"This action had no effect and does not count: {}.",
+                         "没有影响任何东西，不算数：{}。"},
+                        act_words(act.word, language_)));
+            if (!act.allowed)
+                add(say({"Not allowed here: {}.", "这里不允许：{}。"},
+                        act_words(act.word, language_)));
+        }
+        if (std::ranges::any_of(judged.acts, &ActUse::is_undone))
+            add(judged.shown_at
+                    ? say({"The view stops before the fault ends.", "画面停在故障结束之前。"})
+                    : say({"All faults end when the run ends, so the view shows the "
+                           "recovered cluster.",
+                           "结束时一切都会恢复工作，画面显示的是那一刻。"}));
+        if (judged.used > judged.acts_max)
+            add(say({"Too many actions: you used {}, and the limit is {}.", "操作过多：{} / {}。"},
+                    judged.used, judged.acts_max));
+    }
+
+    const Screen& screen_;
+    std::string_view language_;
+};
+
+}  // namespace
+
+std::vector<Line> outcome_lines(const Screen& screen, const Cursor& playhead,
+                                std::string_view language) {
+    return OutcomeWords(screen, language).of_answer(playhead);
+}
+
+std::vector<Line> challenge_lines(const Screen& screen, std::string_view how_to_act,
+                                  const std::string* searching, std::string_view language) {
+    if (!screen.tries) return {};
+    return OutcomeWords(screen, language).of_challenge(how_to_act, searching);
+}
+
+std::string setting_name(std::string_view path) {
+    const auto after_dot = [](std::string_view text) { return text.substr(text.find('.') + 1); };
+    if (!path.starts_with("clients.")) {
+        if (!path.ends_with('"')) return std::string(path.substr(path.rfind('.') + 1));
+        path.remove_suffix(1);
+        return std::string(path.substr(path.rfind('"') + 1));
+    }
+    const std::string_view client = after_dot(path);
+    std::string inner(after_dot(after_dot(client)));
+    std::erase(inner, '"');
+    return fmt::format("{}: {}", client.substr(0, client.find('.')), inner);
+}
+
+}  // namespace brokerscope::sim::lesson

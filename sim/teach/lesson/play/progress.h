@@ -1,0 +1,43 @@
+#pragma once
+// What a person has done, kept in one JSON file on this machine; as a table for a spreadsheet.
+//
+// Products of several versions may use the same file: what one of them does not know in it, it
+// writes back as it was.
+
+#include "sim/teach/lesson/play/player.h"
+
+#include <cstdint>
+#include <expected>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace brokerscope::sim::lesson {
+
+struct LessonProgress {
+    bool finished = false;
+    std::size_t step = 0;  ///< how far, from 0
+    std::vector<StepRecord> steps;
+};
+
+struct Progress {
+    std::map<std::string, LessonProgress, std::less<>> lessons;  ///< by id
+    std::string name;  ///< whose it is; empty: nobody said
+    std::string file;  ///< as it was read: `to_json` keeps what it holds beyond all this
+
+    bool finished(std::string_view lesson) const;
+    /// Takes over what the player knows.
+    void note(const LessonPlayer& player);
+
+    std::string to_json() const;
+    /// `lesson,step,answer,right,hints,attempts,reached`, answers counted from 1.
+    std::string to_csv() const;
+    /// Errors: a line. What is not known is kept.
+    static std::expected<Progress, std::string> from_json(std::string_view text);
+};
+
+/// A field of a table: in quotes if it must be, and never a formula.
+std::string csv_field(const std::string& text);
+
+}  // namespace brokerscope::sim::lesson

@@ -1,0 +1,133 @@
+#include "sim/teach/lesson/play/steering.h"
+
+#include "sim/teach/lesson/model/contains.h"
+#include "sim/teach/lesson/play/solution.h"
+#include "sim/tell/scene/bilingual.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace brokerscope::sim::lesson {
+
+namespace {
+
+Position position_of(const Stop& stop) { return {stop.event, stop.time}; }
+
+double factor_of(Pace pace) {
+    return pace == Pace::slow ? 1.0 / 3 : pace == Pace::express ? express_pace : 1;
+}
+
+/// First what the action does, as it happens; then quickly to its result.
+void play_action(const LessonPlayer& player, Playhead& playhead, const Position& end,
+                 bool is_solution) {
+    const auto& edits = playhead.recording().edits();
+    core::Instant seen = playhead.start();
+    if (!edits.empty()) seen = std::get<scenario::AtInstant>(edits.back().trigger).at;
+    if (is_solution)
+        seen = solution_acts_at(player.prepared(), player.step(), playhead.recording());
+    seen = seen + 3 * playhead.hop();
+    if (playhead.time() >= seen || seen >= end.time) return playhead.play_to(end, express_pace);
+    playhead.play_to(playhead.position_at(seen), 1);
+}
+
+}  // namespace
+
+bool steer(const LessonPlayer& player, Playhead& playhead, Steering how) {
+    const Target target = player.target();
+    const Position stop = position_of(target.stop);
+    if (how.shows_all || target.open)
+        playhead.clear_horizon();
+    else
+        playhead.set_horizon(stop);
+    if (how.starts_over) playhead.seek(position_of(target.begin));
+
+    const bool goes = player.phase() == Phase::going || player.on_its_way();
+    if (player.waits()) {
+        playhead.play_to(stop, 1);
+    } else if (!goes || target.jump) {
+        if (playhead.position() != stop) playhead.seek(stop);
+        playhead.pause();
+        return goes;
+    } else if (playhead.position() == stop) {
+        return true;
+    } else if (player.on_its_way()) {
+        play_action(player, playhead, stop, how.is_solution);
+    } else {
+        playhead.play_to(stop, factor_of(target.pace));
+    }
+    return false;
+}
+
+bool is_playing_to_stop(const LessonPlayer& player) {
+    return !player.waits() && (player.phase() == Phase::going || player.on_its_way());
+}
+
+bool arrive(LessonPlayer& player, Playhead& playhead, bool is_solution) {
+    const Position stop = position_of(player.target().stop);
+    if (player.on_its_way() && playhead.time() < stop.time) {
+        play_action(player, playhead, stop, is_solution);
+        return false;
+    }
+    player.arrived();
+    return true;
+}
+
+Screen screen_of(const LessonPlayer& player, const Glossary& glossary, std::string_view language) {
+    const Target own = player.own_target();
+    const Stop& stop = player.phase() == Phase::going ? own.begin : own.stop;
+    StandingRun standing(*own.recording, stop.event);
+    std::optional<StandingRun> beside;
+    if (own.beside && player.phase() == Phase::told) {
+        beside.emplace(*own.beside, own.stop_beside.event);
+        standing.cursor.beside = &beside->cursor;
+    }
+    return player.screen(standing.cursor, glossary, language);
+}
+
+Position position_beside(const LessonPlayer& player, const Playhead& playhead) {
+    const Target target = player.target();
+    if (target.beside == nullptr) return {};
+    if (playhead.position() == position_of(target.stop) ||
+        playhead.time() >= target.stop_beside.time)
+        return position_of(target.stop_beside);
+    TraceReader reader(target.beside->store());
+    const std::size_t after = reader.lower_bound(playhead.time() + core::nanoseconds(1));
+    return {after == 0 ? trace::no_event : reader.at(after - 1).id, playhead.time()};
+}
+
+std::string title_of_run(const LessonPlayer& player, bool second, std::string_view language) {
+    const Target target = player.target();
+    const std::string& variant = second ? target.variant_beside : target.variant;
+    // A lesson that started with a variant has not shown the baseline.
+    if (variant.empty() && player.lesson().variant.empty())
+        return std::string(scene::Bilingual{"Original run", "原来的情形"}.in(language));
+    return title_of(player.prepared(), variant, language);
+}
+
+bool can_be_an_answer(std::string_view entity) {
+    return entity.starts_with("node:") || entity.starts_with("replica:") ||
+           entity.starts_with("record:") || entity.starts_with("partition:");
+}
+
+scenario::Text refusal_of(const LessonPlayer& player, const Playhead& playhead,
+                          std::string_view act, std::string_view entity) {
+    const Try* challenge = player.challenge();
+    if (challenge == nullptr || player.phase() != Phase::trying) return {};
+    if (!contains(challenge->allowed, act))
+        return {{{"en", "Not allowed in this challenge."}, {"zh", "本次挑战不允许。"}}};
+    if (!may_strike(*challenge, entity, playhead.view())) {
+        const std::string there = fmt::format("{}", fmt::join(challenge->on, ", "));
+        return {{{"en", fmt::format("This challenge allows actions only on {}.", there)},
+                 {"zh", fmt::format("本次挑战只允许作用于 {}。", there)}}};
+    }
+    if (player.acts_done(playhead.time()) < challenge->acts_max) return {};
+    if (challenge->acts_max == 1)
+        return {{{"en", "You have used your one action. Press Ctrl+Z to undo it."},
+                 {"zh", "唯一的一次操作已经用掉。按 Ctrl+Z 撤销。"}}};
+    return {
+        {{"en", fmt::format("You have used all {} actions. Press Ctrl+Z to undo the last one.",
+                            challenge->acts_max)},
+         {"zh", fmt::format("{} 次操作已经用完。按 Ctrl+Z 撤销最后一次。", challenge->acts_max)}}};
+}
+
+}  // namespace brokerscope::sim::lesson

@@ -1,0 +1,138 @@
+#include "sim/teach/lesson/publish/live_site.h"
+
+#include "core/base/assert.h"
+#include "sim/scenario/stored_text.h"
+#include "sim/session/library.h"
+#include "sim/teach/lesson/model/written_text.h"
+#include "sim/teach/lesson/publish/output_file.h"
+#include "sim/teach/lesson/publish/page_names.h"
+
+#include <fmt/format.h>
+#include <zlib.h>
+#include <nlohmann/json.hpp>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <sstream>
+
+namespace brokerscope::sim::lesson {
+
+namespace {
+
+std::string deflated(const std::string& text) {
+    uLongf size = compressBound(text.size());
+    std::string packed(size, '\0');
+    const int result = compress2(reinterpret_cast<Bytef*>(packed.data()), &size,
+                                 reinterpret_cast<const Bytef*>(text.data()), text.size(), 9);
+    ASSERT(result == Z_OK);
+    packed.resize(size);
+    return packed;
+}
+
+std::string text_of(const nlohmann::json& json) {
+    return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+nlohmann::json json_of(const scenario::Text& text) {
+    return {{"en", text.in("en")}, {"zh", text.in("zh")}};
+}
+
+/// JSON is also YAML.
+std::string course_file(const Course& course) {
+    nlohmann::json modules = nlohmann::json::array();
+    for (const Module& module : course.modules)
+        modules.push_back({{"id", module.id},
+                           {"title", json_of(module.title)},
+                           {"question", json_of(module.question)},
+                           {"lessons", module.lessons},
+                           {"further", module.further}});
+    return text_of({{"course", "site"}, {"title", json_of(course.title)}, {"modules", modules}});
+}
+
+/// Included files are filled in, and secrets left out.
+std::string published_text(const std::string& path) {
+    return scenario::text_to_store(text_of_file(path).value_or(""), path);
+}
+
+std::string forwarding_page(std::string_view language, const std::string& fragment) {
+    return fmt::format(
+        "<!doctype html>\n<meta charset=\"utf-8\">\n"
+        "<meta http-equiv=\"refresh\" content=\"0; url=index.html?lang={}#{}\">\n"
+        "<title>Brokerscope</title>\n",
+        language, fragment);
+}
+
+std::map<std::string, std::string> course_files(const Library& library, Site& site) {
+    std::map<std::string, std::string> files;
+    std::map<std::string, std::string> bundle{{"course/course.yaml", course_file(library.course)}};
+    const std::filesystem::path root = library_folder();
+    for (const LibraryEntry& entry : list_library(root.string()))
+        bundle["library/" + std::filesystem::path(entry.path).lexically_relative(root).string()] =
+            published_text(entry.path);
+    for (const std::string name : {"glossary.yaml", "search.yaml"})
+        if (const auto text = text_of_file((root / name).string()))
+            bundle["library/" + name] = *text;
+    std::map<std::string, std::size_t> own;
+    for (const Module& module : library.course.modules)
+        for (const auto* ids : {&module.lessons, &module.further})
+            for (const std::string& id : *ids) {
+                const Lesson* lesson = library.find(id);
+                if (lesson == nullptr || files.contains(page_name(id, "en"))) continue;
+                ++site.lessons;
+                for (const std::string_view language : course_languages)
+                    files[page_name(id, language)] = forwarding_page(language, "lesson=" + id);
+                if (lesson->is_own && own.try_emplace(lesson->path, own.size()).second)
+                    bundle[fmt::format("course/{}.yaml", own.size())] =
+                        published_text(lesson->path);
+            }
+    files[home_of("zh")] = forwarding_page("zh", "course");
+    files["course.bin"] = deflated(text_of(bundle));
+    return files;
+}
+
+}  // namespace
+
+std::string web_app_folder() {
+    const auto holds_app = [](const std::filesystem::path& folder) {
+        std::error_code error;
+        return !folder.empty() && std::filesystem::exists(folder / "engine.bin", error);
+    };
+    if (const char* named = std::getenv("BROKERSCOPE_WEB")) return holds_app(named) ? named : "";
+    const auto prefix = std::filesystem::path(program_folder()).parent_path();
+    for (const auto& folder : {prefix / "share/brokerscope/web", prefix.parent_path() / "web/app"})
+        if (holds_app(folder)) return folder.string();
+    return {};
+}
+
+Site write_live_site(const Library& library, const std::string& app, const std::string& folder) {
+    Site site;
+    std::map<std::string, std::string> files = course_files(library, site);
+    std::error_code error;
+    for (const auto& entry : std::filesystem::directory_iterator(app, error)) {
+        std::ostringstream bytes;
+        if (!(bytes << std::ifstream(entry.path(), std::ios::binary).rdbuf()))
+            site.errors.push_back(fmt::format("{}: cannot be read", entry.path().string()));
+        files[entry.path().filename().string()] = std::move(bytes).str();
+    }
+    if (error) site.errors.push_back(fmt::format("{}: {}", app, error.message()));
+    std::filesystem::create_directories(folder, error);
+    if (error)
+        site.errors.push_back(
+            fmt::format("{}: cannot create the folder: {}", folder, error.message()));
+    const auto put = [&](const std::string& name, const std::string& bytes) {
+        if (!site.errors.empty()) return;
+        const std::string path = (std::filesystem::path(folder) / name).string();
+        if (const auto written = write_output_file(library, path, bytes); !written)
+            site.errors.push_back(written.error());
+        site.bytes += bytes.size();
+    };
+    // The home page comes last, so that it never starts a site that is not complete.
+    for (const auto& [name, bytes] : files)
+        if (name != home_of("en")) put(name, bytes);
+    put(home_of("en"), files[home_of("en")]);
+    return site;
+}
+
+}  // namespace brokerscope::sim::lesson

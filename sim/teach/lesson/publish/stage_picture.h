@@ -1,0 +1,15 @@
+#pragma once
+// One moment of a recorded run as an SVG picture of the stage.
+
+#include "sim/teach/lesson/model/prepared_lesson.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace brokerscope::sim::lesson {
+
+std::string stage_picture(const Recording& recording, const Stop& stop,
+                          const std::vector<std::string>& focus, std::string_view language);
+
+}  // namespace brokerscope::sim::lesson

@@ -1,0 +1,4 @@
+brokerscope_library(sim/teach/playback
+    SOURCES marks.cpp playhead.cpp playhead_pace.cpp views.cpp
+    DEPENDS sim/session sim/tell/scene sim/judge/view sim/scenario
+    LIBRARIES fmt::fmt)

@@ -1,0 +1,80 @@
+#include "sim/teach/sandbox/model/remedy.h"
+
+#include "sim/teach/sandbox/model/deployment.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::sandbox {
+
+namespace {
+
+Settings remedied(Settings settings, Remedy remedy) {
+    if (remedy == Remedy::commit_after)
+        settings.commit = CommitMode::after;
+    else
+        settings.acks = Acks::all;
+    settings.idempotence |= remedy == Remedy::idempotence;
+    return settings;
+}
+
+/// The node of this deployment that has the role of `node` in another: it may have restarted less.
+std::string same_client(const Deployment& deployment, const std::string& node) {
+    const auto is_same = [&](const Client& client) {
+        return client.number == number_of(node) && client.node.front() == node.front();
+    };
+    for (const Topic& topic : deployment.topics()) {
+        for (const Client& producer : topic.producers)
+            if (is_same(producer)) return producer.node;
+        for (const Group& group : topic.groups)
+            for (const Client& consumer : group.consumers)
+                if (is_same(consumer)) return consumer.node;
+    }
+    return node;
+}
+
+}  // namespace
+
+std::optional<Remedy> remedy_for(const Harm& harm, const Script& script) {
+    std::optional<Remedy> remedy;
+    if (harm.kind == Harm::Kind::lost) remedy = Remedy::acks_all;
+    if (harm.kind == Harm::Kind::skipped && harm.other_offset.value < 0)
+        remedy = Remedy::commit_after;
+    if (harm.kind == Harm::Kind::written_twice || harm.kind == Harm::Kind::written_late)
+        remedy = Remedy::idempotence;
+    if (!remedy) return std::nullopt;
+    const auto lacks = [&](const Settings& one) { return remedied(one, *remedy) != one; };
+    const bool is_lacking =
+        std::ranges::any_of(script.start.topics, lacks, &TopicSetup::settings) ||
+        std::ranges::any_of(script.steps, [&](const Step& step) {
+            const auto* resize = std::get_if<Resize>(&step.command);
+            if (resize != nullptr && resize->of == Resize::Of::topics)
+                return lacks(resize->settings);
+            const auto* change = std::get_if<Configure>(&step.command);
+            return change != nullptr && lacks(change->settings);
+        });
+    return is_lacking ? remedy : std::nullopt;
+}
+
+Script with_remedy(Script script, Remedy remedy) {
+    for (TopicSetup& topic : script.start.topics) topic.settings = remedied(topic.settings, remedy);
+    std::vector<Step> steps = std::exchange(script.steps, {});
+    Deployment deployment(script);
+    for (Step& step : steps) {
+        std::visit(
+            [&](auto& command) {
+                if constexpr (requires { command.settings; })
+                    command.settings = remedied(command.settings, remedy);
+                else if constexpr (requires { command.node; })
+                    command.node = same_client(deployment, command.node);
+                else
+                    command.producer = same_client(deployment, command.producer);
+            },
+            step.command);
+        if (deployment.refusal(step.command)) continue;  // a change to what is now set anyway
+        deployment.apply(step);
+        script.steps.push_back(std::move(step));
+    }
+    return script;
+}
+
+}  // namespace brokerscope::sim::sandbox

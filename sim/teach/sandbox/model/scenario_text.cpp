@@ -1,0 +1,115 @@
+// A deployment as a scenario file. See deployment.h.
+
+#include "sim/scenario/values.h"
+#include "sim/teach/sandbox/model/deployment.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim::sandbox {
+
+namespace {
+
+std::string time_text(core::Instant time) { return scenario::to_string(time - core::Instant{}); }
+
+std::string producer_text(const DeclaredClient& client, core::Instant end) {
+    const Settings& settings = client.settings;
+    // Producers take turns within a second. Their keys spread evenly over two or three partitions.
+    const core::Instant first = client.start + core::milliseconds(2000) +
+                                core::milliseconds(250) * ((number_of(client.node) - 1) % 4);
+    return fmt::format(
+        "    producer: {{acks: {}, enable.idempotence: {}, request.timeout.ms: 8s,\n"
+        "               delivery.timeout.ms: 60s, metadata.max.age.ms: 3s}}\n"
+        "    send: {{topic: {}, key: \"user-{{1331 + n % 12}}\", every: 1s, from: {}, to: {}}}\n",
+        settings.acks == Acks::all      ? "all"
+        : settings.acks == Acks::leader ? "1"
+                                        : "0",
+        settings.idempotence, client.topic, time_text(first),
+        time_text(std::max(end, first + core::milliseconds(1))));
+}
+
+std::string consumer_text(const DeclaredClient& client) {
+    const CommitMode commit = client.settings.commit;
+    return fmt::format(
+        "    consumer: {{group.id: {0}, auto.offset.reset: earliest, metadata.max.age.ms: 3s,\n"
+        "               session.timeout.ms: 8s, heartbeat.interval.ms: 1s, request.timeout.ms: "
+        "10s}}\n"
+        "    subscribe: [{1}]\n"
+        "    process: {{takes: 350ms, effect: work-of-{0}, commit: {2}}}\n",
+        client.group, client.topic,
+        commit == CommitMode::after    ? "after"
+        : commit == CommitMode::before ? "before"
+                                       : "auto");
+}
+
+/// An election on the slow network would take too long. Brokers reach them as they reach clients.
+std::string controller_links(int controllers) {
+    std::string links;
+    for (int number = 1; number <= controllers; ++number) {
+        std::vector<std::string> peers{"admin"};
+        for (int other = 1; other < number; ++other) peers.push_back(controller_name(other));
+        for (const std::string& peer : peers)
+            links += fmt::format("      - {{between: [{}, {}], latency: 50ms}}\n",
+                                 controller_name(number), peer);
+    }
+    return links;
+}
+
+}  // namespace
+
+std::string Deployment::scenario_text(core::Instant end) const {
+    std::string text = fmt::format(
+        "scenario: sandbox\n"
+        "title: {{en: Sandbox, zh: 沙盒}}\n"
+        "seed: {}\n"
+        "duration: {}\n"
+        "cluster:\n"
+        "  # The network is slow and timeouts are short, so that everything can be watched.\n"
+        "  config:\n"
+        "    auto.create.topics.enable: false\n"
+        "    broker.heartbeat.interval.ms: 1s\n"
+        "    broker.session.timeout.ms: 4s\n"
+        "    replica.lag.time.max.ms: 10s\n"
+        "    group.initial.rebalance.delay.ms: 0\n"
+        "    offsets.topic.num.partitions: 3\n"
+        "  brokers:\n",
+        seed_, time_text(end));
+    std::string links;
+    for (int number = 1; const core::Instant start : broker_starts_) {
+        text += fmt::format("    - {{id: {}, rack: a{}}}\n", number,
+                            start > core::Instant{} ? ", start: " + time_text(start) : "");
+        links += fmt::format("      - {{between: [{}, rack-a], latency: {}}}\n",
+                             broker_name(number++), scenario::to_string(replication_latency / 2));
+    }
+    if (controllers_ > 1) {
+        text += fmt::format("  controllers: {}\n", controllers_);
+        links += controller_links(controllers_);
+    }
+    text += fmt::format("  network:\n    latency: {}\n    links:\n{}  topics:\n",
+                        scenario::to_string(client_latency), links);
+    for (const Topic& topic : initial_topics_)
+        text += fmt::format(
+            "    {}: {{partitions: {}, replication.factor: {}, "
+            "config: {{min.insync.replicas: {}}}}}\n",
+            topic.name, topic.settings.partitions, topic.settings.replication_factor,
+            topic.settings.min_insync_replicas);
+    text += "clients:\n";
+    for (const DeclaredClient& client : clients_) {
+        text += fmt::format("  {}:\n", client.node);
+        if (client.start > core::Instant{})
+            text += fmt::format("    start: {}\n", time_text(client.start));
+        text += client.group.empty() ? producer_text(client, end) : consumer_text(client);
+    }
+    if (!faults_.empty()) text += "faults:\n";
+    for (const std::string& fault : faults_) text += fmt::format("  - {}\n", fault);
+    // A scenario ends early when no client has work, as when every producer has crashed.
+    if (end == time_max)
+        text += "until: {audit.ended: {}}\n";
+    else if (!lasting_.empty())
+        text +=
+            fmt::format("  - {{at: {}, do: {{heal: all}}}}\n", time_text(end - core::seconds(1)));
+    return text + "expect: {}\n";
+}
+
+}  // namespace brokerscope::sim::sandbox

@@ -1,0 +1,92 @@
+#pragma once
+// What every part of the sandbox's screen draws with, and the parts themselves.
+
+#include "sim/teach/sandbox/screen/words.h"
+#include "sim/tell/scene/cards.h"
+#include "sim/tell/scene/icons.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace brokerscope::sim::sandbox {
+
+using scene::draw_icon;
+using scene::Icon;
+
+using scene::Align;
+using scene::Colour;
+using scene::Point;
+using scene::Rect;
+
+inline constexpr double margin = 24;
+inline constexpr double upright_margin = 12;
+
+struct Button {
+    enum class Look : std::uint8_t { plain, flat, chosen, dark };
+    std::string id;  ///< without `button:`
+    std::string text;
+    Icon icon = Icon::none;
+    Look look = Look::plain;
+    std::string name = {};  ///< for a screen reader, if the text does not say enough
+    bool is_enabled = true;
+};
+
+struct Pad : Words {
+    Pad(scene::DrawList& list, const scene::Theme& look, std::string_view language,
+        const Sandbox& model, const ViewState& shown);
+
+    scene::TextStyle plain(double size = 14, Align align = Align::left) const;
+    scene::TextStyle bold(double size = 16, Align align = Align::left) const;
+    scene::TextStyle quiet(double size = 14, Align align = Align::left) const;
+    scene::TextStyle harmful(double size = 14, Align align = Align::left) const;
+
+    double width_of(const Button& button) const;
+    /// A control that would be refused is drawn faint. It still takes a press, and says why.
+    void button(Rect rect, Button button);
+    /// Buttons that share the width of `rect`.
+    void button_row(Rect rect, const std::vector<Button>& buttons);
+    /// Wraps `text` to the width of `area`, from its top. Returns the bottom of the last line.
+    double paragraph(Rect area, const std::string& text, const scene::TextStyle& style);
+    /// Minus and plus for the control `id`, at the two ends of `rect`.
+    void stepper(Rect rect, const std::string& id, const std::string& name,
+                 const std::string& text);
+    /// The card of a node, which is dashed and gray if `condition` is not empty.
+    void node_card(Rect rect, const std::string& node, const std::string& suffix = {});
+    /// A dark pill that ends at `right`. Returns its width.
+    double badge(double right, double middle, const std::string& text);
+    void record(Rect rect, RecordId id, const scene::CardStyle& style, const std::string& place,
+                std::optional<scene::HarmSign> sign = {});
+    /// Null: none is shown.
+    const Harm* shown_harm() const;
+
+    scene::Sketch sketch;
+    const scene::Theme& theme;
+    const Sandbox& sandbox;
+    const Playthrough& run;
+    const ViewState& state;
+    const Topic& topic;  ///< the one on the board
+};
+
+void draw_tools(Pad& pad, Rect area);
+void draw_scoreboard(Pad& pad, Rect area);
+void draw_board(Pad& pad, Rect area);
+void draw_callout(Pad& pad, Rect area);
+void draw_settings(Pad& pad, Rect area);
+void draw_transport(Pad& pad, Rect area);
+
+// The same parts for a phone. Each starts at the top of `area`, and returns where it ends.
+double stack_scoreboard(Pad& pad, Rect area);
+double stack_tools(Pad& pad, Rect area);
+double stack_board(Pad& pad, Rect area);
+double stack_callout(Pad& pad, Rect area);
+double stack_transport(Pad& pad, Rect area);
+double stack_settings(Pad& pad, Rect area);
+
+/// The timeline runs from time 0 to here. It grows in steps, so that its marks stand still.
+core::Instant timeline_end(const Sandbox& sandbox);
+scene::HarmSign sign_of(const Harm& harm);
+
+}  // namespace brokerscope::sim::sandbox

@@ -1,0 +1,343 @@
+#include "sim/teach/sandbox/screen/screen.h"
+
+#include "sim/teach/sandbox/screen/controls.h"
+#include "sim/teach/sandbox/screen/pad.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace brokerscope::sim::sandbox {
+
+namespace {
+
+/// The layout needs this much. A smaller window shows it scaled down, and a much larger one up.
+constexpr scene::Size size_least{1280, 660};
+constexpr scene::Size size_most{1480, 780};
+constexpr double upright_width_least = 430;
+constexpr double notice_seconds = 10;
+constexpr core::Duration result_shown = core::seconds(15);
+/// A replay starts this long before the fault that matters.
+constexpr core::Duration lead_in = core::seconds(3);
+
+std::size_t number_in(std::string_view id) {
+    id.remove_prefix(id.find(':') + 1);
+    std::size_t number = 0;
+    std::from_chars(id.data(), id.data() + id.size(), number);
+    return number;
+}
+
+std::string_view check_of(Harm::Kind kind) {
+    switch (kind) {
+        case Harm::Kind::lost: return "lost-acked";
+        case Harm::Kind::skipped: return "lost-effect";
+        case Harm::Kind::written_twice: return "dup-log";
+        case Harm::Kind::processed_twice: return "dup-effect";
+        case Harm::Kind::written_late: return "order-log";
+        case Harm::Kind::processed_late: return "order-key";
+    }
+    return {};
+}
+
+}  // namespace
+
+Screen::Screen(Script script) : sandbox_(std::move(script)), noticed_(sandbox_.now()) {}
+
+scene::DrawList Screen::draw(const scene::Theme& theme, std::string_view language,
+                             scene::Size size) const {
+    const auto fit = [&](scene::Size into) {
+        return std::min(size.width / into.width, size.height / into.height);
+    };
+    const double factor = std::max(std::min(fit(size_least), std::max(fit(size_most), 1.0)), 0.1);
+    const double width = size.width / factor;
+    const double height = size.height / factor;
+    scene::DrawList list{.size = {width, height}, .ground = theme.ground};
+    Pad pad(list, theme, language, sandbox_, state_);
+    const Rect top{margin, 12, width - 2 * margin, 62};
+    const Rect transport{0, height - 64, width, 64};
+    const Rect settings{0, transport.y - 82, width, 82};
+    const Rect callout{margin, settings.y - 62, top.width, 54};
+    draw_tools(pad, top);
+    draw_scoreboard(pad, top);
+    draw_board(pad, {margin, top.bottom() + 8, top.width, callout.y - top.bottom() - 12});
+    draw_callout(pad, callout);
+    draw_settings(pad, settings);
+    draw_transport(pad, transport);
+    return scene::scaled(std::move(list), factor);
+}
+
+scene::DrawList Screen::draw_upright(const scene::Theme& theme, std::string_view language,
+                                     double width) const {
+    const double factor = std::clamp(width / upright_width_least, 0.1, 1.0);
+    scene::DrawList list{.size = {width / factor, 0}, .ground = theme.ground};
+    Pad pad(list, theme, language, sandbox_, state_);
+    Rect rest{upright_margin, 8, list.size.width - 2 * upright_margin, 0};
+    for (const auto draw_part : {stack_scoreboard, stack_tools, stack_board, stack_callout,
+                                 stack_transport, stack_settings})
+        rest.y = draw_part(pad, rest);
+    list.size.height = rest.y;
+    return scene::scaled(std::move(list), factor);
+}
+
+bool Screen::advance(double seconds) {
+    if (!state_.is_playing && !sandbox_.is_catching_up()) return false;
+    notice_age_ += seconds;
+    if (notice_age_ > notice_seconds) state_.notice = {};
+    sandbox_.advance(
+        core::Duration{static_cast<std::int64_t>(seconds * speeds[state_.speed] * 1e9)});
+    notice_harm();
+    return true;
+}
+
+const Harm* Screen::shown_harm() const {
+    const auto* shown = std::get_if<ShownHarm>(&state_.subject);
+    const auto harms = sandbox_.run().ledger().harms();
+    return shown != nullptr && shown->place < harms.size() ? &harms[shown->place] : nullptr;
+}
+
+/// New harm gets the callout, unless it only follows from the harm that has it.
+void Screen::notice_harm() {
+    if (sandbox_.is_catching_up()) return;
+    const core::Instant since = std::exchange(noticed_, sandbox_.now());
+    const auto harms = sandbox_.run().ledger().harms();
+    const auto first = std::ranges::upper_bound(harms, since, {}, &Harm::time);
+    const auto found =
+        std::find_if(first, harms.end(), [](const Harm& one) { return one.lasts(); });
+    if (found == harms.end() || std::holds_alternative<Searching>(state_.subject)) return;
+    if (const auto* trial = std::get_if<Retrial>(&state_.subject);
+        trial != nullptr && sandbox_.now() < trial->until + result_shown)
+        return;
+    if (const Harm* shown = shown_harm(); shown != nullptr && shown->lasts() &&
+                                          found->time - shown->time < core::seconds(15) &&
+                                          (shown->is_loss() || !found->is_loss()))
+        return;
+    // A record that is processed twice may be in the log twice, which has the remedy.
+    const auto cause = std::find_if(harms.begin(), found, [&](const Harm& one) {
+        return found->is_duplicate() && one.kind == Harm::Kind::written_twice && one.lasts() &&
+               one.record == found->record;
+    });
+    state_.subject = ShownHarm{static_cast<std::size_t>(cause - harms.begin())};
+}
+
+void Screen::forget_subject() {
+    noticed_ = sandbox_.now();
+    if (!std::holds_alternative<Searching>(state_.subject)) state_.subject = {};
+}
+
+void Screen::seek(core::Instant time) {
+    const bool goes_back = time < sandbox_.now();
+    sandbox_.seek(time);
+    if (goes_back) forget_subject();
+    notice_harm();
+}
+
+void Screen::perform(const Command& command) {
+    const Deployment& deployment = sandbox_.deployment();
+    const std::size_t topics = deployment.topics().size();
+    const std::size_t groups = deployment.topics()[shown_topic(deployment, state_)].groups.size();
+    state_.settings_before = deployment.topics()[shown_topic(deployment, state_)].settings;
+    if (const auto refused = sandbox_.perform(command)) {
+        state_.notice = *refused;
+        return;
+    }
+    state_.notice = command;
+    state_.tool.reset();
+    if (std::holds_alternative<Retrial>(state_.subject)) state_.subject = {};
+    const auto* resize = std::get_if<Resize>(&command);
+    if (resize != nullptr && resize->of == Resize::Of::controllers) forget_subject();
+    if (resize == nullptr || !resize->grows) return;
+    if (resize->of == Resize::Of::topics) state_.topic = topics;
+    if (resize->of == Resize::Of::groups) state_.group = groups;
+}
+
+void Screen::show(std::size_t harm) {
+    show_record(
+        sandbox_.run().ledger().place_of(sandbox_.run().ledger().harms()[harm].record).value_or(0));
+    state_.subject = ShownHarm{harm};
+}
+
+void Screen::show_record(std::size_t place) {
+    const auto records = sandbox_.run().ledger().records();
+    if (place >= records.size()) return;
+    state_.subject = ShownRecord{place};
+    const std::string_view name =
+        sandbox_.run().view().names().text(records[place].partition.topic);
+    const std::vector<Topic>& topics = sandbox_.deployment().topics();
+    if (const auto topic = std::ranges::find(topics, name, &Topic::name); topic != topics.end())
+        state_.topic = static_cast<std::size_t>(topic - topics.begin());
+}
+
+/// Each press goes to the record before the one that is shown, starting with the latest.
+void Screen::show_score(std::string_view score) {
+    const RecordLedger& ledger = sandbox_.run().ledger();
+    const auto previous = [](std::size_t count, std::size_t from, const auto& fits) {
+        for (std::size_t back = 1; back <= count; ++back)
+            if (const std::size_t place = (from + count - back) % count; fits(place))
+                return std::optional(place);
+        return std::optional<std::size_t>();
+    };
+    const auto* record = std::get_if<ShownRecord>(&state_.subject);
+    const auto* harm = std::get_if<ShownHarm>(&state_.subject);
+    if (score == "sent" || score == "acked" || score == "processed") {
+        const auto fits = [&](std::size_t place) {
+            const RecordLedger::Record& one = ledger.records()[place];
+            return score == "sent"    ? one.is_sent
+                   : score == "acked" ? one.is_acked
+                                      : one.is_processed;
+        };
+        if (const auto place =
+                previous(ledger.records().size(), record != nullptr ? record->place : 0, fits))
+            show_record(*place);
+        return;
+    }
+    const auto fits = [&](std::size_t place) {
+        const Harm& one = ledger.harms()[place];
+        return one.lasts() && (score == "lost"         ? one.is_loss()
+                               : score == "duplicated" ? one.is_duplicate()
+                                                       : one.is_reordering());
+    };
+    if (const auto place = previous(ledger.harms().size(), harm != nullptr ? harm->place : 0, fits))
+        show(*place);
+}
+
+void Screen::try_remedy() {
+    const Harm* harm = shown_harm();
+    const auto remedy = harm != nullptr ? remedy_for(*harm, sandbox_.script()) : std::nullopt;
+    if (!remedy) return;
+    core::Instant cause = harm->time;
+    const Words words(sandbox_, "en");
+    for (const Firing& firing : sandbox_.run().firings())
+        if (firing.time <= harm->time && !words.firing(firing).empty()) cause = firing.time;
+    const HarmCounts counts = sandbox_.run().harm();
+    const Retrial trial{
+        *remedy, std::max(sandbox_.now(), harm->time + core::seconds(5)),
+        *remedy == Remedy::idempotence ? counts.duplicated + counts.out_of_order : counts.lost};
+    sandbox_.replace(with_remedy(sandbox_.script(), *remedy),
+                     std::max(cause - lead_in, core::Instant{}), sandbox_.live());
+    forget_subject();
+    state_.subject = trial;
+    state_.is_playing = true;
+}
+
+void Screen::move_in_time(std::string_view id) {
+    constexpr core::Duration step = core::milliseconds(100);
+    if (id == "play") {
+        state_.is_playing = !state_.is_playing;
+    } else if (id == "rewind" || id == "back") {
+        state_.is_playing = false;
+        seek(sandbox_.now() - (id == "back" ? step : core::seconds(5)));
+    } else if (id == "forward") {
+        state_.is_playing = false;
+        sandbox_.advance(step);
+        notice_harm();
+    } else if (id == "live") {
+        seek(sandbox_.live());
+    } else if (id == "speed") {
+        state_.speed = (state_.speed + 1) % speeds.size();
+    } else if (id == "slower" || id == "faster") {
+        state_.speed =
+            std::clamp<std::size_t>(state_.speed + (id == "faster" ? 2 : 0), 1, speeds.size()) - 1;
+    } else if (id == "undo") {
+        sandbox_.undo();
+        forget_subject();
+    } else if (id == "redo") {
+        sandbox_.redo();
+        forget_subject();
+    } else if (id == "reset") {
+        sandbox_.replace({}, Sandbox::opening, Sandbox::opening);
+        forget_subject();
+    }
+}
+
+Request Screen::press_button(std::string_view id) {
+    if (id == "save") return Request::save;
+    if (id == "key") return Request::ask_for_key;
+    if (id == "value") return Request::ask_for_value;
+    if (id == "explain") return focus() ? Request::explain : Request::none;
+    const bool is_searching = std::holds_alternative<Searching>(state_.subject);
+    if (id == "break") {
+        state_.subject = Searching{};
+        return is_searching ? Request::none : Request::search;
+    }
+    if (const auto tool = std::ranges::find(tool_ids, id); tool != tool_ids.end()) {
+        const auto chosen = static_cast<Tool>(tool - tool_ids.begin());
+        state_.tool = state_.tool == chosen ? std::nullopt : std::optional(chosen);
+    } else if (id == "cancel" && state_.tool) {
+        state_.tool.reset();
+    } else if (id == "cancel" || id == "dismiss") {
+        state_.subject = {};
+    } else if (id == "remedy") {
+        try_remedy();
+    } else if (id.starts_with("score:")) {
+        show_score(id.substr(id.find(':') + 1));
+    } else if (id.starts_with("topic:")) {
+        state_.topic = number_in(id);
+    } else if (const auto command = command_of(id, sandbox_.deployment(), state_)) {
+        perform(*command);
+    } else {
+        move_in_time(id);
+    }
+    return Request::none;
+}
+
+Request Screen::press(std::string_view entity, double across) {
+    const bool was_searching = std::holds_alternative<Searching>(state_.subject);
+    const std::string_view rest = entity.substr(entity.find(':') + 1);
+    state_.notice = {};
+    notice_age_ = 0;
+    Request request = Request::none;
+    if (entity.starts_with("button:")) {
+        request = press_button(rest);
+    } else if (entity == "time") {
+        const auto end = static_cast<double>(timeline_end(sandbox_).ns);
+        seek(core::Instant{static_cast<std::int64_t>(end * std::clamp(across, 0.0, 1.0))});
+    } else if (entity.starts_with("node:") && state_.tool) {
+        perform(command_of(*state_.tool, rest.substr(0, rest.find('#'))));
+    } else if (entity.starts_with("group:")) {
+        state_.group = number_in(entity);
+    } else if (entity.starts_with("record:")) {
+        const RecordLedger& ledger = sandbox_.run().ledger();
+        const std::size_t place = number_in(entity);
+        show_record(place);
+        for (std::size_t i = ledger.harms().size(); i-- > 0;)
+            if (ledger.harms()[i].lasts() && ledger.place_of(ledger.harms()[i].record) == place)
+                show(i);
+    }
+    const bool is_searching = std::holds_alternative<Searching>(state_.subject);
+    return was_searching && !is_searching ? Request::stop_search : request;
+}
+
+void Screen::open(Script script, core::Instant now, core::Instant live) {
+    sandbox_.replace(std::move(script), now, live);
+    state_.is_playing = false;
+    state_.subject = {};
+    // Whoever follows a link to a moment is told about the harm up to there.
+    noticed_ = {};
+    notice_harm();
+}
+
+void Screen::show_search(std::uint64_t done) {
+    if (std::holds_alternative<Searching>(state_.subject)) state_.subject = Searching{done};
+}
+
+void Screen::end_search(BreakResult result) {
+    state_.subject = Searched{result.runs, result.found.has_value()};
+    if (!result.found) return;
+    const core::Instant start = std::max(result.found->first_fault - lead_in, core::Instant{});
+    sandbox_.replace(std::move(result.found->script), start, start);
+    noticed_ = start;
+    state_.is_playing = true;
+}
+
+std::optional<Focus> Screen::focus() const {
+    const Playthrough& run = sandbox_.run();
+    const auto name = [&](RecordId id) {
+        return fmt::format("{}/{}", run.view().names().text(id.client), id.number.value);
+    };
+    if (const Harm* harm = shown_harm())
+        return Focus{name(harm->record), harm->time, std::string(check_of(harm->kind))};
+    const auto* shown = std::get_if<ShownRecord>(&state_.subject);
+    if (shown == nullptr || shown->place >= run.ledger().records().size()) return std::nullopt;
+    return Focus{name(run.ledger().records()[shown->place].id), sandbox_.now(), {}};
+}
+
+}  // namespace brokerscope::sim::sandbox

@@ -1,0 +1,83 @@
+#pragma once
+// The sandbox's whole screen, without any toolkit: a draw list, and what a press on each of its
+// entities does. A host paints the list, passes on presses and time, and serves a few requests.
+
+#include "sim/teach/sandbox/model/break_it.h"
+#include "sim/teach/sandbox/model/sandbox.h"
+#include "sim/teach/sandbox/screen/view_state.h"
+#include "sim/tell/scene/draw_list.h"
+#include "sim/tell/scene/theme.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace brokerscope::sim::sandbox {
+
+/// What only the host can do.
+enum class Request : std::uint8_t {
+    none,
+    save,         ///< `sandbox().scenario_text()`, as a file
+    ask_for_key,  ///< then `set_key`
+    search,       ///< `break_it`, with `show_search` and `end_search`
+    stop_search,
+    explain,        ///< open the scenario at `focus()`
+    ask_for_value,  ///< then `set_value`
+};
+
+/// The record that the callout is about.
+struct Focus {
+    std::string record;  ///< `producer-1/7`
+    core::Instant time;
+    std::string check;  ///< that counts its harm; empty: it has none
+};
+
+class Screen {
+public:
+    explicit Screen(Script script = {});
+
+    const Sandbox& sandbox() const { return sandbox_; }
+    const ViewState& state() const { return state_; }
+
+    scene::DrawList draw(const scene::Theme& theme, std::string_view language,
+                         scene::Size size) const;
+    /// The same for a phone: everything in one column, as tall as it needs to be.
+    scene::DrawList draw_upright(const scene::Theme& theme, std::string_view language,
+                                 double width) const;
+    /// `seconds` of real time have passed. False if the picture is still the same.
+    bool advance(double seconds);
+    /// `entity` is an ID in the draw list, or one of the controls that only keys have:
+    /// `button:redo`, `button:back`, `button:forward`, `button:slower`, `button:faster`,
+    /// `button:live`, `button:cancel`. `across` is where in the entity, from 0 to 1.
+    Request press(std::string_view entity, double across = 0.5);
+
+    /// Shows another script at `now`, with the clock stopped.
+    void open(Script script, core::Instant now, core::Instant live);
+    void set_key(std::string key) { state_.key = std::move(key); }
+    void set_value(std::string value) { state_.value = std::move(value); }
+    void show_search(std::uint64_t done);
+    void end_search(BreakResult result);
+    std::optional<Focus> focus() const;
+
+private:
+    Request press_button(std::string_view id);
+    void move_in_time(std::string_view id);
+    void perform(const Command& command);
+    void show_score(std::string_view score);
+    void show_record(std::size_t place);
+    void show(std::size_t harm);
+    void try_remedy();
+    void seek(core::Instant time);
+    /// The run is another one now, so places in its ledger mean something else.
+    void forget_subject();
+    void notice_harm();
+    const Harm* shown_harm() const;
+
+    Sandbox sandbox_;
+    ViewState state_;
+    core::Instant noticed_;  // harm up to here has had its callout
+    double notice_age_ = 0;
+};
+
+}  // namespace brokerscope::sim::sandbox

@@ -1,0 +1,49 @@
+#pragma once
+// What the sandbox calls things, and its short messages, in both languages.
+
+#include "sim/teach/sandbox/model/sandbox.h"
+#include "sim/teach/sandbox/screen/view_state.h"
+#include "sim/tell/scene/bilingual.h"
+
+#include <fmt/format.h>
+
+#include <string>
+#include <string_view>
+
+namespace brokerscope::sim::sandbox {
+
+class Words {
+public:
+    Words(const Sandbox& sandbox, std::string_view language)
+        : sandbox_(sandbox), language_(language) {}
+
+    template <class... Values>
+    std::string say(std::string_view en, std::string_view zh, const Values&... values) const {
+        return fmt::format(fmt::runtime(scene::Bilingual{en, zh}.in(language_)), values...);
+    }
+
+    /// `Producer 1` for `producer-1-v2`.
+    std::string node(std::string_view name) const;
+    std::string node(trace::Name name) const;
+    /// One or two letters, so that it cannot be mistaken for an offset.
+    std::string label(RecordId record) const;
+    /// `crashed`, `isolated`; empty if nothing is wrong with the node.
+    std::string condition(std::string_view node) const;
+    std::string tool(Tool tool) const;
+    std::string remedy(Remedy remedy) const;
+    std::string firing(const Firing& firing) const;
+    /// The line below the tools.
+    std::string hint(const ViewState& state) const;
+
+private:
+    std::string refusal(Refusal refusal) const;
+    std::string effect(const Command& command, const Settings& before) const;
+
+    const Sandbox& sandbox_;
+    std::string_view language_;
+};
+
+/// `42 s`, `3:05`.
+std::string clock_text(core::Instant time);
+
+}  // namespace brokerscope::sim::sandbox

@@ -1,0 +1,1 @@
+brokerscope_test(sim/app/bench SOURCES phold_test.cpp DEPENDS sim/app/bench)

@@ -1,0 +1,12 @@
+brokerscope_test(sim/experiment/fault_search
+    SOURCES command_test.cpp drawn_time_test.cpp fault_search_test.cpp model_limits_test.cpp
+    DEPENDS sim/experiment/fault_search sim/experiment/sweep sim/run sim/scenario)
+add_dependencies(test_sim_experiment_fault_search brokerscope)
+
+foreach(models one-broker one-rack network clients one-rack,network,clients)
+    string(REPLACE "," "+" name ${models})
+    add_test(NAME fault_search.safe_configuration.${name}
+             COMMAND brokerscope sweep --faults ${models} --seeds 1..10000
+                     ${PROJECT_SOURCE_DIR}/tests/inputs/files/safe-shop.yaml)
+    set_tests_properties(fault_search.safe_configuration.${name} PROPERTIES LABELS sweep TIMEOUT 3600)
+endforeach()

@@ -1,0 +1,8 @@
+brokerscope_test(sim/teach/sandbox
+    SOURCES random_actions_test.cpp sandbox_test.cpp
+    DEPENDS sim/teach/sandbox/screen sim/teach/sandbox/model sim/run sim/scenario
+    LIBRARIES fmt::fmt)
+
+add_test(NAME sandbox.twenty_thousand_actions
+    COMMAND test_sim_teach_sandbox --gtest_also_run_disabled_tests --gtest_filter=*twenty_thousand*)
+set_tests_properties(sandbox.twenty_thousand_actions PROPERTIES LABELS sweep TIMEOUT 3600)

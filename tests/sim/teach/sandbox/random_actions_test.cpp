@@ -1,0 +1,62 @@
+// A user who presses anything. The sandbox must not crash, its saved file must be the same run, and
+// the verdict on that file must find no defect.
+
+#include "core/base/random.h"
+#include "tests/sim/teach/sandbox/player.h"
+
+#include <set>
+
+namespace brokerscope::tests {
+namespace {
+
+using namespace sim::sandbox;
+
+void check_saved_file(SandboxPlayer& player) {
+    player.screen.press("button:live");
+    while (player.screen.sandbox().is_catching_up()) player.screen.advance(0);
+    player.screen.press("button:forward");
+    const Sandbox& sandbox = player.screen.sandbox();
+    const std::string text = sandbox.scenario_text();
+    Playthrough saved(text);
+    saved.run_until(sandbox.now());
+    ASSERT_EQ(history_of(saved), history_of(sandbox.run())) << text;
+    const sim::RunVerdict verdict = player.saved_report().verdict;
+    EXPECT_NE(verdict, sim::RunVerdict::invariant_broken) << text;
+    EXPECT_NE(verdict, sim::RunVerdict::not_as_expected) << text;
+}
+
+void press_at_random(std::uint64_t seed, int actions) {
+    SandboxPlayer player;
+    auto random = core::RandomStream::named(seed, "sandbox user");
+    const std::array<sim::scene::Size, 3> sizes{{{1366, 722}, {640, 360}, {1920, 1030}}};
+    for (int action = 1; action <= actions && !testing::Test::HasFailure(); ++action) {
+        const sim::scene::DrawList list =
+            player.screen.draw(sim::scene::light_theme(), random.below(2) == 0 ? "en" : "zh",
+                               sizes[random.below(sizes.size())]);
+        std::set<std::string> ids;
+        std::vector<std::string> choices;
+        for (const sim::scene::Entity& entity : list.entities) {
+            ASSERT_TRUE(ids.insert(entity.id).second) << entity.id << " is there twice";
+            const bool is_node = entity.id.starts_with("node:");
+            if (entity.id == "button:reset" && random.below(8) != 0) continue;
+            if (entity.id.starts_with("record:") && random.below(8) != 0) continue;
+            if (is_node == player.screen.state().tool.has_value()) choices.push_back(entity.id);
+        }
+        choices.emplace_back(random.below(2) == 0 ? "button:cancel" : "button:redo");
+        player.screen.press(choices[random.below(choices.size())],
+                            static_cast<double>(random.below(100)) / 99);
+        if (!player.screen.state().is_playing && random.below(2) == 0)
+            player.screen.press("button:play");
+        player.screen.advance(static_cast<double>(random.below(30)) / 10);
+        if (action % 100 == 0) check_saved_file(player);
+    }
+}
+
+TEST(SandboxAtRandom, survives_six_hundred_actions) {
+    for (std::uint64_t seed = 1; seed <= 3; ++seed) press_at_random(seed, 200);
+}
+
+TEST(SandboxAtRandom, DISABLED_survives_twenty_thousand_actions) { press_at_random(20, 20'000); }
+
+}  // namespace
+}  // namespace brokerscope::tests
