@@ -268,7 +268,7 @@ if(BROKERSCOPE_TESTS)
     add_subdirectory(tests)
 endif()
 
-# What other projects link (docs/install.md).
+# What other projects link (docs/reference/library.md).
 include(.cmake/forwarding_headers.cmake)
 function(brokerscope_part name)
     add_library(brokerscope_${name} INTERFACE)

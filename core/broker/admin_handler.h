@@ -6,7 +6,7 @@
 //
 // Kafka wraps what it passes on into an Envelope, which carries the client's principal. There are
 // no principals here, so the request travels as itself, and the controller's answer comes back as
-// the broker's (docs/kafka-differences.md).
+// the broker's (docs/reference/kafka-differences.md).
 
 #include "core/broker/broker.h"
 #include "core/broker/controller_channel.h"

@@ -14,7 +14,7 @@
 // flushed, everything below `recovery_point`. Opening trusts what was flushed, and all of a log
 // that was closed; the rest is read by `recover_step`, and cut before the first batch that is not
 // whole, valid and in order: nothing behind it was acknowledged by anything this log may promise.
-// Crash windows and formats: docs/log-format.md.
+// Crash windows and formats: docs/design/storage.md.
 //
 // After an error of the device (`io`, `gone`) a log refuses every further call with it; a `full`
 // disk leaves the log as it was before the append.

@@ -121,7 +121,8 @@ public:
     /// The verdict on what happened so far; `incomplete` if the run has not ended. Runs the
     /// variants that the scenario compares it with, if `finish` has not.
     Report report();
-    /// The figures of the report that no event tells (docs/metrics.md). Pre: the checks run.
+    /// The figures of the report that no event tells (docs/reference/trace.md). Pre: the checks
+    /// run.
     MetricValues untraced_figures();
     /// All figures of the report. Pre: as above.
     MetricValues figures();

@@ -1,6 +1,6 @@
 #pragma once
 // The table of checks. Code refers to a check by its enumerator; scenario files, reports and JSON
-// use its name. docs/checks.md defines each check.
+// use its name. docs/reference/checks.md defines each check.
 
 #include <array>
 #include <cstddef>

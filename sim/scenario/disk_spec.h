@@ -1,6 +1,6 @@
 #pragma once
 // The disk of a machine as a scenario has it: a named profile, and what is different from it. What
-// the profiles are, the world knows (docs/disk-model.md).
+// the profiles are, the world knows (docs/design/storage.md).
 
 #include <cstdint>
 #include <map>

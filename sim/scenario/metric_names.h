@@ -1,5 +1,5 @@
 #pragma once
-// The figures that `expect: metrics:` may name (docs/metrics.md says what each is).
+// The figures that `expect: metrics:` may name (docs/reference/trace.md says what each is).
 
 #include "core/base/types.h"
 #include "sim/scenario/values.h"

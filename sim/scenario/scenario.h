@@ -289,7 +289,7 @@ struct Remarks {
     friend bool operator==(const Remarks&, const Remarks&) { return true; }
 };
 
-/// A named class of failures that a search may add to a scenario (docs/fault-search.md).
+/// A named class of failures that a search may add to a scenario (docs/guides/search.md).
 enum class FaultModel : std::uint8_t { one_broker, one_rack, network, clients, power };
 
 struct Scenario;

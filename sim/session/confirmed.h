@@ -1,5 +1,5 @@
 #pragma once
-// Which runs had the same outcome on a real Apache Kafka (docs/conformance.md). The library's
+// Which runs had the same outcome on a real Apache Kafka (docs/verification.md). The library's
 // confirmed.txt lists them by fingerprint, so a scenario that was edited is not confirmed.
 
 #include "sim/scenario/scenario.h"

@@ -327,8 +327,9 @@ void add_serve(CLI::App& app, const Common& common, int& exit) {
                       "Stop when standard input ends, as it does when the parent process dies");
     command->add_option("--record", options->record,
                         "Save the run to this trace file, for replay, explain and the GUI");
-    command->add_option("--control", options->control,
-                        "Accept control commands on this Unix socket (see docs/control-socket.md)");
+    command->add_option(
+        "--control", options->control,
+        "Accept control commands on this Unix socket (see docs/guides/real-clients.md)");
     command->add_option("--ready-file", options->ready_file,
                         "Write bootstrap.servers to this JSON file once clients can connect");
     command->callback([&common, &exit, options] { exit = serve(common, *options); });

@@ -1,6 +1,7 @@
 #pragma once
 // The audit of real configuration files: what can go wrong under each fault model, why, and which
-// change prevents it (docs/audit.md). The result is plain values, already in the chosen language.
+// change prevents it (docs/guides/audit.md). The result is plain values, already in the chosen
+// language.
 
 #include "sim/scenario/config_files/config_file.h"
 #include "sim/scenario/fault_models.h"

@@ -1,6 +1,6 @@
 #pragma once
 // Adds faults to a scenario, within named fault models, and looks for runs that fail
-// (docs/fault-search.md).
+// (docs/guides/search.md).
 //
 // The faults of a run depend only on the scenario, the models and the seed. The first seeds try
 // each kind of fault at each protocol step, the most dangerous pairs first; later seeds try random

@@ -4,7 +4,7 @@
 // or more faults each.
 //
 // It expects nothing. Its verdict rests on the invariants and on the guarantees of its
-// configuration (docs/checks.md), so every failure is a bug in the core or in the checks.
+// configuration (docs/reference/checks.md), so every failure is a bug in the core or in the checks.
 
 #include <cstdint>
 #include <string>

@@ -74,8 +74,8 @@ std::string explain(const ScenarioTally& tally, SweepWords say) {
 
 std::string fault_recipe(SweepWords say) {
     return say(
-        "To search for failures, add --faults one-broker,network,clients (docs/fault-search.md).",
-        "要搜索故障，请加上 --faults one-broker,network,clients（见 docs/fault-search.md）。");
+        "To search for failures, add --faults one-broker,network,clients (docs/guides/search.md).",
+        "要搜索故障，请加上 --faults one-broker,network,clients（见 docs/guides/search.md）。");
 }
 
 bool tried_no_fault(const ScenarioTally& tally) {

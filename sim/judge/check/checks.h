@@ -1,9 +1,9 @@
 #pragma once
 // The black-box checks: each counts witnesses against one guarantee (zero: it held).
 //
-// Definitions are in docs/checks.md, in the order of `check_names`. Every check runs after every
-// run; a witness names the record, where it was seen and the event that shows it, so that a person
-// can go and look.
+// Definitions are in docs/reference/checks.md, in the order of `check_names`. Every check runs
+// after every run; a witness names the record, where it was seen and the event that shows it, so
+// that a person can go and look.
 
 #include "sim/judge/check/client_history.h"
 #include "sim/scenario/check_table.h"

@@ -2,7 +2,7 @@
 // Which checks a scenario guarantees to be zero, as far as its file tells.
 //
 // This is a forecast for the whole run. The verdict decides each violation by its own facts
-// (allowances.h). docs/checks.md lists the conditions.
+// (allowances.h). docs/reference/checks.md lists the conditions.
 
 #include "sim/judge/guarantee/circumstances.h"
 #include "sim/scenario/check_table.h"

@@ -1,7 +1,7 @@
 #pragma once
-// The figures of a run that its events tell (docs/metrics.md lists them): its traffic, how long an
-// application waits for what it called, time in which a partition accepted no write, requests by
-// API.
+// The figures of a run that its events tell (docs/reference/trace.md lists them): its traffic, how
+// long an application waits for what it called, time in which a partition accepted no write,
+// requests by API.
 
 #include "core/trace/events.h"
 #include "sim/judge/metrics/distribution.h"

@@ -2,8 +2,8 @@
 // What the causes of a trace do not say: the joins that lead from a record to its batch, to the
 // request, to the append, to the replicas, to the high watermark, to the answer and to the poll.
 //
-// Built in one pass over a reader. The rules are the table "Joins" of docs/trace.md. A join is an
-// edge from an earlier entry to a later one, by places.
+// Built in one pass over a reader. The rules are the table "Joins" of docs/reference/trace.md. A
+// join is an edge from an earlier entry to a later one, by places.
 
 #include "core/trace/events.h"
 #include "sim/events/record_id.h"

@@ -1,6 +1,6 @@
 #pragma once
 // What programs that steer a server may ask for: one JSON object a line, each answered by one line.
-// docs/control-socket.md describes the commands.
+// docs/guides/real-clients.md describes the commands.
 
 #include "sim/live/serve/control_socket.h"
 #include "sim/run/acts_from_outside.h"

@@ -1,6 +1,6 @@
 #pragma once
 // What a machine's storage is like: five named profiles, each part of which a scenario may change
-// or switch off. docs/disk-model.md says where the figures are from.
+// or switch off. docs/design/storage.md says where the figures are from.
 //
 //            latency  seek  rotation  throughput  read-ahead  write-behind
 //   hdd      0        8 ms  8.33 ms   150 MB/s    128 KiB     on
