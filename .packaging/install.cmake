@@ -6,13 +6,18 @@ set(packaging ${PROJECT_SOURCE_DIR}/.packaging)
 set(made ${PROJECT_BINARY_DIR}/made)  # by the programs themselves, at every installation
 
 install(TARGETS brokerscope RUNTIME DESTINATION bin COMPONENT command)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/scenarios DESTINATION share/brokerscope COMPONENT command
-    FILES_MATCHING PATTERN *.yaml)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/scenarios DESTINATION share/brokerscope COMPONENT command)
+# The manual is next to the scenarios, as in the checkout. Minimal systems drop share/doc.
+install(FILES ${PROJECT_SOURCE_DIR}/README.md DESTINATION share/brokerscope COMPONENT command)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION share/brokerscope COMPONENT command
+    PATTERN __pycache__ EXCLUDE PATTERN pictures/make EXCLUDE)
 # The web app for `lesson site`, if `./dev web` has built it.
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/build/web/app/ DESTINATION share/brokerscope/web
     COMPONENT command OPTIONAL)
+# Several tests install at the same time. The lock keeps one from copying what another is writing.
 install(CODE "
     file(MAKE_DIRECTORY \"${made}\")
+    file(LOCK \"${made}\" DIRECTORY)
     execute_process(COMMAND \"$<TARGET_FILE:brokerscope>\" schema
         OUTPUT_FILE \"${made}/scenario.schema.json\" COMMAND_ERROR_IS_FATAL ANY)
     execute_process(COMMAND \"$<TARGET_FILE:brokerscope>\" manual COMMAND gzip -9n

@@ -1,4 +1,4 @@
-# The vocabulary of the lesson search (docs/lessons.md). Case, punctuation and English inflections
+# The vocabulary of the lesson search (docs/guides/lessons.md). Case, punctuation and English inflections
 # do not matter. Where phrases overlap, the longest one applies.
 
 # Words that say nothing about the topic.

@@ -104,5 +104,5 @@ lesson:
     en: "my-app is a simulated client that models the library. To connect a real one, run `brokerscope serve client-own-program --variant yours`."
     zh: 这里的 my-app 由客户端库的模型扮演。运行 `brokerscope serve client-own-program --variant yours`，就能换上真正的程序。
   notes:
-    en: "In class, run `brokerscope crash-test client-orders --exactly-once topic:invoices -- PROGRAM` on a student's application that turns orders into invoices. Which fault breaks it first? docs/exercises.md has three exercises that this command grades."
-    zh: 课堂活动：对学生写的“订单转发票”程序运行 `brokerscope crash-test client-orders --exactly-once topic:invoices -- PROGRAM`。哪个故障最先让它出错？docs/exercises.md 里有三道用这条命令评分的练习。
+    en: "In class, run `brokerscope crash-test client-orders --exactly-once topic:invoices -- PROGRAM` on a student's application that turns orders into invoices. Which fault breaks it first? docs/guides/crash-test.md has three exercises that this command grades."
+    zh: 课堂活动：对学生写的“订单转发票”程序运行 `brokerscope crash-test client-orders --exactly-once topic:invoices -- PROGRAM`。哪个故障最先让它出错？docs/guides/crash-test.md 里有三道用这条命令评分的练习。

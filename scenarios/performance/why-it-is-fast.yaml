@@ -261,8 +261,8 @@ lesson:
       en: "Find the bottleneck first: network, disk, CPU or request rate. A technique speeds up a cluster only if it relieves that bottleneck."
       zh: 先找瓶颈：网络、磁盘、处理器，还是请求数。只有针对瓶颈的那一行，才会让集群变快。
   simplified:
-    en: "The scenario is scaled down: 80 MB of orders, 8 MiB of page cache per broker, HDDs and a 1 Gbit/s network. Without batching, the shop sends a tenth as many orders. Compression takes no time here. docs/metrics.md compares the rows with published measurements."
-    zh: 按比例缩小：80 MB 订单，每台机器 8 MiB 内存，机械硬盘，1 Gbit/s 网络。不攒批时只发十分之一的订单；压缩在这里不花时间。docs/metrics.md 把每一行和公开的测量结果作了对照。
+    en: "The scenario is scaled down: 80 MB of orders, 8 MiB of page cache per broker, HDDs and a 1 Gbit/s network. Without batching, the shop sends a tenth as many orders. Compression takes no time here. docs/reference/trace.md compares the rows with published measurements."
+    zh: 按比例缩小：80 MB 订单，每台机器 8 MiB 内存，机械硬盘，1 Gbit/s 网络。不攒批时只发十分之一的订单；压缩在这里不花时间。docs/reference/trace.md 把每一行和公开的测量结果作了对照。
   notes:
     en: "Before the lesson, have the class guess a factor for each row. `brokerscope run why-it-is-fast` prints the same table. Use --set to change the hardware (an SSD, or ten times the bandwidth) and see which rows matter then."
     zh: 上课前让每个人先给每一行写下一个倍数。`brokerscope run why-it-is-fast` 会打印同一张表；用 --set 换一种机器（固态硬盘、快十倍的网络），就会看到别的行变得重要。

@@ -46,7 +46,7 @@ TEST_F(CommandLine, says_what_is_wrong_with_a_call_and_exits_with_2) {
 }
 
 TEST_F(CommandLine, compares_a_run_with_its_variants_and_with_changes) {
-    const std::string batches = source_path("tests/docs/batches.yaml");
+    const std::string batches = source_path("docs/examples/batches.yaml");
     const Output table = run("run " + batches + " --compare no-linger --compare cluster.cpu=none");
     EXPECT_EQ(table.exit, 0) << table.text;
     EXPECT_NE(table.text.find("story  no-linger"), std::string::npos) << table.text;

@@ -1,4 +1,4 @@
-# Brokerscope against what Apache Kafka did (docs/conformance.md). No test here starts Kafka.
+# Brokerscope against what Apache Kafka did (docs/verification.md). No test here starts Kafka.
 
 # In these scenarios, `expect` holds Kafka's value.
 foreach(scenario compact-delete-retention max-compaction-lag own-partition-back

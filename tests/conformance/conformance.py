@@ -1,4 +1,4 @@
-"""Compares Brokerscope with Apache Kafka. See docs/conformance.md."""
+"""Compares Brokerscope with Apache Kafka. See tests/conformance/README.md."""
 
 from __future__ import annotations
 

@@ -23,7 +23,6 @@ HERE = Path(__file__).resolve().parent
 RECORDED = HERE / "recorded"
 # With seed 17, a producer resends a batch after five newer ones of its client.id.
 RECORDED_SEEDS = (*range(1, 9), 17)
-LATER_PAGE = differences.PAGE.with_name("kafka-versions.md")
 LATER_SECTION = "## Responses that differ from a later release's"
 
 
@@ -178,7 +177,7 @@ def check(options: argparse.Namespace) -> list[str]:
     if complete and not problems:
         problems += uncovered(load_apis(options.jars), here)
     listed = differences.read_listed(differences.PAGE)
-    later = [] if is_default else differences.read_listed(LATER_PAGE, LATER_SECTION)
+    later = [] if is_default else differences.read_listed(differences.PAGE, LATER_SECTION)
     # The list for later releases is that of the newest one, whose responses are stored.
     must_exist = listed if is_default else later * (RECORDED / options.kafka).is_dir()
     return problems + judge(kafka, here, listed + later, must_exist if complete else [])

@@ -17,7 +17,7 @@ SOLUTIONS = {
 
 @pytest.mark.parametrize("name", SOLUTIONS)
 def test_the_grader(command, name):
-    page = (command.root / "docs/exercises.md").read_text()
+    page = (command.root / "docs/guides/crash-test.md").read_text()
     grader = re.search(rf"^    (brokerscope .* {name})$", page, re.M)[1]
     grader = grader.replace(" -- ", " --budget 15s -- ")
     skeleton = (command.root / "docs/exercises" / name).read_text()
@@ -32,9 +32,8 @@ def test_the_grader(command, name):
 
 def test_the_readme_solves_the_second_one(command):
     readme = (command.root / "README.md").read_text()
-    lines = re.search(r"```text\n(\$ cp docs/exercises.*?)```", readme, re.S)[1].splitlines()
+    lines = re.search(r"```text\n(\$ cp .*?)```", readme, re.S)[1].splitlines()
     assert len(lines) <= 10
-    (command.folder / "docs").symlink_to(command.root / "docs")
     done = command.run("sh", "-c", "\n".join(one[2:] for one in lines if one.startswith("$ ")))
     shown = [one for one in lines if not one.startswith("$ ")]
     pattern = ".*".join(re.escape(one).replace("…", ".*") for one in shown)

@@ -1,10 +1,12 @@
 // What the pages show is what the product prints: every `$ brokerscope …` in a console block of
 // README.md and docs/ is run, and the lines below it must come out, in this order; `…` stands for
-// anything.
+// anything. The pages and the command are those of a fresh installation.
 
+#include "tests/docs/pages.h"
 #include "tests/support/paths.h"
 #include "tests/support/shell.h"
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -43,7 +45,8 @@ std::vector<Example> examples_of(const fs::path& page) {
     // Blocks that show how to build are for people.
     std::erase_if(examples, [](const Example& example) {
         return !example.command.starts_with("brokerscope ") &&
-               !example.command.starts_with("echo ");
+               !example.command.starts_with("echo ") &&
+               !example.command.starts_with("cp \"$(brokerscope manual --folder)");
     });
     return examples;
 }
@@ -64,42 +67,53 @@ bool matches(const std::string& pattern, const std::string& text) {
     }
 }
 
-std::vector<fs::path> pages() {
-    const fs::path root = source_path();
-    std::vector<fs::path> found{root / "README.md"};
-    for (const auto& entry : fs::directory_iterator(root / "docs"))
-        if (entry.path().extension() == ".md") found.push_back(entry.path());
-    std::ranges::sort(found);
-    return found;
+Output run_installed(const std::string& prefix, const std::string& command,
+                     const std::string& folder) {
+    return run_shell(
+        fmt::format(R"(unset BROKERSCOPE_SCENARIOS; PATH="{}/bin:$PATH"; ({}))", prefix, command),
+        folder);
+}
+
+void expect_shown_lines(const Example& example, const Output& output) {
+    if (example.lines.empty()) {
+        EXPECT_EQ(output.exit, 0) << example.place << ": " << output.text;
+    }
+    auto line = output.lines.begin();
+    for (const std::string& expected : example.lines) {
+        line = std::find_if(line, output.lines.end(),
+                            [&](const std::string& actual) { return matches(expected, actual); });
+        if (line == output.lines.end()) {
+            ADD_FAILURE() << example.place << ": `" << example.command << "` does not print\n  "
+                          << expected << "\nbut\n"
+                          << output.text;
+            return;
+        }
+        ++line;
+    }
 }
 
 TEST(Docs, every_example_prints_what_the_page_shows) {
+    const TemporaryFolder installation;
+    const std::string prefix = fs::canonical(installation.path()).string();
+    const Output installed = run_shell(
+        fmt::format("cmake --install '{}' --component command --prefix '{}'", build_path(), prefix),
+        prefix);
+    ASSERT_EQ(installed.exit, 0) << installed.text;
+    // The command must not fall back to the checkout.
+    const std::string root = prefix + "/share/brokerscope";
+    ASSERT_EQ(run_installed(prefix, "brokerscope manual --folder", prefix).text, root + "/docs\n");
+
     std::size_t examples = 0;
-    // Examples of one page may use files that an earlier one made.
-    const TemporaryFolder folder;
-    fs::create_symlink(fs::path(source_path()) / "tests", folder.path() + "/tests");
-    for (const fs::path& page : pages()) {
+    for (const fs::path& page : manual_pages(root)) {
+        ASSERT_TRUE(fs::exists(page)) << page;
+        // Examples of one page may use files that an earlier one made.
+        const TemporaryFolder folder;
         for (const Example& example : examples_of(page)) {
             ++examples;
-            const Output output = example.command.starts_with("echo ")
-                                      ? run_shell("(" + example.command + ")", folder.path())
-                                      : run_brokerscope(example.command.substr(12), folder.path());
-            auto line = output.lines.begin();
-            for (const std::string& expected : example.lines) {
-                line = std::find_if(line, output.lines.end(), [&](const std::string& actual) {
-                    return matches(expected, actual);
-                });
-                if (line == output.lines.end()) {
-                    ADD_FAILURE() << example.place << ": `" << example.command
-                                  << "` does not print\n  " << expected << "\nbut\n"
-                                  << output.text;
-                    break;
-                }
-                ++line;
-            }
+            expect_shown_lines(example, run_installed(prefix, example.command, folder.path()));
         }
     }
-    EXPECT_GE(examples, 5u);
+    EXPECT_GE(examples, 80U);
 }
 
 TEST(Docs, a_gap_stands_for_anything) {

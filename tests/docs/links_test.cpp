@@ -1,5 +1,6 @@
 // A reader can find things: links lead somewhere, and Kafka's own terms lead to the right page.
 
+#include "tests/docs/pages.h"
 #include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
@@ -50,9 +51,8 @@ std::set<std::string> anchors_of(const std::filesystem::path& page) {
 }
 
 TEST(Docs, every_link_leads_to_a_file_and_a_heading) {
-    std::vector<std::filesystem::path> all{project_root() / "README.md"};
-    for (const auto& entry : std::filesystem::directory_iterator(project_root() / "docs"))
-        if (entry.path().extension() == ".md") all.push_back(entry.path());
+    auto all = manual_pages(project_root());
+    all.push_back(project_root() / "tests/conformance/README.md");
     const std::regex link(R"(\]\(([^)#:]*)(?:#([^)]+))?\))");
     int links = 0;
     for (const auto& page : all) {
@@ -69,6 +69,15 @@ TEST(Docs, every_link_leads_to_a_file_and_a_heading) {
     EXPECT_GT(links, 100);
 }
 
+TEST(Docs, the_readme_links_to_every_page) {
+    const auto readme = prose_of(project_root() / "README.md");
+    for (const auto& page : manual_pages(project_root())) {
+        const std::string name = page.lexically_relative(project_root()).string();
+        if (name == "README.md") continue;
+        EXPECT_THAT(readme, testing::Contains(testing::HasSubstr(name)));
+    }
+}
+
 TEST(Docs, kafka_terms_are_headings_on_the_right_page) {
     const std::pair<const char*, const char*> lookups[] = {
         {"replication-factor", "replication.md"},
@@ -76,14 +85,14 @@ TEST(Docs, kafka_terms_are_headings_on_the_right_page) {
         {"high-watermark", "replication.md"},
         {"idempotent-producer", "replication.md"},
         {"unclean-leader-election", "replication.md"},
-        {"kraft", "controller.md"},
+        {"kraft", "replication.md"},
         {"rebalance", "consumer-groups.md"},
         {"static-membership", "consumer-groups.md"},
-        {"compaction", "log-format.md"},
-        {"page-cache", "disk-model.md"},
+        {"compaction", "storage.md"},
+        {"page-cache", "storage.md"},
     };
     for (const auto& [term, page] : lookups)
-        EXPECT_THAT(anchors_of(project_root() / "docs" / page),
+        EXPECT_THAT(anchors_of(project_root() / "docs/design" / page),
                     testing::Contains(testing::HasSubstr(term)))
             << page;
 }

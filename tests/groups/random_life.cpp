@@ -45,7 +45,7 @@ public:
         const std::uint64_t at = between(3'000, 28'000);
         const std::uint64_t again = at + between(500, 12'000);
         const std::size_t expect = lived.rfind("expect:");
-        // Less is promised then (docs/checks.md); the rest holds.
+        // Less is promised then (docs/reference/checks.md); the rest holds.
         return lived.substr(0, expect) +
                fmt::format(R"(  - {{at: {}ms, do: {{delete-topic: orders}}}}
   - {{at: {}ms, do: {{create-topic: {{topic: orders}}}}}}

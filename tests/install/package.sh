@@ -12,7 +12,7 @@ packages=${2:-$checkout/build/packages}
 export DEBIAN_FRONTEND=noninteractive
 folder=$(mktemp -d /tmp/brokerscope-package-XXXXXX)
 trap 'apt-get purge -y -qq brokerscope brokerscope-gui >/dev/null; rm -rf "$folder"' EXIT
-cp "$checkout/README.md" "$checkout/tests/install/tour.sh" "$packages"/*.deb "$folder"
+cp "$checkout/tests/install/tour.sh" "$packages"/*.deb "$folder"
 chmod -R a+rX "$folder"
 mkdir -m 777 "$folder/home"
 
@@ -23,8 +23,8 @@ there() { unshare -m bash -c "$as_nobody" "$checkout" "$folder" "$@"; }
 # A server: the command alone, no Qt.
 apt-get install -y -qq --no-install-recommends "$folder"/brokerscope_*.deb >/dev/null
 if ldd /usr/bin/brokerscope | grep -i qt; then exit 1; fi
-there bash ../tour.sh ../README.md
+there bash ../tour.sh
 there bash -c 'brokerscope gui 2>&1; [ $? = 2 ]' | grep "package brokerscope-gui"
 
 apt-get install -y -qq --no-install-recommends "$folder"/brokerscope-gui_*.deb >/dev/null
-there bash ../tour.sh ../README.md
+there bash ../tour.sh

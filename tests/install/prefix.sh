@@ -25,13 +25,15 @@ for command in $commands; do
         { echo "brokerscope(1) does not know $command"; exit 1; }
 done
 brokerscope schema | cmp - "$prefix/share/brokerscope/scenario.schema.json"
+diff -r "$checkout/scenarios" "$prefix/share/brokerscope/scenarios"
+diff -r -x make -x __pycache__ "$checkout/docs" "$prefix/share/brokerscope/docs"
 completed=$(bash -c 'source "$1"; COMP_WORDS=(brokerscope ""); COMP_CWORD=1; _brokerscope; echo "${COMPREPLY[@]}"' \
     - "$prefix/share/bash-completion/completions/brokerscope")
 [ "$completed" = "$(echo $commands)" ] || { echo "completed: $completed"; exit 1; }
 
-cp "$checkout/README.md" "$checkout/tests/install/tour.sh" "$folder"
+cp "$checkout/tests/install/tour.sh" "$folder"
 mkdir "$folder/elsewhere"
-tour='cd "$1/elsewhere" && HOME=$PWD exec bash ../tour.sh ../README.md'
+tour='cd "$1/elsewhere" && HOME=$PWD exec bash ../tour.sh'
 hide='mount -t tmpfs none "$0" && ! [ -e "$0/README.md" ]'
 for namespace in "unshare -m" "unshare -rm"; do
     if $namespace bash -c "$hide" "$checkout" 2>/dev/null; then

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# project.sh CHECKOUT [BUILD]: the project of docs/install.md, word for word as it stands there.
+# project.sh CHECKOUT [BUILD]: the project of docs/reference/library.md, word for word as it stands there.
 #
 # Without BUILD it is fetched from a Git address and built from nothing: minutes. With BUILD its own
 # file alone is compiled and linked with the libraries that are built there already: seconds.
@@ -12,11 +12,11 @@ trap 'rm -rf "$folder"' EXIT
 # block LANGUAGE: the page's first block of it.
 block() {
     awk -v begin='```'"$1" '$0 == begin { inside = 1; next } /^```/ && inside { exit } inside' \
-        "$checkout/docs/install.md"
+        "$checkout/docs/reference/library.md"
 }
 block cmake >"$folder/CMakeLists.txt"
 block cpp >"$folder/echo.cpp"
-awk '/^[$] build\/echo/ { inside = 1; next } /^```/ { inside = 0 } inside' "$checkout/docs/install.md" >"$folder/expected"
+awk '/^[$] build\/echo/ { inside = 1; next } /^```/ { inside = 0 } inside' "$checkout/docs/reference/library.md" >"$folder/expected"
 [ -s "$folder/expected" ]
 
 # Whatever the parent wants of its own code must not hinder ours.

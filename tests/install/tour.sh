@@ -1,19 +1,20 @@
 #!/usr/bin/env bash
-# tour.sh README: what a new user does, with the `brokerscope` that is on the PATH, in an empty folder.
+# tour.sh: what a new user does, with the `brokerscope` that is on the PATH, in an empty folder.
 #
-# Every example of the README as it stands there, its scenario file, a lesson, and the window.
+# Every example of the installed README and first guide, their scenario file, a lesson, and the GUI.
 set -euo pipefail
-readme=$1
+manual=$(brokerscope manual --folder)
+pages=("$manual/../README.md" "$manual/guides/explain.md")
 
 try() {
     echo "\$ $1"
     bash -c "$1" >output 2>&1 || { echo "exit $?"; cat output; exit 1; }
 }
 
-awk '/^```/ { inside = ($0 == "```yaml"); next } inside' "$readme" >my-first.yaml
-mapfile -t examples < <(awk '/^```/ { inside = ($0 == "```console") } inside && sub(/^[$] /, "")' "$readme" |
-    grep -E '^(brokerscope|echo) ')
-[ ${#examples[@]} -ge 5 ] || { echo "the README has ${#examples[@]} examples"; exit 1; }
+awk '/^```/ { inside = ($0 == "```yaml"); next } inside' "${pages[@]}" >my-first.yaml
+mapfile -t examples < <(awk '/^```/ { inside = ($0 == "```console") } inside && sub(/^[$] /, "")' "${pages[@]}" |
+    grep -E '^(brokerscope|echo|cp) ')
+[ ${#examples[@]} -ge 10 ] || { echo "the tour has ${#examples[@]} examples"; exit 1; }
 for example in "${examples[@]}" "brokerscope run my-first.yaml" "brokerscope list" "brokerscope lesson list" \
     "brokerscope lesson test life-of-a-record --seeds 2 --explore 20"; do
     try "$example"

@@ -1,5 +1,5 @@
 # The core, the world and the scenarios without what only looks at runs, built by every compiler at several
-# levels of optimisation: the same seed must give the same trace in all of them (docs/determinism.md).
+# levels of optimisation: the same seed must give the same trace in all of them (docs/architecture.md).
 # Core and world are gathered in a few large sources, because headers are what a compiler spends its
 # time on.
 

@@ -1,1 +1,1 @@
-"""Plays scenario files on Apache Kafka with its Java clients. See docs/conformance.md."""
+"""Plays scenario files on Apache Kafka with its Java clients. See docs/verification.md."""

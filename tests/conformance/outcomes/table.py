@@ -1,4 +1,4 @@
-"""Shows which scenarios Kafka has confirmed: in docs/conformance.md, and in the library."""
+"""Shows which scenarios Kafka has confirmed: in the manual, and in the library."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from pathlib import Path
 
 from .agreement import Agreement, Grade
 
-PAGE = Path(__file__).resolve().parents[3] / "docs/conformance.md"
-LIBRARY = PAGE.parents[1] / "scenarios/confirmed.txt"
+PAGE = Path(__file__).resolve().parents[3] / "docs/appendix/confirmed-scenarios.md"
+LIBRARY = PAGE.parents[2] / "scenarios/confirmed.txt"
 START = "<!-- From here on, `./dev conformance outcomes --update-docs` writes this page. -->\n"
 CONFIRMED = "confirmed"
 NOT_PLAYED = "not played"

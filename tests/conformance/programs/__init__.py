@@ -1,5 +1,5 @@
 """The part `programs`: whatever passes on Kafka must pass on `brokerscope serve`. See
-docs/conformance-programs.md."""
+docs/verification.md."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from .isolated import BROKERSCOPE, KAFKA, NO_CLUSTER, SUITES, Job, log_of, run_i
 from .suite import HERE, PASS, ROOT, Suite
 
 RECORDED = HERE / "recorded"
-PAGE = ROOT / "docs/kafka-differences.md"
+PAGE = ROOT / "docs/appendix/differing-responses.md"
 SECTION = "## Programs that work only on Kafka"
 DEFINITIONS = "configs"
 

@@ -23,7 +23,7 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** The application around a KafkaConsumer, as docs/scenario-format.md describes `process`. */
+/** The application around a KafkaConsumer: `process` in docs/reference/scenario-format.md. */
 final class Consuming extends Guest implements ConsumerRebalanceListener {
     private static final long RETRY_PAUSE_MS = 100;
 

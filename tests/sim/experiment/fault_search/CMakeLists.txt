@@ -7,6 +7,6 @@ foreach(models one-broker one-rack network clients one-rack,network,clients)
     string(REPLACE "," "+" name ${models})
     add_test(NAME fault_search.safe_configuration.${name}
              COMMAND brokerscope sweep --faults ${models} --seeds 1..10000
-                     ${PROJECT_SOURCE_DIR}/tests/inputs/files/safe-shop.yaml)
+                     ${PROJECT_SOURCE_DIR}/docs/examples/safe-shop.yaml)
     set_tests_properties(fault_search.safe_configuration.${name} PROPERTIES LABELS sweep TIMEOUT 3600)
 endforeach()

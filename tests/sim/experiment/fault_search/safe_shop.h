@@ -11,7 +11,7 @@
 
 namespace brokerscope::sim {
 
-inline const std::string safe_shop_path = source_path("tests/inputs/files/safe-shop.yaml");
+inline const std::string safe_shop_path = source_path("docs/examples/safe-shop.yaml");
 
 inline scenario::Scenario safe_shop(const std::string& variant = "",
                                     const std::vector<std::string>& sets = {}) {

@@ -7,5 +7,5 @@ set_tests_properties(search.random_runs.many PROPERTIES
     ENVIRONMENT BROKERSCOPE_THOROUGH=1 LABELS sweep TIMEOUT 3600)
 add_test(NAME search.one_broker_at_a_time
          COMMAND brokerscope sweep --seeds 1..1000
-                 ${PROJECT_SOURCE_DIR}/tests/inputs/files/one-broker-at-a-time.yaml)
+                 ${PROJECT_SOURCE_DIR}/docs/examples/one-broker-at-a-time.yaml)
 set_tests_properties(search.one_broker_at_a_time PROPERTIES LABELS sweep TIMEOUT 1800)

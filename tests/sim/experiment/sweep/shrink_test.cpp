@@ -76,7 +76,7 @@ std::int64_t firings_in(const Report& report) {
 }
 
 TEST(Shrink, turns_random_faults_into_fewer_fixed_ones) {
-    std::ifstream file(source_path("tests/inputs/files/shrink-random-faults.yaml"));
+    std::ifstream file(source_path("docs/examples/shrink-random-faults.yaml"));
     const auto scenario =
         scenario::load(std::string(std::istreambuf_iterator<char>(file), {}), "random.yaml");
     ASSERT_TRUE(scenario) << scenario.error().lines().front();

@@ -1,4 +1,5 @@
-// docs/trace.md against the code: its table of events has each kind with its fields, in order.
+// docs/appendix/events.md against the code: its table of events has each kind with its fields, in
+// order.
 
 #include "sim/judge/trace/packed_event.h"
 #include "sim/judge/trace/trace_index.h"
@@ -17,7 +18,7 @@ namespace brokerscope::sim {
 namespace {
 
 std::vector<std::string> lines_of_the_page() {
-    std::ifstream page(source_path("docs/trace.md"));
+    std::ifstream page(source_path("docs/appendix/events.md"));
     std::vector<std::string> lines;
     for (std::string line; std::getline(page, line);) lines.push_back(line);
     return lines;
