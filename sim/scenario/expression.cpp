@@ -201,10 +201,10 @@ std::optional<Template> Template::parse(std::string_view text, std::string& why)
     why.clear();
     Template result;
     result.text_ = std::string(text);
-    std::string doubled;
+    std::string escaped;
     if (is_json_text(text)) {
-        doubled = with_json_braces_doubled(text);
-        text = doubled;
+        escaped = with_json_braces_doubled(text);
+        text = escaped;
     }
     Piece piece;
     for (std::size_t i = 0; i < text.size(); ++i) {

@@ -236,8 +236,8 @@ private:
                     (is_guarantee ? !is_processed(gap.partition)
                                   : facts_.history.counts().processed == 0));
         if (is_guarantee) return true;
-        const auto has_stopped = [&](const ScopeState& scope) {
-            return facts_.names.text(scope.name) == gap.consumer && !scope.stopped.empty();
+        const auto has_stopped = [&](const ScopeState& state) {
+            return facts_.names.text(state.name) == gap.consumer && !state.stopped.empty();
         };
         const bool is_no_skip =
             gap.why == Why::unassigned ||
