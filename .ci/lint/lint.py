@@ -16,7 +16,7 @@ from languages import check_new_files
 # Files that existed in this release are checked only where they change.
 RELEASE = "7c202b3"
 # Samples that earlier releases left, which must stay exactly as they are.
-FROZEN = (f"tests/compat/{RELEASE}/",)
+FROZEN = (f"tests/compat/{RELEASE}/", "tests/compat/9b65f67/")
 
 
 def main() -> int:

@@ -1,4 +1,5 @@
 brokerscope_library(sim/compat
-    SOURCES compatibility.cpp
-    DEPENDS sim/experiment/explain
+    SOURCES committed_compare.cpp compatibility.cpp phrases.cpp phrases_en.cpp phrases_zh.cpp
+            record_story.cpp story_facts.cpp
+    DEPENDS sim/events sim/experiment/explain sim/run
     LIBRARIES fmt::fmt)

@@ -98,7 +98,7 @@ CommittedAudit::CommittedAudit(World& world, const Invariants& invariants)
     }
 }
 
-std::vector<CommittedAudit::Difference> CommittedAudit::compare(
+std::vector<CommittedAudit::Difference> CommittedAudit::differences(
     const CommittedOffsets& answered) const {
     Replayed stored;
     std::set<std::int32_t> leaderless;

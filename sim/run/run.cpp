@@ -290,7 +290,7 @@ void Run::judge_disks(trace::EventId ended) {
                                                  std::move(found.what));
     const auto* auditor = process_of<Auditor>(world_, world_.node("auditor"));
     if (auditor == nullptr || !committed_audit_) return;
-    for (auto& [what, deposed] : committed_audit_->compare(auditor->committed())) {
+    for (auto& [what, deposed] : committed_audit_->differences(auditor->committed())) {
         if (deposed)
             observers_.invariants().leave_unjudged(
                 Invariant::group, {.because = std::string(because::deposed_coordinator),

@@ -10,6 +10,7 @@
 #include "sim/session/version.h"
 #include "sim/teach/lesson/model/new_lesson.h"
 #include "tests/gui/support/scripted_window.h"
+#include "tests/support/paths.h"
 
 #include <gmock/gmock.h>
 
@@ -173,6 +174,11 @@ auto useSettingsFolder(const QString& folder) {
     const QByteArray before = qgetenv("BROKERSCOPE_SETTINGS_DIR");
     qputenv("BROKERSCOPE_SETTINGS_DIR", folder.toUtf8());
     return qScopeGuard([before] { qputenv("BROKERSCOPE_SETTINGS_DIR", before); });
+}
+
+TEST(SavingProgress, the_settings_of_release_9b65f67_are_read) {
+    const auto restore = useSettingsFolder(toQt(source_path("tests/compat/9b65f67/progress")));
+    EXPECT_EQ(Settings().text(u"theme"_s), u"dark"_s);
 }
 
 TEST(SavingProgress, an_unreadable_file_is_kept) {

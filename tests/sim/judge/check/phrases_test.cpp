@@ -52,7 +52,10 @@ TEST(Catalog, every_check_has_a_headline) {
 TEST(ReleasedExplain, phrases_take_their_released_placeholders) {
     EXPECT_EQ(say(Phrase::sent, "en",
                   {{"client", "shop"}, {"record", "shop/3"}, {"partition", "orders/0"}}),
-              "shop calls send() for shop/3 (orders/0)");
+              "shop sends shop/3 to orders/0.");
+    EXPECT_EQ(say(Phrase::sent, "en", {{"node", "shop"}, {"record", "a"}, {"partition", "b"}}),
+              "shop sends a to b.")
+        << "the name in release 0.2.0";
     EXPECT_EQ(sim::english_phrases().size(), static_cast<std::size_t>(Phrase::count_));
     EXPECT_EQ(sim::chinese_phrases().size(), static_cast<std::size_t>(Phrase::count_));
 }

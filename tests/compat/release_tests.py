@@ -1,0 +1,148 @@
+"""release_tests.py RELEASE BUILD: runs a release's own library tests against today's libraries.
+
+The tests come unchanged from Git. Every test file is used that includes only headers which the
+release promised to keep. It sees what a user of brokerscope::session sees, and no more.
+"""
+
+import os
+import re
+import shlex
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+CORES = len(os.sched_getaffinity(0))
+PRECOMPILED = ["gmock/gmock.h", "gtest/gtest.h", "filesystem", "fstream", "fmt/format.h"]
+
+
+def rows_of(path):
+    lines = path.read_text().splitlines() if path.exists() else []
+    return [line.split() for line in lines if line and not line.startswith("#")]
+
+
+def promised_headers(tree):
+    """Those of 7c202b3, and the paths to which the release had moved them."""
+    headers = {row[0] for row in rows_of(HERE / "released_headers.txt")}
+    moves = rows_of(tree / ".cmake/moved_headers.txt")
+    return headers.union(*(row for row in moves if row[0] in headers))
+
+
+def uses_only(headers, tree, source):
+    found, pending = {source}, [source]
+    while pending:
+        name = pending.pop()
+        included = set(re.findall(r'^#include "(.*)"', (tree / name).read_text(), re.MULTILINE))
+        own = {one for one in included if one.startswith("tests/")}
+        if not included - own <= headers:
+            return False
+        own |= {one[:-1] + "cpp" for one in own if (tree / (one[:-1] + "cpp")).exists()}
+        pending += own - found
+        found |= own
+    return True
+
+
+def programs_of(tree):
+    headers = promised_headers(tree)
+    programs, total = {}, 0
+    for area in ("core", "sim", "verdicts"):
+        for file in sorted((tree / "tests" / area).rglob("CMakeLists.txt")):
+            for name, call in re.findall(r"brokerscope_test\((\S+)([^)]*)", file.read_text()):
+                folder = file.parent.relative_to(tree)
+                sources = [os.path.normpath(folder / one) for one in re.findall(r"\S+\.cpp", call)]
+                usable = [one for one in sources if uses_only(headers, tree, one)]
+                total += len(sources)
+                if any(one.endswith("_test.cpp") for one in usable) and "LABEL bench" not in call:
+                    programs[name.replace("/", "_")] = usable
+    print(f"{sum(map(len, programs.values()))} of {total} files use only promised headers")
+    return programs
+
+
+def library_flags(build):
+    """The compiler, and how library_user is compiled and linked."""
+    commands = subprocess.check_output(["ninja", "-t", "commands", "library_user"], cwd=build)
+    lines = commands.decode().splitlines()
+    compiling = shlex.split(next(line for line in lines if "library_user.cpp.o -c" in line))
+    linking = shlex.split(lines[-1])
+    libraries = [one for one in linking if re.search(r"^-l|\.a$|\.so[.\d]*$", one)]
+    return (
+        linking[2],  # after ": &&"
+        [one for one in compiling if one.startswith(("-I", "-D", "-std"))],
+        [one if one.startswith("-l") else str(build / one) for one in libraries],
+    )
+
+
+def build_programs(programs, tree, build):
+    compiler, flags, libraries = library_flags(build)
+    flags += [f'-DBROKERSCOPE_SOURCE_DIR="{tree}"', f'-DBROKERSCOPE_BINARY_DIR="{build}"']
+    archives = " ".join(os.path.relpath(one, tree) for one in libraries if one.endswith(".a"))
+    includes = " ".join(f"'<{one}>'" for one in PRECOMPILED)
+    rules = f"""
+rule include
+  command = printf '#include %s\\n' {includes} >$out
+rule compile
+  command = {compiler} -w -I. {shlex.join(flags)} $more -MMD -MF $out.d -c $in -o $out
+  depfile = $out.d
+  description = $out
+rule link
+  command = {compiler} $in -o $out {shlex.join(libraries)} -lgtest_main -lgmock -lgtest
+  description = $out
+build common.h: include
+build common.h.gch: compile common.h
+"""
+    for name, sources in programs.items():
+        (tree / name).mkdir(exist_ok=True)
+        gather = ["awk", "-v", "size=40", "-v", f"out={name}", "-f", ROOT / ".cmake/gather.awk"]
+        count = int(subprocess.check_output([*gather, *sources], cwd=tree))
+        units = [f"{name}/unity_{number}" for number in range(count)]
+        for unit in units:
+            rules += f"build {unit}.o: compile {unit}.cpp | common.h.gch\n"
+            rules += "  more = -include common.h\n"
+        rules += f"build {name}/run: link {' '.join(f'{one}.o' for one in units)} | {archives}\n"
+    (tree / "build.ninja").write_text(rules)
+    return subprocess.run(["ninja", "-k0", f"-j{CORES}"], cwd=tree, check=False).returncode == 0
+
+
+def tests_of(program):
+    listing = subprocess.check_output([program, "--gtest_list_tests"], text=True)
+    for suite, names in re.findall(r"^(\S+\.).*\n((?:  .*\n)+)", listing, re.MULTILINE):
+        yield from ((program, suite + line.split()[0]) for line in names.splitlines())
+
+
+def run_test(test):
+    """Each has its own process, so that one crash hides no other result."""
+    program, name = test
+    command = ["timeout", "900", program, f"--gtest_filter={name}", "--gtest_brief=1"]
+    done = subprocess.run(command, capture_output=True, errors="replace", check=False)
+    return name, done
+
+
+def main():
+    release, build = sys.argv[1], Path(sys.argv[2]).resolve()
+    tree = build / "releases" / release
+    tree.mkdir(parents=True, exist_ok=True)
+    # Without the release's own sources, an include can only find today's.
+    archive = ["git", "archive", release, "--", ".", ":!core", ":!sim", ":!gui"]
+    files = subprocess.check_output(archive, cwd=ROOT)
+    subprocess.run(["tar", "-x"], input=files, cwd=tree, check=True)
+    programs = programs_of(tree)
+    if not build_programs(programs, tree, build):
+        return 1
+    os.environ["BROKERSCOPE_SCENARIOS"] = str(tree / "scenarios")
+    os.chdir(tree)
+    tests = [test for name in programs for test in tests_of(tree / name / "run")]
+    with ThreadPoolExecutor(CORES) as pool:
+        failed = {name: done for name, done in pool.map(run_test, tests) if done.returncode}
+    corrected = {row[1] for row in rows_of(HERE / "corrected_results.txt") if row[0] == release}
+    for name in sorted(failed.keys() - corrected):
+        print(f"FAILED {name}\n{failed[name].stdout[:2000]}{failed[name].stderr[:2000]}")
+    for name in sorted(corrected - failed.keys()):
+        print(f"{name} does not fail: remove it from corrected_results.txt")
+    print(f"{len(tests) - len(failed)} of {len(tests)} pass, {len(corrected)} listed as corrected")
+    return 0 if tests and failed.keys() == corrected else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
