@@ -1,9 +1,10 @@
 // The sandbox in a browser: with a mouse, a finger and keys alone; as a link; without a network.
 
 import assert from 'node:assert/strict'
+import fs from 'node:fs'
 import {
-  assertFits, brokerscope, button, described, desktop, download, entity, phone, press, runTests,
-  sharedLink, shoot, startSite,
+  assertFits, brokerscope, button, described, desktop, download, entity, phone, press, root,
+  runTests, sharedLink, shoot, startSite,
 } from './site.mjs'
 
 const site = await startSite()
@@ -33,6 +34,20 @@ await runTests(site, {
       await assertFits(page)
       await shoot(page, 'explain-phone-dark')
     })
+  },
+
+  'the links of release 9b65f67 open': async () => {
+    const links = fs.readFileSync(`${root}/tests/compat/9b65f67/links/links.txt`, 'utf8')
+    const shows = [
+      page => page.getByText('What will the shop do?').first().waitFor(),
+      page => page.getByText('Verdict:').first().waitFor(),
+      page => page.getByText('Verdict:').first().waitFor(),
+      async page => {
+        const saved = await download(page, () => press(page, 'button:save'))
+        assert.match(fs.readFileSync(saved, 'utf8'), /crash: broker-/)
+      },
+    ]
+    for (const [i, link] of links.trim().split('\n').entries()) await site.visit(link, desktop, shows[i])
   },
 
   'a finger crashes a broker and adds another': () => site.visit('', phone, async page => {

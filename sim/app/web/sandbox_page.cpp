@@ -102,6 +102,11 @@ Result<std::unique_ptr<Page>> open_sandbox(const Json& place, const Context& con
     auto page = std::make_unique<SandboxPage>(context);
     const std::string text = place.at("sandbox");
     if (text.empty()) return page;
+    if (is_later_script(text))
+        return std::unexpected(context.say(
+            {"This sandbox link is from a newer Brokerscope. Reload the page, or open the link on "
+             "the site that made it.",
+             "这个沙盒链接来自更新版本的 Brokerscope。请刷新页面，或在生成它的网站上打开。"}));
     auto script = parse_script(text);
     const core::Instant now{place.value("at", sandbox::Sandbox::opening.ns)};
     const core::Instant live = std::max(now, core::Instant{place.value("live", now.ns)});

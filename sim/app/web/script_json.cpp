@@ -14,6 +14,9 @@ namespace {
 
 using namespace sandbox;
 
+/// Links of release 0.2.0 have this form too, but do not say so.
+constexpr int script_version = 1;
+
 // In the order of the enumerators.
 constexpr std::array<std::string_view, 3> acks_words{"0", "1", "all"};
 constexpr std::array<std::string_view, 3> commit_words{"auto", "before", "after"};
@@ -53,6 +56,7 @@ Json json_of(const Step& step) {
 class ScriptReader {
 public:
     std::optional<Script> read(const Json& json) {
+        if (json.value("version", Json(1)) != script_version) return std::nullopt;
         Script script{.start = {.brokers = count(json.at("brokers"), 1, brokers_max), .topics = {}},
                       .seed = json.at("seed"),
                       .found = json.at("found"),
@@ -139,12 +143,19 @@ std::string script_text(const Script& script) {
         topics.push_back({json_of(topic.settings), topic.producers, topic.groups});
     Json steps = Json::array();
     for (const Step& step : script.steps) steps.push_back(json_of(step));
-    return text_of({{"brokers", script.start.brokers},
+    return text_of({{"version", script_version},
+                    {"brokers", script.start.brokers},
                     {"controllers", script.start.controllers},
                     {"topics", std::move(topics)},
                     {"seed", script.seed},
                     {"found", script.found},
                     {"steps", std::move(steps)}});
+}
+
+bool is_later_script(std::string_view text) {
+    const Json json = Json::parse(text, nullptr, false);
+    const auto version = json.find("version");
+    return version != json.end() && version->is_number_integer() && *version > script_version;
 }
 
 std::optional<Script> parse_script(std::string_view text) {

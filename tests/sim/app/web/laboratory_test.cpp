@@ -59,6 +59,16 @@ TEST_F(WebEngine, a_sandbox_link_keeps_the_key_and_the_value_of_a_record) {
                 HasSubstr("key: bob, value: paid"));
 }
 
+TEST_F(WebEngine, a_sandbox_link_opens_without_its_version_but_not_with_a_later_one) {
+    const Json place = open({{"sandbox", ""}});
+    Json script = Json::parse(place["sandbox"].get<std::string>());
+    EXPECT_EQ(script["version"], 1);
+    script.erase("version");
+    EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], place["sandbox"]);
+    script["version"] = 2;
+    EXPECT_THAT(open({{"sandbox", script.dump()}}).value("error", ""), HasSubstr("newer"));
+}
+
 TEST_F(WebEngine, a_sandbox_link_beyond_the_limits_is_rejected_and_the_page_stays) {
     const Json place = open({{"sandbox", ""}});
     for (const char* change :
