@@ -1,6 +1,6 @@
 # Each module may depend only on those before it (docs/architecture.md).
 foreach(module
-        scenario/config_files scenario
+        scenario/input scenario/config_files scenario
         events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest
         judge/trace judge/view judge/check judge/guarantee judge/invariant judge/metrics judge/verdict

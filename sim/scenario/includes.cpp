@@ -1,15 +1,16 @@
 #include "sim/scenario/includes.h"
 
+#include "core/base/shell_word.h"
 #include "sim/scenario/config_files/config_file.h"
 #include "sim/scenario/document_walk.h"
 #include "sim/scenario/encoding.h"
 #include "sim/scenario/forms.h"
+#include "sim/scenario/input/input_file.h"
 #include "sim/scenario/setting_catalog.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
 #include <sstream>
 #include <utility>
 
@@ -131,9 +132,7 @@ private:
         const auto number = key.starts_with("line ") ? parse_integer(key.substr(5)) : std::nullopt;
         if (!number) return includes_.ignored.push_back({name_.place, key});
         const Place place{static_cast<std::int32_t>(*number), 1, source_};
-        std::ostringstream bytes;
-        bytes << std::ifstream(file_.path, std::ios::binary).rdbuf();
-        std::istringstream lines(decode_text(bytes.str()).text);
+        std::istringstream lines(decode_text(read_input_file(file_.path).value_or("")).text);
         std::string line;
         for (std::int32_t i = 0; i < place.line; ++i) std::getline(lines, line);
         line.erase(0, line.find_first_not_of(" \t"));
@@ -321,7 +320,7 @@ std::optional<std::string> mistaken_config_file(std::string_view path, std::stri
     return fmt::format(
         "this is a Kafka configuration file, not a scenario; check it with `brokerscope audit {}`, "
         "or name it in a scenario's \"include\"",
-        path);
+        core::shell_word(path));
 }
 
 }  // namespace brokerscope::sim::scenario

@@ -5,6 +5,7 @@
 #include "sim/scenario/encoding.h"
 #include "sim/scenario/fault_models.h"
 #include "sim/scenario/includes.h"
+#include "sim/scenario/input/input_file.h"
 #include "sim/scenario/limits.h"
 #include "sim/scenario/mend.h"
 #include "sim/scenario/pasted_settings.h"
@@ -18,7 +19,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
 #include <sstream>
 #include <utility>
 
@@ -398,17 +398,14 @@ std::expected<Scenario, Diagnostics> load(std::string_view text, std::string_vie
 
 std::expected<Scenario, Diagnostics> load_file(const std::string& path,
                                                const LoadOptions& options) {
-    std::ifstream in(path, std::ios::binary);
     // One byte more than a file may have, so that a larger one shows.
-    std::string text(document_bytes_max + 1, '\0');
-    in.read(text.data(), static_cast<std::streamsize>(text.size()));
-    text.resize(static_cast<std::size_t>(in.gcount()));
-    if (in.bad() || (!in.eof() && in.fail()) || !in.is_open()) {
+    const auto text = read_input_file(path, document_bytes_max + 1);
+    if (!text) {
         Diagnostics diagnostics({path});
         diagnostics.add({1, 1, 0}, "cannot read the file; check its path and permissions");
         return std::unexpected(std::move(diagnostics));
     }
-    return load(text, path, options);
+    return load(*text, path, options);
 }
 
 }  // namespace brokerscope::sim::scenario

@@ -2,12 +2,12 @@
 
 #include "core/base/hash.h"
 #include "core/base/printable.h"
+#include "sim/scenario/input/input_file.h"
 #include "sim/scenario/writer.h"
 #include "sim/session/library.h"
 
 #include <fmt/format.h>
 
-#include <fstream>
 #include <sstream>
 
 namespace brokerscope::sim {
@@ -25,7 +25,7 @@ std::string fingerprint(scenario::Scenario scenario) {
 }
 
 Confirmations::Confirmations() {
-    std::ifstream file(library_folder() + "/confirmed.txt");
+    std::istringstream file(read_input_file(library_folder() + "/confirmed.txt").value_or(""));
     for (std::string line; std::getline(file, line);) {
         std::istringstream words(line);
         std::string hash;

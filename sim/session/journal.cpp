@@ -4,11 +4,14 @@
 #include "sim/run/acts_from_outside.h"
 #include "sim/run/guest_recording.h"
 #include "sim/run/run.h"
+#include "sim/scenario/input/input_file.h"
 #include "sim/session/stored_run.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cerrno>
+#include <cstring>
 #include <utility>
 
 namespace brokerscope::sim {
@@ -16,6 +19,9 @@ namespace brokerscope::sim {
 namespace {
 
 constexpr std::string_view journal_key = "journal";
+constexpr std::string_view unfinished_key = "unfinished";
+/// Type, length and checksum (trace_file.h).
+constexpr std::size_t block_header_bytes = 9;
 
 bool is_journal_key(const std::pair<std::string, std::string>& entry) {
     return entry.first == journal_key;
@@ -79,23 +85,53 @@ std::expected<Journal, std::string> Journal::begin(const std::string& path, Trac
     WholeFile beginning(path, WholeFile::Access::owner_only);
     (void)beginning.write(trace_beginning(header));
     if (const auto written = beginning.finish(); !written) return std::unexpected(written.error());
-    return Journal(std::fopen(path.c_str(), "abe"), run);
+    std::FILE* file = std::fopen(path.c_str(), "abe");
+    if (file == nullptr)
+        return std::unexpected(fmt::format("{}: cannot write: {}", path, std::strerror(errno)));
+    // Without a buffer, a block is one system call, so SIGKILL seldom leaves a part of it.
+    (void)std::setvbuf(file, nullptr, _IONBF, 0);
+    return Journal(file, run);
 }
 
-void Journal::append() {
+std::expected<void, std::string> Journal::append() {
     const std::vector<StampedGuestInput>& inputs = run_->inputs_from_outside();
-    if (!file_ || written_ == inputs.size()) return;
+    if (!file_ || written_ == inputs.size()) return {};
     const core::Bytes block =
         inputs_block(encode_from(inputs, std::exchange(written_, inputs.size())));
-    if (std::fwrite(block.data(), 1, block.size(), file_.get()) != block.size() ||
-        std::fflush(file_.get()) != 0)
-        file_.reset();
+    if (std::fwrite(block.data(), 1, block.size(), file_.get()) == block.size()) return {};
+    std::string error = std::strerror(errno);
+    file_.reset();
+    return std::unexpected(std::move(error));
 }
 
 std::expected<LoadedTrace, std::string> load_trace_or_journal(const std::string& path) {
-    auto trace = load_trace(path);
-    if (!trace || std::ranges::none_of(trace->header.more, is_journal_key)) return trace;
-    return complete(*trace, path);
+    const auto bytes = read_input_file(path);
+    if (!bytes) return std::unexpected("cannot read: " + bytes.error());
+    auto journal = read_trace(core::as_bytes(*bytes));
+    if (!journal || std::ranges::none_of(journal->header.more, is_journal_key)) return journal;
+    auto trace = complete(*journal, path);
+    if (!trace) return trace;
+    // No journal has a footer. It is damaged if what cannot be read may have held an input.
+    const std::optional<TraceDamage>& damage = journal->damage;
+    if (damage && bytes->size() - damage->offset >= block_header_bytes) trace->damage = damage;
+    trace->header.more.emplace_back(unfinished_key,
+                                    std::to_string(damage ? damage->offset : bytes->size()));
+    return trace;
+}
+
+std::string unfinished_notice(const TraceHeader& header) {
+    for (const auto& [key, offset] : header.more)
+        if (key == unfinished_key)
+            return fmt::format(
+                "the recording is incomplete: it is cut off at byte {}, because its server was "
+                "killed, is still running or could not write. Results cover only the requests up "
+                "to there.",
+                offset);
+    return {};
+}
+
+std::string journal_beside(const std::string& recording, int number) {
+    return number == 1 ? recording + ".journal" : fmt::format("{}.journal.{}", recording, number);
 }
 
 }  // namespace brokerscope::sim

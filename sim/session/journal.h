@@ -23,8 +23,9 @@ public:
     static std::expected<Journal, std::string> begin(const std::string& path, TraceHeader header,
                                                      const Run& run);
 
-    /// Appends the inputs since the last call. After a write error the journal stays as it is.
-    void append();
+    /// Appends the inputs since the last call. The first write error is returned, and ends the
+    /// journal.
+    std::expected<void, std::string> append();
 
 private:
     struct Close {
@@ -38,7 +39,14 @@ private:
 };
 
 /// Like `load_trace`, but turns a journal into the recording of a server that was stopped right
-/// after the last input.
+/// after the last input. Damage to the journal is damage to that recording.
 std::expected<LoadedTrace, std::string> load_trace_or_journal(const std::string& path);
+
+/// Empty, unless the trace was made from a journal: then a sentence that says what it may lack.
+std::string unfinished_notice(const TraceHeader& header);
+
+/// Where a server keeps its journal if `recording` has contents, which only a complete recording
+/// may replace. `number` counts from 1, for when earlier servers have left theirs.
+std::string journal_beside(const std::string& recording, int number = 1);
 
 }  // namespace brokerscope::sim

@@ -2,6 +2,7 @@
 
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
+#include "sim/session/journal.h"
 #include "sim/session/replay.h"
 #include "sim/session/run_harm.h"
 #include "sim/session/served_run.h"
@@ -120,6 +121,8 @@ Recording::Recording(StoredRun stored)
             "the trace is damaged at byte {} ({}). Only the events before that point are shown, so "
             "the verdict is not reliable.",
             damage->offset, damage->reason);
+    else
+        notice_ = unfinished_notice(stored_->trace.header);
     read();
 }
 

@@ -3,6 +3,7 @@
 #include "sim/judge/trace/event_text.h"
 #include "sim/judge/trace/trace_difference.h"
 #include "sim/run/run.h"
+#include "sim/session/journal.h"
 #include "sim/session/release_0_1_0.h"
 
 #include <fmt/format.h>
@@ -98,6 +99,7 @@ std::optional<Replay> replay(const StoredRun& stored, const std::function<bool()
         result.is_exact = true;
         result.compared = run.recorder().event_count();
         result.hash = run.recorder().hash();
+        result.is_partial |= is_equal && !unfinished_notice(stored.trace.header).empty();
         if (is_equal) return result;
         if (!result.is_partial) result.difference = first_difference(recorded, now);
         if (result.difference) return result;

@@ -4,7 +4,7 @@ if(NOT DEBIAN_PYTHON)
 endif()
 
 set(services ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/services.py $<TARGET_FILE:brokerscope>)
-foreach(part results problems processes exercises)
+foreach(part results problems processes files exercises)
     add_test(NAME crash_test.${part}
         COMMAND ${DEBIAN_PYTHON} -B -m pytest -q -p no:cacheprovider
                 ${CMAKE_CURRENT_SOURCE_DIR}/${part}_test.py)

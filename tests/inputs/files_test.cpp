@@ -46,6 +46,27 @@ TEST_F(OutputFiles, never_overwrite_an_input) {
     EXPECT_EQ(shell(checksums).text, before);
 }
 
+TEST_F(OutputFiles, never_overwrite_an_included_file_or_a_tested_program) {
+    ASSERT_EQ(shell("cp " + input_file("whole/*") + " .; echo pass > send.py").exit, 0);
+    const std::string before = shell("cksum *").text;
+    for (const char* arguments :
+         {"run inc.yaml --trace producer.properties", "sweep inc.yaml --junit producer.properties",
+          "export inc.yaml --to jsonl --out producer.properties",
+          "serve inc.yaml --for 1ms --record producer.properties",
+          "run a.yaml --set clients.shop.producer.include=producer.properties --trace "
+          "producer.properties",
+          "audit producer.properties --html producer.properties",
+          "crash-test a.yaml --junit send.py -- python3 send.py",
+          "crash-test a.yaml --junit send.py -- sh -c 'python3 send.py'",
+          "crash-test a.yaml --junit send.py -- true --script=send.py",
+          "crash-test a.yaml --junit send.py --only send.py -- true"}) {
+        const Output output = run(arguments);
+        EXPECT_EQ(output.exit, 2) << arguments;
+        EXPECT_THAT(output.text, HasSubstr("would overwrite the input")) << arguments;
+    }
+    EXPECT_EQ(shell("cksum *").text, before);
+}
+
 TEST_F(OutputFiles, a_derived_name_does_not_overwrite_an_input_either) {
     const Output output = shell(
         "cp a.yaml x.1-of-2; PMI_RANK=0 PMI_SIZE=2 brokerscope sweep ./x.1-of-2 --seeds 1 --junit "

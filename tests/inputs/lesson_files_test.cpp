@@ -128,7 +128,7 @@ TEST_F(LessonFiles, no_output_overwrites_the_lesson_file) {
     for (const std::string command : {"site . mine.yaml", "show --handout mine.yaml"}) {
         const Output output = run("lesson " + command);
         EXPECT_EQ(output.exit, 2) << command;
-        EXPECT_THAT(output.text, HasSubstr("would overwrite the lesson file mine.yaml"));
+        EXPECT_THAT(output.text, HasSubstr("it is an input of this command"));
         EXPECT_TRUE(read("mine.yaml") == lesson) << command;
     }
     EXPECT_FALSE(std::filesystem::exists(path("index.html"))) << "it would link to a missing page";

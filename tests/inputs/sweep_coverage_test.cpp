@@ -28,7 +28,8 @@ TEST_F(SweepCoverageReport, says_that_no_fault_was_tried_and_names_the_recipe) {
     const Output calm = run("sweep calm.yaml --seeds 1..3");
     EXPECT_EQ(calm.exit, 0) << calm.text;
     EXPECT_THAT(calm.text, HasSubstr("No fault was tried"));
-    EXPECT_THAT(calm.text, HasSubstr("--faults one-broker,network,clients (docs/fault-search.md)"));
+    EXPECT_THAT(calm.text,
+                HasSubstr("--faults one-broker,network,clients (docs/guides/search.md)"));
     EXPECT_THAT(run("sweep calm.yaml dup-lost-response --seeds 1").text,
                 HasSubstr("No fault was tried in 1 of them"));
     EXPECT_THAT(run("sweep dup-lost-response --seeds 1").text, Not(HasSubstr("No fault")));

@@ -75,7 +75,7 @@ class LintGate(unittest.TestCase):
     def test_precompiled_library_headers_hide_no_finding(self):
         self.write("core/a.h", "#pragma once\n#include <vector>\ninline " + FINDING)
         for name in "abc":  # one private name, so three batches
-            private = "namespace {\nbool f(const std::vector<int>& v) { return v.size() == 0; }\n}\n"
+            private = "namespace {\nbool f(std::vector<int>& v) { return v.size() == 0; }\n}\n"
             self.write(f"core/{name}.cpp", '#include "core/a.h"\n' + private)
         self.assertEqual(self.expect(1, "core/a.h:3:").count("container-size-empty"), 3)
 

@@ -226,6 +226,24 @@ TEST(Tidy, nothing_nondeterministic_is_named_in_core_and_sim) {
     }
 }
 
+/// A command protects only the files that it reads through `read_input_file`.
+TEST(Tidy, users_files_have_one_reader_and_one_writer) {
+    // These open /proc, temporary files, or files that the same process has just written.
+    const std::vector<std::string> exempt = {
+        "sim/scenario/input/", "sim/live/", "sim/session/journal.cpp",
+        "sim/app/cli/serve_command.cpp",
+        "sim/judge/trace/trace_file.cpp"};  // only the first bytes, to recognize a trace
+    for (const SourceFile& file : product()) {
+        if (std::ranges::any_of(exempt,
+                                [&](const auto& one) { return file.path.starts_with(one); }))
+            continue;
+        for (const std::string& line : file.lines)
+            EXPECT_FALSE(line.contains("ifstream") || line.contains("ofstream") ||
+                         line.contains("fopen("))
+                << file.path << ": use read_input_file or WholeFile: " << line;
+    }
+}
+
 TEST(Tidy, headers_begin_with_what_they_are) {
     for (const SourceFile& file : product()) {
         if (!file.path.ends_with(".h")) continue;

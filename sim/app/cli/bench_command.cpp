@@ -110,10 +110,9 @@ scenario::Scenario load_bench(std::string_view text) {
     return std::move(*loaded);
 }
 
-void row(std::string_view name, std::string_view figure, std::string_view target) {
-    print(fmt::format("{:<34} {:>28}   {}\n", name, figure, target));
-    (void)flush_output();
-}
+/// Takes one row of the results.
+using AddRow =
+    std::function<void(std::string_view name, std::string_view result, std::string_view target)>;
 
 std::int64_t median(std::vector<std::int64_t> values) {
     std::ranges::sort(values);
@@ -124,7 +123,7 @@ std::string millions(std::uint64_t per_second) {
     return fmt::format("{:.2f} M/s", static_cast<double>(per_second) / 1e6);
 }
 
-void bench_kernel() {
+void bench_kernel(const AddRow& row) {
     for (const std::uint64_t pending : {std::uint64_t{10'000}, std::uint64_t{1'000'000}}) {
         std::vector<std::int64_t> kernel, radix, heap, ratio;
         for (int round = 0; round < 5; ++round) {
@@ -149,7 +148,7 @@ void bench_kernel() {
     }
 }
 
-void bench_batched() {
+void bench_batched(const AddRow& row) {
     const scenario::Scenario scenario = load_bench(batched_scenario);
     std::vector<std::int64_t> speeds;
     std::vector<std::int64_t> audits;  // thousandths of the run
@@ -173,7 +172,7 @@ void bench_batched() {
         "of the run");
 }
 
-void bench_group() {
+void bench_group(const AddRow& row) {
     const scenario::Scenario scenario = load_bench(group_scenario);
     std::vector<std::int64_t> times;
     for (int round = 0; round < 3; ++round) {
@@ -190,7 +189,7 @@ void bench_group() {
 
 /// All that `brokerscope run` does, from the text to the report: its time, and its memory at the
 /// peak. In a process of its own, which has no memory of other benchmarks.
-void bench_plain() {
+void bench_plain(const AddRow& row) {
     const auto work = [](std::uint64_t) {
         const std::int64_t began = clock_ns();
         Run run(load_bench(plain_scenario));
@@ -219,7 +218,7 @@ void bench_plain() {
         "under 1.5 s and 300 MB");
 }
 
-void bench_unbatched() {
+void bench_unbatched(const AddRow& row) {
     const scenario::Scenario scenario = load_bench(unbatched_scenario);
     std::vector<std::int64_t> factors;
     for (int round = 0; round < 5; ++round) {
@@ -263,7 +262,7 @@ SideBySide run_side_by_side(const scenario::Scenario& scenario, core::Duration t
     return runs;
 }
 
-void bench_recording() {
+void bench_recording(const AddRow& row) {
     struct Load {
         std::string_view name;
         scenario::Scenario scenario;
@@ -294,7 +293,7 @@ void bench_recording() {
     }
 }
 
-void bench_view() {
+void bench_view(const AddRow& row) {
     Run run(load_bench(unbatched_scenario));
     run.run_until(core::Instant{0} + core::seconds(61));
     run.recorder().finish();
@@ -309,7 +308,7 @@ void bench_view() {
         "at least 5 M/s");
 }
 
-void bench_library() {
+void bench_library(const AddRow& row) {
     const std::int64_t began = clock_ns();
     int runs = 0;
     for (const LibraryEntry& entry : list_library(library_folder())) {
@@ -337,7 +336,7 @@ std::int64_t thread_clock_ns() {
 }
 
 /// Makes real files, in the folder for what is temporary.
-void bench_real_log() {
+void bench_real_log(const AddRow& row) {
     std::string folder = (std::filesystem::temp_directory_path() / "brokerscope-XXXXXX").string();
     if (mkdtemp(folder.data()) == nullptr) {
         report_problem("cannot create the temporary directory " + folder);
@@ -376,22 +375,41 @@ void bench_real_log() {
 
 struct Benchmark {
     std::string_view name;
-    void (*run)();
+    void (*run)(const AddRow&);
 };
 constexpr Benchmark benchmarks[] = {
     {"plain", bench_plain}, {"kernel", bench_kernel},       {"batched", bench_batched},
     {"group", bench_group}, {"unbatched", bench_unbatched}, {"recording", bench_recording},
     {"view", bench_view},   {"library", bench_library},     {"log", bench_real_log}};
 
+void run_benchmarks(const Common& common, const std::string& only) {
+    auto rows = nlohmann::ordered_json::array();
+    for (const Benchmark& benchmark : benchmarks) {
+        if ((!only.empty() && only != benchmark.name) || was_interrupted()) continue;
+        benchmark.run([&](std::string_view name, std::string_view result, std::string_view target) {
+            if (!common.json) {
+                print(fmt::format("{:<34} {:>28}   {}\n", name, result, target));
+                (void)flush_output();
+            } else if (!result.empty()) {
+                rows.push_back({{"benchmark", benchmark.name},
+                                {"name", name.substr(name.find_first_not_of(' '))},
+                                {"result", result},
+                                {"target", target}});
+            }
+        });
+    }
+    if (common.json) print_document({{"interrupted", was_interrupted()}, {"results", rows}});
+}
+
 }  // namespace
 
-void add_bench(CLI::App& app, const Common&, int& exit) {
+void add_bench(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command = app.add_subcommand("bench", "Benchmark Brokerscope itself");
     auto name = std::make_shared<std::string>();
     std::vector<std::string> names;
     for (const Benchmark& benchmark : benchmarks) names.emplace_back(benchmark.name);
     command->add_option("NAME", *name, "Run only this benchmark")->check(CLI::IsMember(names));
-    command->callback([&exit, name] {
+    command->callback([&common, &exit, name] {
         const std::string why = *name == "library" || name->empty() ? why_no_library() : "";
         if (!why.empty()) {
             report_problem(why);
@@ -399,8 +417,7 @@ void add_bench(CLI::App& app, const Common&, int& exit) {
             return;
         }
         exit = exit_ok;
-        for (const Benchmark& benchmark : benchmarks)
-            if ((name->empty() || *name == benchmark.name) && !was_interrupted()) benchmark.run();
+        run_benchmarks(common, *name);
     });
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/base/printable.h"
 #include "sim/scenario/document.h"
+#include "sim/scenario/input/input_file.h"
 #include "sim/scenario/limits.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/session/library.h"
@@ -21,7 +22,6 @@
 #include <cstring>
 #include <expected>
 #include <filesystem>
-#include <fstream>
 #include <memory>
 
 namespace brokerscope::sim::cli {
@@ -46,12 +46,8 @@ std::string find_seed_fault(const std::string& text) {
 
 /// The beginning of a file, by one byte longer than a scenario may be, so that a larger one shows.
 std::optional<std::string> read_beginning(const std::string& path) {
-    std::ifstream in(path, std::ios::binary);
-    std::string text(scenario::document_bytes_max + 1, '\0');
-    in.read(text.data(), static_cast<std::streamsize>(text.size()));
-    if (in.bad() || (!in.eof() && in.fail()) || !in.is_open()) return std::nullopt;
-    text.resize(static_cast<std::size_t>(in.gcount()));
-    return text;
+    auto text = read_input_file(path, scenario::document_bytes_max + 1);
+    return text ? std::optional(*std::move(text)) : std::nullopt;
 }
 
 constexpr std::string_view standard_input = "-";
@@ -92,6 +88,10 @@ void print(std::string_view text) {
         reader_has_left = true;
 }
 
+void print_document(const nlohmann::ordered_json& json) {
+    print(json.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n");
+}
+
 bool can_print() { return std::ferror(stdout) == 0; }
 
 void complain(std::string_view text) {
@@ -109,16 +109,9 @@ bool flush_output() {
 }
 
 std::optional<core::Bytes> read_file(const std::string& path) {
-    const auto close = [](std::FILE* open) { (void)std::fclose(open); };
-    const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(path.c_str(), "rb"), close);
-    core::Bytes bytes;
-    std::array<std::byte, 65536> buffer{};
-    while (file && std::feof(file.get()) == 0 && std::ferror(file.get()) == 0) {
-        const std::size_t count = std::fread(buffer.data(), 1, buffer.size(), file.get());
-        bytes.insert(bytes.end(), buffer.data(), buffer.data() + count);
-    }
-    if (file && std::ferror(file.get()) == 0) return bytes;
-    report_problem(fmt::format("{}: cannot read: {}", path, std::strerror(errno)));
+    const auto bytes = read_input_file(path);
+    if (bytes) return core::to_bytes(*bytes);
+    report_problem(fmt::format("{}: cannot read: {}", path, bytes.error()));
     return std::nullopt;
 }
 

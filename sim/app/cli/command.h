@@ -7,6 +7,7 @@
 #include "sim/scenario/scenario.h"
 
 #include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
 
 #include <cstdint>
 #include <functional>
@@ -48,6 +49,8 @@ struct ScenarioChoice {
 /// Everything goes to stdout through here; `flush_output` says whether it arrived. Who reads no
 /// further (`| head -1`) has got what he wanted: that is no failure.
 void print(std::string_view text);
+/// Prints the output of --json. Bytes that are not UTF-8 become U+FFFD.
+void print_document(const nlohmann::ordered_json& json);
 bool can_print();  ///< false: what is printed from now on goes nowhere
 /// Prints lines on stderr. Control characters other than line feeds are escaped.
 void complain(std::string_view text);

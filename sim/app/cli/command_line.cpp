@@ -89,6 +89,12 @@ int report_parse_result(const CLI::App& app, const CLI::ParseError& result) {
 int run_command_line(int argc, char** argv) {
     watch_for_interruption();
     watch_for_lack_of_memory();
+    // `help run` means `run --help`.
+    std::string help_flag = "--help";
+    if (argc > 1 && std::string_view(argv[1]) == "help") {
+        argv[1] = help_flag.data();
+        std::rotate(argv + 1, argv + 2, argv + argc);
+    }
 
     CLI::App app{"Brokerscope: a Kafka-compatible message queue in a deterministic simulator"};
     app.name("brokerscope");
@@ -123,7 +129,11 @@ int run_command_line(int argc, char** argv) {
 
     if (const auto words = words_for_window(argc, argv)) return become_window(*words);
     // CLI11 would only say that a subcommand is required.
-    if (argc > 1 && argv[1][0] != '-' && !knows(app, argv[1])) return exit_bad_input;
+    if (argc <= 1) {
+        complain(app.help() + "\nTo start, try: brokerscope run dup-lost-response");
+        return exit_bad_input;
+    }
+    if (argv[1][0] != '-' && !knows(app, argv[1])) return exit_bad_input;
 
     try {
         app.parse(argc, argv);

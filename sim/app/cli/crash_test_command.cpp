@@ -1,8 +1,10 @@
 // crash-test: runs a real program under one fault at a time, and finds one that breaks it.
 
 #include "core/base/printable.h"
+#include "core/base/shell_word.h"
 #include "sim/app/cli/command.h"
 #include "sim/app/cli/output_files.h"
+#include "sim/app/cli/program_files.h"
 #include "sim/experiment/sweep/crew.h"
 #include "sim/live/crash_test/report.h"
 #include "sim/scenario/forms.h"
@@ -66,15 +68,6 @@ std::vector<std::string> command_of(std::vector<std::string> words) {
     return words;
 }
 
-std::string shell_word(const std::string& word) {
-    constexpr std::string_view plain =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=.,:/@%";
-    if (!word.empty() && word.find_first_not_of(plain) == std::string::npos) return word;
-    std::string text = "'";
-    for (const char c : word) text += c == '\'' ? std::string(R"('\'')") : std::string(1, c);
-    return text + "'";
-}
-
 std::string repeat_command(const CrashTestFlags& flags, const crash_test::Spec& spec,
                            const std::string& trial_file) {
     std::vector<std::string> words{"brokerscope", "crash-test",
@@ -94,7 +87,7 @@ std::string repeat_command(const CrashTestFlags& flags, const crash_test::Spec& 
     add("--only", absolute_if_file(trial_file));
     words.emplace_back("--");
     words.insert(words.end(), spec.command.begin(), spec.command.end());
-    std::ranges::transform(words, words.begin(), shell_word);
+    std::ranges::transform(words, words.begin(), core::shell_word);
     return fmt::format("{}", fmt::join(words, " "));
 }
 
@@ -199,9 +192,17 @@ int crash_test_program(const Common& common, const CrashTestFlags& flags) {
     const auto spec = spec_of(common, flags);
     const auto options = spec ? options_of(flags) : std::nullopt;
     if (!spec || !options) return exit_bad_input;
+    ProgramFiles files(*spec);
+    std::size_t write_errors = 0;
+    const auto report_write_errors = [&](const crash_test::SearchResult& so_far) {
+        while (write_errors < so_far.write_errors.size())
+            report_problem(so_far.write_errors[write_errors++]);
+    };
     const auto result = [&] {
         Progress progress(common, "crash-test");
         return crash_test::search(*spec, *options, [&](const crash_test::SearchResult& so_far) {
+            files.warn_of_changes();
+            report_write_errors(so_far);
             if (progress.is_due() && so_far.planned == 0)
                 progress.show(0, "running the program without faults");
             else if (progress.is_due())
@@ -212,8 +213,10 @@ int crash_test_program(const Common& common, const CrashTestFlags& flags) {
             return !was_interrupted();
         });
     }();
+    files.warn_of_changes();
     if (!result)
         return was_interrupted() ? exit_interrupted : tell_problem(flags, *spec, result.error());
+    report_write_errors(*result);
 
     const crash_test::ReportContext context{
         *spec, [&](const std::string& file) { return repeat_command(flags, *spec, file); },
@@ -227,7 +230,7 @@ int crash_test_program(const Common& common, const CrashTestFlags& flags) {
         complain(crash_test::to_text(*result, context));
     const bool is_written = flags.junit.empty() || keeps_existing_file(flags.junit) ||
                             write_output_file(flags.junit, crash_test::to_junit(*result, context));
-    return has_passed && is_written ? exit_ok : exit_not_as_expected;
+    return has_passed && is_written && write_errors == 0 ? exit_ok : exit_not_as_expected;
 }
 
 }  // namespace

@@ -123,6 +123,11 @@ void exit_on_exception() {
     exit_with(exit_broken, "");
 }
 
+void exit_on_bad_input(std::string_view problem) {
+    report_problem(problem);
+    exit_with(exit_bad_input, "");
+}
+
 void exit_immediately_on_interruption() {
     exits_on_interruption = true;
     if (interrupted) exit_as_interrupted();

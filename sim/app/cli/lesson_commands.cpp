@@ -1,7 +1,9 @@
 // lesson: the course; one lesson written out; solutions judged; the rules that every lesson keeps.
 
 #include "core/base/printable.h"
+#include "core/base/shell_word.h"
 #include "sim/app/cli/command.h"
+#include "sim/app/cli/output_files.h"
 #include "sim/judge/trace/whole_file.h"
 #include "sim/scenario/load.h"
 #include "sim/session/library.h"
@@ -13,7 +15,6 @@
 #include "sim/teach/lesson/play/progress_file.h"
 #include "sim/teach/lesson/publish/handout.h"
 #include "sim/teach/lesson/publish/live_site.h"
-#include "sim/teach/lesson/publish/output_file.h"
 #include "sim/teach/lesson/publish/page.h"
 
 #include <fmt/format.h>
@@ -31,12 +32,9 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-// Titles, names and paths come from users' files, so all output goes through these three.
+// Titles, names and paths come from users' files, so all text goes through these two.
 void print_row(std::string_view line) { print(core::printable(line) + "\n"); }
 void report_error(std::string_view line) { complain(core::printable(line)); }
-void print_lesson_json(const Json& json) {
-    print(json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");
-}
 
 /// Somebody's own lessons, beside the library's.
 struct OwnCourse {
@@ -122,7 +120,7 @@ int list_lessons(const Common& common, const OwnCourse& own) {
         print(common.language == "zh" ? "不在课程里\n" : "Other lessons\n");
     for (const lesson::Lesson& one : library->lessons)
         if (is_loose(one)) list_one(common, one, json);
-    if (common.json) print_lesson_json(json);
+    if (common.json) print_document(json);
     return library->errors.empty() ? exit_ok : exit_bad_input;
 }
 
@@ -177,7 +175,7 @@ int show_lesson(const Common& common, const ShowOptions& options) {
             report_error("brokerscope: --handout prints Markdown and cannot be used with --json");
             return exit_bad_input;
         }
-        print_lesson_json(page_json(page));
+        print_document(page_json(page));
         return exit_ok;
     }
     if (!options.handout) {
@@ -187,18 +185,15 @@ int show_lesson(const Common& common, const ShowOptions& options) {
     const lesson::Handout handout = lesson::handout_of(**prepared, page, common.language);
     const auto path_of = [&](const std::string& name) { return options.out + "/" + name; };
     for (const auto& [name, svg] : handout.pictures) {
-        if (const auto free = lesson::check_not_a_lesson_file(*library, path_of(name)); !free) {
-            report_error("brokerscope: " + free.error());
-            return exit_bad_input;
-        }
+        if (!is_input(path_of(name))) continue;
+        report_problem(path_of(name) +
+                       ": it is an input of this command. Choose another --out folder.");
+        return exit_bad_input;
     }
-    for (const auto& [name, svg] : handout.pictures) {
-        if (const auto written = lesson::write_output_file(*library, path_of(name), svg);
-            !written) {
-            report_error("brokerscope: " + written.error());
-            return exit_not_as_expected;
-        }
-    }
+    std::error_code ignored;  // writing the first picture reports it
+    std::filesystem::create_directories(options.out, ignored);
+    for (const auto& [name, svg] : handout.pictures)
+        if (!write_output_file(path_of(name), svg)) return exit_not_as_expected;
     print(handout.markdown);
     return exit_ok;
 }
@@ -251,7 +246,7 @@ int check(const Common& common, const CheckOptions& options) {
     }
     Json json;
     tell_judged(common, *judged, json);
-    if (common.json) print_lesson_json(json);
+    if (common.json) print_document(json);
     return judged->reached ? exit_ok : exit_not_as_expected;
 }
 
@@ -300,7 +295,7 @@ int test(const Common& common, const TestOptions& options) {
         if (common.quiet) continue;
         for (const std::string& line : report.remarks) print_row("     note: " + line);
     }
-    if (common.json) print_lesson_json(json);
+    if (common.json) print_document(json);
     return all_good ? exit_ok : exit_not_as_expected;
 }
 
@@ -337,10 +332,10 @@ int site(const Common& common, const OwnCourse& own, const std::string& folder,
     for (const std::string& line : site.errors) report_error("brokerscope: " + line);
     if (!site.errors.empty()) return exit_bad_input;
     if (common.json) {
-        print_lesson_json({{"folder", folder},
-                           {"lessons", site.lessons},
-                           {"bytes", site.bytes},
-                           {"recorded", app.empty()}});
+        print_document({{"folder", folder},
+                        {"lessons", site.lessons},
+                        {"bytes", site.bytes},
+                        {"recorded", app.empty()}});
     } else if (!common.quiet) {
         print_row(fmt::format(
             "Wrote {} lessons in two languages ({:.0f} MB). {}", site.lessons,
@@ -382,7 +377,7 @@ int marks(const Common& common, const std::vector<std::string>& files, bool as_c
                             {"right", mark.right},
                             {"hints", mark.hints},
                             {"challenges", mark.reached}});
-        print_lesson_json(json);
+        print_document(json);
     } else {
         print(as_csv ? lesson::marks_csv(marks) : lesson::marks_table(marks, common.language));
     }
@@ -407,7 +402,7 @@ int begin(const Common& common, const std::string& file) {
         print(
             fmt::format("Created {0}. To test it and play it, run:\n  brokerscope lesson test "
                         "{0}\n  brokerscope gui --lesson {0}\n",
-                        core::printable(file)));
+                        core::printable(core::shell_word(file))));
     return exit_ok;
 }
 

@@ -2,10 +2,13 @@
 // installed as brokerscope(1), so that it cannot say what the program does not know.
 
 #include "sim/app/cli/command.h"
+#include "sim/session/checkout.h"
+#include "sim/session/library.h"
 #include "sim/session/version.h"
 
 #include <fmt/format.h>
 
+#include <filesystem>
 #include <string>
 #include <string_view>
 
@@ -59,7 +62,8 @@ missing shards, or output could not be written.
 Invalid usage or input, no scenario library, or not enough memory.
 .TP
 .B 3
-A bug in Brokerscope: a core invariant was violated, or a run was not deterministic.
+A core invariant was violated, or a run was not deterministic. That is a bug in Brokerscope, unless
+the scenario selects a Kafka version that has the defect.
 .TP
 .B 130
 Interrupted by SIGINT (Ctrl\-C), SIGTERM or SIGHUP.
@@ -119,14 +123,37 @@ std::string manual_page(const CLI::App& app) {
     return page;
 }
 
+int print_manual_folder(const Common& common) {
+    namespace fs = std::filesystem;
+    const fs::path installed = fs::path(program_folder()).parent_path() / "share/brokerscope/docs";
+    for (const fs::path& folder : {installed, fs::path(checkout_folder()) / "docs"}) {
+        if (std::error_code ignored; !fs::is_directory(folder, ignored)) continue;
+        if (common.json)
+            print_document({{"folder", folder.string()}});
+        else
+            print(folder.string() + "\n");
+        return exit_ok;
+    }
+    report_problem(
+        fmt::format("the manual is missing from {}. Reinstall Brokerscope.", installed.string()));
+    return exit_bad_input;
+}
+
 }  // namespace
 
-void add_manual(CLI::App& app, const Common&, int& exit) {
+void add_manual(CLI::App& app, const Common& common, int& exit) {
     CLI::App* command =
         app.add_subcommand("manual", "Print the man page (brokerscope manual | man -l -)");
-    command->callback([&app, &exit] {
-        print(manual_page(app));
-        exit = exit_ok;
+    const CLI::Option* folder =
+        command->add_flag("--folder")
+            ->description("Print the folder with the full manual and the exercises");
+    command->callback([&app, &common, &exit, folder] {
+        if (folder->count() > 0)
+            exit = print_manual_folder(common);
+        else if (common.json)
+            print_document({{"page", manual_page(app)}});
+        else
+            print(manual_page(app));
     });
 }
 

@@ -1,9 +1,10 @@
 #include "sim/app/cli/output_files.h"
 
 #include "sim/app/cli/command.h"
+#include "sim/app/cli/early_exit.h"
 #include "sim/judge/trace/output_target.h"
 #include "sim/judge/trace/whole_file.h"
-#include "sim/session/library.h"
+#include "sim/scenario/input/input_file.h"
 
 #include <fmt/format.h>
 
@@ -11,8 +12,9 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
+#include <mutex>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -22,18 +24,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-enum class FileRole : std::uint8_t { none, input, scenario, output };
-
-FileRole role_of(std::string_view command, std::string_view option) {
-    if (option == "SCENARIO" || option == "ID") return FileRole::scenario;
-    if (option == "FILE") return command == "new" ? FileRole::output : FileRole::input;
-    if (option == "--course") return FileRole::input;
-    // Elsewhere --record names a Kafka record.
-    if (option == "--record") return command == "serve" ? FileRole::output : FileRole::none;
-    for (const std::string_view name :
-         {"--out", "--trace", "--junit", "--html", "--ready-file", "--control"})
-        if (option == name) return FileRole::output;
-    return FileRole::none;
+bool is_output_option(std::string_view command, std::string_view option) {
+    // Elsewhere FILE is an input, and --record names a Kafka record.
+    if (option == "FILE") return command == "new";
+    if (option == "--record") return command == "serve";
+    return option == "--out" || option == "--trace" || option == "--junit" || option == "--html" ||
+           option == "--ready-file" || option == "--control";
 }
 
 /// Device and inode: equal for every spelling of a path and for all links to a file.
@@ -45,58 +41,29 @@ std::optional<FileIdentity> identity_of(const std::string& path) {
     return FileIdentity{status.st_dev, status.st_ino};
 }
 
-/// The files that this command reads, with their names for messages.
-std::map<FileIdentity, std::string>& input_files() {
-    static std::map<FileIdentity, std::string> files;
-    return files;
-}
-
-const std::string* find_input(const std::string& path) {
-    const auto identity = identity_of(path);
-    const auto found = identity ? input_files().find(*identity) : input_files().end();
-    return found == input_files().end() ? nullptr : &found->second;
-}
-
-void add_input_file(const std::string& path) {
-    if (const auto identity = identity_of(path)) input_files().emplace(*identity, path);
-}
-
-/// A directory stands for the YAML files in it and one level below it.
-void add_input(const std::string& path) {
-    add_input_file(path == "-" ? "/dev/stdin" : path);
-    std::error_code error;
-    if (!fs::is_directory(path, error)) return;
-    for (const LibraryEntry& entry : list_library(path)) add_input_file(entry.path);
-    for (fs::directory_iterator entry(path, error), end; !error && entry != end;
-         entry.increment(error))
-        if (entry->path().extension() == ".yaml" || entry->path().extension() == ".yml")
-            add_input_file(entry->path().string());
-}
-
 struct NamedOutput {
     std::string option;
     std::string path;
 };
 
-void collect_files(const CLI::App& command, std::vector<NamedOutput>& outputs) {
-    for (const CLI::Option* option : command.get_options()) {
-        const FileRole role = role_of(command.get_name(), option->get_name());
-        for (const std::string& value : option->results()) {
-            if (role == FileRole::none || value.empty()) continue;
-            if (role == FileRole::output) {
+struct CommandFiles {
+    std::mutex mutex;  ///< reruns load scenarios on several threads
+    std::set<FileIdentity> inputs;
+    std::vector<NamedOutput> outputs;
+};
+
+CommandFiles& command_files() {
+    static CommandFiles files;
+    return files;
+}
+
+void collect_outputs(const CLI::App& command, std::vector<NamedOutput>& outputs) {
+    for (const CLI::Option* option : command.get_options())
+        for (const std::string& value : option->results())
+            if (!value.empty() && is_output_option(command.get_name(), option->get_name()))
                 outputs.push_back({option->get_name(), value});
-                continue;
-            }
-            const bool may_be_id = role == FileRole::scenario;
-            add_input(may_be_id ? find_scenario(value).value_or(value) : value);
-            // A trace or a directory takes precedence over a library scenario of the same name.
-            std::error_code ignored;
-            if (fs::is_directory(value, ignored) || (identity_of(value) && is_trace_file(value)))
-                add_input(value);
-        }
-    }
     for (const CLI::App* subcommand : command.get_subcommands())
-        collect_files(*subcommand, outputs);
+        collect_outputs(*subcommand, outputs);
 }
 
 bool overwrite_each_other(const std::string& one, const std::string& other) {
@@ -113,18 +80,31 @@ bool overwrite_each_other(const std::string& one, const std::string& other) {
 
 }  // namespace
 
-bool check_output_files(const CLI::App& app) {
-    std::vector<NamedOutput> outputs;
-    input_files().clear();
-    collect_files(app, outputs);
-    output_hooks().is_input = [](const std::string& path) { return find_input(path) != nullptr; };
-    for (auto output = outputs.begin(); output != outputs.end(); ++output) {
-        if (const std::string* input = find_input(output->path)) {
-            report_problem(
+void protect_input(const std::string& path) {
+    const auto identity = identity_of(path);
+    CommandFiles& files = command_files();
+    const std::scoped_lock lock(files.mutex);
+    if (!identity || !files.inputs.insert(*identity).second) return;
+    for (const NamedOutput& output : files.outputs)
+        if (identity_of(output.path) == identity)
+            exit_on_bad_input(
                 fmt::format("{} {} would overwrite the input {}. Choose another output file.",
-                            output->option, output->path, *input));
-            return false;
-        }
+                            output.option, output.path, path));
+}
+
+bool is_input(const std::string& path) {
+    const auto identity = identity_of(path);
+    const std::scoped_lock lock(command_files().mutex);
+    return identity && command_files().inputs.contains(*identity);
+}
+
+bool check_output_files(const CLI::App& app) {
+    std::vector<NamedOutput>& outputs = command_files().outputs;
+    outputs.clear();
+    collect_outputs(app, outputs);
+    watch_input_files(protect_input);
+    output_hooks().is_input = is_input;
+    for (auto output = outputs.begin(); output != outputs.end(); ++output) {
         for (auto earlier = outputs.begin(); earlier != output; ++earlier) {
             if (!overwrite_each_other(earlier->path, output->path)) continue;
             report_problem(
@@ -149,9 +129,7 @@ bool keeps_existing_file(const std::string& path) {
 }
 
 bool write_output_file(const std::string& path, std::string_view content) {
-    WholeFile file(path);
-    (void)file.write(core::as_bytes(content));
-    const auto written = file.finish();
+    const auto written = write_whole_file(path, content);
     if (!written) report_problem(written.error());
     return written.has_value();
 }

@@ -9,12 +9,14 @@
 
 namespace brokerscope::sim::cli {
 
-/// Checks the parsed command line before any work is done. Prints an error and returns false if an
-/// output is also an input, or if two outputs are the same file.
-///
-/// Options are recognized by name (see output_files.cpp). From then on every WholeFile rejects the
-/// inputs too, which covers files whose names a command derives itself.
+/// Notes the outputs on the parsed command line, and from then on protects every file that is read.
+/// Prints an error and returns false if two outputs are the same file.
 bool check_output_files(const CLI::App& app);
+
+/// Exits with code 2 if an option names this file as an output. Every WholeFile rejects it too,
+/// which covers names that a command derives. `read_input_file` calls this.
+void protect_input(const std::string& path);
+bool is_input(const std::string& path);
 
 /// Whether `path` is a regular file or a new one, as opposed to /dev/stdout, a FIFO or a device.
 bool is_ordinary_file(const std::string& path);

@@ -2,6 +2,7 @@
 // figures of several runs.
 
 #include "core/base/printable.h"
+#include "core/base/shell_word.h"
 #include "sim/app/cli/command.h"
 #include "sim/app/cli/compared_runs.h"
 #include "sim/app/cli/output_files.h"
@@ -43,10 +44,11 @@ void report_assertion(std::string_view) {
 }
 
 std::string command_line(const ScenarioChoice& choice, std::uint64_t seed) {
-    std::string line = fmt::format("brokerscope run {} --seed {}", choice.name, seed);
-    if (!choice.variant.empty()) line += " --variant " + choice.variant;
+    std::string line =
+        fmt::format("brokerscope run {} --seed {}", core::shell_word(choice.name), seed);
+    if (!choice.variant.empty()) line += " --variant " + core::shell_word(choice.variant);
     for (const std::string& set : choice.sets)
-        line += fmt::format(" --set '{}'", scenario::set_to_show(set));
+        line += " --set " + core::shell_word(scenario::set_to_show(set));
     return core::printable(line);
 }
 

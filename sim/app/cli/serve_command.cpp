@@ -2,12 +2,11 @@
 
 #include "core/base/printable.h"
 #include "sim/app/cli/output_files.h"
+#include "sim/app/cli/recording_file.h"
 #include "sim/app/cli/verdict.h"
 #include "sim/judge/trace/whole_file.h"
 #include "sim/live/serve/server.h"
 #include "sim/scenario/forms.h"
-#include "sim/session/journal.h"
-#include "sim/session/served_run.h"
 #include "sim/session/stored_run.h"
 #include "sim/session/version.h"
 
@@ -177,24 +176,6 @@ private:
     bool is_shown_ = false;
 };
 
-bool keep_recording(Server& server, const ServeFlags& options, const LoadedScenario& loaded) {
-    Run& run = server.run();
-    run.recorder().finish();
-    const auto saved = save_recording(options.record, trace_header(loaded, options.choice), run);
-    if (!saved) complain_of(saved.error());
-    return saved.has_value();
-}
-
-/// Until the recording is saved, its file holds a journal, which survives SIGKILL.
-void keep_journal(Server& server, const ServeFlags& options, const LoadedScenario& loaded) {
-    if (options.record.empty() || !is_ordinary_file(options.record)) return;
-    auto journal =
-        Journal::begin(options.record, trace_header(loaded, options.choice), server.run());
-    // Saving the recording will report the error.
-    if (!journal) return;
-    server.on_inputs([kept = std::make_shared<Journal>(*std::move(journal))] { kept->append(); });
-}
-
 bool is_input_closed() {
     pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
     std::array<char, 4096> ignored{};
@@ -279,11 +260,18 @@ int serve(const Common& common, const ServeFlags& options) {
         print(fmt::format("bootstrap.servers={}\n", core::printable(server.bootstrap_servers())));
     if (!flush_output()) return exit_not_as_expected;
     if (!options.control.empty() && !open_control(server, options)) return exit_bad_input;
-    keep_journal(server, options, *loaded);
+    std::shared_ptr<RecordingFile> recording;
+    if (!options.record.empty()) {
+        recording = std::make_shared<RecordingFile>(
+            common, options.record, trace_header(*loaded, options.choice), server.run());
+        server.on_inputs([recording] { recording->append_inputs(); });
+    }
     {
         ReadyFile ready_file;
-        if (!options.ready_file.empty() && !ready_file.write(options, server))
+        if (!options.ready_file.empty() && !ready_file.write(options, server)) {
+            if (recording) recording->discard();
             return exit_not_as_expected;
+        }
         Status status(common);
         server.serve([&] {
             status.show(server);
@@ -297,8 +285,7 @@ int serve(const Common& common, const ServeFlags& options) {
     const Report report = server.run().report();
     int exit = was_interrupted() ? int{exit_interrupted} : exit_code(report);
     // Saved first: a test may open the recording, or kill the server, once `end` has its response.
-    if (!options.record.empty() && !keep_recording(server, options, *loaded))
-        exit = std::max(exit, int{exit_not_as_expected});
+    if (recording && !recording->save()) exit = std::max(exit, int{exit_not_as_expected});
     if (server.control() != nullptr) server.control()->finish(report);
     tell(common, report, "");
     if (common.json) print(to_json(report, {}, 1) + "\n");
@@ -327,9 +314,9 @@ void add_serve(CLI::App& app, const Common& common, int& exit) {
                       "Stop when standard input ends, as it does when the parent process dies");
     command->add_option("--record", options->record,
                         "Save the run to this trace file, for replay, explain and the GUI");
-    command->add_option(
-        "--control", options->control,
-        "Accept control commands on this Unix socket (see docs/guides/real-clients.md)");
+    command->add_option("--control", options->control,
+                        "Accept control commands on this Unix socket (see guides/real-clients.md "
+                        "in `brokerscope manual --folder`)");
     command->add_option("--ready-file", options->ready_file,
                         "Write bootstrap.servers to this JSON file once clients can connect");
     command->callback([&common, &exit, options] { exit = serve(common, *options); });

@@ -44,11 +44,18 @@ int shrink(const Common& common, const ShrinkFlags& options) {
             "the minimized scenario still {} ({} candidates tried)",
             shrunk->is_unjudged ? "leaves " + found + " not judged" : "triggers " + found,
             shrunk->runs));
-    if (options.out.empty() || keeps_existing_file(options.out)) {
+    const bool has_file = !options.out.empty() && !keeps_existing_file(options.out);
+    const bool is_saved = has_file && write_output_file(options.out, shrunk->text);
+    if (common.json)
+        print_document({{"found", shrunk->found},
+                        {"judged", !shrunk->is_unjudged},
+                        {"candidates", shrunk->runs},
+                        {"interrupted", was_interrupted()},
+                        {"file", is_saved ? nlohmann::ordered_json(options.out) : nullptr},
+                        {"scenario", shrunk->text}});
+    else if (!has_file)
         print(shrunk->text);
-        return exit_ok;
-    }
-    return write_output_file(options.out, shrunk->text) ? exit_ok : exit_not_as_expected;
+    return has_file && !is_saved ? exit_not_as_expected : exit_ok;
 }
 
 }  // namespace

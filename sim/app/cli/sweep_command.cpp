@@ -1,12 +1,14 @@
 // sweep: many seeds at once. merge: what several machines found.
 
 #include "core/base/printable.h"
+#include "core/base/shell_word.h"
 #include "sim/app/cli/command.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/app/cli/sweep_scenarios.h"
 #include "sim/experiment/generate/ordinary_scenario.h"
 #include "sim/experiment/sweep/crew.h"
 #include "sim/experiment/sweep/sweep.h"
+#include "sim/scenario/input/input_file.h"
 
 #include <fmt/format.h>
 
@@ -40,10 +42,9 @@ int refuse(std::string_view why) {
 }
 
 /// Prints an error and returns nothing if the file is not a sweep result.
-std::optional<Tally> read_tally_file(const std::string& path) {
-    const auto bytes = read_file(path);
-    if (!bytes) return std::nullopt;
-    auto tally = read_tally(core::as_text(*bytes));
+std::optional<Tally> tally_in(const std::string& path,
+                              const std::expected<std::string, std::string>& text) {
+    auto tally = text ? read_tally(*text) : std::unexpected("cannot read: " + text.error());
     if (tally) return std::move(*tally);
     report_problem(path + ": " + tally.error());
     return std::nullopt;
@@ -82,7 +83,7 @@ std::optional<SweptScenarios> scenarios_of(const Common& common, const SweepFlag
         .list = {swept_ordinary(
             options.save.empty()
                 ? fmt::format("brokerscope sweep --print {{seed}} > {0}; brokerscope run {0}", file)
-                : "brokerscope run " + shell_word(options.save) + "/" + file)}};
+                : "brokerscope run " + core::shell_word(options.save) + "/" + file)}};
 }
 
 /// A fault search gets all its aimed seeds, and at least a hundred random ones.
@@ -144,7 +145,7 @@ private:
 std::optional<Tally> earlier(const std::string& out, const std::vector<SweptScenario>& scenarios) {
     std::error_code error;
     if (out.empty() || !is_ordinary_file(out) || fs::is_empty(out, error) || error) return Tally{};
-    auto tally = read_tally_file(out);
+    auto tally = tally_in(out, read_file_to_update(out));
     if (!tally) return tally;
     for (const SweptScenario& scenario : scenarios) {
         const ScenarioTally* before = tally->find(scenario.name);
@@ -271,7 +272,7 @@ int merge(const Common& common, const std::vector<std::string>& files, const std
           const std::string& junit) {
     Tally sum{.needs_all_shards = true};
     for (const std::string& file : files) {
-        auto tally = read_tally_file(file);
+        auto tally = tally_in(file, read_input_file(file));
         if (!tally) return exit_bad_input;
         // A sweep without shards may be meant to run until it is stopped. Its seeds count as they
         // are.

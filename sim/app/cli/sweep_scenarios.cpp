@@ -1,9 +1,12 @@
 #include "sim/app/cli/sweep_scenarios.h"
 
 #include "core/base/printable.h"
+#include "core/base/shell_word.h"
 #include "sim/app/cli/output_files.h"
 #include "sim/experiment/fault_search/fault_sweep.h"
+#include "sim/scenario/document.h"
 #include "sim/scenario/fault_models.h"
+#include "sim/scenario/input/input_file.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/session/library.h"
 
@@ -11,7 +14,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <set>
 
 namespace brokerscope::sim::cli {
@@ -21,10 +23,8 @@ namespace {
 namespace fs = std::filesystem;
 
 bool has_scenario_key(const fs::path& path) {
-    std::ifstream file(path);
-    for (std::string line; std::getline(file, line);)
-        if (line.starts_with("scenario:")) return true;
-    return false;
+    const std::string text = read_input_file(path, scenario::document_bytes_max).value_or("");
+    return text.starts_with("scenario:") || text.contains("\nscenario:");
 }
 
 /// The scenarios in a folder and below it. A library also has other YAML files, such as its course.
@@ -93,10 +93,10 @@ private:
             if (selection_.all_variants && i == 0)
                 for (const scenario::VariantInfo& variant : loaded->variants)
                     variants.push_back(variant.name);
-            std::string words = shell_word(name);
-            if (!variants[i].empty()) words += " --variant " + shell_word(variants[i]);
+            std::string words = core::shell_word(name);
+            if (!variants[i].empty()) words += " --variant " + core::shell_word(variants[i]);
             for (const std::string& set : selection_.sets)
-                words += " --set " + shell_word(scenario::set_to_show(set));
+                words += " --set " + core::shell_word(scenario::set_to_show(set));
             if (!seen_.insert(words).second) continue;
             if (models_) loaded->fault_models = *models_;
             if (loaded->fault_models.empty())
@@ -175,15 +175,6 @@ std::string failure_file_stem(const scenario::Scenario& scenario, std::string_vi
 }
 
 }  // namespace
-
-std::string shell_word(const std::string& word) {
-    constexpr std::string_view plain =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./,:=+@%";
-    if (!word.empty() && word.find_first_not_of(plain) == std::string::npos) return word;
-    std::string quoted = "'";
-    for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return quoted + "'";
-}
 
 std::optional<SweptScenarios> select_scenarios(const Common& common,
                                                const SweepSelection& selection, int workers) {

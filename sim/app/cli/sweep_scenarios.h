@@ -32,9 +32,6 @@ struct SweptScenarios {
     std::map<std::string, std::shared_ptr<const SearchSpace>> searches;
 };
 
-/// A word for the shell, in quotes where it needs them.
-std::string shell_word(const std::string& word);
-
 /// Loads the scenarios and surveys those that have fault models. Returns nothing after an error,
 /// which it prints, or an interruption.
 std::optional<SweptScenarios> select_scenarios(const Common& common,

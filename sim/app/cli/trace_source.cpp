@@ -1,6 +1,7 @@
 #include "sim/app/cli/trace_source.h"
 
 #include "core/base/printable.h"
+#include "core/base/shell_word.h"
 #include "sim/experiment/explain/trail.h"
 #include "sim/session/journal.h"
 
@@ -53,10 +54,23 @@ std::string records_in(TraceReader& reader) {
 }
 
 void complain_of_damage(const std::string& path, const LoadedTrace& trace) {
-    if (const auto& damage = trace.damage)
-        complain(fmt::format(
-            "{}: damaged at byte {}: {}. `brokerscope trace` prints the events up to that point.",
-            core::printable(path), damage->offset, damage->reason));
+    const auto say = [&](const std::string& text) {
+        complain(core::printable(path + ": " + text));
+    };
+    const std::string unfinished = unfinished_notice(trace.header);
+    if (const auto& damage = trace.damage) {
+        say(fmt::format(
+            "damaged at byte {}: {}. `brokerscope trace` prints the events up to that point.",
+            damage->offset, damage->reason));
+        if (!unfinished.empty())
+            say(fmt::format("the other commands accept its intact part: head -c {} {} > part.trace",
+                            damage->offset, core::shell_word(path)));
+    } else if (!unfinished.empty()) {
+        say(unfinished);
+    }
+    if (const std::string journal = journal_beside(path); is_trace_file(journal))
+        say(fmt::format("another server has not finished recording to this file. Its run is in {}.",
+                        journal));
 }
 
 bool is_intact(const std::string& path, const LoadedTrace& trace) {
@@ -78,16 +92,6 @@ std::optional<bool> names_trace(const ScenarioChoice& choice) {
         "{} is a trace of one run. --seed, --variant and --set apply only to scenarios.",
         choice.name));
     return std::nullopt;
-}
-
-std::optional<StoredRun> read_stored(const std::string& path) {
-    auto stored = open_run(path);
-    if (!stored) {
-        complain(stored.error());
-        return std::nullopt;
-    }
-    complain_of_damage(path, stored->trace);
-    return std::move(*stored);
 }
 
 std::expected<StoredRun, Exit> read_intact_trace(const std::string& path) {

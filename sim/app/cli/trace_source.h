@@ -36,9 +36,6 @@ void accept_trace(CLI::App& command);
 /// Is it a trace file, and nothing asked of it that only a scenario can have? Complains of the
 /// latter and then returns nothing.
 std::optional<bool> names_trace(const ScenarioChoice& choice);
-/// Opens a trace with its scenario; complains of what is wrong with it, and returns nothing if
-/// nothing of it can be had.
-std::optional<StoredRun> read_stored(const std::string& path);
 
 /// Opens a trace for a command that draws conclusions from it. Prints an error and returns the exit
 /// code if the trace is unreadable (2), or truncated or damaged (1).

@@ -1,5 +1,6 @@
 // An audit as one HTML page, without scripts or links to other files.
 
+#include "core/base/shell_word.h"
 #include "sim/experiment/audit/wording.h"
 #include "sim/tell/export/xml_text.h"
 
@@ -96,8 +97,9 @@ std::string html_finding(const Finding& finding, const Wording& say) {
     field(say("Fix", "修改"),
           fix + xml_text(fmt::format("{}", fmt::join(finding.advice, say(" ", "")))));
     if (!finding.scenario_path.empty())
-        field(say("Replay", "重现"),
-              "<code>brokerscope run " + xml_text(finding.scenario_path) + "</code>");
+        field(say("Replay", "重现"), "<code>brokerscope run " +
+                                         xml_text(core::shell_word(finding.scenario_path)) +
+                                         "</code>");
     return html +
            fmt::format("</dl>\n<details><summary>{}</summary><pre>{}</pre></details>\n</article>\n",
                        say("Scenario for brokerscope run", "供 brokerscope run 使用的场景"),

@@ -1,6 +1,7 @@
 // An audit as text for a terminal.
 
 #include "core/base/printable.h"
+#include "core/base/shell_word.h"
 #include "sim/experiment/audit/wording.h"
 #include "sim/experiment/explain/wrapped_text.h"
 #include "sim/tell/report/figure_text.h"
@@ -105,7 +106,7 @@ private:
         field(label, fmt::format("{}", fmt::join(finding.advice, say_(" ", ""))));
         if (!finding.scenario_path.empty())
             text_ += labeled(say_("Replay:", "重现：")) + "brokerscope run " +
-                     core::printable(finding.scenario_path) + "\n";
+                     core::printable(core::shell_word(finding.scenario_path)) + "\n";
         if (verbose_) text_ += "\n" + core::printable_lines(finding.scenario_text);
     }
 

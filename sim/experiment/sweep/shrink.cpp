@@ -260,6 +260,11 @@ std::expected<Shrunk, std::string> shrink(scenario::Scenario scenario,
         goal = choose(whole->second, options.check, scenario.expect);
     else if (whole->second.has(watched))
         goal = watched;
+    if (!goal && options.check.empty() && !whole->second.symptoms.empty())
+        return std::unexpected(
+            fmt::format("no check fails with seed {0}, but {1} finds what the configuration "
+                        "allows. To shrink for that, add --check {1}",
+                        scenario.seed, whole->second.symptoms.front().name));
     if (!goal)
         return std::unexpected(
             options.check.empty()

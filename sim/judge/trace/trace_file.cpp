@@ -4,6 +4,7 @@
 #include "core/base/varint.h"
 #include "sim/judge/trace/schema_bridge.h"
 #include "sim/judge/trace/whole_file.h"
+#include "sim/scenario/input/input_file.h"
 
 #include <fmt/format.h>
 
@@ -448,17 +449,9 @@ std::expected<void, std::string> save_trace(const std::string& path, const Trace
 }
 
 std::expected<LoadedTrace, std::string> load_trace(const std::string& path) {
-    const HostFile file(std::fopen(path.c_str(), "rb"));
-    if (!file) return std::unexpected(fmt::format("cannot read: {}", std::strerror(errno)));
-    core::Bytes bytes;
-    std::byte buffer[65536];
-    for (std::size_t got = 1; got > 0;) {
-        got = std::fread(buffer, 1, sizeof buffer, file.get());
-        bytes.insert(bytes.end(), buffer, buffer + got);
-    }
-    if (std::ferror(file.get()) != 0)
-        return std::unexpected(fmt::format("cannot read: {}", std::strerror(errno)));
-    return read_trace(bytes);
+    const auto bytes = read_input_file(path);
+    if (!bytes) return std::unexpected("cannot read: " + bytes.error());
+    return read_trace(core::as_bytes(*bytes));
 }
 
 bool is_trace_file(const std::string& path) {

@@ -159,4 +159,11 @@ std::expected<void, std::string> WholeFile::finish() {
     return std::unexpected(fmt::format("{}: cannot write: {}", path_, why));
 }
 
+std::expected<void, std::string> write_whole_file(const std::string& path,
+                                                  std::string_view content) {
+    WholeFile file(path);
+    (void)file.write(core::as_bytes(content));
+    return file.finish();
+}
+
 }  // namespace brokerscope::sim

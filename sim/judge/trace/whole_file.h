@@ -14,6 +14,7 @@
 #include <expected>
 #include <memory>
 #include <string>
+#include <string_view>
 
 namespace brokerscope::sim {
 
@@ -54,5 +55,9 @@ private:
     bool is_input_ = false;         ///< rejected by `OutputHooks::is_input`
     int error_ = 0;                 ///< errno of the first failure
 };
+
+/// Writes `content` as a WholeFile. Errors name the file.
+[[nodiscard]] std::expected<void, std::string> write_whole_file(const std::string& path,
+                                                                std::string_view content);
 
 }  // namespace brokerscope::sim

@@ -19,7 +19,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 constexpr std::array status_names{"passed", "failed", "unconfirmed", "not-reached"};
-constexpr std::array verdict_names{"passed", "failed", "inconclusive"};
+constexpr std::array verdict_names{"passed", "failed", "inconclusive", "incomplete"};
 
 std::string text_of(const Json& json) {
     return json.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
@@ -148,7 +148,11 @@ std::string to_junit(const SearchResult& result, const ReportContext& context) {
                       to_text(trial, context));
         }
     }
-    if (result.count(TrialStatus::not_reached) == result.trials.size())
+    if (result.is_interrupted)
+        suite.add("search", result.duration, "error",
+                  fmt::format("incomplete: interrupted after {} of {} trials", result.trials.size(),
+                              result.planned));
+    else if (result.count(TrialStatus::not_reached) == result.trials.size())
         suite.add("search", result.duration, "error", "no fault was injected");
     for (const std::string& topic : result.untested_topics)
         suite.add("topic:" + topic, 0, "error", "the program writes it only while it shuts down");

@@ -115,8 +115,7 @@ std::string summary_of(const SearchResult& result, const Speech& say) {
         text += say.fill(
             "The program writes to {} only while it shuts down, so no fault tested those writes.\n",
             "程序只在关闭时写入 {}，所以没有故障测试过这些写入。\n", core::printable(topic));
-    if (result.verdict() == SearchVerdict::passed && result.trials.size() < result.planned &&
-        !result.is_interrupted)
+    if (result.verdict() == SearchVerdict::passed && result.trials.size() < result.planned)
         text += say("A larger --budget runs the rest.\n", "调大 --budget 可以运行其余的试验。\n");
     return text;
 }
@@ -178,9 +177,10 @@ std::string to_text(const SearchResult& result, const ReportContext& context) {
     const SearchVerdict verdict = result.verdict();
     return text + "\n" + summary_of(result, say) +
            say.fill("verdict: {}\n", "结论：{}\n",
-                    verdict == SearchVerdict::passed   ? say("passed", "通过")
-                    : verdict == SearchVerdict::failed ? say("failed", "失败")
-                                                       : say("inconclusive", "无法判定"));
+                    verdict == SearchVerdict::passed       ? say("passed", "通过")
+                    : verdict == SearchVerdict::failed     ? say("failed", "失败")
+                    : verdict == SearchVerdict::incomplete ? say("incomplete", "未完成")
+                                                           : say("inconclusive", "无法判定"));
 }
 
 std::string to_text(const Problem& problem, const Spec& spec) {

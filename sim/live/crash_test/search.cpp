@@ -40,11 +40,7 @@ int runs_max(const TrialResult& trial) {
 class Search {
 public:
     Search(const Spec& spec, const SearchOptions& options, Reference reference, TrialPool& pool)
-        : spec_(spec),
-          options_(options),
-          reference_(std::move(reference)),
-          pool_(pool),
-          out_(options.out) {
+        : spec_(spec), options_(options), reference_(std::move(reference)), pool_(pool) {
         const bool commits_on_timer = reference_.plan.baseline.commit_delay > prompt_commit_max;
         faults_ = options.only ? std::vector{*options.only}
                                : plan_faults(reference_.outcome.steps, commits_on_timer);
@@ -156,14 +152,24 @@ private:
         close(index, was_only_late && is_injected ? TrialStatus::passed : TrialStatus::unconfirmed);
     }
 
+    /// A trial that does not fit into `out` is not lost: it stays among the temporary files.
+    std::string keep(const std::string& folder, const Fault& fault) {
+        const auto keep_in = [&](const std::string& out) {
+            if (out.empty()) return std::string();
+            const auto kept = keep_trial(folder, fault, out);
+            if (!kept) result_.write_errors.push_back(kept.error());
+            return kept.value_or("");
+        };
+        if (std::string kept = keep_in(options_.out); !kept.empty()) return kept;
+        if (temporary_out_.empty()) temporary_out_ = make_temporary_folder().value_or("");
+        return keep_in(temporary_out_);
+    }
+
     void close(std::size_t index, TrialStatus status) {
         auto [trial, folder] = std::move(suspects_.at(index));
         suspects_.erase(index);
         trial.status = status;
-        if (status != TrialStatus::passed) {
-            if (out_.empty()) out_ = make_temporary_folder().value_or("");
-            if (!out_.empty()) trial.folder = keep_trial(folder, trial.fault, out_);
-        }
+        if (status != TrialStatus::passed) trial.folder = keep(folder, trial.fault);
         remove_folder(folder);
         if (status == TrialStatus::failed)
             first_failure_ = std::min(first_failure_.value_or(index), index);
@@ -181,7 +187,7 @@ private:
     const SearchOptions& options_;
     const Reference reference_;
     TrialPool& pool_;
-    std::string out_;
+    std::string temporary_out_;
     std::vector<Fault> faults_;
     std::size_t next_ = 0;
     std::map<std::size_t, Suspect> suspects_;
@@ -224,6 +230,7 @@ std::size_t SearchResult::count(TrialStatus status) const {
 
 SearchVerdict SearchResult::verdict() const {
     if (count(TrialStatus::failed) > 0) return SearchVerdict::failed;
+    if (is_interrupted) return SearchVerdict::incomplete;
     const bool has_doubt = std::ranges::any_of(trials, [](const TrialResult& trial) {
         return trial.status == TrialStatus::unconfirmed && trial.has_lasting_difference();
     });

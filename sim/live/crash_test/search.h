@@ -64,6 +64,7 @@ enum class SearchVerdict : std::uint8_t {
     failed,
     /// No fault was injected, or a duplicate was seen that did not appear again.
     inconclusive,
+    incomplete,  ///< interrupted before a trial had failed
 };
 
 struct SearchResult {
@@ -77,6 +78,8 @@ struct SearchResult {
     bool is_interrupted = false;
     /// Checked topics that the program writes only while it shuts down, where no fault aims.
     std::vector<std::string> untested_topics = {};
+    /// Why failed trials could not be kept where they belong.
+    std::vector<std::string> write_errors = {};
 
     SearchVerdict verdict() const;
     std::size_t count(TrialStatus status) const;

@@ -229,8 +229,12 @@ void Trial::collect_results() {
             outcome_.duplicated_by_retry = std::max(outcome_.duplicated_by_retry, row.found);
     }
     run.recorder().finish();
-    // Without its recording, the report of a failure only lacks that line.
-    (void)save_recording(folder_ + "/" + recording_file, spec_.header, run);
+    // The program writes to the same disk, so if that is full, its results prove nothing either.
+    if (const auto saved = save_recording(folder_ + "/" + recording_file, spec_.header, run);
+        !saved) {
+        outcome_.ending = Ending::cannot_serve;
+        outcome_.detail = saved.error() + ". Free some space, or set TMPDIR to another folder.";
+    }
 }
 
 void Trial::act(const nlohmann::ordered_json& fault) {

@@ -1,6 +1,7 @@
 #include "sim/live/crash_test/trial_folders.h"
 
 #include "core/base/printable.h"
+#include "sim/judge/trace/whole_file.h"
 #include "sim/live/crash_test/outcome.h"
 
 #include <fmt/format.h>
@@ -22,6 +23,31 @@ namespace {
 constexpr std::streamoff output_bytes = 16 << 10;
 constexpr std::size_t output_lines = 15;
 constexpr std::size_t line_bytes = 300;
+
+/// After a short write, fs::copy_file reports "Input/output error" even if the disk is full.
+std::error_code copy_contents(const fs::path& from, const fs::path& to) {
+    std::error_code error;
+    errno = 0;
+    fs::copy_file(from, to, error);
+    return error == std::errc::io_error && errno != 0
+               ? std::error_code(errno, std::generic_category())
+               : error;
+}
+
+/// Leaves out sockets and pipes, which a program may have created, and which have no contents.
+std::error_code copy_folder(const fs::path& from, const fs::path& to) {
+    std::error_code error;
+    for (fs::recursive_directory_iterator entry(from, error), end; !error && entry != end;
+         entry.increment(error)) {
+        const fs::path target = to / entry->path().lexically_relative(from);
+        const fs::file_status status = entry->symlink_status(error);
+        if (fs::is_directory(status)) fs::create_directory(target, error);
+        if (fs::is_symlink(status)) fs::copy_symlink(entry->path(), target, error);
+        if (fs::is_regular_file(status)) error = copy_contents(entry->path(), target);
+        if (error) break;
+    }
+    return error;
+}
 
 }  // namespace
 
@@ -57,25 +83,34 @@ std::string last_output(const std::string& folder) {
     return is_all_ours ? "" : text;
 }
 
-std::string keep_trial(const std::string& folder, const Fault& fault, const std::string& out) {
-    std::ofstream(fs::path(folder) / trial_file) << to_trial_file(fault);
+std::expected<std::string, std::string> keep_trial(const std::string& folder, const Fault& fault,
+                                                   const std::string& out) {
+    if (const auto written = write_whole_file(folder + "/" + trial_file, to_trial_file(fault));
+        !written)
+        return std::unexpected(written.error());
     std::error_code error;
     fs::path kept = fs::path(out) / name_of(fault);
     // A folder that is not a trial is the user's.
     for (int number = 2; fs::exists(kept, error) && !fs::exists(kept / trial_file, error); ++number)
         kept = fs::path(out) / fmt::format("{}.{}", name_of(fault), number);
-    fs::remove_all(kept, error);
-    fs::rename(folder, kept, error);
+    const auto failure = [&](const std::string& why) {
+        return std::unexpected(fmt::format("{}: cannot write: {}", kept.string(), why));
+    };
+    std::string staged = kept.string() + ".part-XXXXXX";
+    if (::mkdtemp(staged.data()) == nullptr) return failure(std::strerror(errno));
+    fs::rename(folder, staged, error);
+    const bool is_moved = !error;
+    if (!is_moved) error = copy_folder(folder, staged);  // `out` is on another file system
+    if (!error) fs::remove_all(kept, error);
+    if (!error) fs::rename(staged, kept, error);
+    std::error_code ignored;
     if (error) {
-        // `out` is on another file system. The program's own files come last: some cannot be
-        // copied.
-        fs::create_directory(kept, error);
-        for (const char* name : {trial_file, output_file, recording_file, work_folder})
-            fs::copy(fs::path(folder) / name, kept / name,
-                     fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);
+        if (is_moved) fs::rename(staged, folder, ignored);
+        remove_folder(staged);
+        return failure(error.message());
     }
-    fs::permissions(kept, fs::perms::owner_all, error);
-    return fs::exists(kept / trial_file, error) ? kept.string() : "";
+    fs::permissions(kept, fs::perms::owner_all, ignored);
+    return kept.string();
 }
 
 }  // namespace brokerscope::sim::crash_test

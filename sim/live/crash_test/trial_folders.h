@@ -16,7 +16,9 @@ void remove_folder(const std::string& folder);
 std::string last_output(const std::string& folder);
 
 /// Moves a trial's folder into `out`, with the file that repeats it, and returns its new path. An
-/// earlier trial of that name is replaced. Returns an empty path if it cannot be written.
-std::string keep_trial(const std::string& folder, const Fault& fault, const std::string& out);
+/// earlier trial of that name is replaced only by a complete one. After an error, `folder` is
+/// intact.
+std::expected<std::string, std::string> keep_trial(const std::string& folder, const Fault& fault,
+                                                   const std::string& out);
 
 }  // namespace brokerscope::sim::crash_test

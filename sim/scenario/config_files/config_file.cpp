@@ -3,6 +3,7 @@
 #include "core/base/printable.h"
 #include "sim/scenario/config_files/reading.h"
 #include "sim/scenario/config_files/text.h"
+#include "sim/scenario/input/input_file.h"
 
 #include <fmt/format.h>
 
@@ -116,15 +117,10 @@ std::expected<ConfigFile, std::string> read_config_file(const std::string& path,
     const auto failure = [&](const std::string& reason) {
         return std::unexpected(fmt::format("{}: {}", core::printable(path), reason));
     };
-    std::FILE* stream = std::fopen(path.c_str(), "rb");
-    if (stream == nullptr) return failure(std::generic_category().message(errno));
-    std::string bytes(config_size_max + 1, '\0');
-    bytes.resize(std::fread(bytes.data(), 1, bytes.size(), stream));
-    const int error = std::ferror(stream) != 0 ? errno : 0;
-    (void)std::fclose(stream);
-    if (error != 0) return failure(std::generic_category().message(error));
-    if (bytes.size() > config_size_max) return failure("larger than 8 MiB");
-    return parse_config_file(path, bytes, options);
+    const auto bytes = read_input_file(path, config_size_max + 1);
+    if (!bytes) return failure(bytes.error());
+    if (bytes->size() > config_size_max) return failure("larger than 8 MiB");
+    return parse_config_file(path, *bytes, options);
 }
 
 }  // namespace brokerscope::sim::config_files

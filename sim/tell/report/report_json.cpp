@@ -1,5 +1,5 @@
-// The JSON of `brokerscope run` (docs/reference/checks.md shows one). Key order is the order of
-// this file.
+// The JSON of `brokerscope run` (docs/reference/command-line.md shows one). Key order is the order
+// of this file.
 
 #include "sim/tell/report/report_text.h"
 #include "sim/tell/report/side_by_side.h"

@@ -1,21 +1,13 @@
 #include "sim/teach/lesson/model/written_text.h"
+#include "sim/scenario/input/input_file.h"
 
-#include <array>
 #include <cctype>
-#include <fstream>
 
 namespace brokerscope::sim::lesson {
 
 std::optional<std::string> text_of_file(const std::string& path) {
-    std::ifstream in(path, std::ios::binary);
-    if (!in) return std::nullopt;
-    // `read` reports an error, such as reading a directory; a stream iterator would throw.
-    std::string text;
-    std::array<char, 4096> buffer{};
-    while (in.read(buffer.data(), buffer.size()) || in.gcount() > 0)
-        text.append(buffer.data(), static_cast<std::size_t>(in.gcount()));
-    if (in.bad()) return std::nullopt;
-    return text;
+    auto text = read_input_file(path);
+    return text ? std::optional(*std::move(text)) : std::nullopt;
 }
 
 std::string text_of(const Caption& caption) {

@@ -1,6 +1,7 @@
 #include "sim/teach/lesson/publish/html_page.h"
 
 #include "core/base/printable.h"
+#include "core/base/shell_word.h"
 #include "sim/scenario/variant_title.h"
 #include "sim/teach/lesson/publish/page.h"
 #include "sim/tell/export/html.h"
@@ -26,7 +27,7 @@ public:
         HtmlPage html{.title = page_.title,
                       .language = std::string(language_),
                       .dark = theme_.name == "dark",
-                      .command = "brokerscope gui --lesson " + name_for_others()};
+                      .command = "brokerscope gui --lesson " + core::shell_word(name_for_others())};
         for (std::size_t run = 0; run < prepared_.runs.size(); ++run) {
             html.films.push_back(film(run));
             html.film_names.push_back(prepared_.runs.size() < 2 ? std::string() : name_of(run));

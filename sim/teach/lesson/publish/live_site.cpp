@@ -1,10 +1,11 @@
 #include "sim/teach/lesson/publish/live_site.h"
 
 #include "core/base/assert.h"
+#include "sim/judge/trace/whole_file.h"
+#include "sim/scenario/input/input_file.h"
 #include "sim/scenario/stored_text.h"
 #include "sim/session/library.h"
 #include "sim/teach/lesson/model/written_text.h"
-#include "sim/teach/lesson/publish/output_file.h"
 #include "sim/teach/lesson/publish/page_names.h"
 
 #include <fmt/format.h>
@@ -13,9 +14,7 @@
 
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <map>
-#include <sstream>
 
 namespace brokerscope::sim::lesson {
 
@@ -92,6 +91,20 @@ std::map<std::string, std::string> course_files(const Library& library, Site& si
     return files;
 }
 
+/// Lists the files for use without a network. The service worker gets the site's checksum, because
+/// a browser installs it again, and so copies the site again, only if its text has changed.
+void prepare_offline_copy(std::map<std::string, std::string>& files) {
+    std::string names;
+    uLong checksum = 0;
+    for (const auto& [name, bytes] : files) {
+        if (name.ends_with(".txt")) continue;
+        names += name + "\n";
+        checksum = crc32_z(checksum, reinterpret_cast<const Bytef*>(bytes.data()), bytes.size());
+    }
+    files["files.txt"] = std::move(names);
+    files["offline.js"] += fmt::format("// site {:08x}\n", checksum);
+}
+
 }  // namespace
 
 std::string web_app_folder() {
@@ -111,12 +124,12 @@ Site write_live_site(const Library& library, const std::string& app, const std::
     std::map<std::string, std::string> files = course_files(library, site);
     std::error_code error;
     for (const auto& entry : std::filesystem::directory_iterator(app, error)) {
-        std::ostringstream bytes;
-        if (!(bytes << std::ifstream(entry.path(), std::ios::binary).rdbuf()))
-            site.errors.push_back(fmt::format("{}: cannot be read", entry.path().string()));
-        files[entry.path().filename().string()] = std::move(bytes).str();
+        const auto bytes = read_input_file(entry.path().string());
+        if (!bytes) site.errors.push_back(fmt::format("{}: cannot be read", entry.path().string()));
+        files[entry.path().filename().string()] = bytes.value_or("");
     }
     if (error) site.errors.push_back(fmt::format("{}: {}", app, error.message()));
+    prepare_offline_copy(files);
     std::filesystem::create_directories(folder, error);
     if (error)
         site.errors.push_back(
@@ -124,13 +137,15 @@ Site write_live_site(const Library& library, const std::string& app, const std::
     const auto put = [&](const std::string& name, const std::string& bytes) {
         if (!site.errors.empty()) return;
         const std::string path = (std::filesystem::path(folder) / name).string();
-        if (const auto written = write_output_file(library, path, bytes); !written)
+        if (const auto written = write_whole_file(path, bytes); !written)
             site.errors.push_back(written.error());
         site.bytes += bytes.size();
     };
     // The home page comes last, so that it never starts a site that is not complete.
+    // The service worker comes just before it, so that it never copies one.
     for (const auto& [name, bytes] : files)
-        if (name != home_of("en")) put(name, bytes);
+        if (name != home_of("en") && name != "offline.js") put(name, bytes);
+    put("offline.js", files["offline.js"]);
     put(home_of("en"), files[home_of("en")]);
     return site;
 }

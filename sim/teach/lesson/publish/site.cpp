@@ -1,7 +1,7 @@
 #include "sim/teach/lesson/publish/site.h"
 
+#include "sim/judge/trace/whole_file.h"
 #include "sim/teach/lesson/publish/html_page.h"
-#include "sim/teach/lesson/publish/output_file.h"
 #include "sim/teach/lesson/publish/page_names.h"
 #include "sim/teach/lesson/publish/search_json.h"
 
@@ -56,7 +56,7 @@ public:
 private:
     void put(const std::string& name, const std::string& page) {
         const std::string path = (std::filesystem::path(folder_) / name).string();
-        if (const auto written = write_output_file(library_, path, page); !written)
+        if (const auto written = write_whole_file(path, page); !written)
             site_.errors.push_back(written.error());
         site_.bytes += page.size();
     }

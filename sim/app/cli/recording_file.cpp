@@ -1,0 +1,74 @@
+#include "sim/app/cli/recording_file.h"
+
+#include "sim/app/cli/output_files.h"
+#include "sim/judge/trace/output_target.h"
+#include "sim/run/run.h"
+#include "sim/session/served_run.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <utility>
+
+namespace brokerscope::sim::cli {
+
+namespace {
+
+bool has_contents(const std::string& path) {
+    std::error_code error;
+    return !std::filesystem::is_empty(path, error) && !error;
+}
+
+}  // namespace
+
+RecordingFile::RecordingFile(const Common& common, std::string path, TraceHeader header, Run& run)
+    : path_(std::move(path)), header_(std::move(header)), run_(run), journal_path_(path_) {
+    if (!is_ordinary_file(path_)) return;
+    for (int number = 1; has_contents(journal_path_); ++number)
+        journal_path_ = journal_beside(path_, number);
+    auto journal = Journal::begin(journal_path_, header_, run_);
+    if (!journal) {
+        report_journal_error(journal.error());
+        return;
+    }
+    journal_.emplace(*std::move(journal));
+    if (journal_path_ != path_ && !common.quiet)
+        report_problem(
+            fmt::format("{} will be replaced when the server stops. Until then, this run is in {}.",
+                        path_, journal_path_));
+}
+
+void RecordingFile::append_inputs() {
+    if (!journal_) return;
+    if (const auto appended = journal_->append(); !appended)
+        report_journal_error(fmt::format("{}: cannot write: {}", journal_path_, appended.error()));
+}
+
+void RecordingFile::report_journal_error(const std::string& error) const {
+    report_problem(
+        fmt::format("{}. From now on, the recording is only in memory. Make sure that {} can be "
+                    "written before you stop the server.",
+                    error, path_));
+}
+
+bool RecordingFile::save() {
+    run_.recorder().finish();
+    if (const auto saved = save_recording(path_, header_, run_); !saved) {
+        report_problem(saved.error());
+        if (journal_)
+            report_problem(
+                fmt::format("{} has an incomplete recording of this run", journal_path_));
+        return false;
+    }
+    if (journal_path_ != path_) discard();
+    journal_.reset();
+    return true;
+}
+
+void RecordingFile::discard() {
+    std::error_code ignored;
+    if (journal_) std::filesystem::remove(find_output_target(journal_path_).path, ignored);
+    journal_.reset();
+}
+
+}  // namespace brokerscope::sim::cli

@@ -1,0 +1,36 @@
+#pragma once
+// The file of `serve --record`. Until the recording is complete, a journal survives SIGKILL in its
+// place, or next to it if the file already has contents.
+
+#include "sim/app/cli/command.h"
+#include "sim/session/journal.h"
+
+#include <optional>
+#include <string>
+
+namespace brokerscope::sim::cli {
+
+/// Every error is printed when it happens. The server continues, because it has the whole run in
+/// memory, and there may be space again when it stops.
+class RecordingFile {
+public:
+    /// `run` outlives this.
+    RecordingFile(const Common& common, std::string path, TraceHeader header, Run& run);
+
+    void append_inputs();
+    /// Writes the complete recording. Returns false if it cannot; the journal then stays.
+    bool save();
+    /// For a server that did not start.
+    void discard();
+
+private:
+    void report_journal_error(const std::string& error) const;
+
+    std::string path_;
+    TraceHeader header_;
+    Run& run_;
+    std::string journal_path_;
+    std::optional<Journal> journal_;
+};
+
+}  // namespace brokerscope::sim::cli
