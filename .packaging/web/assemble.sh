@@ -38,8 +38,5 @@ tail --lines=+1 LICENSE gui/fonts/*.LICENSE.txt "$tools"/web-sources/*/debian/co
     "${emscripten[0]}"/{LICENSE,system/lib/libc/musl/COPYRIGHT,system/lib/libcxx/LICENSE.TXT} \
     /usr/share/doc/{nlohmann-json3-dev,libboost-dev}/copyright >"$app/licenses.txt"
 
-# What the service worker keeps for use without a network.
-{ find "$app" -type f -not -name '*.txt' -printf '%f\n' | sort; echo course.bin; } >"$build/files.txt"
-mv "$build/files.txt" "$app"
 rm -rf "$build/app"
 mv "$app" "$build/app"

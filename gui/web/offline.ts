@@ -1,5 +1,5 @@
-// The service worker. It keeps a copy of the site, which is used only when the server cannot be
-// reached, so a teacher's changes show on the next visit.
+// The service worker. It keeps a copy of the site, which is used only when the server fails or
+// does not respond, so a teacher's changes show on the next visit.
 
 interface ServiceEvent extends Event {
   request: Request
@@ -10,20 +10,38 @@ interface ServiceEvent extends Event {
 // Several courses can share one origin.
 const cacheName = `brokerscope ${new URL('.', location.href).pathname}`
 
+// Without this, a browser guesses how long a file stays fresh, which can be days (RFC 9111, 4.2.2).
+const revalidated: RequestInit = { cache: 'no-cache' }
+const patienceMs = 4000
+/** While the server is silent, the other files of a page do not each wait for it again. */
+let isServerSilent = false
+
+declare function skipWaiting(): Promise<void>
+
 async function copySite(): Promise<void> {
-  const names = (await (await fetch('files.txt')).text()).trim().split('\n')
-  await (await caches.open(cacheName)).addAll(['./', ...names])
+  const names = (await (await fetch('files.txt', revalidated)).text()).trim().split('\n')
+  const addresses = ['./', ...names.map(encodeURIComponent)]
+  await (await caches.open(cacheName)).addAll(addresses.map(one => new Request(one, revalidated)))
+  await skipWaiting()
 }
 
 async function respond(event: ServiceEvent): Promise<Response> {
   const cache = await caches.open(cacheName)
-  try {
-    const response = await fetch(event.request)
-    if (response.status === 200) event.waitUntil(cache.put(event.request, response.clone()))
+  const address = event.request.url.replace(/[?#].*/, '')
+  const copy = await cache.match(address)
+  if (event.request.mode === 'navigate') isServerSilent = false
+  const fresh = fetch(event.request, revalidated).then(response => {
+    isServerSilent = false
+    if (response.status === 200) event.waitUntil(cache.put(address, response.clone()))
     return response
-  } catch {
-    return await cache.match(event.request, { ignoreSearch: true }) ?? Response.error()
-  }
+  }, () => Response.error())
+  event.waitUntil(fresh)
+  if (!copy) return fresh
+  if (isServerSilent) return copy
+  const timeout = new Promise<undefined>(resolve => setTimeout(() => resolve(undefined), patienceMs))
+  const response = await Promise.race([fresh, timeout])
+  if (!response) isServerSilent = true
+  return !response || response.type === 'error' || response.status >= 500 ? copy : response
 }
 
 self.addEventListener('install', event => (event as ServiceEvent).waitUntil(copySite()))

@@ -16,7 +16,9 @@ interface Waiting {
 
 /** The large files are stored compressed, because a plain web server does not compress. */
 async function download(name: string): Promise<Blob> {
-  const response = await fetch(name)
+  // Over plain HTTP there is no service worker to ask for a republished course. The engine must
+  // stay as old as the scripts that the browser has cached.
+  const response = await fetch(name, { cache: name === 'course.bin' ? 'no-cache' : 'default' })
   if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`)
   return response.blob()
 }

@@ -37,12 +37,17 @@ const types = {
 export async function startSite(...args) {
   brokerscope('lesson', 'site', 'course', ...args)
   const sent = new Map()
+  /** With `failure` set, that handles every request. */
+  const host = { failure: undefined }
   const server = http.createServer((request, response) => {
+    if (host.failure) return host.failure(response)
     const name = new URL(request.url, 'http://localhost').pathname.replace(/\/$/, '/index.html')
     fs.readFile(path.join(scratch, name), (error, bytes) => {
       const type = types[path.extname(name)] ?? 'application/octet-stream'
       sent.set(name, bytes?.length ?? 0)
-      response.writeHead(error ? 404 : 200, { 'Content-Type': type }).end(bytes)
+      // An old file without Cache-Control is one that a browser keeps for days.
+      const headers = { 'Content-Type': type, 'Last-Modified': new Date(1e12).toUTCString() }
+      response.writeHead(error ? 404 : 200, headers).end(bytes)
     })
   })
   await new Promise(resolve => server.listen(0, '127.0.0.1', resolve))
@@ -80,7 +85,7 @@ export async function startSite(...args) {
     await browser.close()
     stopServer()
   }
-  return { url, sent, visit, stopServer, stop }
+  return { url, sent, host, visit, stopServer, stop }
 }
 
 /** Runs named tests one after another, then stops the site. ONLY=TEXT selects by name. */

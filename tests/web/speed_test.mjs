@@ -1,4 +1,4 @@
-// The web app's budgets (docs/web.md). They are real time, so run this on an idle machine.
+// The web app's budgets (docs/benchmarks.md). They are real time, so run this on an idle machine.
 
 import assert from 'node:assert/strict'
 import { brokerscope, desktop, entity, runTests, startSite } from './site.mjs'
