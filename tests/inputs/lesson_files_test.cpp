@@ -117,7 +117,7 @@ TEST_F(LessonFiles, paths_that_are_not_utf8_give_valid_pages_and_json) {
         EXPECT_EQ(output.exit, exit) << output.text;
         EXPECT_THAT(output.text, Not(HasSubstr("\xe9")));
     }
-    EXPECT_TRUE(read("caf\xe9/mine.html").contains("--lesson caf\\\\xe9.yaml"));
+    EXPECT_TRUE(read("caf\xe9/mine.html").contains("--lesson 'caf\\\\xe9.yaml'"));
 }
 
 TEST_F(LessonFiles, no_output_overwrites_the_lesson_file) {
