@@ -4,6 +4,7 @@ The tests come unchanged from Git. Every test file is used that includes only he
 release promised to keep. It sees what a user of brokerscope::session sees, and no more.
 """
 
+import fnmatch
 import os
 import re
 import shlex
@@ -119,6 +120,38 @@ def run_test(test):
     return name, done
 
 
+def corrected_results(release):
+    """Maps each listed name or pattern to its number of failures and how they must end."""
+    entries, current = {}, None
+    for name, *rest in rows_of(HERE / "corrected_results.txt"):
+        if name.endswith(":"):
+            current = name[:-1]
+        elif current == release:
+            count = int(rest[0]) if "*" in name else 1
+            entries[name] = count, "exception" if "throws" in rest else "assertion"
+    return entries
+
+
+def failure_kind(done):
+    if done.returncode != 1 or "[  FAILED  ]" not in done.stdout:
+        return f"crash or timeout, status {done.returncode}"
+    return "exception" if "C++ exception" in done.stdout else "assertion"
+
+
+def differences(failed, entries):
+    """Describes each stale entry, and each failure that no entry explains."""
+    unexplained, unnamed = set(failed), failed.keys() - entries.keys()
+    for pattern, (count, kind) in entries.items():
+        names = fnmatch.filter(unnamed if "*" in pattern else failed, pattern)
+        if len(names) != count:
+            yield f"{pattern}: {len(names)} failed, but corrected_results.txt lists {count}"
+        if len(names) <= count:
+            unexplained -= {name for name in names if failure_kind(failed[name]) == kind}
+    for name in sorted(unexplained):
+        done = failed[name]
+        yield f"FAILED {name} ({failure_kind(done)})\n{done.stdout[:2000]}{done.stderr[:2000]}"
+
+
 def main():
     release, build = sys.argv[1], Path(sys.argv[2]).resolve()
     tree = build / "releases" / release
@@ -135,13 +168,13 @@ def main():
     tests = [test for name in programs for test in tests_of(tree / name / "run")]
     with ThreadPoolExecutor(CORES) as pool:
         failed = {name: done for name, done in pool.map(run_test, tests) if done.returncode}
-    corrected = {row[1] for row in rows_of(HERE / "corrected_results.txt") if row[0] == release}
-    for name in sorted(failed.keys() - corrected):
-        print(f"FAILED {name}\n{failed[name].stdout[:2000]}{failed[name].stderr[:2000]}")
-    for name in sorted(corrected - failed.keys()):
-        print(f"{name} does not fail: remove it from corrected_results.txt")
-    print(f"{len(tests) - len(failed)} of {len(tests)} pass, {len(corrected)} listed as corrected")
-    return 0 if tests and failed.keys() == corrected else 1
+    entries = corrected_results(release)
+    problems = list(differences(failed, entries))
+    for problem in problems:
+        print(problem)
+    listed = sum(count for count, _ in entries.values())
+    print(f"{len(tests) - len(failed)} of {len(tests)} pass, {listed} listed as corrected")
+    return 0 if tests and not problems else 1
 
 
 if __name__ == "__main__":
