@@ -53,8 +53,7 @@ TEST_F(OutputFiles, never_overwrite_an_included_file_or_a_tested_program) {
          {"run inc.yaml --trace producer.properties", "sweep inc.yaml --junit producer.properties",
           "export inc.yaml --to jsonl --out producer.properties",
           "serve inc.yaml --for 1ms --record producer.properties",
-          "run a.yaml --set 'clients.shop.producer={include: producer.properties}' --trace "
-          "producer.properties",
+          "run a.yaml --set 'clients.shop.producer={include: producer.properties}' --trace prod*",
           "audit producer.properties --html producer.properties",
           "crash-test a.yaml --junit send.py -- python3 send.py",
           "crash-test a.yaml --junit send.py -- sh -c 'python3 send.py'",

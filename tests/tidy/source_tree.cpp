@@ -9,19 +9,16 @@ namespace brokerscope::tidy {
 
 namespace fs = std::filesystem;
 
-namespace {
-const fs::path root = source_path();
-}
-
 SourceFile read_file(const std::string& path) {
     SourceFile file{path, {}};
-    std::ifstream in(root / path);
+    std::ifstream in(source_path(path.c_str()));
     for (std::string line; std::getline(in, line);) file.lines.push_back(line);
     return file;
 }
 
 std::vector<SourceFile> read_tree(const std::vector<std::string>& folders,
                                   const std::vector<std::string>& endings) {
+    const fs::path root = source_path();
     std::vector<std::string> paths;
     for (const std::string& folder : folders) {
         if (!fs::exists(root / folder)) continue;

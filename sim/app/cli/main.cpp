@@ -26,6 +26,7 @@ void watch_allocator(int, char**, char**) {
 }  // namespace
 #endif
 
+// NOLINTNEXTLINE(bugprone-exception-escape): the terminate handler reports it (early_exit.h)
 int main(int argc, char** argv) {
 #ifdef BROKERSCOPE_MIMALLOC
     brokerscope::sim::cli::use_large_pages();

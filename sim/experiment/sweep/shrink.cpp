@@ -78,7 +78,8 @@ public:
         runs_ += found ? *found + 1 : finished;
         is_stopped_ = is_stopped_ || (options_.runs_max > 0 && runs_ >= options_.runs_max);
         if (!found) return std::nullopt;
-        return std::pair(*found, *results[*found]);
+        return results[*found].transform(
+            [&](const Examined& one) { return std::pair(*found, one); });
     }
 
     /// The last fault first, because a fault's draws depend on its position in the list.

@@ -40,6 +40,7 @@ std::string words_of(const std::vector<std::uint64_t>& seeds, std::uint64_t runs
 /// Findings, the most frequent first.
 std::vector<const std::pair<const std::string, Finding>*> by_weight(const ScenarioTally& tally) {
     std::vector<const std::pair<const std::string, Finding>*> list;
+    list.reserve(tally.findings.size());
     for (const auto& entry : tally.findings) list.push_back(&entry);
     std::ranges::stable_sort(list, [](const auto* one, const auto* other) {
         return std::pair(one->second.fate, one->second.runs) >
