@@ -15,7 +15,7 @@ let positions = new Map()
 async function send(topic, how, ...records) {
   const [codec, ...more] = how.split('+')
   const idempotent = more.includes('idempotent')
-  const producer = new Producer({ ...common, compression: codec, idempotent, acks: -1 })
+  const producer = new Producer({ ...common, compression: codec, idempotent })
   const messages = records.map(readRecord).map(one => ({
     topic,
     partition: one.partition,
@@ -26,7 +26,8 @@ async function send(topic, how, ...records) {
   }))
   const sent = []
   for (const some of more.includes('singly') ? messages.map(one => [one]) : [messages]) {
-    const { offsets } = await producer.send({ messages: some })
+    // send() ignores the producer's own acks, and defaults to 1.
+    const { offsets } = await producer.send({ messages: some, acks: -1 })
     for (const one of some)
       sent.push(Number(offsets.find(answer => answer.partition === one.partition)?.offset ?? -1))
   }
