@@ -232,6 +232,18 @@ std::optional<Symptom> choose(const Examined& examined, const std::string& check
     return std::nullopt;
 }
 
+std::string why_no_goal(const Examined& examined, const std::string& check, std::uint64_t seed) {
+    if (!check.empty()) return fmt::format("{} finds nothing with seed {}", check, seed);
+    // Nearly every run with two partitions lacks a global order, so that is worth no suggestion.
+    for (const Symptom& symptom : examined.symptoms)
+        if (symptom.kind == Kind::found && symptom.name != "order-global")
+            return fmt::format(
+                "no check fails with seed {0}, but {1} finds what the configuration allows. To "
+                "shrink for that, add --check {1}",
+                seed, symptom.name);
+    return fmt::format("no check finds anything with seed {}", seed);
+}
+
 /// Only what belongs to `goal` is still expected.
 void expect_only(scenario::Expect& expect, const Symptom& goal) {
     std::erase_if(expect.checks, [&](const auto& check) { return check.name != goal.name; });
@@ -261,16 +273,7 @@ std::expected<Shrunk, std::string> shrink(scenario::Scenario scenario,
         goal = choose(whole->second, options.check, scenario.expect);
     else if (whole->second.has(watched))
         goal = watched;
-    if (!goal && options.check.empty() && !whole->second.symptoms.empty())
-        return std::unexpected(
-            fmt::format("no check fails with seed {0}, but {1} finds what the configuration "
-                        "allows. To shrink for that, add --check {1}",
-                        scenario.seed, whole->second.symptoms.front().name));
-    if (!goal)
-        return std::unexpected(
-            options.check.empty()
-                ? fmt::format("no check finds anything with seed {}", scenario.seed)
-                : fmt::format("{} finds nothing with seed {}", options.check, scenario.seed));
+    if (!goal) return std::unexpected(why_no_goal(whole->second, options.check, scenario.seed));
     shrinker.limit(whole->second);
     if (!options.hooks.fails) {
         expect_only(scenario.expect, *goal);
