@@ -4,6 +4,8 @@ set -euo pipefail
 
 previous='' output='' inputs='' command=()
 for word in "$@"; do
+    # Qt Test defines the checkout's folders for QFINDTESTDATA, which no test uses.
+    [[ $word != -DQT_TESTCASE_*DIR=* ]] || continue
     case "$previous" in
         -o) output=$word ;;
         -MF) inputs=$word ;;
