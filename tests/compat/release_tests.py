@@ -16,6 +16,8 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 CORES = len(os.sched_getaffinity(0))
+# The trace tests take their events from this part of the benchmarks.
+EVENT_GENERATOR = "sim/bench/synthetic_run"
 PRECOMPILED = ["gmock/gmock.h", "gtest/gtest.h", "filesystem", "fstream", "fmt/format.h"]
 
 
@@ -36,7 +38,8 @@ def uses_only(headers, tree, source):
     while pending:
         name = pending.pop()
         included = set(re.findall(r'^#include "(.*)"', (tree / name).read_text(), re.MULTILINE))
-        own = {one for one in included if one.startswith("tests/")}
+        included = {one if "/" in one else f"{os.path.dirname(name)}/{one}" for one in included}
+        own = {one for one in included if one.startswith(("tests/", EVENT_GENERATOR))}
         if not included - own <= headers:
             return False
         own |= {one[:-1] + "cpp" for one in own if (tree / (one[:-1] + "cpp")).exists()}
@@ -58,6 +61,9 @@ def programs_of(tree):
                 if any(one.endswith("_test.cpp") for one in usable) and "LABEL bench" not in call:
                     programs[name.replace("/", "_")] = usable
     print(f"{sum(map(len, programs.values()))} of {total} files use only promised headers")
+    for sources in programs.values():
+        if any(EVENT_GENERATOR in (tree / one).read_text() for one in sources):
+            sources.append(f"{EVENT_GENERATOR}.cpp")
     return programs
 
 
@@ -157,9 +163,9 @@ def main():
     tree = build / "releases" / release
     tree.mkdir(parents=True, exist_ok=True)
     # Without the release's own sources, an include can only find today's.
-    archive = ["git", "archive", release, "--", ".", ":!core", ":!sim", ":!gui"]
-    files = subprocess.check_output(archive, cwd=ROOT)
-    subprocess.run(["tar", "-x"], input=files, cwd=tree, check=True)
+    for paths in ([".", ":!core", ":!sim", ":!gui"], [f"{EVENT_GENERATOR}.*"]):
+        files = subprocess.check_output(["git", "archive", release, "--", *paths], cwd=ROOT)
+        subprocess.run(["tar", "-x"], input=files, cwd=tree, check=True)
     programs = programs_of(tree)
     if not build_programs(programs, tree, build):
         return 1
