@@ -18,13 +18,14 @@ end_stages() {
 # stage NAME COMMAND...: a failure does not stop the later stages, but fails the summary. It sets
 # stage_status instead of returning it, because `stage ... ||` would turn off `set -e` in COMMAND.
 stage() {
-    local name=$1 TIMEFORMAT='%0R %0U %0S' file
+    local name=$1 file
     file=$BROKERSCOPE_RESULTS/$(date +%s%N).stage
     shift
     echo "== $name" >&2
     echo "$name" >"$file"
     set +e
-    { time { (set -e; "$@") 2>&3 3>&-; }; } 3>&2 2>>"$file"
+    # In a subshell, `time` does not count a background stage that ends meanwhile.
+    (TIMEFORMAT='%0R %0U %0S'; time { (set -e; "$@") 2>&3 3>&-; }) 3>&2 2>>"$file"
     stage_status=$?
     set -e
     echo "$stage_status" >>"$file"
