@@ -12,6 +12,7 @@
 #include <fmt/format.h>
 
 #include <type_traits>
+#include <utility>
 
 namespace brokerscope::sim::scenario {
 namespace {
@@ -117,6 +118,26 @@ bool changes_nothing(const Settings& settings, std::string_view profile, const s
     return *before == *after;
 }
 
+/// A broker has so many settings that applying all of them again for each default would take most
+/// of the time of a lesson's step. So each default is applied to the configuration so far.
+Settings with_broker_defaults(Settings all) {
+    auto config = configure<core::BrokerConfig>(all, "");
+    if (!config) return all;
+    core::ConfigMap notes = std::exchange(config->settings, {});
+    for (const auto& [name, value] : setting_defaults(ConfigRole::broker)) {
+        if (all.contains(name)) continue;
+        core::BrokerConfig after = *config;
+        after.settings = std::move(notes);
+        const bool is_valid = after.apply(name, value) && after.check();
+        notes = std::exchange(after.settings, {});
+        if (is_valid && after == *config)
+            all.emplace(name, value);
+        else
+            notes.erase(name);
+    }
+    return all;
+}
+
 bool changes_nothing(ConfigRole role, const Settings& settings, std::string_view profile,
                      const std::string& name, const std::string& value) {
     switch (role) {
@@ -219,6 +240,7 @@ Settings with_defaults(ConfigRole role, const Settings& own) {
 }
 
 Settings with_defaults(ConfigRole role, std::string_view profile, const Settings& own) {
+    if (role == ConfigRole::broker) return with_broker_defaults(own);
     Settings all = own;
     if (role == ConfigRole::consumer && is_librdkafka(profile))
         all.emplace(auto_offset_store, "true");
