@@ -119,6 +119,10 @@ function(use_precompiled target kind)
     if(TARGET precompiled_${kind})
         target_link_libraries(${target} PRIVATE fmt::fmt)  # for its FMT_SHARED
         target_precompile_headers(${target} REUSE_FROM precompiled_${kind})
+        if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+            # Unlike g++, clang opens the original headers again.
+            target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
+        endif()
     endif()
 endfunction()
 
