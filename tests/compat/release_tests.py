@@ -33,7 +33,8 @@ def promised_headers(tree):
     return headers.union(*(row for row in moves if row[0] in headers))
 
 
-def uses_only(headers, tree, source):
+def files_of(headers, tree, source):
+    """The test files that `source` needs; none if they include a header that is not promised."""
     found, pending = {source}, [source]
     while pending:
         name = pending.pop()
@@ -41,11 +42,11 @@ def uses_only(headers, tree, source):
         included = {one if "/" in one else f"{os.path.dirname(name)}/{one}" for one in included}
         own = {one for one in included if one.startswith(("tests/", EVENT_GENERATOR))}
         if not included - own <= headers:
-            return False
+            return set()
         own |= {one[:-1] + "cpp" for one in own if (tree / (one[:-1] + "cpp")).exists()}
         pending += own - found
         found |= own
-    return True
+    return found
 
 
 def programs_of(tree):
@@ -56,13 +57,13 @@ def programs_of(tree):
             for name, call in re.findall(r"brokerscope_test\((\S+)([^)]*)", file.read_text()):
                 folder = file.parent.relative_to(tree)
                 sources = [os.path.normpath(folder / one) for one in re.findall(r"\S+\.cpp", call)]
-                usable = [one for one in sources if uses_only(headers, tree, one)]
+                usable = [one for one in sources if files_of(headers, tree, one)]
                 total += len(sources)
                 if any(one.endswith("_test.cpp") for one in usable) and "LABEL bench" not in call:
                     programs[name.replace("/", "_")] = usable
     print(f"{sum(map(len, programs.values()))} of {total} files use only promised headers")
     for sources in programs.values():
-        if any(EVENT_GENERATOR in (tree / one).read_text() for one in sources):
+        if any(f"{EVENT_GENERATOR}.h" in files_of(headers, tree, one) for one in sources):
             sources.append(f"{EVENT_GENERATOR}.cpp")
     return programs
 
