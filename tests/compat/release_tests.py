@@ -135,14 +135,14 @@ def corrected_results(release):
             current = name[:-1]
         elif current == release:
             count = int(rest[0]) if "*" in name else 1
-            entries[name] = count, "exception" if "throws" in rest else "assertion"
+            entries[name] = count, rest[0] if rest and "*" not in name else "assertion"
     return entries
 
 
 def failure_kind(done):
     if done.returncode != 1 or "[  FAILED  ]" not in done.stdout:
         return f"crash or timeout, status {done.returncode}"
-    return "exception" if "C++ exception" in done.stdout else "assertion"
+    return "throws" if "C++ exception" in done.stdout else "assertion"
 
 
 def differences(failed, entries):
@@ -153,7 +153,9 @@ def differences(failed, entries):
         if len(names) != count:
             yield f"{pattern}: {len(names)} failed, but corrected_results.txt lists {count}"
         if len(names) <= count:
-            unexplained -= {name for name in names if failure_kind(failed[name]) == kind}
+            unexplained -= {
+                one for one in names if kind in ("undefined", failure_kind(failed[one]))
+            }
     for name in sorted(unexplained):
         done = failed[name]
         yield f"FAILED {name} ({failure_kind(done)})\n{done.stdout[:2000]}{done.stderr[:2000]}"
