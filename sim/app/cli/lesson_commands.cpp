@@ -392,9 +392,8 @@ int begin(const Common& common, const std::string& file) {
             fmt::format("brokerscope: {}: the file already exists. Choose another name.", file));
         return exit_bad_input;
     }
-    WholeFile whole(file);
-    (void)whole.write(core::as_bytes(lesson::new_lesson(file, common.language)));
-    if (const auto written = whole.finish(); !written) {
+    if (const auto written = write_whole_file(file, lesson::new_lesson(file, common.language));
+        !written) {
         report_error("brokerscope: " + written.error());
         return exit_bad_input;
     }

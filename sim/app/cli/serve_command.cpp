@@ -116,10 +116,7 @@ public:
                                     {"pid", getpid()}};
         if (!options.control.empty()) json["control"] = options.control;
         line_ = json_line(json);
-        WholeFile file(options.ready_file);
-        const std::string content = line_ + "\n";
-        (void)file.write(core::as_bytes(content));
-        if (const auto written = file.finish(); !written) {
+        if (const auto written = write_whole_file(options.ready_file, line_ + "\n"); !written) {
             complain_of("--ready-file: " + written.error());
             return false;
         }
