@@ -24,6 +24,9 @@ struct LoadOptions {
     /// The text was run by release 0.1.0, where a declared topic ignored the brokers' defaults and
     /// every client hashed keys with murmur2.
     bool has_defaults_of_0_1_0 = false;
+    /// The text was run by release 0.2.0 or earlier, which let some settings work that fail on
+    /// Kafka.
+    bool has_settings_of_0_2_0 = false;
 };
 
 /// The scenario in `text`, which came from `file` (named in messages). The story and every variant

@@ -75,13 +75,15 @@ struct NetworkSpec {
 struct Cluster {
     std::vector<Broker> brokers;
     std::vector<Controller> controllers;
-    Settings config;  ///< broker defaults as written for all
+    Settings config;  ///< of all brokers: `config`, and over it `broker.config`
     core::Fixes fixes;
     Cpu cpu;
     NetworkSpec network;
     Disk disk;                  ///< of brokers and controllers that name none of their own
     std::vector<Topic> topics;  ///< in file order
     std::int16_t transaction_version = 2;  ///< the feature level; 2 is part 2 of KIP-890
+    /// Of separate controllers, if it differs from `config`. Read it through role_settings.h.
+    std::optional<Settings> controller_config = {};
     /// How many brokers boot with the cluster.
     std::size_t initial_brokers() const;
     friend bool operator==(const Cluster&, const Cluster&) = default;
@@ -213,6 +215,8 @@ struct Client {
     Quota quota;           ///< from the beginning
     std::optional<ProducerSpec> producer;
     std::optional<ConsumerSpec> consumer;
+    /// A supervisor restarts the application this long after it stops with an error; none: never.
+    std::optional<core::Duration> restart_after = {};
     bool is_real() const { return profile == outside || profile == joined; }
     core::Fixes fixes_in(const Cluster& cluster) const {
         if (profile == "sarama")

@@ -40,6 +40,14 @@ struct Enforcement {
     friend auto operator<=>(const Enforcement&, const Enforcement&) = default;
 };
 
+/// Something that several runs have in common, with the reason in the first of them.
+struct RunsWithReason {
+    std::uint64_t runs = 0;
+    std::uint64_t first_seed = 0;
+    std::string because;  ///< as in `Promise`
+    friend bool operator==(const RunsWithReason&, const RunsWithReason&) = default;
+};
+
 /// What runs have tested, regardless of their verdicts.
 struct SweepCoverage {
     /// The runs that are counted here: not those that crashed, nor those in older result files.
@@ -49,6 +57,10 @@ struct SweepCoverage {
     std::map<std::string, Enforcement> checks;
     FaultsTried tried;                                      ///< by a fault search
     std::map<std::string, std::uint64_t> rare_states = {};  ///< the runs that reached each
+    /// By check: the runs with violations that Kafka allows and that did not fail the run.
+    std::map<std::string, RunsWithReason> allowed = {};
+    /// By check that is expected to find nothing: the runs in which it was not guaranteed.
+    std::map<std::string, RunsWithReason> unguaranteed = {};
 
     void add(const SweepCoverage& other);
     friend bool operator==(const SweepCoverage&, const SweepCoverage&) = default;
