@@ -41,6 +41,10 @@ public:
     /// Aborts an open transaction, and then calls `done`.
     void close(std::function<void()> done);
 
+    /// No transaction is open, and the next one may begin.
+    bool is_ready() const { return transactor_.is_ready(); }
+    /// How many records the open transaction has.
+    std::int64_t size() const;
     /// The application will do nothing more about any transaction.
     bool is_done() const {
         return is_abandoned_ || (!transactor_.is_open() && !transactor_.is_ending());

@@ -6,6 +6,7 @@
 // again; one with the number of what had success is nothing new, to its broker neither. A record
 // that is equal in topic, key, value, headers and timestamp to one without success is that record,
 // in whatever batch it comes: librdkafka puts back what failed among what is new.
+// Neither holds across transactions: an application that repeats one sends new records.
 
 #include "core/base/error_code.h"
 #include "core/env/env.h"
@@ -41,6 +42,8 @@ public:
     void succeed(const GuestBatch& batch);
     /// It had no success, or nobody will say: its program may send it again.
     void put_back(GuestBatch batch, core::ErrorCode error);
+    /// The transaction of this producer has ended, so what had no success in it is given up.
+    void end_transaction(core::Tracer& tracer, core::ProducerId producer);
     /// A new process numbers its batches from 1.
     void begin_life();
     /// The program seems gone, and what had no success ends without an outcome. It is remembered: a
@@ -70,6 +73,7 @@ private:
     std::int64_t recall_record(core::trace::Partition partition, std::uint64_t hash);
     /// Its records are open no more. Returns how many were.
     std::int32_t close_records(const GuestBatch& batch);
+    void report_failed(core::Tracer& tracer, const GuestBatch& batch, std::int32_t count) const;
     void forget_oldest();
 
     core::trace::BatchNumber next_batch_{1};
