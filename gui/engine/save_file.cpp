@@ -9,8 +9,6 @@
 #include <QFile>
 #include <QFileInfo>
 
-#include <span>
-
 namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
@@ -57,9 +55,8 @@ SaveResult checkReplaceable(const QString& path, FileKind kind, std::string_view
 SaveResult saveFile(const QString& path, QByteArrayView bytes, FileKind kind,
                     std::string_view language) {
     if (SaveResult allowed = checkReplaceable(path, kind, language); !allowed) return allowed;
-    sim::WholeFile file(fromQt(path));
-    file.write(std::as_bytes(std::span(bytes.data(), static_cast<std::size_t>(bytes.size()))));
-    const auto finished = file.finish();
+    const auto finished =
+        sim::write_whole_file(fromQt(path), {bytes.data(), static_cast<std::size_t>(bytes.size())});
     if (finished) return {};
     return std::unexpected(
         toQt({"Not saved: %1", "未保存：%1"}, language).arg(toQt(finished.error())));

@@ -54,9 +54,9 @@ Result<Source> source_at(const Json& place, const Context& context) {
     Source source;
     if (place.contains("text")) {
         source.path = context.host.scratch + "/link.yaml";
-        WholeFile file(source.path);
-        (void)file.write(core::as_bytes(place.at("text").get_ref<const std::string&>()));
-        if (const auto written = file.finish(); !written) return std::unexpected(written.error());
+        const auto written =
+            write_whole_file(source.path, place.at("text").get_ref<const std::string&>());
+        if (!written) return std::unexpected(written.error());
     } else if (place.contains("file")) {
         source.path = place.at("file");
     } else {
