@@ -3,7 +3,8 @@ foreach(module
         scenario/input scenario/config_files scenario
         events
         world/kernel world/network world/disk world/database world/node world/fault world/app world/guest
-        judge/trace judge/view judge/check judge/guarantee judge/invariant judge/metrics judge/verdict
+        judge/trace judge/view judge/check judge/guarantee judge/account judge/invariant
+        judge/metrics judge/verdict
         tell/report tell/scene tell/export
         run
         session session/inspect

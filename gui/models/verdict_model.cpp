@@ -1,6 +1,7 @@
 #include "gui/models/verdict_model.h"
 
 #include "gui/engine/truncated.h"
+#include "sim/tell/report/account_text.h"
 #include "sim/tell/report/report_text.h"
 #include "sim/tell/scene/timeline.h"
 
@@ -68,6 +69,7 @@ void VerdictModel::reset() {
     rows_.clear();
     if (showsResults(workspace_)) {
         const sim::Report& report = workspace_.recording().report();
+        for (const sim::GuaranteeRow& row : report.guarantees) addGuarantee(row, report.account);
         for (const sim::CheckRow& check : report.checks) addCheck(check);
         for (const sim::FigureRow& figure : report.figures) {
             Row row;
@@ -143,6 +145,33 @@ void VerdictModel::addCheck(const sim::CheckRow& check) {
     row.witness = row.records.mid(0, 3).join(QStringLiteral(", "));
     if (row.records.size() > 3) row.witness += QStringLiteral(" …");
     rows_.push_back(std::move(row));
+}
+
+void VerdictModel::addGuarantee(const sim::GuaranteeRow& guarantee, const sim::Account& account) {
+    Row row;
+    row.name = toQt(guarantee.name);
+    row.expected = workspace_.say({"holds", "成立"});
+    row.holds = guarantee.status == sim::Status::held;
+    row.witness = toQt(sim::guarantee_reason(guarantee, account, workspace_.language()));
+    if (!row.witness.isEmpty())
+        row.reason = toQt(sim::guarantee_text(guarantee, account, workspace_.language()));
+    if (guarantee.status == sim::Status::not_judged)
+        row.result = workspace_.say({"? not judged", "? 无法判定"});
+    else if (row.holds && !guarantee.exceptions.empty())
+        row.result = workspace_.say({"! as expected", "! 符合预期"});
+    else if (row.holds && !guarantee.configured.given)
+        row.result = workspace_.say({"✓ in this run", "✓ 仅本次"});
+    rows_.push_back(std::move(row));
+}
+
+QString VerdictModel::account() const {
+    if (!showsResults(workspace_)) return {};
+    constexpr std::size_t lines_max = 3;
+    QStringList lines;
+    for (const std::string& line : sim::account_lines(workspace_.recording().report().account,
+                                                      workspace_.language(), lines_max))
+        lines.push_back(toQt(line));
+    return lines.join(u'\n');
 }
 
 void VerdictModel::addInvariant(const sim::InvariantRow& invariant) {

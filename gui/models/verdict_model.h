@@ -33,6 +33,8 @@ public:
     QString sentence() const;
     /// Where the witness of a row is; `no_event`: it has none.
     trace::EventId eventAt(int row) const;
+    /// What happened to the records, with a line for each topic and group.
+    QString account() const;
     /// The row's name, and why it was not judged or is not guaranteed; empty if neither.
     QString reasonAt(int row) const;
 
@@ -57,6 +59,7 @@ private:
     void reset();
     void describe(const sim::CheckRow& check, Row& row) const;
     void addCheck(const sim::CheckRow& check);
+    void addGuarantee(const sim::GuaranteeRow& guarantee, const sim::Account& account);
     void addInvariant(const sim::InvariantRow& invariant);
 
     Workspace& workspace_;

@@ -3,7 +3,8 @@
 #include "gui/engine/truncated.h"
 #include "gui/widgets/format.h"
 #include "gui/widgets/style.h"
-#include "sim/judge/guarantee/promises.h"
+#include "sim/judge/guarantee/allowances.h"
+#include "sim/judge/guarantee/because.h"
 #include "sim/scenario/check_table.h"
 
 #include <QTextBrowser>
@@ -32,7 +33,7 @@ constexpr std::array<Row, 9> rows{{
      {"No acknowledged record is lost", "已确认的消息不会丢失"},
      "loss-acks1-crash"},
     {Check::lost_unheard,
-     {"No record is lost silently", "消息丢失时总有人知道"},
+     {"The application notices every failed send", "应用会发现每一次发送失败"},
      "loss-unhandled-failure"},
     {Check::lost_delivery,
      {"Consumers receive every committed record", "消费者能读到所有已提交的消息"},
@@ -53,10 +54,12 @@ constexpr std::array<Row, 9> rows{{
      "order-global-triple"},
 }};
 
-std::string valueOf(const scenario::Settings& settings, std::string_view name,
-                    std::string_view otherwise) {
-    const auto at = settings.find(name);
-    return at == settings.end() ? std::string(otherwise) : at->second;
+/// Without a consumer that processes records, there is nothing to say about side effects.
+bool applies(Check check, const scenario::Scenario& story) {
+    if (!sim::is_about_consumers(check)) return true;
+    return std::ranges::any_of(story.clients, [&](const scenario::Client& client) {
+        return client.consumer && (client.consumer->process.given || check == Check::lost_delivery);
+    });
 }
 
 }  // namespace
@@ -98,11 +101,13 @@ QString PromisesPage::settings() const {
     const auto add = [&](const QString& part) {
         text += (text.isEmpty() ? QString() : u" &nbsp;·&nbsp; "_s) + part.toHtmlEscaped();
     };
-    for (const scenario::Client& client : story.clients)
-        if (client.producer)
-            add(u"%1: acks=%2, enable.idempotence=%3"_s.arg(
-                toQt(client.id), toQt(valueOf(client.producer->config, "acks", "all")),
-                toQt(valueOf(client.producer->config, "enable.idempotence", "true"))));
+    for (const scenario::Client& client : story.clients) {
+        const auto terms = sim::producer_terms(story, client);
+        if (!client.producer || !terms) continue;
+        add(u"%1: acks=%2, enable.idempotence=%3"_s.arg(
+            toQt(client.id), toQt(sim::setting_or(client.producer->config, "acks", "all")),
+            terms->retries_once == sim::because::no_idempotence ? u"false"_s : u"true"_s));
+    }
     for (const scenario::Topic& topic : story.cluster.topics)
         add(workspace_
                 .say({"%1: replication.factor=%2, min.insync.replicas=%3",
@@ -114,13 +119,14 @@ QString PromisesPage::settings() const {
 }
 
 QString PromisesPage::promises() const {
-    const auto all = sim::promises_of(workspace_.recording().scenario());
+    const sim::Promises& all = workspace_.recording().report().configured;
     const std::string& language = workspace_.language();
     const auto& theme = workspace_.theme();
     QString text = u"<table cellspacing='0' cellpadding='5'>"_s;
     for (const Row& row : rows) {
         const auto promise = all.find(sim::check_name(row.check));
-        if (promise == all.end()) continue;
+        if (promise == all.end() || !applies(row.check, workspace_.recording().scenario()))
+            continue;
         const bool given = promise->second.given;
         text +=
             u"<tr><td><b style='color:%1'>%2</b></td><td><b>%3</b></td><td>%4</td>"

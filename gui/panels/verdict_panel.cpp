@@ -21,6 +21,17 @@ namespace brokerscope::gui {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+void prepareNote(QLabel& label, const QString& name, int top) {
+    label.setObjectName(name);
+    label.setTextFormat(Qt::PlainText);
+    label.setWordWrap(true);
+    label.setContentsMargins(2 * grid, top, 2 * grid, grid);
+}
+
+}  // namespace
+
 VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
     : QWidget(parent),
       workspace_(workspace),
@@ -29,6 +40,7 @@ VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
       closed_(new QLabel(this)),
       reveal_(new QPushButton(this)),
       sentence_(new QLabel(this)),
+      account_(new QLabel(this)),
       table_(new QTableView(this)),
       reason_(new QLabel(this)),
       story_(new QTextBrowser(this)) {
@@ -38,10 +50,8 @@ VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
     reveal_->setObjectName(u"reveal"_s);
     sentence_->setObjectName(u"title"_s);
     sentence_->setWordWrap(true);
-    reason_->setObjectName(u"reason"_s);
-    reason_->setTextFormat(Qt::PlainText);
-    reason_->setWordWrap(true);
-    reason_->setContentsMargins(2 * grid, grid, 2 * grid, grid);
+    prepareNote(*account_, u"account"_s, 0);
+    prepareNote(*reason_, u"reason"_s, grid);
     story_->setObjectName(u"story"_s);
     story_->setOpenLinks(false);
 
@@ -58,6 +68,7 @@ VerdictPanel::VerdictPanel(Workspace& workspace, QWidget* parent)
     left_rows->setSpacing(0);
     sentence_->setContentsMargins(2 * grid, grid, 2 * grid, grid);
     left_rows->addWidget(sentence_);
+    left_rows->addWidget(account_);
     left_rows->addWidget(table_, 1);
     left_rows->addWidget(reason_);
     auto* open = new QSplitter(Qt::Horizontal, this);
@@ -123,6 +134,8 @@ void VerdictPanel::showVerdict() {
     pages_->setCurrentIndex(open ? 1 : 0);
     reveal_->setVisible(workspace_.isOpen());
     sentence_->setText(open ? model_->sentence() : QString());
+    account_->setText(model_->account());
+    account_->setVisible(!account_->text().isEmpty());
     showReason();
     if (showsResults(workspace_)) {
         if (!explanation_ || explained_in_ != workspace_.language()) explain(check_);

@@ -50,6 +50,7 @@ private:
     QLabel* closed_;
     QPushButton* reveal_;
     QLabel* sentence_;
+    QLabel* account_;
     QTableView* table_;
     QLabel* reason_;
     QTextBrowser* story_;

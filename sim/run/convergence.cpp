@@ -2,6 +2,7 @@
 
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/still_impaired.h"
+#include "sim/judge/guarantee/terms.h"
 
 #include <algorithm>
 #include <ranges>
@@ -24,6 +25,34 @@ std::optional<trace::Name> topic_left_without_leader(const scenario::Scenario& s
         if (was_wiped && !invariants.leader_of(partition)) return partition.topic;
     }
     return std::nullopt;
+}
+
+Invariants::Throttle throttle_of(const scenario::Scenario& scenario,
+                                 const trace::NameTable& names) {
+    Invariants::Throttle throttle;
+    const auto add = [&](const std::string& topic) {
+        if (const trace::Name* name = names.find(topic)) throttle.topics.insert(*name);
+    };
+    const auto note = [&](const std::string& topic, const scenario::Settings& config) {
+        for (const auto& [key, value] : config) {
+            if (key.ends_with(".replication.throttled.rate"))
+                throttle.rate = std::min(throttle.rate, number_or(config, key, INT64_MAX));
+            if (key.ends_with(".replication.throttled.replicas") && !value.empty()) add(topic);
+        }
+    };
+    for (const scenario::Topic& topic : scenario.cluster.topics) note(topic.name, topic.config);
+    for (const scenario::Fault& fault : scenario.faults)
+        may_be(fault.action, [&](const scenario::Action& action) {
+            if (const auto* change = std::get_if<scenario::SetConfig>(&action.what))
+                note(change->topic, change->config);
+            if (const auto* move = std::get_if<scenario::Reassign>(&action.what);
+                move != nullptr && move->throttle) {
+                throttle.rate = std::min(throttle.rate, *move->throttle);
+                add(move->partition.topic);
+            }
+            return false;
+        });
+    return throttle;
 }
 
 }  // namespace
@@ -54,7 +83,8 @@ void judge_convergence(const scenario::Scenario& scenario, const Impairments& im
         return invariants.leave_unjudged(Invariant::conv,
                                          {.because = std::string(because::no_election_after_wipe),
                                           .subject = std::string(names.text(*topic))});
-    if (had_time && !impaired) return invariants.judge_convergence(audit, time);
+    if (had_time && !impaired)
+        return invariants.judge_convergence(audit, time, throttle_of(scenario, names));
     if (!impaired && invariants.replicas_are_equal()) return;
     const std::string_view node = impaired ? names.text(*impaired) : "";
     invariants.leave_unjudged(

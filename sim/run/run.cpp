@@ -1,6 +1,7 @@
 #include "sim/run/run.h"
 
 #include "core/broker/broker.h"
+#include "sim/judge/account/accounting.h"
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/run/controllers.h"
@@ -248,7 +249,7 @@ void Run::begin_audit() {
         std::ranges::any_of(judged_scenario().faults, changes_settings, &scenario::Fault::action);
     if (metadata == nullptr ||
         !excuse_leaderless(*metadata, settings_can_change, observers_.invariants()))
-        judge_convergence(scenario_, impairments_, world_.names(), began, world_.now(),
+        judge_convergence(judged_scenario(), impairments_, world_.names(), began, world_.now(),
                           observers_.invariants());
     for (const scenario::Broker& broker : scenario_.cluster.brokers)
         world_.call(world_.node(broker.id),
@@ -461,11 +462,13 @@ Report Run::report() {
     judgement.allow = [&](Check check, const std::string& scope, const Witness& witness) {
         return allowances.of(check, scope, witness);
     };
+    auto [checks, account] = check_and_account(
+        whole, judgement, invariants.circumstances().incidents, injector_->ledger());
     Report report =
         make_report(whole, {.history = history,
                             .invariants = invariants,
                             .names = world_.names(),
-                            .checks = judge(judgement),
+                            .checks = std::move(checks),
                             .metrics = figures(),
                             .others = others_,
                             .faults = injector_->ledger(),
@@ -477,7 +480,8 @@ Report Run::report() {
                             .reached_duration = reached_duration_,
                             .incomplete = !has_ended() || is_given_up_ ||
                                           (expects_programs() && !scenario_.came.outside),
-                            .allowances = &allowances});
+                            .allowances = &allowances,
+                            .account = std::move(account)});
     report.rare_states = observers_.rare_states().reached();
     return report;
 }

@@ -1,5 +1,6 @@
 #include "sim/session/stored_run.h"
 
+#include "sim/judge/account/accounting.h"
 #include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/run/acts_from_outside.h"
@@ -219,10 +220,12 @@ Report Judge::report(const LoadedTrace& trace) {
     judgement.allow = [&](Check check, const std::string& scope, const Witness& witness) {
         return allowances.of(check, scope, witness);
     };
+    auto [checks, account] =
+        check_and_account(scenario_, judgement, invariants_.circumstances().incidents, faults);
     return make_report(scenario_, {.history = history_,
                                    .invariants = invariants_,
                                    .names = names_,
-                                   .checks = judge(judgement),
+                                   .checks = std::move(checks),
                                    .metrics = std::move(metrics),
                                    .others = read_others(trace.header),
                                    .faults = std::move(faults),
@@ -233,7 +236,8 @@ Report Judge::report(const LoadedTrace& trace) {
                                    .end = now_,
                                    .reached_duration = reached_duration_,
                                    .incomplete = !has_ended,
-                                   .allowances = &allowances});
+                                   .allowances = &allowances,
+                                   .account = std::move(account)});
 }
 
 }  // namespace

@@ -588,7 +588,7 @@ MESSAGE(fault_reset_offsets, "an offset reset for group {first} in topic {second
     "重置组 {first} 在主题 {second} 上的偏移量")
 MESSAGE(fault_expire, "an immediate timeout for {target}", "让 {target} 立即超时")
 MESSAGE(fault_set_quota, "a quota for {target}", "给 {target} 设置配额")
-MESSAGE(fault_set_config, "a configuration change of topic {target}", "修改主题 {target} 的配置")
+MESSAGE(fault_set_config, "a configuration change of {target}", "修改 {target} 的配置")
 MESSAGE(fault_send, "extra records from {target}", "{target} 额外发送消息")
 MESSAGE(fault_other, "{action} on {target}", "对 {target} 执行 {action}")
 

@@ -5,6 +5,7 @@
 #include "sim/judge/trace/event_text.h"
 #include "sim/scenario/check_table.h"
 #include "sim/scenario/metric_names.h"
+#include "sim/tell/report/account_text.h"
 #include "sim/tell/report/figure_text.h"
 
 namespace brokerscope::sim::narrative {
@@ -224,6 +225,16 @@ std::string headline_without_harm(const Findings& findings, std::string_view che
     std::vector<std::string> others;
     for (const cause::Harm& harm : findings.harms)
         if (!contains(others, question_for(harm))) others.push_back(question_for(harm));
+    // The account can show harm that no check counts, and then the run was not clean.
+    const Report& report = findings.what.report;
+    for (const AccountEntry& entry : report.account)
+        if (check == "unread" && entry.count(RecordClass::removed) > 0)
+            return words.sentence(account_lines({entry}, words.language, 1).front());
+    for (const GuaranteeRow& row : report.guarantees)
+        if (row.status != Status::held && others.empty() &&
+            report.verdict != RunVerdict::incomplete)
+            return words.sentence(row.name + " " +
+                                  guarantee_text(row, report.account, words.language));
     std::string text;
     if (!check.empty())
         words.append(text, find_message("head_no", check).value_or(Message::head_nothing_found),

@@ -55,17 +55,12 @@ Promise promise_for(const Harm& harm, const scenario::Scenario& changed, const O
         std::erase_if(client.consumer->assign,
                       [&](const auto& one) { return is_other(one.topic); });
     }
-    Promise promise = promises_of(narrow).at(harm.name);
-    // What goes wrong only for such a processor's own group is another harm.
     const auto check =
         static_cast<Check>(std::ranges::find(check_names, harm.name) - std::begin(check_names));
     const Terms terms(narrow);
-    if (promise.given || terms.group(harm.who) == nullptr || terms.groups().size() < 2)
-        return promise;
-    const Allowance obstacle = terms.obstacle(check, harm.who, Terms::Of::clients_and_topics);
-    return {.given = !obstacle,
-            .because = std::string(obstacle ? obstacle.because : terms.basis(check)),
-            .subject = obstacle.subject};
+    // What goes wrong only for such a processor's own group is another harm.
+    const bool is_one_of_several = terms.group(harm.who) != nullptr && terms.groups().size() > 1;
+    return terms.promise(check, is_one_of_several ? harm.who : "");
 }
 
 /// Guarantees assume that records and inbox entries are kept long enough, and that no producer

@@ -454,25 +454,36 @@ bool has_overtaken_reader(const ClientHistory& history, const std::vector<Unread
     });
 }
 
-CheckResults judge(const Judgement& judgement) {
-    CheckResults results;
-    for (const std::string_view name : check_names) results[name];
-    const Evidence evidence(judgement);
+std::vector<Scope> scopes_with_parts(const Judgement& judgement) {
     std::vector<Scope> scopes = scopes_of(judgement);
-    const std::size_t groups = scopes.size();
-    for (std::size_t i = 0; i < groups; ++i)
+    for (std::size_t i = 0; i < judgement.scopes.size(); ++i)
         for (const ScopeRule& part : judgement.scopes[i].parts)
             scopes.push_back(scope_of(judgement, part, scopes[i].state, &judgement.scopes[i]));
+    return scopes;
+}
+
+CheckResults judge(const Judgement& judgement) {
+    return judge(judgement, Evidence(judgement), scopes_with_parts(judgement));
+}
+
+CheckResults judge(const Judgement& judgement, const Evidence& evidence,
+                   const std::vector<Scope>& scopes) {
+    CheckResults results;
+    for (const std::string_view name : check_names) results[name];
     judge_loss(evidence, scopes, results);
     judge_duplicates(evidence, scopes, results);
     judge_order(evidence, scopes, results);
     for (const Scope& scope : scopes) judge_mere_polls(judgement, evidence, scope, results);
-    while (scopes.size() > groups) scopes.pop_back();  // the other checks are about whole groups
+    // The other checks are about whole groups.
+    const bool has_parts = scopes.size() > judgement.scopes.size();
+    const std::vector<Scope> without_parts =
+        has_parts ? scopes_of(judgement) : std::vector<Scope>{};
+    const std::vector<Scope>& groups = has_parts ? without_parts : scopes;
     judge_rows(evidence, judgement.tables, results);
-    judge_reads(evidence, scopes, judgement.divergences, results);
+    judge_reads(evidence, groups, judgement.divergences, results);
     if (judgement.history.transactions().is_used() || judgement.expects_transactions) {
-        judge_transactions(evidence, scopes, results);
-        judge_loops(evidence, scopes, results);
+        judge_transactions(evidence, groups, results);
+        judge_loops(evidence, groups, results);
         judge_cycles(evidence, results);
     }
     for (PartitionIndex partition = 0; partition < evidence.history.partitions().size();

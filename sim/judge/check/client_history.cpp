@@ -38,6 +38,10 @@ constexpr bool tells_of_logs =
 void ClientHistory::on_event(const trace::Event& event) {
     if (const auto* next = std::get_if<trace::RunPhase>(&event.payload))
         is_over_ = next->phase == trace::Phase::audit || next->phase == trace::Phase::ended;
+    // Such a member learns only in its next poll that its partitions are gone.
+    if (is_over_ && !overdue_.empty())
+        for (const trace::Name node : std::exchange(overdue_, {}))
+            for (auto& [at, progress] : scope(node).partitions) give_up(progress, node);
     std::visit(
         [&]<class Fact>(const Fact& fact) {
             if constexpr (!is_work<Fact>) desk_.reset();
@@ -383,6 +387,7 @@ void ClientHistory::on(const trace::Event& event, const trace::ApplicationStoppe
 }
 
 void ClientHistory::on(const trace::Event& event, const trace::RecordPolled& fact) {
+    overdue_.erase(event.node);
     PartitionIndex at = partition(fact.partition);
     if (const auto former = former_.find(fact.partition); former != former_.end()) {
         const auto holds = [&](PartitionIndex life) {
@@ -466,6 +471,7 @@ void ClientHistory::on(const trace::Event& event, const trace::RecordEffect& fac
 void ClientHistory::on(const trace::Event&, const trace::GroupRebalanced&) { ++counts_.rebalances; }
 
 void ClientHistory::on(const trace::Event& event, const trace::PartitionAcquired& fact) {
+    overdue_.erase(event.node);
     auto& progress = scope(event.node).partitions[partition(fact.partition)];
     progress.reader.acquire(event.node, fact.generation);
     progress.open.clear();

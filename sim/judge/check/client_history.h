@@ -348,6 +348,7 @@ private:
     void on(const trace::Event&, const trace::GroupRebalanced&);
     void on(const trace::Event&, const trace::PartitionAcquired&);
     void on(const trace::Event&, const trace::PartitionRevoked&);
+    void on(const trace::Event& event, const trace::PollOverdue&) { overdue_.insert(event.node); }
     void on(const trace::Event&, const trace::CommitSent&);
     void on(const trace::Event&, const trace::CoordinatorStarted&);
     void on(const trace::Event&, const trace::OffsetsCommitted&);
@@ -409,6 +410,8 @@ private:
     /// What a leader compressed anew and has not answered: by place, the content that it has there.
     std::map<std::uint64_t, trace::ContentHash> recompressed_;
     std::set<trace::Name> running_;
+    /// Members that left their group over max.poll.interval.ms, and have not polled since.
+    std::set<trace::Name> overdue_;
     std::map<trace::Name, core::ErrorCode> stopped_by_;
     /// The consumer that has just written a row, and the record that the row is for.
     std::pair<trace::Name, RecordSlot> last_row_;

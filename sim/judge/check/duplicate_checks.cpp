@@ -82,7 +82,11 @@ void judge_dead_letters(const Evidence& evidence, const Scope& scope, CheckResul
 void judge_polls(const Evidence& evidence, const Scope& scope, CheckResults& results) {
     if (scope.state == nullptr) return;
     for (const auto& [partition, progress] : scope.state->partitions) {
+        core::Offset reached{0};
         for (const Reading& reading : progress.polled) {
+            const bool is_new = reading.offset >= reached;
+            reached = std::max(reached, reading.offset + reading.count);
+            if (is_new) continue;
             for (std::int32_t i = 0; i < reading.count; ++i) {
                 const core::Offset offset = reading.offset + i;
                 if (scope.polled.times(partition, offset, reading.event) == 0) continue;

@@ -268,6 +268,11 @@ struct Scope {
 };
 
 std::vector<Scope> scopes_of(const Judgement& judgement);
+/// Those, followed by one for each of `ScopeRule::parts`.
+std::vector<Scope> scopes_with_parts(const Judgement& judgement);
+/// Runs all checks. `scopes` includes the parts.
+CheckResults judge(const Judgement& judgement, const Evidence& evidence,
+                   const std::vector<Scope>& scopes);
 
 // The groups of checks, each in its own file.
 void judge_loss(const Evidence&, const std::vector<Scope>&, CheckResults&);

@@ -2,6 +2,7 @@
 
 #include "sim/judge/check/effect_sources.h"
 #include "sim/judge/check/evidence.h"
+#include "sim/judge/check/processed_records.h"
 
 #include <algorithm>
 #include <set>
@@ -44,23 +45,6 @@ std::set<RecordSlot> emitted_again(const ClientHistory& history) {
             earlier.insert(is_later ? std::exchange(known->second, record) : record);
         }
     return earlier;
-}
-
-/// Input records for which these nodes emitted output, none of which was acknowledged or written.
-std::set<RecordSlot> inputs_without_output(const Evidence& evidence,
-                                           const std::vector<trace::Name>& nodes) {
-    const ClientHistory& history = evidence.history;
-    std::set<RecordSlot> missing;
-    std::vector<RecordSlot> written;
-    for_each_emitted(history, [&](RecordSlot record, const RecordState& state) {
-        if (std::ranges::find(nodes, history.clients()[record.client].name) == nodes.end()) return;
-        if (state.acked != trace::no_event || evidence.is_kept(record))
-            written.push_back(history.origin(record));
-        else
-            missing.insert(history.origin(record));
-    });
-    for (const RecordSlot input : written) missing.erase(input);
-    return missing;
 }
 
 /// Sent, never answered with success, not in any log, and nobody was told.
@@ -107,7 +91,7 @@ public:
           results_(results),
           lost_(lost),
           polled_(evidence.history),
-          effects_(evidence.history) {
+          effects_(processed_records(evidence, scope)) {
         const std::vector<trace::Name>& nodes = scope.rule.nodes;
         const auto is_consuming = [&](trace::Name node) {
             return evidence.history.is_running(node) && !evidence.history.stopped_by(node);
@@ -116,7 +100,7 @@ public:
                                             scope.state->stopped.size() < scope.rule.members
                                       : std::ranges::any_of(nodes, is_consuming);
         unstable_offset_ = with_unstable_offset();
-        if (scope.state != nullptr) mark_handled(*scope.state);
+        if (scope.state != nullptr) mark_polled(*scope.state);
     }
 
     void judge(PartitionIndex partition, const std::vector<RecordSlot>& invisible) {
@@ -254,43 +238,13 @@ private:
             add_gap(Check::lost_effect, why);
     }
 
-    void mark_handled(const ScopeState& state) {
+    void mark_polled(const ScopeState& state) {
         for (const auto& [partition, progress] : state.partitions)
             for (const Reading& reading : progress.polled)
                 evidence_.history.for_each_record(partition, reading,
                                                   [&](core::Offset, RecordSlot record) {
                                                       if (record) polled_.mark(record);
                                                   });
-        // A processor's work includes its output.
-        const std::set<RecordSlot> unfinished = inputs_without_output(evidence_, scope_.rule.nodes);
-        const auto mark = [&](RecordSlot record, const Effect&) {
-            if (!unfinished.contains(record)) effects_.mark(record);
-        };
-        const bool only_emits = scope_.rule.emits && scope_.rule.effect.empty();
-        if (only_emits) for_each_output(evidence_, scope_, mark);
-        if (!only_emits || scope_.whole == nullptr) scope_.for_each_effect(mark);
-        if (!scope_.rule.effect.empty()) return;
-        if (scope_.rule.emits && evidence_.history.transactions().is_used())
-            mark_committed_output();
-        state.filtered.for_each([&](const Effect& effect) {
-            const RecordSlot record =
-                scope_.polled.at(effect.partition, effect.offset, effect.event);
-            if (record) effects_.mark(record);
-        });
-    }
-
-    /// A processor can crash after its commit, before it reports the records as processed.
-    void mark_committed_output() {
-        const ClientHistory& history = evidence_.history;
-        for (const TransactionFates::Part& part : evidence_.fates().parts()) {
-            const Transaction& transaction = history.transactions().all()[part.transaction];
-            if (part.fate() == TransactionFates::Fate::aborted ||
-                part.batch == core::FlatMap::none || transaction.commit_asked == trace::no_event ||
-                std::ranges::count(scope_.rule.nodes, transaction.client) == 0)
-                continue;
-            for (std::int32_t i = 0; i < history.batches()[part.batch].records.count(); ++i)
-                effects_.mark(history.origin(history.record_in(part.batch, i)));
-        }
     }
 
     void add(Check check, const std::string& scope, const LogEntry& entry, Witness::Removed removed,

@@ -96,11 +96,11 @@ bool is_about_consumers(Check check) {
 Allowances::Allowances(const scenario::Scenario& scenario, const ClientHistory& history,
                        const trace::NameTable& names, const Circumstances& circumstances,
                        const RunEnding& ending)
-    : run_(scenario, history, names, circumstances, ending),
-      terms_(scenario, [this](const scenario::Client& client) {
-          return !client.dormant || client.is_real() ||
-                 run_.incidents.first_starts.contains(run_.name_of(client.id));
-      }) {
+    : terms_(scenario,
+             [&](const scenario::Client& client) {
+                 return takes_part(client, names, circumstances.incidents);
+             }),
+      run_(scenario, history, names, circumstances, ending, terms_) {
     producers_.reserve(history.clients().size());
     for (const ClientState& client : history.clients())
         producers_.push_back(terms_.producer(names.text(client.name)));
@@ -160,17 +160,20 @@ Allowance Allowances::of(Check check, const std::string& scope, const Witness& w
                                check == Check::unseen || check == Check::phantom ||
                                (check == Check::inconsistent_offset && !record);
     if (is_unreadable && one.partition != core::FlatMap::none &&
-        reads_damaged_follower(run_, name_of(one.partition), witness) &&
-        run_.incidents.damaged_replicas.at(name_of(one.partition)).event < one.until)
-        return {because::disk_broke_contract, run_.partition_name(name_of(one.partition))};
+        reads_damaged_follower(run_, name_of(one.partition), witness))
+        return run_.found().find(IncidentKind::replica_corrupted,
+                                 {.partition = name_of(one.partition), .before = one.until});
     return {};
 }
 
 Allowance Allowances::decide(Check check, const std::string& scope, const Case& one) const {
-    if (is_about_transactions(check)) return by_transactions(check, one);
-    Allowance own = by_record(check, scope, one);
+    const auto listed = [check](const Allowance& allowance) {
+        return allowance && may_allow(allowance.because, check) ? allowance : Allowance{};
+    };
+    if (is_about_transactions(check)) return listed(by_transactions(check, one));
+    Allowance own = listed(by_record(check, scope, one));
     if (!run_.history.transactions().is_used()) return own;
-    Allowance shared = by_transactions_of_record(check, one);
+    Allowance shared = listed(by_transactions_of_record(check, one));
     if (!own || !shared) return own ? own : shared;
     // A transaction that may have been torn rarely was. The record's own reason says more, unless
     // the consumer got two copies because it also reads aborted ones.
@@ -214,10 +217,9 @@ Allowance Allowances::by_record(Check check, const std::string& scope, const Cas
             return one.is_hypothetical ? Allowance{}
                                        : was_misinformed(run_, one.record, one.partition);
         case Check::phantom:
-            if (const auto damaged = run_.incidents.damaged_leaders.find(partition);
-                damaged != run_.incidents.damaged_leaders.end() &&
-                damaged->second.event < one.until)
-                return {because::disk_broke_contract, run_.partition_name(partition)};
+            if (Allowance damage = run_.found().find(IncidentKind::leader_corrupted,
+                                                     {.partition = partition, .before = one.until}))
+                return damage;
             return terms_.obstacle(check, "", Terms::Of::clients);
         default: break;
     }
@@ -273,10 +275,6 @@ Allowance Allowances::of_any(Check check, std::string_view scope) const {
         }
     }
     return {};
-}
-
-Allowance Allowances::by_configuration(Check check, std::string_view scope) const {
-    return terms_.obstacle(check, scope, Terms::Of::clients_and_topics);
 }
 
 Promise Allowances::promise(Check check, const Allowance& allowance) const {

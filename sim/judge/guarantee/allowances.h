@@ -1,6 +1,7 @@
 #pragma once
-// Decides whether Kafka allows a violation, from that violation's own facts: the settings of its
-// producer and its group, and what happened to its partition. Nothing else in the run excuses it.
+// Decides whether Kafka allows a violation. It follows the violation's own records, and looks on
+// their path for an unmet requirement (requirements.h) or an incident that covers them
+// (exceptions.h). Nothing else in the run excuses it.
 
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/run_record.h"
@@ -27,8 +28,8 @@ public:
     /// Why some violation of the check would have been allowed in this run; nothing if any would
     /// have broken a guarantee. An empty `scope` means all.
     Allowance of_any(Check check, std::string_view scope) const;
-    /// Why the settings do not guarantee the check, whatever happened in this run.
-    Allowance by_configuration(Check check, std::string_view scope) const;
+    /// What the settings guarantee, whatever happened in this run.
+    const Terms& terms() const { return terms_; }
 
     /// The same decision, as a report shows it.
     Promise promise(Check check, const Allowance& allowance) const;
@@ -93,8 +94,8 @@ private:
     Allowance read_twice(const GroupTerms& group, const Case& one, int depth) const;
     trace::Partition state_partition(const Transaction& transaction) const;
 
-    RunRecord run_;
     Terms terms_;
+    RunRecord run_;
     std::vector<const ProducerTerms*> producers_;  ///< by client index
     /// Both also by the first incident that does not count.
     mutable std::map<std::pair<TransactionIndex, trace::EventId>, Allowance> broken_;

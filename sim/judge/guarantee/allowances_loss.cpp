@@ -44,38 +44,6 @@ bool reads(const scenario::Client& client, std::string_view topic, std::int32_t 
            });
 }
 
-/// A static leader that restarts keeps the old assignment, and takes the topic's current partitions
-/// for the ones that it assigned (KIP-814; ConsumerCoordinator.onLeaderElected).
-bool may_miss_added_partition(const RunRecord& run, const scenario::Client& member,
-                              trace::Partition partition) {
-    const scenario::Topic* topic = run.scenario.topic(run.names.text(partition.topic));
-    return topic != nullptr && partition.index >= topic->partitions && member.consumer &&
-           member.consumer->config.contains("group.instance.id") &&
-           setting_or(member.consumer->config, "group.protocol", "classic") == "classic" &&
-           run.end_after(run.name_of(member.id), trace::EventId{0}) != nullptr;
-}
-
-/// Kafka stores a downgraded group as stable, and starts its rebalance only in memory
-/// (GroupMetadataManager.convertToClassicGroup). The next coordinator assigns the partitions of the
-/// last KIP-848 member to nobody.
-bool may_miss_downgrade(const RunRecord& run, const GroupTerms& group) {
-    std::optional<trace::EventId> left;
-    for (const scenario::Client* member : group.members) {
-        if (!member->consumer ||
-            setting_or(member->consumer->config, "group.protocol", "classic") != "consumer")
-            continue;
-        const trace::Name node = run.name_of(member->id);
-        if (run.history.is_running(node) && !run.history.stopped_by(node)) return false;
-        for (const ProcessEnd* end = run.end_after(node, trace::EventId{0}); end != nullptr;
-             end = run.end_after(node, end->event))
-            left = std::max(left.value_or(end->event), end->event);
-    }
-    const auto coordinators = run.incidents.leaderships.find(run.offsets_partition(group));
-    return left && coordinators != run.incidents.leaderships.end() &&
-           std::ranges::any_of(coordinators->second,
-                               [&](const Leadership& leader) { return leader.from > left; });
-}
-
 bool crashed_before_result(const RunRecord& run, trace::Name producer, RecordSlot record) {
     const RecordState& state = run.history.state(record);
     const ProcessEnd* end = run.end_after(producer, state.sent);
@@ -212,8 +180,8 @@ Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
     if (!group.starts_at_earliest.empty() &&
         (!offset || started_after(run_, group, one.partition, *offset)))
         return {group.starts_at_earliest, group.name};
-    if (Allowance reset = run_.offsets_reset(group, one.partition, true, one.until);
-        reset && offset < run_.reset_reach(group, one.partition))
+    if (Allowance reset = run_.hit_group(IncidentKind::reset_forward, group, one.partition,
+                                         one.until, trace::EventId{0}, offset))
         return reset;
     if (Allowance deleted = topic_deleted(one)) return deleted;
     return run_.rewritten(partition, offset,
@@ -222,18 +190,13 @@ Allowance Allowances::skipped(const GroupTerms& group, const Case& one) const {
 
 Allowance Allowances::commits_unprocessed(const GroupTerms& group, const Case& one) const {
     if (!group.commits_done.empty()) return {group.commits_done, group.name};
-    if (!group.commits_failing_on_close) return {};
-    // The witness has the offset of a record, or else that of a commit.
-    const auto covers = [&](const ClosingCommit& commit) {
-        return commit.partition == name_of(one.partition) && commit.event < one.until &&
-               (one.record ? one.offset() < commit.offset : one.offset() <= commit.offset);
-    };
-    for (const trace::Name node : nodes_of(group))
-        if (const auto commits = run_.incidents.closing_commits.find(node);
-            commits != run_.incidents.closing_commits.end() &&
-            std::ranges::any_of(commits->second, covers))
-            return {because::closes_with_unprocessed, group.name};
-    return {};
+    // The witness has the offset of a record, or else that of a commit, which is one higher.
+    std::optional<core::Offset> offset = one.offset();
+    if (offset && !one.record) offset = core::Offset{offset->value - 1};
+    return run_.found().find(IncidentKind::closing_commit, {.partition = name_of(one.partition),
+                                                            .who = nodes_of(group),
+                                                            .offset = offset,
+                                                            .before = one.until});
 }
 
 Allowance Allowances::lost_effect(const GroupTerms& group, const Case& one) const {
@@ -260,23 +223,26 @@ Allowance Allowances::lost_effect(const GroupTerms& group, const Case& one) cons
 }
 
 Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
-    if (!group.polls_in_order.empty()) return {group.polls_in_order, group.name};
-    if (Allowance deleted = topic_deleted(one)) return deleted;
     const trace::Partition partition = name_of(one.partition);
-    std::vector<trace::Name> clients = nodes_of(group);
+    Allowance deleted = topic_deleted(one);
+    // A consumer that lacks a fix gets stuck only if its log is replaced.
+    if (group.polls_in_order == because::real_client_seeks ||
+        (!group.polls_in_order.empty() &&
+         (deleted || run_.rewritten(partition, std::nullopt, trace::no_event))))
+        return {group.polls_in_order, group.name};
+    if (deleted) return deleted;
+    const std::vector<trace::Name> clients = nodes_of(group);
     bool has_reader = false;
-    for (std::size_t i = 0; i < clients.size(); ++i) {
-        if (run_.incidents.polled_late.contains(clients[i]))
-            return {because::poll_interval_exceeded, group.members[i]->id};
-        if (may_miss_added_partition(run_, *group.members[i], partition))
-            return {because::static_member_restarted, group.members[i]->id};
+    for (std::size_t i = 0; i < clients.size(); ++i)
         has_reader |= reads(*group.members[i], run_.topic_of(one.partition), partition.index) &&
                       run_.history.is_running(clients[i]) && !run_.history.stopped_by(clients[i]);
-    }
-    if (!group.fetches_promptly.empty()) return {group.fetches_promptly, group.name};
     if (!has_reader && !one.is_hypothetical) return {because::no_consumer, group.name};
-    if (has_reader && group.is_group && may_miss_downgrade(run_, group))
-        return {because::downgrade_without_rebalance, group.name};
+    for (const IncidentKind kind :
+         {IncidentKind::member_departed, IncidentKind::poll_overdue,
+          IncidentKind::partitions_missed, IncidentKind::downgrade_forgotten})
+        if (Allowance stuck = run_.hit_group(kind, group, one.partition, end_of_run, end_of_run))
+            return stuck;
+    if (!group.fetches_promptly.empty()) return {group.fetches_promptly, group.name};
     std::vector<trace::Partition> needed{partition};
     if (group.is_group) needed.push_back(run_.offsets_partition(group));
     if (group.has_dead_letters) needed.clear();  // it may need any broker
@@ -291,13 +257,9 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
                 writer != nullptr && writer->topics.contains(run_.topic_of(one.partition)) &&
                 run_.incidents.busy_at_end.contains(run_.name_of(client.id)))
                 return {because::still_busy_at_end, client.id};
-    if (run_.incidents.damaged_leaders.contains(partition))
-        return run_.rewritten(partition, std::nullopt, trace::no_event);
-    const bool offsets_are_damaged =
-        group.is_group && (run_.incidents.damaged_controller ||
-                           run_.incidents.damaged_leaders.contains(run_.offsets_partition(group)));
-    return offsets_are_damaged ? run_.offsets_lost(group, one.partition, trace::no_event)
-                               : Allowance{};
+    if (Allowance damage = run_.corrupted(partition, trace::no_event)) return damage;
+    return group.is_group ? run_.corrupted(run_.offsets_partition(group), trace::no_event)
+                          : Allowance{};
 }
 
 Allowance Allowances::ghost_effect(const std::string& name, const Case& one) const {

@@ -31,6 +31,14 @@ trace::EventId sent_at(const RunRecord& run, RecordSlot record) {
     return record ? run.history.state(record).sent : trace::EventId{0};
 }
 
+/// The same for the record, or else for the offset to which a commit went back.
+trace::EventId exists_since(const RunRecord& run, const Witness& witness, RecordSlot record) {
+    if (record || witness.offsets.empty()) return sent_at(run, record);
+    for (const LeaderWrite* write : run.writes_to(run.history.partitions()[witness.partition]))
+        if (write->base_offset + write->count >= witness.offsets.back()) return write->event;
+    return trace::EventId{0};
+}
+
 /// Offsets of a deleted topic say nothing about their order with those of its successor.
 bool is_recreated_between(const RunRecord& run, PartitionIndex partition, RecordSlot earlier,
                           RecordSlot later) {
@@ -115,12 +123,9 @@ Allowance Allowances::written_twice(const Case& one) const {
     if (was_resent && !producer.sends_once.empty()) return why_resent(run_, producer, one.record);
     if (one.partition == core::FlatMap::none) return {};
     if (!producer.retries_once.empty()) return {producer.retries_once, producer.name};
-    // Why a real client bumps its epoch cannot be observed.
-    if (producer.is_real && run_.circumstances.with_new_epoch.contains(run_.name_of(producer.name)))
-        return {because::epoch_bump, producer.name};
-    using Kind = SequenceBreak::Kind;
+    using Kind = IncidentKind;
     // A batch that overtook the first makes the producer bump its epoch, and is then resent too.
-    constexpr std::array kinds{Kind::retry_forgotten, Kind::retry_renumbered,
+    constexpr std::array kinds{Kind::retry_forgotten, Kind::epoch_bumped,
                                Kind::first_batch_overtaken, Kind::producer_expired,
                                Kind::producer_deleted};
     if (Allowance broken = run_.sequence_broken(one.record, one.partition, kinds)) return broken;
@@ -138,7 +143,8 @@ Allowance Allowances::moved_back(const GroupTerms& group, const Case& one) const
     if (Allowance deleted = topic_deleted(one)) return deleted;
     const trace::EventId sent = sent_at(run_, one.record);
     if (Allowance lost = run_.offsets_lost(group, one.partition, event, sent)) return lost;
-    if (Allowance reset = run_.reset_by_former_leader(group, one.partition, event, sent))
+    if (Allowance reset =
+            run_.hit_group(IncidentKind::former_leader, group, one.partition, event, sent))
         return reset;
     if (!one.record) return run_.rewritten(name_of(one.partition), std::nullopt, event);
     // A loss moves a consumer back only over records that existed by then, or were part of it.
@@ -177,12 +183,13 @@ Allowance Allowances::dup_effect(const Case& one) const {
     if (!group.commits_first.empty()) {
         Allowance reset = one.is_hypothetical
                               ? Allowance{}
-                              : run_.offsets_reset(group, one.partition, false, witness.event,
-                                                   witness.earlier_event);
+                              : run_.hit_group(IncidentKind::reset_back, group, one.partition,
+                                               witness.event, witness.earlier_event);
         return reset ? reset : Allowance{group.commits_first, group.name};
     }
     const trace::EventId sent = sent_at(run_, one.record);
-    if (Allowance reset = run_.offsets_reset(group, one.partition, false, witness.event, sent))
+    if (Allowance reset =
+            run_.hit_group(IncidentKind::reset_back, group, one.partition, witness.event, sent))
         return reset;
     if (Allowance back = moved_back(group, one)) return back;
     return commit_regress(group, one);
@@ -193,10 +200,11 @@ Allowance Allowances::commit_regress(const GroupTerms& group, const Case& one) c
     // A loss that moved the consumer back says more than the chance of a late commit.
     Allowance back = moved_back(group, one);
     if (back && back.incident >= 0 && !run_.scenario.came.outside) return back;
-    for (const scenario::Client* member : group.members)
-        if (const auto overtaken = run_.incidents.commits_overtaken.find(run_.name_of(member->id));
-            overtaken != run_.incidents.commits_overtaken.end() && overtaken->second < one.until)
-            return {because::commits_reordered, member->id};
+    if (Allowance late = run_.found().find(IncidentKind::commit_overtaken,
+                                           {.who = nodes_of(group),
+                                            .since = exists_since(run_, one.witness, one.record),
+                                            .before = one.until}))
+        return late;
     // A late TxnOffsetCommit becomes part of a later transaction.
     for (const trace::Name node : nodes_of(group))
         if (Allowance torn = any_broken(node, one.until)) return torn;
@@ -214,7 +222,8 @@ Allowance Allowances::reset_overwritten(const GroupTerms& group, const Case& one
         if (!member->consumer || member->consumer->assign.empty() ||
             started == run_.incidents.first_starts.end())
             continue;
-        if (run_.offsets_reset(group, one.partition, true, one.witness.event, started->second))
+        if (run_.hit_group(IncidentKind::reset_forward, group, one.partition, one.witness.event,
+                           started->second))
             return {because::reset_with_manual_assignment, member->id};
     }
     return {};
@@ -230,8 +239,7 @@ Allowance Allowances::written_late(const Case& one) const {
     if (!producer.in_order.empty()) return {producer.in_order, producer.name};
     if (one.record && run_.history.state(one.record).unknown && !producer.retries_once.empty())
         return {because::abandoned_request, producer.name};
-    constexpr std::array kinds{SequenceBreak::Kind::first_batch_overtaken,
-                               SequenceBreak::Kind::producer_deleted};
+    constexpr std::array kinds{IncidentKind::first_batch_overtaken, IncidentKind::producer_deleted};
     if (Allowance broken = run_.sequence_broken(one.record, one.partition, kinds)) return broken;
     Case in_log = one;
     in_log.group = nullptr;
@@ -351,7 +359,7 @@ Allowance Allowances::processed_late(Check check, const GroupTerms& group, const
         return {because::revoked_work_finishes_late, group.name};
     if (rereads_aborted_input(run_, group, witness)) return {because::no_rewind, group.name};
     // The group passed the record without processing it, and then went back.
-    Allowance back = run_.offsets_reset(group, one.partition, false, witness.event);
+    Allowance back = run_.hit_group(IncidentKind::reset_back, group, one.partition, witness.event);
     if (!back) back = commit_regress(group, one);
     if (!back && !group.is_group) back = {because::no_group, group.name};
     if (back && lost_effect(group, one)) return back;

@@ -100,9 +100,10 @@ Allowance Allowances::logs_damaged(const Transaction& transaction, trace::EventI
     for (const trace::TxnOffsetSent& sent : transaction.offsets)
         logs.insert(run_.offsets_partition({.name = std::string(run_.names.text(sent.group))}));
     for (const trace::Partition log : logs) {
-        if (const auto deletions = run_.incidents.topic_deletions.find(log.topic);
-            deletions != run_.incidents.topic_deletions.end() && deletions->second.front() < until)
-            return {because::topic_deleted, std::string(run_.names.text(log.topic))};
+        if (Allowance deleted = run_.found().find(
+                IncidentKind::topic_deleted,
+                {.partition = log, .who = std::array{transaction.client}, .before = until}))
+            return deleted;
         if (Allowance lost = run_.rewritten(log, std::nullopt, until, transaction.begun))
             return lost;
     }
@@ -188,11 +189,12 @@ Allowance Allowances::read_twice(const GroupTerms& group, const Case& one, int d
                          .until = one.until};
         if (!group.reads_committed.empty() && has_uncommitted(run_, topic))
             return {group.reads_committed, group.name};
-        if (Allowance reset = run_.offsets_reset(group, partition, false, one.until)) return reset;
+        if (Allowance reset = run_.hit_group(IncidentKind::reset_back, group, partition, one.until))
+            return reset;
         if (Allowance deleted = topic_deleted(input)) return deleted;
         if (Allowance lost = run_.offsets_lost(group, partition, one.until)) return lost;
         if (Allowance back =
-                run_.reset_by_former_leader(group, partition, one.until, trace::EventId{0}))
+                run_.hit_group(IncidentKind::former_leader, group, partition, one.until))
             return back;
         if (Allowance lost = run_.rewritten(name_of(partition), std::nullopt, one.until))
             return lost;
@@ -242,9 +244,8 @@ Allowance Allowances::loop_broken(const GroupTerms& group, const Case& one) cons
             return {obstacle, group.name};
     if (!group.reads_committed.empty() && has_uncommitted(run_, run_.topic_of(one.partition)))
         return {group.reads_committed, group.name};
-    for (const bool forward : {false, true})
-        if (Allowance reset = run_.offsets_reset(group, one.partition, forward, one.until))
-            return reset;
+    for (const IncidentKind kind : {IncidentKind::reset_back, IncidentKind::reset_forward})
+        if (Allowance reset = run_.hit_group(kind, group, one.partition, one.until)) return reset;
     for (const trace::Name node : nodes)
         if (Allowance torn = any_broken(node, one.until)) return torn;
     if (Allowance torn = by_transactions_of_record(Check::dup_log, one)) return torn;
@@ -254,7 +255,7 @@ Allowance Allowances::loop_broken(const GroupTerms& group, const Case& one) cons
         return {because::deleted_before_read, group.name};
     if (Allowance lost = run_.offsets_lost(group, one.partition, one.until)) return lost;
     if (Allowance back =
-            run_.reset_by_former_leader(group, one.partition, one.until, trace::EventId{0}))
+            run_.hit_group(IncidentKind::former_leader, group, one.partition, one.until))
         return back;
     if (Allowance lost = run_.rewritten(name_of(one.partition), std::nullopt, one.until))
         return lost;

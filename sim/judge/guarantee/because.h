@@ -81,6 +81,8 @@ inline constexpr std::string_view offsets_reset_forward = "an offset reset skips
 inline constexpr std::string_view offsets_reset_back = "offsets are reset to earlier records";
 inline constexpr std::string_view tombstones_expire =
     "tombstones are removed after delete.retention.ms";
+inline constexpr std::string_view topic_compacted =
+    "compaction can remove records before they are read";
 inline constexpr std::string_view manual_assignment_in_group =
     "several consumers with manual assignment share a group";
 inline constexpr std::string_view reset_with_manual_assignment =
@@ -116,6 +118,8 @@ inline constexpr std::string_view several_workers = "a consumer has several work
 inline constexpr std::string_view ends_unsettled =
     "the run ends before the cluster and clients have settled";
 inline constexpr std::string_view endless_fault = "a fault never ends";
+inline constexpr std::string_view replica_throttled =
+    "a replication throttle still holds back a replica";
 inline constexpr std::string_view disk_filled_up = "a disk filled up";
 inline constexpr std::string_view waits_too_long =
     "a client is configured to wait longer than the run lasts";
@@ -188,6 +192,10 @@ inline constexpr std::string_view request_from_before_crash =
     "a request sent before a crash was written late";
 inline constexpr std::string_view static_member_restarted =
     "a static member that restarts does not notice partitions added in the meantime";
+inline constexpr std::string_view static_member_departed =
+    "a static member that is gone keeps its partitions until session.timeout.ms";
+inline constexpr std::string_view member_crashed =
+    "a member that crashed keeps its partitions until session.timeout.ms";
 inline constexpr std::string_view downgrade_without_rebalance =
     "the coordinator changed before the group rebalanced after its last KIP-848 member had left";
 inline constexpr std::string_view offset_beyond_former_leader =

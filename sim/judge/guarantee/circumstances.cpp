@@ -151,9 +151,10 @@ void CircumstanceFinder::note_work(const trace::Event& event, Circumstances& cir
     if (last_work_.size() <= event.node.value) last_work_.resize(event.node.value + std::size_t{1});
     last_work_[event.node.value] = event.time;
     // Who never goes on hangs, and that is something else.
-    if (overdue_.erase(event.node) == 0) return;
+    const auto overdue = overdue_.extract(event.node);
+    if (!overdue) return;
     circumstances.poll_overdue = true;
-    circumstances.incidents.polled_late.insert(event.node);
+    circumstances.incidents.last_overruns[event.node] = overdue.mapped();
 }
 
 /// A client is also busy while a worker holds a record, and while a broker throttles it.
@@ -185,7 +186,7 @@ void CircumstanceFinder::note_commit(const trace::Event& event, Circumstances& c
         const auto [newest, handled] = last_commit_[client];
         if (message >= newest) return;
         circumstances.commit_overtaken = true;
-        circumstances.incidents.commits_overtaken.try_emplace(client, handled);
+        circumstances.incidents.commits_overtaken[client][handled] = event.id;
     };
     const auto on_handled = [&](trace::Name client, std::int32_t correlation_id) {
         const auto queued = queued_commits_.extract({event.node, client, correlation_id});
@@ -241,7 +242,7 @@ void CircumstanceFinder::note_stored(const trace::OffsetsCommitted& commit, Inci
 
 void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circumstances) {
     note_damage(event, circumstances);
-    if (std::holds_alternative<trace::PollOverdue>(event.payload)) overdue_.insert(event.node);
+    if (std::holds_alternative<trace::PollOverdue>(event.payload)) overdue_[event.node] = event.id;
     if (is_work(event.payload)) note_work(event, circumstances);
     note_waiting(event);
     if (const auto* next = std::get_if<trace::RunPhase>(&event.payload))
@@ -254,6 +255,12 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
         circumstances.incidents.busy_at_end.insert(event.node);
     Incidents& all = circumstances.incidents;
     note_touched_response(event, all);
+    if (const auto* sent = std::get_if<trace::BatchSent>(&event.payload);
+        sent != nullptr && sent->producer_epoch.value > 0) {
+        const std::pair route(event.node, sent->partition);
+        if (std::exchange(epochs_[route], sent->producer_epoch) != sent->producer_epoch)
+            all.epoch_changes[route].push_back(event.id);
+    }
     closing_commits_.on_event(event, all);
     visit_handled(event.payload,
                   [&](const auto& fact) -> decltype(note_incident(event, fact, all)) {

@@ -85,7 +85,8 @@ private:
     std::map<std::tuple<trace::Name, trace::Name, std::int32_t>, trace::MessageId> queued_commits_;
     std::vector<std::int32_t> in_progress_;  ///< by the node's name: records that workers hold
     std::map<trace::Name, core::Instant> throttled_until_;
-    std::set<trace::Name> overdue_;                        ///< who has not gone on since
+    std::map<std::pair<trace::Name, trace::Partition>, core::ProducerEpoch> epochs_;  ///< above 0
+    std::map<trace::Name, trace::EventId> overdue_;        ///< who has not gone on since
     std::vector<std::optional<core::Instant>> last_work_;  ///< by the node's name
     std::map<std::pair<trace::Name, trace::Partition>, core::Offset> committed_;  ///< by group
     /// The action of each fault that has fired, and of the one that hit a message in flight.

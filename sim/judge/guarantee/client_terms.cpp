@@ -20,11 +20,6 @@ void unless(Obstacle& obstacle, bool holds, std::string_view why) {
     if (!holds && obstacle.empty()) obstacle = why;
 }
 
-bool waits_long(const scenario::Settings& config, std::string_view name) {
-    return core::milliseconds(std::min<std::int64_t>(number_or(config, name, 0), INT32_MAX)) * 2 >
-           settle_limit;
-}
-
 void weigh_library(const scenario::Client& client, const scenario::Settings& config,
                    ProducerTerms& terms) {
     const std::string acks = setting_or(config, "acks", "all");
@@ -255,6 +250,11 @@ void weigh_reading(const scenario::Client& client, const scenario::ConsumerSpec&
 }
 
 }  // namespace
+
+bool waits_long(const scenario::Settings& config, std::string_view name) {
+    return core::milliseconds(std::min<std::int64_t>(number_or(config, name, 0), INT32_MAX)) * 2 >
+           settle_limit;
+}
 
 std::string setting_or(const scenario::Settings& settings, std::string_view name,
                        std::string_view otherwise) {

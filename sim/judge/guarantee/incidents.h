@@ -1,6 +1,5 @@
 #pragma once
-// What happened in a run that Kafka's guarantees do not cover. Each incident names the partition,
-// node or producer that it hit, so that it allows no violation elsewhere.
+// Facts that are collected during a run, from which the detectors (detectors.h) find its incidents.
 
 #include "core/trace/events.h"
 
@@ -134,9 +133,12 @@ struct Incidents {
     /// By consumer, partition and offset: when it first failed to process that record.
     std::map<std::tuple<trace::Name, trace::Partition, core::Offset>, trace::EventId>
         first_failures;
-    std::set<trace::Name> polled_late;  ///< exceeded max.poll.interval.ms, and continued
-    /// By client: when a commit was first handled ahead of an earlier one.
-    std::map<trace::Name, trace::EventId> commits_overtaken;
+    /// By consumer: when it last exceeded max.poll.interval.ms, if it continued after that.
+    std::map<trace::Name, trace::EventId> last_overruns;
+    /// By client: when a commit was handled, and when the last one that it had overtaken was.
+    std::map<trace::Name, std::map<trace::EventId, trace::EventId>> commits_overtaken;
+    /// By client and partition: when it sent a batch with another producer epoch than before.
+    std::map<std::pair<trace::Name, trace::Partition>, std::vector<trace::EventId>> epoch_changes;
     std::set<trace::Name> busy_at_end;  ///< when the time to settle ran out
     /// By group and partition: when its committed offset expired, in order.
     std::map<std::pair<trace::Name, trace::Partition>, std::vector<trace::EventId>> offsets_expired;

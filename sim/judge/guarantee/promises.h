@@ -1,8 +1,5 @@
 #pragma once
-// Which checks a scenario guarantees to be zero, as far as its file tells.
-//
-// This is a forecast for the whole run. The verdict decides each violation by its own facts
-// (allowances.h). docs/reference/checks.md lists the conditions.
+// Whether something is guaranteed and why, and the settings of a topic that decide it.
 
 #include "sim/judge/guarantee/circumstances.h"
 #include "sim/scenario/check_table.h"
@@ -33,6 +30,9 @@ struct Promise {
 
 /// By check name, all of `check_names`.
 using Promises = std::map<std::string_view, Promise>;
+
+// These five forecast a whole run from its scenario file. Only callers of earlier releases use
+// them, so they are defined in sim/compat. The product asks `Terms` and `Allowances`.
 Promises promises_of(const scenario::Scenario& scenario);
 
 /// Those of `checks` that are promised are so no more.

@@ -54,21 +54,4 @@ bool may_follow_seek(const RunRecord& run, const GroupTerms& group, PartitionInd
     return committed_before(run, group, partition, move).value_or(move.to) != move.to;
 }
 
-void take_back_for_programs(Promises& promises, const scenario::Scenario& scenario) {
-    for (const scenario::Client& client : scenario.clients) {
-        if (!client.is_real()) continue;
-        take_back(promises, {Check::commit_regress}, because::real_client_commits);
-        if (client.consumer)
-            take_back(promises, {Check::nonmonotonic_poll, Check::poll_skip, Check::unseen},
-                      because::real_client_seeks);
-        if (!client.producer) continue;
-        take_back(promises, {Check::lost_unheard}, because::real_client_error_handling);
-        take_back(promises, {Check::order_key, Check::order_global},
-                  because::real_client_partitions);
-    }
-    if (scenario.came.producers_share_a_name)
-        take_back(promises, {Check::order_log, Check::dup_log, Check::dup_effect},
-                  because::shared_client_id);
-}
-
 }  // namespace brokerscope::sim

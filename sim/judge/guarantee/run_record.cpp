@@ -2,6 +2,7 @@
 
 #include "core/protocol/coordinator_partition.h"
 #include "sim/judge/guarantee/because.h"
+#include "sim/judge/guarantee/detectors.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/guarantee/still_impaired.h"
 
@@ -14,50 +15,6 @@
 namespace brokerscope::sim {
 
 namespace {
-
-std::string_view reason_for(SequenceBreak::Kind kind) {
-    switch (kind) {
-        case SequenceBreak::Kind::first_batch_overtaken: return because::first_batch_overtaken;
-        case SequenceBreak::Kind::retry_forgotten: return because::only_last_batch_known;
-        case SequenceBreak::Kind::retry_renumbered: return because::epoch_bump;
-        case SequenceBreak::Kind::producer_deleted: return because::producer_deleted;
-        case SequenceBreak::Kind::producer_expired: break;
-    }
-    return because::producer_expired;
-}
-
-bool lacks_replication_fix(core::Fixes fixes) {
-    using core::Fix;
-    return std::ranges::any_of(
-        std::array{Fix::kafka_3968, Fix::kafka_15583, Fix::kip_841, Fix::kip_903, Fix::kip_966,
-                   Fix::kip_101, Fix::kip_279, Fix::kafka_7128, Fix::kafka_7395},
-        [&](Fix fix) { return !fixes.has(fix); });
-}
-
-/// Is one of the ordered `events` in [since, until]?
-bool has_between(std::span<const trace::EventId> events, trace::EventId since,
-                 trace::EventId until) {
-    const auto first = std::ranges::lower_bound(events, since);
-    return first != events.end() && *first <= until;
-}
-
-/// Did the consumer validate its position with a leader that had been replaced, since `since`?
-/// After a rebootstrap it has no topic IDs, and so accepts older epochs
-/// (Metadata.updateLatestMetadata).
-bool validated_with_former_leader(const RunRecord& run, std::span<const Leadership> leaderships,
-                                  const PositionReset& reset, trace::EventId since) {
-    return std::ranges::any_of(leaderships, [&](const Leadership& former) {
-        const auto responses = run.incidents.validations.find({reset.node, former.node});
-        const auto successor = std::ranges::find_if(
-            leaderships, [&](const Leadership& one) { return one.epoch > former.epoch; });
-        if (responses == run.incidents.validations.end() || successor == leaderships.end())
-            return false;
-        const ProcessEnd* end = run.end_after(former.node, former.from);
-        return has_between(
-            responses->second, std::max({since, former.from, successor->from}),
-            std::min({reset.event, former.to, end == nullptr ? trace::no_event : end->event}));
-    });
-}
 
 /// The events from which `Allowances::late_request` can hold.
 void add_late_requests(const TransactionHistory& history, std::set<trace::EventId>& events) {
@@ -79,7 +36,7 @@ void add_late_requests(const TransactionHistory& history, std::set<trace::EventI
 
 RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory& run_history,
                      const trace::NameTable& run_names, const Circumstances& run_circumstances,
-                     const RunEnding& run_ending)
+                     const RunEnding& run_ending, const Terms& terms)
     : scenario(run_scenario),
       history(run_history),
       names(run_names),
@@ -88,11 +45,6 @@ RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory
       ending(run_ending),
       losses_(incidents.losses) {
     losses_.insert(losses_.end(), ending.losses.begin(), ending.losses.end());
-    // A defect allows nothing, unless the scenario asked for it.
-    const bool expects_defects = lacks_replication_fix(scenario.cluster.fixes);
-    for (std::size_t i = 0; i < losses_.size(); ++i)
-        if (losses_[i].cause != LogLoss::Cause::defect || expects_defects)
-            losses_of_[losses_[i].partition].push_back(i);
     for (const scenario::Broker& broker : scenario.cluster.brokers)
         servers_.insert(name_of(broker.id));
     for (const scenario::Controller& controller : scenario.cluster.controllers)
@@ -105,9 +57,8 @@ RunRecord::RunRecord(const scenario::Scenario& run_scenario, const ClientHistory
     for (const auto& [topic, events] : incidents.topic_deletions)
         incident_events_.insert(events.begin(), events.end());
     add_late_requests(history.transactions(), incident_events_);
-    if (incidents.topic_deletions.empty()) return;
-    for (const LeaderWrite& write : incidents.writes)
-        first_writes_.try_emplace(write.partition.topic, write.event);
+    detect_in_logs(*this, found_);
+    for (const auto& [name, group] : terms.groups()) detect_in_group(*this, group, found_);
 }
 
 std::string RunRecord::partition_name(trace::Partition partition) const {
@@ -164,12 +115,15 @@ Allowance RunRecord::corrupted(const Hit& hit, std::string subject) const {
 }
 
 Allowance RunRecord::corrupted(trace::Partition partition, trace::EventId event) const {
-    const auto damaged = incidents.damaged_leaders.find(partition);
-    if (damaged != incidents.damaged_leaders.end() && damaged->second.event < event)
-        return corrupted(damaged->second, partition_name(partition));
-    const std::optional<Hit>& controller = incidents.damaged_controller;
-    if (controller && controller->event < event) return corrupted(*controller, "");
-    return {};
+    return found_.find(std::array{IncidentKind::leader_corrupted, IncidentKind::metadata_lost},
+                       {.partition = partition, .before = event});
+}
+
+std::span<const LeaderWrite* const> RunRecord::writes_to(trace::Partition partition) const {
+    if (writes_by_name_.empty())
+        for (const LeaderWrite& write : incidents.writes)
+            writes_by_name_[write.partition].push_back(&write);
+    return writes_by_name_[partition];
 }
 
 const RunRecord::WriteIndex& RunRecord::index_of(PartitionIndex partition) const {
@@ -177,16 +131,15 @@ const RunRecord::WriteIndex& RunRecord::index_of(PartitionIndex partition) const
     WriteIndex& index = entry->second;
     if (!is_new) return index;
     const trace::Partition name = history.partitions()[partition];
-    if (writes_by_name_.empty())
-        for (const LeaderWrite& write : incidents.writes)
-            writes_by_name_[write.partition].push_back(&write);
+    const bool has_loss =
+        static_cast<bool>(found_.find(IncidentKind::records_lost, {.partition = name}));
     // After a truncation, another batch with equal bytes may be written at the same offset. The
     // first acknowledgment after a write then tells whose it was.
     std::multimap<std::pair<core::Offset, trace::EventId>, BatchIndex> acknowledged;
-    for (BatchIndex i = 0; i < history.batches().size() && losses_of_.contains(name); ++i)
+    for (BatchIndex i = 0; i < history.batches().size() && has_loss; ++i)
         if (const BatchState& batch = history.batches()[i]; batch.partition == partition)
             acknowledged.emplace(std::pair(batch.base_offset, batch.ended), i);
-    for (const LeaderWrite* write : writes_by_name_[name]) {
+    for (const LeaderWrite* write : writes_to(name)) {
         const auto add = [&](BatchIndex batch) {
             const BatchState& state = history.batches()[batch];
             for (const RecordRun& run : state.records.runs()) {
@@ -255,199 +208,92 @@ Allowance RunRecord::destroyed(RecordSlot record, PartitionIndex partition,
     if (!record) return rewritten(name, std::nullopt, trace::no_event);
     const std::vector<Write> writes = writes_of(record, partition);
     if (writes.empty()) return {};
-    if (const auto losses = losses_of_.find(name); losses != losses_of_.end())
-        for (const std::size_t index : losses->second) {
-            const LogLoss& loss = losses_[index];
-            const auto is_hit = [&](const Write& write) {
-                return write.offset >= loss.from &&
-                       (write.batch->event < loss.event || write.batch->epoch < loss.epoch);
-            };
-            if (loss.event <= until && std::ranges::any_of(writes, is_hit))
-                return allowance_for(index);
-        }
+    for (const Write& write : writes) {
+        const auto is_hit = [&](const Incident& one) {
+            return write.batch->event < one.first || write.batch->epoch < losses_[one.detail].epoch;
+        };
+        const Exposure exposure{.partition = name,
+                                .offset = write.offset,
+                                .since = write.batch->event,
+                                .before = through(until)};
+        if (Allowance lost = found_.find(IncidentKind::records_lost, exposure, is_hit)) return lost;
+    }
     return corrupted(name, until);
-}
-
-/// The last event that a loss takes with it: a deposed leader may continue to write for a while.
-trace::EventId RunRecord::end_of(std::size_t index) const {
-    const LogLoss& loss = losses_[index];
-    const auto [end, is_new] = loss_ends_.try_emplace(index, loss.event);
-    if (!is_new) return end->second;
-    for (const LeaderWrite& write : incidents.writes)
-        if (write.partition == loss.partition && write.epoch < loss.epoch)
-            end->second = std::max(end->second, write.event);
-    return end->second;
 }
 
 Allowance RunRecord::rewritten(trace::Partition partition, std::optional<core::Offset> offset,
                                trace::EventId event, trace::EventId since) const {
-    if (const auto losses = losses_of_.find(partition); losses != losses_of_.end())
-        for (const std::size_t index : losses->second) {
-            const LogLoss& loss = losses_[index];
-            if (loss.event < since && end_of(index) < since) continue;
-            const bool is_probe = !offset && event == trace::no_event;
-            if (is_probe ? loss.lost_records
-                         : loss.event < event && offset.value_or(loss.from) >= loss.from)
-                return allowance_for(index);
-        }
-    return corrupted(partition, event);
+    // A partition that never got another leader has lost records, but has reused no offset.
+    const bool is_probe = !offset && event == trace::no_event;
+    Allowance lost = found_.find(
+        IncidentKind::records_lost,
+        {.partition = partition, .offset = offset, .since = since, .before = event},
+        [&](const Incident& one) {
+            return is_probe ? losses_[one.detail].lost_records : one.first != end_of_run;
+        });
+    return lost ? lost : corrupted(partition, event);
+}
+
+Allowance RunRecord::hit_group(IncidentKind kind, const GroupTerms& group, PartitionIndex partition,
+                               trace::EventId event, trace::EventId since,
+                               std::optional<core::Offset> offset) const {
+    return found_.find(kind, {history.partitions()[partition], std::array{name_of(group.name)},
+                              offset, since, through(event)});
 }
 
 Allowance RunRecord::offsets_lost(const GroupTerms& group, PartitionIndex partition,
                                   trace::EventId event, trace::EventId since) const {
     if (!group.is_group) return {};
-    const auto expired =
-        incidents.offsets_expired.find({name_of(group.name), history.partitions()[partition]});
-    if (expired != incidents.offsets_expired.end() && has_between(expired->second, since, event))
-        return {because::offsets_expired, group.name};
-    return rewritten(offsets_partition(group), std::nullopt, event, since);
-}
-
-std::optional<core::Offset> RunRecord::reset_reach(const GroupTerms& group,
-                                                   PartitionIndex partition) const {
-    std::optional<core::Offset> reach;
-    for (const trace::Name client : {name_of("admin"), trace::Name{}})
-        if (const auto commit = incidents.highest_commits.find(
-                {name_of(group.name), history.partitions()[partition], client});
-            commit != incidents.highest_commits.end())
-            reach = std::max(reach.value_or(commit->second), commit->second);
-    return reach;
-}
-
-Allowance RunRecord::offsets_reset(const GroupTerms& group, PartitionIndex partition, bool forward,
-                                   trace::EventId event, trace::EventId since) const {
-    using To = scenario::ResetOffsets::To;
-    const trace::Name action = name_of(scenario::ResetOffsets::word);
-    if (action == trace::Name{}) return {};
-    const std::string_view topic = topic_of(partition);
-    const auto fired =
-        incidents.faults_fired.find({action, name_of(fmt::format("{}, {}", group.name, topic))});
-    if (fired == incidents.faults_fired.end()) return {};
-    const auto next = std::ranges::upper_bound(fired->second, event);
-    if (next == fired->second.begin()) return {};
-    // A coordinator rejects the reset while the group has members.
-    if (!reset_reach(group, partition)) return {};
-    // The admin client may need several attempts, and exits when it is done.
-    const ProcessEnd* done = end_after(name_of("admin"), *std::prev(next));
-    if (done != nullptr && done->event < since) return {};
-    const auto moves_that_way = [&](const scenario::Action& one) {
-        const auto* reset = std::get_if<scenario::ResetOffsets>(&one.what);
-        return reset != nullptr && reset->group == group.name && reset->topic == topic &&
-               reset->to != (forward ? To::earliest : To::latest);
-    };
-    for (const scenario::Fault& fault : scenario.faults)
-        if (may_be(fault.action, moves_that_way))
-            return {forward ? because::offsets_reset_forward : because::offsets_reset_back,
-                    group.name};
-    return {};
+    Allowance expired = hit_group(IncidentKind::offsets_expired, group, partition, event, since);
+    return expired ? expired : rewritten(offsets_partition(group), std::nullopt, event, since);
 }
 
 Allowance RunRecord::deleted(PartitionIndex partition, std::span<const trace::Name> clients,
                              trace::EventId event) const {
-    const trace::Name topic = history.partitions()[partition].topic;
-    const auto deletions = incidents.topic_deletions.find(topic);
-    if (deletions == incidents.topic_deletions.end()) return {};
-    const auto next = std::ranges::upper_bound(deletions->second, event);
-    if (next == deletions->second.begin()) return {};
-    const auto is_earlier = [last = *std::prev(next)](const auto& events, trace::Name name) {
-        const auto found = events.find(name);
-        return found != events.end() && found->second < last;
-    };
-    const bool matters =
-        is_earlier(first_writes_, topic) || std::ranges::any_of(clients, [&](trace::Name client) {
-            return is_earlier(incidents.first_starts, client);
-        });
-    if (!matters) return {};
-    return {because::topic_deleted, std::string(names.text(topic))};
+    return found_.find(
+        IncidentKind::topic_deleted,
+        {.partition = history.partitions()[partition], .who = clients, .before = through(event)});
 }
 
 /// At the time of `reload`, was the latest batch of `own`'s producer below the log start offset?
 bool RunRecord::has_only_deleted_batches(const LeaderWrite& own,
                                          const SequenceBreak& reload) const {
-    const std::vector<const LeaderWrite*>& writes = writes_by_name_[own.partition];
+    const std::span<const LeaderWrite* const> writes = writes_to(own.partition);
     const auto next = std::ranges::lower_bound(writes, reload.event, {}, &LeaderWrite::event);
     const auto latest = std::ranges::find(std::reverse_iterator(next), writes.rend(),
                                           own.producer_id, &LeaderWrite::producer_id);
     return latest != writes.rend() && (*latest)->base_offset < reload.log_start;
 }
 
-Allowance RunRecord::reset_by_former_leader(const GroupTerms& group, PartitionIndex partition,
-                                            trace::EventId event, trace::EventId since) const {
-    const trace::Partition name = history.partitions()[partition];
-    const auto leaderships = incidents.leaderships.find(name);
-    if (leaderships == incidents.leaderships.end()) return {};
-    index_of(partition);
-    std::map<trace::Name, const PositionReset*> previous;
-    for (const PositionReset& reset : resets_of(group, partition)) {
-        const PositionReset* resumed = std::exchange(previous[reset.node], &reset);
-        if (reset.event < since || reset.event > event || reset.to < core::Offset{0} ||
-            reset.to >= reset.from)
-            continue;
-        if (resumed != nullptr &&
-            validated_with_former_leader(*this, leaderships->second, reset, resumed->event))
-            return {because::offset_beyond_former_leader, group.name};
-        // Sarama compares its committed offset with the leader's latest before it resumes there.
-        const scenario::Client* client = scenario.client(names.text(reset.node));
-        if (client != nullptr && client->profile == "sarama") {
-            const auto is_before = [&](const Leadership& one) { return one.from < reset.event; };
-            if (!scenario.cluster.fixes.has(core::Fix::kip_207) &&
-                std::ranges::count_if(leaderships->second, is_before) > 1)
-                return {because::without_replication_fix, group.name};
-            resumed = &reset;
-        } else if (resumed == nullptr || resumed->to != reset.from) {
-            continue;
-        }
-        const auto lacks_position = [&](const Leadership& leader) {
-            const ProcessEnd* end = end_after(leader.node, leader.from);
-            if (leader.from > reset.event || leader.to < resumed->event ||
-                (end != nullptr && end->event < resumed->event))
-                return false;
-            return std::ranges::any_of(writes_by_name_[name], [&](const LeaderWrite* write) {
-                return write->epoch > leader.epoch && write->base_offset < reset.from &&
-                       write->event < resumed->event;
-            });
-        };
-        if (std::ranges::any_of(leaderships->second, lacks_position))
-            return {because::offset_beyond_former_leader, group.name};
-    }
-    return {};
-}
-
 Allowance RunRecord::sequence_broken(RecordSlot record, PartitionIndex partition,
-                                     std::span<const SequenceBreak::Kind> kinds) const {
-    const trace::Partition name = history.partitions()[partition];
-    const auto breaks = incidents.sequence_breaks.find(name);
-    if (breaks == incidents.sequence_breaks.end()) return {};
-    const std::vector<Write> writes = record ? writes_of(record, partition) : std::vector<Write>{};
-    for (const SequenceBreak& broken : breaks->second) {
-        if (std::ranges::find(kinds, broken.kind) == kinds.end()) continue;
-        const bool is_deletion = broken.kind == SequenceBreak::Kind::producer_deleted;
-        const auto is_of_producer = [&](const Write& write) {
-            if (is_deletion) return has_only_deleted_batches(*write.batch, broken);
+                                     std::span<const IncidentKind> kinds) const {
+    const std::array client{history.clients()[record.client].name};
+    Exposure exposure{.partition = history.partitions()[partition], .who = client};
+    // Idle producers are forgotten all the time, so that alone voids nothing for the whole run.
+    if (!record)
+        return found_.find(kinds, exposure, [](const Incident& one) {
+            return one.kind != IncidentKind::producer_deleted &&
+                   one.kind != IncidentKind::producer_expired;
+        });
+    const std::vector<Write> writes = writes_of(record, partition);
+    if (writes.empty()) return {};
+    exposure.since = history.state(record).sent;
+    exposure.before = through(writes.back().batch->event);
+    return found_.find(kinds, exposure, [&](const Incident& one) {
+        if (one.who != trace::Name{}) return true;
+        // A broker knows a producer by its ID, not by its client.
+        const SequenceBreak& broken = incidents.sequence_breaks.at(one.partition)[one.detail];
+        return std::ranges::any_of(writes, [&](const Write& write) {
+            if (one.kind == IncidentKind::producer_deleted)
+                return has_only_deleted_batches(*write.batch, broken);
             return broken.producer_id == core::no_producer_id ||
                    broken.producer_id == write.batch->producer_id;
-        };
-        // Idle producers are forgotten all the time, so that alone voids nothing for the whole run.
-        const bool applies =
-            record ? !writes.empty() && history.state(record).sent < broken.event &&
-                         broken.event <= writes.back().batch->event &&
-                         std::ranges::any_of(writes, is_of_producer)
-                   : !is_deletion && broken.kind != SequenceBreak::Kind::producer_expired;
-        if (applies) return {reason_for(broken.kind), partition_name(name)};
-    }
-    return {};
+        });
+    });
 }
 
 Allowance RunRecord::database_lost(std::span<const trace::Name> nodes, trace::EventId event) const {
-    for (const trace::Name node : nodes) {
-        for (const DamagedFile& file : incidents.damaged_files)
-            if (file.hit.node == node && file.hit.event < event)
-                return corrupted(file.hit, std::string(names.text(node)));
-        const auto wiped = incidents.wiped.find(node);
-        if (wiped != incidents.wiped.end() && wiped->second < event)
-            return {because::database_wiped, std::string(names.text(node))};
-    }
-    return {};
+    return found_.find(IncidentKind::database_lost, {.who = nodes, .before = event});
 }
 
 Allowance RunRecord::unfinished(std::span<const trace::Name> clients,

@@ -8,8 +8,10 @@
 #include "sim/events/impairments.h"
 #include "sim/judge/check/checks.h"
 #include "sim/judge/guarantee/circumstances.h"
+#include "sim/judge/guarantee/incident_index.h"
 #include "sim/judge/guarantee/terms.h"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -30,12 +32,19 @@ struct RunEnding {
     std::string unsettled_because = {}, unsettled_topic = {};
 };
 
+/// Is one of the ordered `events` in [since, until]?
+inline bool has_between(std::span<const trace::EventId> events, trace::EventId since,
+                        trace::EventId until) {
+    const auto first = std::ranges::lower_bound(events, since);
+    return first != events.end() && *first <= until;
+}
+
 class RunRecord {
 public:
     /// All arguments must outlive it.
     RunRecord(const scenario::Scenario& scenario, const ClientHistory& history,
               const trace::NameTable& names, const Circumstances& circumstances,
-              const RunEnding& ending);
+              const RunEnding& ending, const Terms& terms);
 
     const scenario::Scenario& scenario;
     const ClientHistory& history;
@@ -50,6 +59,12 @@ public:
     trace::Name name_of(std::string_view text) const;
     /// The partition of __consumer_offsets that stores the group's offsets.
     trace::Partition offsets_partition(const GroupTerms& group) const;
+    const IncidentIndex& found() const { return found_; }
+    /// Those during the run, followed by those of partitions that have no leader at its end.
+    const std::vector<LogLoss>& losses() const { return losses_; }
+    /// How a report words a loss, or a damaged disk.
+    Allowance allowance_for(std::size_t index) const;
+    Allowance corrupted(const Hit& hit, std::string subject) const;
     /// The failures behind `Allowance::incident`.
     std::vector<Hit> hits_of(std::int32_t incident) const;
 
@@ -57,6 +72,8 @@ public:
         core::Offset offset;
         const LeaderWrite* batch = nullptr;
     };
+    /// Every batch that a leader of this partition appended, in order.
+    std::span<const LeaderWrite* const> writes_to(trace::Partition partition) const;
     /// Every time that a leader of this partition appended the record, in order.
     std::vector<Write> writes_of(RecordSlot record, PartitionIndex partition) const;
 
@@ -64,9 +81,6 @@ public:
     trace::EventId dropped_at(RecordSlot record, PartitionIndex partition) const;
     /// The first loss, corruption, topic deletion or late request at or after `event`, anywhere.
     trace::EventId next_incident(trace::EventId event) const;
-    /// The highest offset to which a reset may have moved the group. Nothing if none was stored.
-    std::optional<core::Offset> reset_reach(const GroupTerms& group,
-                                            PartitionIndex partition) const;
 
     // Each of these gives the reason if what it describes happened, and otherwise nothing.
 
@@ -74,6 +88,8 @@ public:
     Allowance written_to_deleted_log(RecordSlot record, PartitionIndex partition) const;
     /// The record was written to the partition, and lost or corrupted by `until`.
     Allowance destroyed(RecordSlot record, PartitionIndex partition, trace::EventId until) const;
+    /// Before `event`, a leader of the partition or the cluster's metadata was corrupted.
+    Allowance corrupted(trace::Partition partition, trace::EventId event) const;
     /// Before `event`, the partition lost committed records at or below `offset`, or a corrupted
     /// replica led it. Without an offset, any loss counts; one before `since` does not.
     Allowance rewritten(trace::Partition partition, std::optional<core::Offset> offset,
@@ -82,20 +98,17 @@ public:
     /// expired.
     Allowance offsets_lost(const GroupTerms& group, PartitionIndex partition, trace::EventId event,
                            trace::EventId since = trace::EventId{0}) const;
-    /// Between `since` and `event`, a fault reset the group's offsets for the partition's topic.
-    Allowance offsets_reset(const GroupTerms& group, PartitionIndex partition, bool forward,
-                            trace::EventId event, trace::EventId since = trace::EventId{0}) const;
-    /// Between `since` and `event`, a member resumed at an offset that a former leader did not
-    /// have, and its reset policy moved it back while that broker still took itself for the leader.
-    Allowance reset_by_former_leader(const GroupTerms& group, PartitionIndex partition,
-                                     trace::EventId event, trace::EventId since) const;
+    /// Between `since` and `event`, such an incident hit the group in this partition.
+    Allowance hit_group(IncidentKind kind, const GroupTerms& group, PartitionIndex partition,
+                        trace::EventId event, trace::EventId since = trace::EventId{0},
+                        std::optional<core::Offset> offset = std::nullopt) const;
     /// Before `event`, the partition's topic was deleted while it had records, or while one of
     /// these clients may have known it.
     Allowance deleted(PartitionIndex partition, std::span<const trace::Name> clients,
                       trace::EventId event) const;
     /// While the record was in flight, its producer's sequence numbers stopped working.
     Allowance sequence_broken(RecordSlot record, PartitionIndex partition,
-                              std::span<const SequenceBreak::Kind> kinds) const;
+                              std::span<const IncidentKind> kinds) const;
     /// The disk of one of these applications was corrupted or wiped before `event`.
     Allowance database_lost(std::span<const trace::Name> nodes, trace::EventId event) const;
     /// These clients could not finish before the run ended. They need the partitions in `needed`.
@@ -125,21 +138,15 @@ private:
     };
     const WriteIndex& index_of(PartitionIndex partition) const;
     bool has_only_deleted_batches(const LeaderWrite& own, const SequenceBreak& reload) const;
-    trace::EventId end_of(std::size_t index) const;
-    Allowance allowance_for(std::size_t loss) const;
-    Allowance corrupted(trace::Partition partition, trace::EventId event) const;
-    Allowance corrupted(const Hit& hit, std::string subject) const;
     bool is_server(trace::Name node) const { return servers_.contains(node); }
 
     std::vector<LogLoss> losses_;
-    std::map<trace::Partition, std::vector<std::size_t>> losses_of_;
+    IncidentIndex found_;
     std::set<trace::Name> servers_;
     std::set<trace::EventId> incident_events_{trace::no_event};
-    std::map<trace::Name, trace::EventId> first_writes_;  ///< of topics that were deleted
     /// Built on demand: most runs have no violation.
     mutable std::map<PartitionIndex, WriteIndex> writes_;
     mutable std::map<trace::Partition, std::vector<const LeaderWrite*>> writes_by_name_;
-    mutable std::map<std::size_t, trace::EventId> loss_ends_;
 };
 
 }  // namespace brokerscope::sim

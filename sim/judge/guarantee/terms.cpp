@@ -2,6 +2,8 @@
 
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/promises.h"
+#include "sim/judge/guarantee/requirements.h"
+#include "sim/scenario/guarantee_checks.h"
 
 #include <algorithm>
 #include <array>
@@ -11,47 +13,68 @@ namespace brokerscope::sim {
 
 namespace {
 
-bool sends_tombstones_to_compacted(const scenario::Scenario& scenario, const std::string& name) {
-    const scenario::Topic* topic = scenario.topic(name);
-    const std::string of_all = setting_or(scenario.cluster.config, "log.cleanup.policy", "delete");
-    if (topic == nullptr ||
-        !setting_or(topic->config, "cleanup.policy", of_all).contains("compact"))
-        return false;
-    return std::ranges::any_of(scenario.clients, [&](const scenario::Client& client) {
-        return client.producer &&
-               std::ranges::any_of(client.producer->send, [&](const scenario::Send& send) {
-                   return send.is_tombstone && send.topic == name;
-               });
-    });
+using PathPart = GuaranteeRequirement::Of;
+
+/// The scope of a check about logs is a producer, a topic or a partition.
+Allowance unmet_by_producers(const Terms& terms, const GuaranteeRequirement& row,
+                             std::string_view scope) {
+    const std::string_view scope_topic = scope.substr(0, scope.rfind('/'));
+    for (const auto& [name, producer] : terms.producers()) {
+        const bool is_named = scope.empty() || scope == name;
+        if (!is_named && !producer.topics.contains(scope_topic)) continue;
+        if (row.of == PathPart::producer) {
+            if (Allowance unmet = row.unmet({terms, &producer})) return unmet;
+            continue;
+        }
+        for (const std::string& topic : producer.topics)
+            if (is_named || topic == scope_topic)
+                if (Allowance unmet = row.unmet({terms, &producer, topic})) return unmet;
+    }
+    return {};
+}
+
+Allowance unmet_by_group(const Terms& terms, const GuaranteeRequirement& row,
+                         const GroupTerms& group) {
+    if (row.of == PathPart::group) return row.unmet({.terms = terms, .group = &group});
+    if (row.of == PathPart::read_topic)
+        for (const std::string& topic : group.topics)
+            if (Allowance unmet = row.unmet({terms, nullptr, topic, &group})) return unmet;
+    if (row.of == PathPart::source)
+        for (const ProducerTerms* source : terms.producers_for(group))
+            if (Allowance unmet = row.unmet({terms, source, {}, &group})) return unmet;
+    if (row.of == PathPart::output && group.emits)
+        for (const scenario::Client* member : group.members)
+            if (const ProducerTerms* output = terms.producer(member->id))
+                if (Allowance unmet = row.unmet({terms, output, {}, &group})) return unmet;
+    return {};
+}
+
+/// Tries a requirement on every path that records can take. A topic that nobody uses is on none.
+Allowance unmet_in(const Terms& terms, const GuaranteeRequirement& row, std::string_view scope) {
+    if (row.of == PathPart::run) return row.unmet({terms});
+    if (row.of == PathPart::producer || row.of == PathPart::written_topic)
+        return unmet_by_producers(terms, row, scope);
+    if (row.of == PathPart::service) {
+        for (const scenario::Service& service : terms.setup().services)
+            if (scope.empty() || scope == service.effect)
+                if (Allowance unmet = row.unmet({.terms = terms, .service = &service}))
+                    return unmet;
+        return {};
+    }
+    for (const auto& [name, group] : terms.groups())
+        if (scope.empty() || scope == name || group.effects.contains(scope))
+            if (Allowance unmet = unmet_by_group(terms, row, group)) return unmet;
+    return {};
 }
 
 }  // namespace
 
-/// Keeps the first obstacle that it is shown.
-class Terms::Search {
-public:
-    Search(const Terms& terms, Of of) : terms_(terms), of_(of) {}
-
-    void add(Obstacle obstacle, std::string_view subject) {
-        if (!found_ && !obstacle.empty()) found_ = {obstacle, std::string(subject)};
-    }
-    void add_durability(std::string_view topic) {
-        if (of_ == Of::clients_and_topics) add(terms_.durability(topic), topic);
-    }
-    /// For what allows a violation only together with a failure that fits it.
-    void add_risk(Obstacle obstacle, std::string_view subject) {
-        if (of_ == Of::clients_and_topics) add(obstacle, subject);
-    }
-    /// True the first time.
-    bool visits(std::string_view group) { return visited_.insert(group).second; }
-    const Allowance& found() const { return found_; }
-
-private:
-    const Terms& terms_;
-    Of of_;
-    Allowance found_;
-    std::set<std::string_view> visited_;
-};
+bool takes_part(const scenario::Client& client, const trace::NameTable& names,
+                const Incidents& incidents) {
+    const trace::Name* node = names.find(client.id);
+    return !client.dormant || client.is_real() ||
+           (node != nullptr && incidents.first_starts.contains(*node));
+}
 
 Terms::Terms(const scenario::Scenario& scenario,
              const std::function<bool(const scenario::Client&)>& takes_part)
@@ -118,181 +141,29 @@ std::vector<const ProducerTerms*> Terms::producers_for(const GroupTerms& group) 
     return found;
 }
 
-/// Checks that concern producers and logs. Their scope is a producer, a topic or a partition.
-void Terms::search_log_check(Check check, std::string_view scope, Search& search) const {
-    const std::string_view scope_topic = scope.substr(0, scope.rfind('/'));
-    for (const auto& [name, producer] : producers_) {
-        if (!scope.empty() && scope != name && !producer.topics.contains(scope_topic)) continue;
-        if (check == Check::lost_acked || check == Check::inconsistent_offset) {
-            search.add(producer.durable, name);
-            for (const std::string& topic : producer.topics)
-                if (scope.empty() || scope == name || topic == scope_topic)
-                    search.add_durability(topic);
-        } else if (check == Check::lost_unheard) {
-            search.add(producer.handles_failures, name);
-        } else if (check == Check::dup_log) {
-            search.add(producer.retries_once, name);
-            search.add(producer.sends_once, name);
-        } else if (check == Check::order_log) {
-            search.add(producer.in_order, name);
-            search.add(producer.resends_in_order, name);
-        } else if (check == Check::torn_txn || check == Check::txn_lost) {
-            search_atomicity(producer, search);
-        } else if (check == Check::hung_txn) {
-            search.add(producer.ends_transactions, name);
-        } else if (check == Check::ghost_effect) {
-            for (const auto& [topic, obstacle] : producer.dual_writes) {
-                search.add(obstacle, name);
-                search.add(producer.durable, name);
-                search.add_durability(topic);
-            }
-        }
-    }
-}
-
-void Terms::search_order_check(Check check, const GroupTerms& group, Search& search) const {
-    const bool by_key = check == Check::order_key;
-    const std::vector<const ProducerTerms*> producers = producers_for(group);
-    std::set<std::string_view> topics;
-    std::set<std::string_view> hashes;
-    for (const ProducerTerms* producer : producers) {
-        search.add(producer->in_order, producer->name);
-        search.add(producer->resends_in_order, producer->name);
-        if (producer->emits)
-            search.add(
-                producer->is_transactional ? because::emits_in_own_order : because::emits_again,
-                producer->name);
-        if (!group.starts_at_earliest.empty()) search.add(producer->sends_once, producer->name);
-        if (by_key || producer->is_real) search.add(producer->uses_send_order, producer->name);
-        if (by_key) search.add(producer->keeps_keys_together, producer->name);
-        for (const std::string& topic : by_key ? producer->keyed_topics : producer->topics)
-            if (group.topics.contains(topic)) topics.insert(topic);
-        if (!producer->keyed_topics.empty()) hashes.insert(producer->key_hash);
-    }
-    search.add(by_key ? group.keeps_key_order : group.keeps_total_order, group.name);
-    search.add(group.orders_failures, group.name);
-    if (!by_key && producers.size() > 1) search.add(because::several_producers, "");
-    if (topics.size() > 1)
-        search.add(by_key ? because::keys_in_several_topics : because::several_topics, group.name);
-    for (const std::string_view name : topics) {
-        const scenario::Topic* topic = scenario_.topic(name);
-        if (topic == nullptr || topic->partitions_max() == 1) continue;
-        if (!by_key) search.add(because::several_partitions, name);
-        if (topic->grown > 0) search.add(because::partitions_added, name);
-        if (hashes.size() > 1) search.add(because::key_hashes_differ, name);
-    }
-}
-
-void Terms::search_atomicity(const ProducerTerms& producer, Search& search) const {
-    if (!producer.is_transactional) return;
-    search.add(producer.has_transaction_fixes, producer.name);
-    for (const std::string& topic : producer.topics) search.add_durability(topic);
-    search.add_durability("__transaction_state");
-    search.add_risk(producer.ignores_late_requests, producer.name);
-}
-
-/// Why the group's input can have a record twice.
-void Terms::search_duplicates(const GroupTerms& group, Search& search) const {
-    for (const ProducerTerms* producer : producers_for(group)) {
-        search.add(producer->retries_once, producer->name);
-        search.add(producer->sends_once, producer->name);
-        if (!producer->is_transactional) continue;
-        search.add(group.reads_committed, group.name);
-        // A processor repeats the duplicates in its own input.
-        for (const auto& [name, upstream] : groups_)
-            if (producer->emits &&
-                std::ranges::count(upstream.members, producer->name, &scenario::Client::id) > 0 &&
-                search.visits(name))
-                search_duplicates(upstream, search);
-    }
-}
-
-void Terms::search_transaction_check(Check check, const GroupTerms& group, Search& search) const {
-    if (check == Check::torn_txn || check == Check::txn_lost || check == Check::hung_txn) return;
-    if ((check == Check::eos_loop || check == Check::read_cycle) && !group.emits) return;
-    if (check == Check::eos_loop) {
-        search.add(group.loops_once, group.name);
-        search.add(group.commits_done, group.name);
-        search.add(group.retries_failures, group.name);
-        for (const scenario::Client* member : group.members)
-            if (const ProducerTerms* output = producer(member->id))
-                search_atomicity(*output, search);
-    }
-    for (const ProducerTerms* producer : producers_for(group)) {
-        if (producer->is_transactional) search.add(group.reads_committed, group.name);
-        if (check == Check::aborted_read) search_atomicity(*producer, search);
-    }
-}
-
-/// Checks that concern a consumer group.
-void Terms::search_consumer_check(Check check, const GroupTerms& group, Search& search) const {
-    const auto add_durability = [&] {
-        for (const std::string& topic : group.topics) search.add_durability(topic);
-    };
-    const bool is_about_effects =
-        check == Check::lost_effect || check == Check::dup_effect || check == Check::commit_ahead;
-    if (is_about_effects && !group.processes) return;
-    if (check == Check::lost_delivery || check == Check::lost_effect) {
-        search.add(group.starts_at_earliest, group.name);
-        if (check == Check::lost_effect) search.add(group.works_alike, group.name);
-        if (check == Check::lost_effect) search.add(group.commits_done, group.name);
-        if (check == Check::lost_effect) search.add(group.retries_failures, group.name);
-        for (const std::string& topic : group.topics)
-            if (sends_tombstones_to_compacted(scenario_, topic))
-                search.add(because::tombstones_expire, topic);
-        add_durability();
-    } else if (check == Check::dup_effect && !group.has_inbox) {
-        search_duplicates(group, search);
-        search.add(group.commits_first, group.name);
-    } else if (check == Check::dup_effect && group.inbox_ttl) {
-        search.add_risk(because::inbox_expires, group.name);
-    } else if (check == Check::order_key || check == Check::order_global) {
-        search_order_check(check, group, search);
-    } else if (check == Check::nonmonotonic_poll || check == Check::poll_skip) {
-        search.add(group.polls_in_order, group.name);
-        add_durability();
-    } else if (check == Check::unseen) {
-        search.add(group.polls_in_order, group.name);
-    } else if (check == Check::commit_regress) {
-        search.add(group.follows_commits, group.name);
-        search.add(group.has_one_committer, group.name);
-    } else if (check == Check::commit_ahead) {
-        search.add(group.commits_done, group.name);
-        search.add(group.stores_nothing, group.name);
-    } else if (is_about_transactions(check)) {
-        search_transaction_check(check, group, search);
-    }
-}
-
 Allowance Terms::obstacle(Check check, std::string_view scope, Of of) const {
-    if (check == Check::lost_silent || check == Check::dup_delivery) return {because::no_setting};
-    if (check == Check::write_cycle) return {because::not_isolated};
-    const auto reuses_buffers = [this](const scenario::Client& client) {
-        return !client.fixes_in(scenario_.cluster).has(core::Fix::kafka_19012);
-    };
-    if (check == Check::phantom && std::ranges::any_of(scenario_.clients, reuses_buffers))
-        return {because::without_kafka_19012};
-    Search search(*this, of);
-    search_log_check(check, scope, search);
-    for (const auto& [name, group] : groups_)
-        if (scope.empty() || scope == name || group.effects.contains(scope))
-            search_consumer_check(check, group, search);
-    for (const scenario::Service& service : scenario_.services) {
-        if (!scope.empty() && scope != service.effect) continue;
-        if (check == Check::order_key || check == Check::order_global)
-            search.add(because::concurrent_calls, service.id);
-        for (const auto& [name, caller] : producers_)
-            if (check == Check::dup_effect && caller.topics.empty())
-                search.add(caller.sends_once, name);
-    }
-    // Any real client can commit for any group.
-    for (const scenario::Client& client : scenario_.clients)
-        if (check == Check::commit_regress && client.is_real())
-            search.add(because::real_client_commits, client.id);
-    const bool has_dual_write = std::ranges::any_of(
-        producers_, [](const auto& entry) { return !entry.second.dual_writes.empty(); });
-    if (check == Check::ghost_effect && !has_dual_write) return {because::no_setting};
-    return search.found();
+    using Needs = GuaranteeRequirement::Needs;
+    const Needs most = of == Of::clients ? Needs::nothing : Needs::incident;
+    for (const GuaranteeRequirement& row : guarantee_requirements())
+        if (row.checks.contains(check) && row.needs <= most)
+            if (Allowance unmet = unmet_in(*this, row, scope)) return unmet;
+    return {};
+}
+
+Promise Terms::promise(Check check, std::string_view scope) const {
+    const Allowance unmet = obstacle(check, scope, Of::clients_and_topics);
+    return {.given = !unmet,
+            .because = std::string(unmet ? unmet.because : basis(check)),
+            .subject = unmet.subject};
+}
+
+Promise Terms::promise(std::string_view guarantee) const {
+    const std::vector<Check> checks = scenario::checks_of(guarantee);
+    for (const GuaranteeRequirement& row : guarantee_requirements())
+        if (std::ranges::any_of(checks, [&](Check check) { return row.checks.contains(check); }))
+            if (const Allowance unmet = unmet_in(*this, row, ""))
+                return {.because = std::string(unmet.because), .subject = unmet.subject};
+    return {.given = true};
 }
 
 std::string_view Terms::basis(Check check) const {

@@ -5,6 +5,7 @@
 // empty if the settings do guarantee it.
 
 #include "sim/judge/check/checks.h"
+#include "sim/judge/guarantee/promises.h"
 #include "sim/scenario/scenario.h"
 
 #include <functional>
@@ -87,6 +88,12 @@ public:
     const ProducerTerms* producer(std::string_view name) const;
     const GroupTerms* group(std::string_view name) const;
     const std::map<std::string, GroupTerms, std::less<>>& groups() const { return groups_; }
+    const std::map<std::string, ProducerTerms, std::less<>>& producers() const {
+        return producers_;
+    }
+    /// Those whose topics the group reads.
+    std::vector<const ProducerTerms*> producers_for(const GroupTerms& group) const;
+    const scenario::Scenario& setup() const { return scenario_; }
     /// Why a single failure can lose committed records of a topic.
     Obstacle durability(std::string_view topic) const;
 
@@ -96,21 +103,22 @@ public:
     Allowance obstacle(Check check, std::string_view scope, Of of) const;
     /// The setting that guarantees a check when there is no obstacle.
     std::string_view basis(Check check) const;
+    /// Whether the settings guarantee a check, as the verdict, `explain` and the GUI state it.
+    Promise promise(Check check, std::string_view scope) const;
+    /// The same for a named guarantee, such as `at-least-once`.
+    Promise promise(std::string_view guarantee) const;
 
 private:
-    class Search;
-    void search_log_check(Check check, std::string_view scope, Search& search) const;
-    void search_consumer_check(Check check, const GroupTerms& group, Search& search) const;
-    void search_order_check(Check check, const GroupTerms& group, Search& search) const;
-    void search_atomicity(const ProducerTerms& producer, Search& search) const;
-    void search_transaction_check(Check check, const GroupTerms& group, Search& search) const;
-    void search_duplicates(const GroupTerms& group, Search& search) const;
-    std::vector<const ProducerTerms*> producers_for(const GroupTerms& group) const;
-
     const scenario::Scenario& scenario_;
     std::map<std::string, ProducerTerms, std::less<>> producers_;
     std::map<std::string, GroupTerms, std::less<>> groups_;
 };
+
+/// False for a spare instance that nothing started in this run.
+bool takes_part(const scenario::Client& client, const trace::NameTable& names,
+                const Incidents& incidents);
+/// Does this timeout take more than half of the time that a run gets to settle?
+bool waits_long(const scenario::Settings& config, std::string_view name);
 
 /// The terms of one client's producer: its own, or the one for its dead letters.
 std::optional<ProducerTerms> producer_terms(const scenario::Scenario& scenario,

@@ -209,6 +209,10 @@ void Invariants::on(const trace::Event& event, const trace::DiskLost& fact) {
     if (took_all) circumstances_.incidents.wiped.try_emplace(event.node, event.id);
     if (took_all && quorum_.is_voter(event.node) && !voter_data_lost_)
         voter_data_lost_ = {Hit::Kind::wipe, event.node, event.id};
+    // A single controller has no other replica of the metadata.
+    if (std::optional<Hit>& damaged = circumstances_.incidents.damaged_controller;
+        took_all && event.node == controller_ && !quorum_.is_voter(event.node) && !damaged)
+        damaged = {Hit::Kind::wipe, event.node, event.id};
     for (auto& [partition, model] : models_)
         if (const auto at = model.replicas.find(event.node); at != model.replicas.end()) {
             at->second.storage_lost = true;
@@ -484,7 +488,10 @@ void Invariants::on(const trace::Event& event, const trace::BatchAppended& fact)
     else if (fact.role == trace::Role::leader && fact.base_sequence > core::Sequence{0} &&
              !replica.producers.contains(fact.producer_id))
         model.overtaken_on_deposed[{fact.producer_id, fact.base_offset}] = event.id;
-    if (fact.role == trace::Role::leader) model.written_at = event.time;
+    if (fact.role == trace::Role::leader) {
+        model.written_at = event.time;
+        model.written_bytes += fact.bytes;
+    }
     replica.log.append(fact.base_offset, fact.count, fact.epoch, fact.content);
     if (fact.producer_id != core::no_producer_id)
         replica.producers.try_emplace(fact.producer_id, fact.base_offset);

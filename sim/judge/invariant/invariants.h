@@ -142,6 +142,12 @@ public:
     void add_unsettled(trace::EventId now, core::Instant time);
     /// Judges Q-conv, after the cluster had time to recover from all faults.
     void judge_convergence(trace::EventId now, core::Instant time);
+    struct Throttle {
+        std::set<trace::Name> topics;
+        std::int64_t rate = INT64_MAX;  ///< the lowest, in bytes a second
+    };
+    /// A replica may still be catching up, if the throttle is too low for what was written.
+    void judge_convergence(trace::EventId now, core::Instant time, const Throttle& throttle);
     /// Says why an invariant could not be judged in this run. The first reason is kept.
     void leave_unjudged(Invariant invariant, Promise reason);
     /// That reason; nothing if the invariant was judged everywhere and at every event.
@@ -252,6 +258,7 @@ private:
         TracedLog canonical;
         core::Offset true_hw{0};
         core::Instant written_at;  ///< when a leader last appended a batch
+        std::int64_t written_bytes = 0;
         core::LeaderEpoch replaced_in =
             core::no_leader_epoch;  ///< the last in which a leader came without all of it
         core::Offset clean_to{0};   ///< the latest end of a compaction

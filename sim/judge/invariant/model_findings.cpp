@@ -229,8 +229,19 @@ bool Invariants::replicas_are_equal() const {
 }
 
 void Invariants::judge_convergence(trace::EventId now, core::Instant time) {
+    judge_convergence(now, time, {});
+}
+
+void Invariants::judge_convergence(trace::EventId now, core::Instant time,
+                                   const Throttle& throttle) {
     const Incidents& incidents = circumstances_.incidents;
     bool is_violated = !knows_of_deleted_topics() && !incidents.damaged_controller;
+    std::int64_t throttled_bytes = 0;
+    for (const auto& [partition, model] : models_)
+        if (throttle.topics.contains(partition.topic))
+            throttled_bytes += model.written_bytes * std::ssize(model.replicas);
+    const bool is_throttle_low =
+        throttled_bytes / (settle_limit.ns / core::seconds(1).ns) >= throttle.rate;
     bool has_damage = false;
     bool has_commit_in_flight = false;
     for (const auto& [partition, model] : models_) {
@@ -243,12 +254,16 @@ void Invariants::judge_convergence(trace::EventId now, core::Instant time) {
                 if (!damage && !replica.running && file.hit.node == node)
                     damage = reason(because::disk_broke_contract, name(partition), {file.hit});
         }
-        if (damage) leave_unjudged(Invariant::conv, *damage);
         const bool is_in_sync =
             model.isr.count ==
             std::ranges::count_if(model.replicas, [&, &known = model](const auto& entry) {
                 return is_assigned(known, entry.first);
             });
+        // A throttle applies only to replicas outside the ISR (KIP-73).
+        if (!damage && !is_in_sync && is_throttle_low &&
+            throttle.topics.contains(partition.topic) && leader_of(partition))
+            damage = reason(because::replica_throttled, name(partition), {});
+        if (damage) leave_unjudged(Invariant::conv, *damage);
         // An application can write forever, such as one whose transactions always time out. On a
         // slow network, its last write is in flight for seconds.
         if (!damage && is_in_sync && time - model.written_at < core::seconds(5)) {

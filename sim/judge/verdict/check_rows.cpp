@@ -49,12 +49,9 @@ bool is_consumer_of(const scenario::ConsumerSpec& consumer, std::string_view top
 
 class RowMaker {
 public:
-    RowMaker(const scenario::Scenario& scenario, const RunFacts& facts)
-        : scenario_(scenario), facts_(facts) {
-        if (facts.allowances != nullptr) return;
-        whole_run_ = promises_of(scenario);
-        take_back(whole_run_, facts.invariants.circumstances());
-    }
+    RowMaker(const scenario::Scenario& scenario, const RunFacts& facts,
+             const Allowances& allowances, const Promises& configured)
+        : scenario_(scenario), facts_(facts), allowances_(allowances), configured_(configured) {}
 
     void add_rows(Check check, std::vector<CheckRow>& rows) const {
         std::vector<ScopeFilter> covered;
@@ -95,11 +92,6 @@ private:
 
     const CheckResult& result_of(Check check) const { return facts_.checks.at(check_name(check)); }
 
-    Promise promise_for(Check check, const Allowance& allowance) const {
-        return facts_.allowances != nullptr ? facts_.allowances->promise(check, allowance)
-                                            : whole_run_.at(check_name(check));
-    }
-
     CheckRow::Seen seen_as(const Witness& witness) const {
         CheckRow::Seen seen{.consumer = witness.consumer};
         for (const RecordSlot record : witness.records)
@@ -127,7 +119,10 @@ private:
         for (const auto& [kind, tally] : result.kinds) {
             if (!scope.selects(kind)) continue;
             row.found += tally.count;
-            row.kinds.push_back({kind.scope, tally.count, promise_for(check, kind.allowance),
+            const Allowance allowance = facts_.allowances != nullptr
+                                            ? kind.allowance
+                                            : allowances_.of(check, kind.scope, tally.first);
+            row.kinds.push_back({kind.scope, tally.count, allowances_.promise(check, allowance),
                                  seen_as(tally.first), tally.numbers});
             for (const Witness& sample : tally.samples)
                 row.kinds.back().samples.push_back(seen_as(sample));
@@ -139,18 +134,13 @@ private:
     }
 
     void add_guarantee(Check check, const ScopeFilter& scope, CheckRow& row) const {
-        const Allowances* allowances = facts_.allowances;
-        row.configured = promise_for(
-            check, allowances == nullptr
-                       ? Allowance{}
-                       : allowances->by_configuration(check, scope.for_guarantee(check)));
+        const std::string subject = scope.for_guarantee(check);
+        row.configured = subject.empty() ? configured_.at(check_name(check))
+                                         : allowances_.terms().promise(check, subject);
         const auto forbidden = std::ranges::find_if(
             row.kinds, [](const CheckRow::Kind& kind) { return kind.promise.given; });
         if (row.kinds.empty()) {
-            row.promise =
-                promise_for(check, allowances == nullptr
-                                       ? Allowance{}
-                                       : allowances->of_any(check, scope.for_guarantee(check)));
+            row.promise = allowances_.promise(check, allowances_.of_any(check, subject));
         } else if (forbidden == row.kinds.end()) {
             row.promise = row.kinds.front().promise;
         } else {
@@ -336,7 +326,8 @@ private:
 
     const scenario::Scenario& scenario_;
     const RunFacts& facts_;
-    Promises whole_run_;  ///< without `RunFacts::allowances`
+    const Allowances& allowances_;
+    const Promises& configured_;
 };
 
 }  // namespace
@@ -346,8 +337,9 @@ bool shows_transactions(const scenario::Scenario& scenario, const RunFacts& fact
            scenario::expects_transactions(scenario);
 }
 
-std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts) {
-    const RowMaker maker(scenario, facts);
+std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts,
+                                 const Allowances& allowances, const Promises& configured) {
+    const RowMaker maker(scenario, facts, allowances, configured);
     std::vector<CheckRow> rows;
     const bool has_transactions = shows_transactions(scenario, facts);
     for (const CheckInfo& info : check_table)

@@ -10,7 +10,8 @@ namespace brokerscope::sim {
 /// For each check, in order: a row for each scope that the scenario names, or else one for the
 /// whole run. A guarantee that is violated in a scope that the scenario does not name gets a row
 /// too.
-std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts);
+std::vector<CheckRow> check_rows(const scenario::Scenario& scenario, const RunFacts& facts,
+                                 const Allowances& allowances, const Promises& configured);
 
 /// Does the report have the checks and invariants about transactions?
 bool shows_transactions(const scenario::Scenario& scenario, const RunFacts& facts);

@@ -1,8 +1,10 @@
 #include "sim/judge/verdict/report.h"
 
+#include "sim/judge/guarantee/allowances.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/metrics/compared_figures.h"
 #include "sim/judge/verdict/check_rows.h"
+#include "sim/judge/verdict/guarantee_rows.h"
 #include "sim/judge/verdict/real_clients.h"
 #include "sim/scenario/metric_names.h"
 #include "sim/scenario/variant_title.h"
@@ -137,6 +139,23 @@ void add_unreadable(const RunFacts& facts, Report& report) {
     std::ranges::sort(report.unreadable);
 }
 
+void add_checks_and_guarantees(const scenario::Scenario& scenario, const RunFacts& facts,
+                               Report& report) {
+    const RunEnding assumed{.settled = scenario.settle == scenario::Settle::all &&
+                                       !has_endless_fault(scenario.faults)};
+    std::optional<Allowances> own;
+    const Allowances& allowances = facts.allowances != nullptr
+                                       ? *facts.allowances
+                                       : own.emplace(scenario, facts.history, facts.names,
+                                                     facts.invariants.circumstances(), assumed);
+    for (const CheckInfo& info : check_table)
+        report.configured[info.name] = allowances.terms().promise(info.check, "");
+    report.checks = check_rows(scenario, facts, allowances, report.configured);
+    if (!facts.account) return;
+    report.account = *facts.account;
+    report.guarantees = guarantee_rows(scenario, facts, allowances.terms(), report);
+}
+
 RunVerdict verdict_of(const Report& report, bool incomplete) {
     for (const InvariantRow& row : report.invariants)
         if (row.broken > 0 && !row.allowed) return RunVerdict::invariant_broken;
@@ -146,10 +165,15 @@ RunVerdict verdict_of(const Report& report, bool incomplete) {
     });
     const bool figures_hold = std::ranges::all_of(
         report.figures, [](const FigureRow& row) { return row.holds || !row.is_judged; });
-    if (!checks_hold || !figures_hold || !report.not_reached.empty())
+    const auto has_guarantee = [&](Status status) {
+        return std::ranges::count(report.guarantees, status, &GuaranteeRow::status) > 0;
+    };
+    if (!checks_hold || !figures_hold || !report.not_reached.empty() ||
+        has_guarantee(Status::violated))
         return RunVerdict::not_as_expected;
     if (!std::ranges::all_of(report.checks, &CheckRow::holds) ||
-        !std::ranges::all_of(report.figures, &FigureRow::holds))
+        !std::ranges::all_of(report.figures, &FigureRow::holds) ||
+        has_guarantee(Status::not_judged))
         return RunVerdict::inconclusive;
     if (std::ranges::any_of(report.faults, &FaultRow::vacuous)) return RunVerdict::vacuous;
     return RunVerdict::as_expected;
@@ -209,7 +233,7 @@ Report make_report(const scenario::Scenario& scenario, const RunFacts& facts) {
         report.outside = {outside->event.value, outside->time.ns,
                           std::string(facts.names.text(outside->node)),
                           std::string(trace::name_of(outside->how))};
-    report.checks = check_rows(scenario, facts);
+    add_checks_and_guarantees(scenario, facts, report);
     for (const auto& [name, result] : facts.checks)
         if (std::ranges::count(report.checks, name, &CheckRow::name) > 0)
             report.scopes[std::string(name)] = result.by_scope;

@@ -3,6 +3,7 @@
 // happened to whom, what each fault did.
 
 #include "sim/events/fault_row.h"
+#include "sim/judge/account/account.h"
 #include "sim/judge/check/checks.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/judge/invariant/invariants.h"
@@ -38,9 +39,10 @@ struct RunFacts {
     core::Instant end;
     bool reached_duration = false;  ///< it ended by its time, not by its own end
     bool incomplete = false;        ///< stopped by --until
-    /// What decided the violations in `checks`. If null, a guarantee holds for the whole run or not
-    /// at all.
+    /// What decided the violations in `checks`. If null, the first of each kind is decided here.
     const Allowances* allowances = nullptr;
+    /// Without it, a named guarantee stands only for its checks.
+    std::optional<Account> account = std::nullopt;
 };
 
 enum class RunVerdict : std::uint8_t {
@@ -98,6 +100,32 @@ struct CheckRow {
         std::vector<Seen> samples = {};  ///< a few later violations, up to the last
     };
     std::vector<Kind> kinds;  ///< all violations, the most common kind first
+};
+
+/// A guarantee that the scenario names, judged on the account and on its checks.
+struct GuaranteeRow {
+    std::string name;
+    Status status = Status::held;
+    /// What violated it, or else left it open.
+    struct Cause {
+        enum class Kind : std::uint8_t {
+            records,  ///< that ended as `end`
+            stale_keys,
+            stale_end,
+            split_keys,
+            check,
+            nothing_delivered,
+            no_reader,
+        };
+        Kind kind = Kind::records;
+        std::size_t entry = 0;  ///< in the account; for the first four kinds
+        RecordEnd end = RecordEnd::once;
+        std::string check = {};
+    };
+    std::vector<Cause> causes = {};
+    /// The checks whose own expectations accept something that would have violated it.
+    std::set<std::string> exceptions = {};
+    Promise configured = {};  ///< whether the settings give it
 };
 
 /// A count or a metric that the scenario names. `scope`, where it is compared with a variant:
@@ -173,6 +201,10 @@ struct Report {
     core::Release kafka = core::default_release;  ///< `cluster.version`
     bool nobody_connected = false;                ///< the cluster served, but no real client came
     std::set<std::string> rare_states = {};       ///< that the run has reached; see rare_states.h
+    Account account = {};
+    std::vector<GuaranteeRow> guarantees = {};
+    /// By check: whether the settings guarantee it for all clients that took part.
+    Promises configured = {};
 };
 
 /// A count by its name in `expect`.

@@ -1,6 +1,7 @@
 // The JSON of `brokerscope run` (docs/reference/command-line.md shows one). Key order is the order
 // of this file.
 
+#include "sim/tell/report/account_text.h"
 #include "sim/tell/report/report_text.h"
 #include "sim/tell/report/side_by_side.h"
 
@@ -114,6 +115,28 @@ Json json_of(const FaultRow& row) {
     return json;
 }
 
+Json json_of(const AccountEntry& entry) {
+    Json json;
+    json["topic"] = entry.topic.empty() ? Json(nullptr) : Json(entry.topic);
+    json["reader"] = entry.reader.empty() ? Json(nullptr) : Json(entry.reader);
+    json["total"] = entry.total;
+    for (std::size_t i = 0; i < record_class_names.size(); ++i)
+        json["records"][std::string(record_class_names[i])] =
+            entry.count(static_cast<RecordClass>(i));
+    if (entry.stale_keys.count > 0) json["stale_keys"] = entry.stale_keys.count;
+    return json;
+}
+
+Json json_of(const GuaranteeRow& row, const Account& account) {
+    Json json;
+    json["name"] = row.name;
+    json["status"] = to_string(row.status);
+    json["configured"] = row.configured.given;
+    if (const std::string reason = guarantee_reason(row, account, "en"); !reason.empty())
+        json["reason"] = reason;
+    return json;
+}
+
 Json json_of(const Report& report) {
     Json json;
     json["scenario"] = report.scenario;
@@ -125,6 +148,11 @@ Json json_of(const Report& report) {
     json["virtual_time_ns"] = report.virtual_time_ns;
     json["events"] = report.events;
     json["verdict"] = to_string(report.verdict);
+    json["account"] = Json::array();
+    for (const AccountEntry& entry : report.account) json["account"].push_back(json_of(entry));
+    json["guarantees"] = Json::array();
+    for (const GuaranteeRow& row : report.guarantees)
+        json["guarantees"].push_back(json_of(row, report.account));
     json["checks"] = Json::array();
     for (const CheckRow& row : report.checks) json["checks"].push_back(json_of(row));
     json["expected"] = Json::array();

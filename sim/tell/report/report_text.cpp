@@ -2,6 +2,8 @@
 
 #include "sim/tell/report/report_text.h"
 #include "core/base/printable.h"
+#include "sim/scenario/metric_names.h"
+#include "sim/tell/report/account_text.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/figure_words.h"
 #include "sim/tell/report/speech.h"
@@ -19,7 +21,7 @@ namespace brokerscope::sim {
 
 namespace {
 
-enum class Tone : std::uint8_t { plain, good, bad, dim, strong };
+enum class Tone : std::uint8_t { plain, good, bad, dim, strong, warning };
 
 /// The text of a report. Only this class writes line breaks and terminal escapes: whatever is added
 /// is made printable, so that a title or a name cannot forge a line.
@@ -27,7 +29,7 @@ class ReportPage {
 public:
     explicit ReportPage(bool color) : color_(color) {}
     void add(std::string_view text, Tone tone = Tone::plain) {
-        constexpr std::string_view codes[] = {"", "32", "31;1", "2", "1"};
+        constexpr std::string_view codes[] = {"", "32", "31;1", "2", "1", "33"};
         const bool painted = color_ && tone != Tone::plain;
         if (painted) text_ += fmt::format("\x1b[{}m", codes[static_cast<std::size_t>(tone)]);
         text_ += core::printable(text);
@@ -94,6 +96,14 @@ void add_header(const Report& report, const Speech& say, std::string_view langua
                  Tone::dim);
     page.line();
     page.line();
+}
+
+void add_account(const Report& report, std::string_view language, bool verbose, ReportPage& page) {
+    constexpr std::size_t lines_max = 8;
+    for (const std::string& line :
+         account_lines(report.account, language, verbose ? SIZE_MAX : lines_max))
+        page.line(line, Tone::strong);
+    if (!report.account.empty()) page.line();
 }
 
 void add_clients(const Report& report, const Speech& say, ReportPage& page) {
@@ -169,18 +179,52 @@ std::string witness_text(const CheckRow::Seen& seen, const Speech& say) {
     return text;
 }
 
-enum class Mark : std::uint8_t { ok, failed, not_judged };
+enum class Mark : std::uint8_t { ok, failed, not_judged, allowed, expected };
 
 Mark mark_of(bool holds) { return holds ? Mark::ok : Mark::failed; }
 
+/// `ok` never appears next to a violation, even if the run passes.
+Mark mark_of(const CheckRow& row) {
+    if (row.status == Status::not_judged) return Mark::not_judged;
+    if (!row.holds || row.found == 0) return mark_of(row.holds);
+    return row.promise.given ? Mark::expected : Mark::allowed;
+}
+
+void add_mark(Mark mark, ReportPage& page) {
+    constexpr std::pair<std::string_view, Tone> marks[] = {{"ok", Tone::good},
+                                                           {"NO", Tone::bad},
+                                                           {"??", Tone::bad},
+                                                           {"allowed", Tone::warning},
+                                                           {"expected", Tone::warning}};
+    const auto& [word, tone] = marks[static_cast<std::size_t>(mark)];
+    page.add(fmt::format("{:>9}", word), tone);
+}
+
 /// The line of a check, a count or a metric.
-void add_result(Mark mark, std::string_view name, std::int64_t found, std::string_view wanted,
+void add_result(Mark mark, std::string_view name, std::string_view found, std::string_view wanted,
                 ReportPage& page) {
-    constexpr std::string_view marks[] = {"ok ", "NO ", "?? "};
-    page.add("  ");
-    page.add(marks[static_cast<std::size_t>(mark)], mark == Mark::ok ? Tone::good : Tone::bad);
-    page.add(fmt::format(" {:<22} {:>4}   ", name, found));
+    add_mark(mark, page);
+    page.add(fmt::format("  {:<22} {:>4}   ", name, found));
     page.line(wanted, Tone::dim);
+}
+
+void add_guarantees(const Report& report, const Speech& say, std::string_view language,
+                    ReportPage& page) {
+    if (!report.guarantees.empty()) page.heading(say("guarantees", "保证"));
+    for (const GuaranteeRow& row : report.guarantees) {
+        Mark mark = row.status == Status::not_judged ? Mark::not_judged
+                                                     : mark_of(row.status == Status::held);
+        if (mark == Mark::ok && !row.exceptions.empty()) mark = Mark::expected;
+        add_mark(mark, page);
+        page.line(fmt::format("  {} {}", row.name, guarantee_text(row, report.account, language)));
+    }
+}
+
+/// A time is shown with a unit, like its expectation.
+std::string found_text(const FigureRow& row) {
+    if (row.expected.unit != scenario::Comparison::Unit::nanoseconds)
+        return std::to_string(row.found);
+    return value_text(scenario::metric_key(row.name), row.found);
 }
 
 /// What a check's count is held against, and what that result is worth.
@@ -218,27 +262,27 @@ bool add_reasons(const CheckRow& row, const Speech& say, ReportPage& page) {
     }
     if (reasons.size() < 2) return false;
     for (const auto& [kind, count] : reasons)
-        page.line(say.fill("        {}  ({} of this kind: {})", "        {}  （这类共 {} 处：{}）",
-                           witness_text(kind->first, say), count, say.reason(kind->promise)),
+        page.line(say.fill("             {}  ({} of this kind: {})",
+                           "             {}  （这类共 {} 处：{}）", witness_text(kind->first, say),
+                           count, say.reason(kind->promise)),
                   Tone::dim);
     return true;
 }
 
 void add_check(const CheckRow& row, const Speech& say, ReportPage& page) {
-    add_result(row.status == Status::not_judged ? Mark::not_judged : mark_of(row.holds),
-               name_of(row), row.found, standard_of(row, say), page);
+    add_result(mark_of(row), name_of(row), std::to_string(row.found), standard_of(row, say), page);
     if (row.found == 0 || add_reasons(row, say, page)) return;
     const std::size_t shown = std::min<std::size_t>(row.witnesses.size(), 3);
     for (std::size_t i = 0; i < shown; ++i)
-        page.line("        " + witness_text(row.witnesses[i], say), Tone::dim);
+        page.line("             " + witness_text(row.witnesses[i], say), Tone::dim);
     const std::int64_t more = row.found - static_cast<std::int64_t>(shown);
     if (more > 0 && shown > 0)
-        page.line(say.fill("        and {} more", "        还有 {} 处", more), Tone::dim);
+        page.line(say.fill("             and {} more", "             还有 {} 处", more), Tone::dim);
     std::int64_t allowed = 0;
     for (const CheckRow::Kind& kind : row.kinds) allowed += kind.promise.given ? 0 : kind.count;
     if (allowed > 0 && allowed < row.found)
-        page.line(say.fill("        allowed: {}; not allowed: {}", "        允许：{}；不允许：{}",
-                           allowed, row.found - allowed),
+        page.line(say.fill("             allowed: {}; not allowed: {}",
+                           "             允许：{}；不允许：{}", allowed, row.found - allowed),
                   Tone::dim);
 }
 
@@ -252,7 +296,8 @@ public:
     }
     void print(const Speech& say, ReportPage& page) const {
         for (const auto& [reason, names] : lines_)
-            page.line(say.fill("  ??  {}: not judged, because {}", "  ??  {}：无法判定，因为{}",
+            page.line(say.fill("       ??  {}: not judged, because {}",
+                               "       ??  {}：无法判定，因为{}",
                                fmt::format("{}", fmt::join(names, ", ")), say.reason(reason)));
     }
 
@@ -276,19 +321,21 @@ void add_checks(const Report& report, const Speech& say, bool verbose, ReportPag
     }
     unjudged.print(say, page);
     if (quiet > 0)
-        page.line(say.fill("      {} more {} found nothing", "      另外 {} {}没有发现问题", quiet,
-                           say(quiet == 1 ? "check" : "checks", "项检查")),
-                  Tone::dim);
+        page.line(
+            say.fill("           {} more {} found nothing", "           另外 {} {}没有发现问题",
+                     quiet, say(quiet == 1 ? "check" : "checks", "项检查")),
+            Tone::dim);
     for (const FigureRow& row : report.figures)
-        add_result(row.is_judged ? mark_of(row.holds) : Mark::not_judged, name_of(row), row.found,
+        add_result(row.is_judged ? mark_of(row.holds) : Mark::not_judged, name_of(row),
+                   found_text(row),
                    say.fill("expected {}{}", "预期 {}{}", scenario::to_string(row.expected),
                             row.is_judged ? ""
                                           : say("; not judged, because nothing was measured",
                                                 "；无法判定，因为没有测到数据")),
                    page);
     for (const std::string& kind : report.not_reached)
-        page.line(say.fill("  NO  {} was expected but never happened",
-                           "  NO  {} 应当发生，却没有发生", kind),
+        page.line(say.fill("       NO  {} was expected but never happened",
+                           "       NO  {} 应当发生，却没有发生", kind),
                   Tone::bad);
 }
 
@@ -306,9 +353,10 @@ void add_invariants(const Report& report, const Speech& say, ReportPage& page) {
             row.allowed ? Tone::plain : Tone::bad);
     }
     unjudged.print(say, page);
-    page.line(say.fill("      {} of {} invariants held at every event",
-                       "      {} / {} 个不变量在每个事件上都成立", held, report.invariants.size()),
-              Tone::dim);
+    page.line(
+        say.fill("           {} of {} invariants held at every event",
+                 "           {} / {} 个不变量在每个事件上都成立", held, report.invariants.size()),
+        Tone::dim);
 }
 
 /// The metrics of `expect: compare`, in this run and in each variant.
@@ -372,8 +420,10 @@ std::string to_text(const Report& report, std::string_view language, bool colour
     const Speech say(language);
     ReportPage page(colour);
     add_header(report, say, language, page);
+    add_account(report, language, verbose, page);
     add_clients(report, say, page);
     add_faults(report, say, page);
+    add_guarantees(report, say, language, page);
     add_checks(report, say, verbose, page);
     add_invariants(report, say, page);
     add_comparisons(report, say, language, page);
@@ -402,7 +452,11 @@ std::string to_line(const Report& report, std::string_view language) {
             reasons.push_back(say.fill("{} was not measured", "{} 没有测到数据", name_of(row)));
         else if (!row.holds)
             reasons.push_back(say.fill("{} expected {}, found {}", "{} 预期 {}，实际 {}",
-                                       name_of(row), scenario::to_string(row.expected), row.found));
+                                       name_of(row), scenario::to_string(row.expected),
+                                       found_text(row)));
+    for (const GuaranteeRow& row : report.guarantees)
+        if (row.status != Status::held)
+            reasons.push_back(row.name + " " + guarantee_text(row, report.account, language));
     for (const std::string& kind : report.not_reached)
         reasons.push_back(say.fill("{} never happened", "{} 没有发生", kind));
     for (const FaultRow& row : report.faults)

@@ -8,6 +8,7 @@
 #include "gui/panels/pictures.h"
 #include "gui/panels/second_world.h"
 #include "tests/gui/support/scripted_window.h"
+#include "tests/support/paths.h"
 
 #include <QAbstractButton>
 #include <QComboBox>
@@ -19,6 +20,7 @@
 #include <QLineEdit>
 #include <QTableWidget>
 #include <QTemporaryDir>
+#include <QTextBrowser>
 
 #include <set>
 #include <string>
@@ -219,6 +221,35 @@ TEST(Story, the_verdict_shows_the_whole_reason_of_the_selected_row) {
               "dup-log: Not guaranteed, because the producer is not idempotent (shop).");
     it.line(QStringLiteral("click row:verdict:%1").arg(verdict->model()->rowCount() - 1));
     EXPECT_TRUE(reason->isHidden()) << "a count has no reason";
+}
+
+TEST(Story, the_verdict_starts_with_the_account_and_the_named_guarantee) {
+    ScriptedWindow it;
+    it.line(QString::fromStdString(
+        "open " + source_path("tests/verdicts/account/alo-compacted-events.yaml")));
+    it.lines({"wait idle", "key End", "key V", "key V"});
+    EXPECT_EQ(it.window.findChild<QLabel*>(QStringLiteral("account"))->text().toStdString(),
+              "100 orders: 18 charged once, 82 removed by compaction before billing read them");
+    const QModelIndex first =
+        it.window.findChild<QTableView*>(QStringLiteral("verdict"))->model()->index(0, 0);
+    EXPECT_EQ(first.data().toString().toStdString(), "at-least-once");
+    EXPECT_FALSE(first.data(gui::VerdictModel::holds_role).toBool());
+}
+
+TEST(Story, the_guarantees_page_agrees_with_the_verdict) {
+    const auto page_of = [](const std::string& name) {
+        ScriptedWindow it;
+        it.line(QString::fromStdString("open " + source_path("tests/verdicts/account/") + name));
+        it.lines({"wait idle", "key V", "key P"});
+        const auto* page = it.window.findChild<QTextBrowser*>(QStringLiteral("promises"));
+        return page == nullptr ? std::string() : page->toPlainText().simplified().toStdString();
+    };
+    const std::string weak = page_of("acks-one.yaml");
+    EXPECT_TRUE(weak.contains("acks=1, enable.idempotence=false")) << weak;
+    EXPECT_TRUE(weak.contains("✗ not guaranteed No acknowledged record is lost")) << weak;
+    EXPECT_FALSE(weak.contains("silently") || weak.contains("side effect")) << weak;
+    const std::string durable = page_of("unused-topic.yaml");
+    EXPECT_TRUE(durable.contains("✓ guaranteed No acknowledged record is lost")) << durable;
 }
 
 TEST(Story, what_an_unclean_election_cut_off_is_named_and_its_life_tells_it) {

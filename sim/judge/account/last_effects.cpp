@@ -1,0 +1,89 @@
+#include "sim/judge/account/last_effects.h"
+
+#include "sim/judge/account/send_ends.h"
+#include "sim/judge/check/effect_sources.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim {
+
+namespace {
+
+/// By the order that `order-key` uses.
+bool is_older(const Evidence& evidence, RecordSlot record, RecordSlot than) {
+    const auto number = evidence.number_of(record);
+    if (const auto other = evidence.number_of(than); number && other) return *number < *other;
+    const RecordState& state = evidence.history.state(record);
+    const trace::EventId sent = evidence.history.state(than).sent;
+    if (record.client != than.client) return state.acked < sent;
+    return std::pair(state.sent, record) < std::pair(sent, than);
+}
+
+/// `for_each` calls its argument with the key, the record and whether `entry` is about it, in the
+/// order in which they take effect.
+void find_stale(const Evidence& evidence, const auto& for_each, AccountEntry& entry) {
+    core::FlatMap index_of;
+    std::vector<RecordSlot> lasts;  // an empty one needs no further look
+    RecordSlot very_last;
+    for_each([&](std::uint64_t key, RecordSlot record, bool is_ours) {
+        very_last = is_ours ? record : RecordSlot{};
+        if (key == 0) return;
+        if (index_of.find(key) == core::FlatMap::none) {
+            index_of.set(key, static_cast<std::uint32_t>(lasts.size()));
+            lasts.emplace_back();
+        }
+        lasts[index_of.find(key)] = very_last;
+    });
+    for_each([&](std::uint64_t key, RecordSlot record, bool) {
+        const auto compare = [&](RecordSlot& last, CountedRecords& stale) {
+            if (last && is_older(evidence, last, record))
+                count_record(stale, evidence, std::exchange(last, {}));
+        };
+        compare(very_last, entry.stale_end);
+        if (key != 0) compare(lasts[index_of.find(key)], entry.stale_keys);
+    });
+}
+
+}  // namespace
+
+void judge_last_effects(const Evidence& evidence, const Scope& scope,
+                        std::span<const PartitionIndex> partitions, AccountEntry& entry) {
+    const auto for_each = [&](auto&& visit) {
+        const auto on_effect = [&](RecordSlot record, const Effect& effect) {
+            visit(evidence.history.made_as(record).key, record,
+                  std::ranges::binary_search(partitions, effect.partition));
+        };
+        if (!scope.rule.processes)
+            for_each_poll(evidence, scope, on_effect);
+        else if (scope.rule.emits && scope.rule.effect.empty())
+            for_each_output(evidence, scope, on_effect);
+        else
+            scope.for_each_effect(on_effect);
+    };
+    find_stale(evidence, for_each, entry);
+}
+
+void judge_last_writes(const Evidence& evidence, std::span<const PartitionIndex> partitions,
+                       AccountEntry& entry) {
+    const ClientHistory& history = evidence.history;
+    core::FlatMap homes;
+    std::set<std::uint64_t> split;
+    for (const PartitionIndex partition : partitions) {
+        const auto for_each = [&](auto&& visit) {
+            evidence.for_each_written(partition, [&](const LogEntry& one) {
+                if (one.record)
+                    visit(history.made_as(one.record).key, history.origin(one.record), true);
+            });
+        };
+        find_stale(evidence, for_each, entry);
+        if (history.is_deleted(partition)) continue;
+        for_each([&](std::uint64_t key, RecordSlot record, bool) {
+            if (key == 0) return;
+            if (homes.find(key) == core::FlatMap::none) homes.set(key, partition);
+            if (homes.find(key) != partition && split.insert(key).second)
+                count_record(entry.split_keys, evidence, record);
+        });
+    }
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,19 @@
+#pragma once
+// The order checks compare each record's first effect. The last one decides a key's final value, so
+// a late duplicate can undo newer updates although every check passes.
+
+#include "sim/judge/account/account.h"
+#include "sim/judge/check/evidence.h"
+
+#include <span>
+
+namespace brokerscope::sim {
+
+/// Adds to `stale_keys` and `stale_end`, for the last effects that are in `partitions`.
+void judge_last_effects(const Evidence& evidence, const Scope& scope,
+                        std::span<const PartitionIndex> partitions, AccountEntry& entry);
+/// The same for logs that nobody reads. Also finds `split_keys`.
+void judge_last_writes(const Evidence& evidence, std::span<const PartitionIndex> partitions,
+                       AccountEntry& entry);
+
+}  // namespace brokerscope::sim

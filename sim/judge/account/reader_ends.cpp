@@ -1,0 +1,87 @@
+#include "sim/judge/account/reader_ends.h"
+
+#include "sim/judge/check/effect_sources.h"
+#include "sim/judge/check/processed_records.h"
+
+namespace brokerscope::sim {
+
+ReaderEnds::ReaderEnds(const Evidence& evidence, const Scope& scope, const SendEnds& sends,
+                       const CheckResults& checks, bool is_real)
+    : evidence_(evidence),
+      scope_(scope),
+      sends_(sends),
+      is_real_(is_real),
+      done_(scope.rule.processes ? processed_records(evidence, scope)
+                                 : RecordMarks(evidence.history)),
+      repeated_(evidence.history),
+      skipped_(evidence.history),
+      expired_(evidence.history),
+      dead_lettered_(evidence.history) {
+    if (!scope.rule.processes) note_polls();
+    note_violations(checks);
+    for (const PartitionIndex partition : scope.partitions)
+        evidence.for_each_let_go(partition, [&](const LogEntry& entry) {
+            if (entry.record) expired_.mark(evidence.history.origin(entry.record));
+        });
+    if (scope.state == nullptr) return;
+    for (const auto& [output, input] : scope.state->outputs)
+        if (!is_emitted(evidence.history, output) && evidence.is_kept(output))
+            dead_lettered_.mark(evidence.history.origin(output));
+}
+
+void ReaderEnds::note_polls() {
+    for_each_poll(evidence_, scope_, [&](RecordSlot record, const Effect&) {
+        if (!done_.mark(record)) repeated_.mark(record);
+    });
+}
+
+void ReaderEnds::note_violations(const CheckResults& checks) {
+    const ClientHistory& history = evidence_.history;
+    const bool processes = scope_.rule.processes;
+    const std::string name = processes ? scope_.effect_name() : scope_.name;
+    const auto is_ours = [&](const CheckResult::Kind& kind) {
+        return kind.consumer == scope_.name && kind.scope == name;
+    };
+    for_each_violation(history, checks.at(check_name(Check::dup_effect)), is_ours,
+                       [&](const auto&, RecordSlot record) { repeated_.mark(record); });
+    for_each_violation(history,
+                       checks.at(check_name(processes ? Check::lost_effect : Check::lost_delivery)),
+                       is_ours, [&](const CheckResult::Tally& tally, RecordSlot record) {
+                           if (tally.first.removed == Witness::Removed::no)
+                               skipped_.mark(history.origin(record));
+                       });
+}
+
+RecordEnd ReaderEnds::of(RecordSlot record) const {
+    const RecordSlot origin = evidence_.history.origin(record);
+    if (done_.has(origin)) {
+        if (is_real_) return RecordEnd::fetched;
+        return repeated_.has(origin) ? RecordEnd::repeated : RecordEnd::once;
+    }
+    if (skipped_.has(origin))
+        return dead_lettered_.has(origin) ? RecordEnd::dead_lettered : RecordEnd::skipped;
+    const RecordEnd sent = sends_.of(record);
+    return sent == RecordEnd::once ? unread(record) : sent;
+}
+
+/// The record was readable, and the reader has neither processed nor skipped it.
+RecordEnd ReaderEnds::unread(RecordSlot record) const {
+    const ClientHistory& history = evidence_.history;
+    const Copies& copies = evidence_.copies(record);
+    if (copies.count > 1) return RecordEnd::unprocessed;
+    if (expired_.has(history.origin(record))) return RecordEnd::expired;
+    if (copies.count == 0)
+        return history.is_deleted(evidence_.occurrences(record).first_partition)
+                   ? RecordEnd::topic_deleted
+                   : RecordEnd::compacted;
+    // The last leader still has it, but the reader went past it in a replica that was compacted.
+    if (scope_.state == nullptr || !evidence_.is_superseded(copies.first_partition, copies.first))
+        return RecordEnd::unprocessed;
+    const auto progress = scope_.state->partitions.find(copies.first_partition);
+    const bool is_passed = progress != scope_.state->partitions.end() &&
+                           copies.first < progress->second.reader.position &&
+                           scope_.polled.times(copies.first_partition, copies.first) == 0;
+    return is_passed ? RecordEnd::compacted : RecordEnd::unprocessed;
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,32 @@
+#pragma once
+// What one reader made of each record. A record counts as processed only if the trace shows that it
+// was, never because no check has found it missing.
+
+#include "sim/judge/account/send_ends.h"
+
+namespace brokerscope::sim {
+
+class ReaderEnds {
+public:
+    /// `scope` does one kind of work. All arguments must outlive it.
+    ReaderEnds(const Evidence& evidence, const Scope& scope, const SendEnds& sends,
+               const CheckResults& checks, bool is_real);
+
+    /// Pre: the record got into a batch.
+    RecordEnd of(RecordSlot record) const;
+    const Scope& scope() const { return scope_; }
+
+private:
+    void note_polls();
+    void note_violations(const CheckResults& checks);
+    RecordEnd unread(RecordSlot record) const;
+
+    const Evidence& evidence_;
+    const Scope& scope_;
+    const SendEnds& sends_;
+    bool is_real_;
+    // All by origin, since a result or a dead letter stands for its input.
+    RecordMarks done_, repeated_, skipped_, expired_, dead_lettered_;
+};
+
+}  // namespace brokerscope::sim

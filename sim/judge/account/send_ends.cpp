@@ -1,0 +1,130 @@
+#include "sim/judge/account/send_ends.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim {
+
+void count_record(CountedRecords& counted, const Evidence& evidence, RecordSlot record) {
+    ++counted.count;
+    if (!counted.example.empty()) return;
+    const trace::Name client = evidence.history.clients()[record.client].name;
+    counted.example = fmt::format("{}/{}", evidence.names.text(client), record.n);
+}
+
+SendEnds::SendEnds(const scenario::Scenario& scenario, const Evidence& evidence,
+                   const Incidents& incidents, const CheckResults& checks)
+    : evidence_(evidence),
+      history_(evidence.history),
+      incidents_(incidents),
+      in_flight_(history_),
+      aborted_(history_),
+      never_processed_(history_) {
+    clients_.reserve(history_.clients().size());
+    for (const ClientState& client : history_.clients())
+        clients_.push_back(scenario.client(evidence.names.text(client.name)));
+    for (const BatchState& batch : history_.batches()) note_batch(batch);
+    for_each_violation(
+        history_, checks.at(check_name(Check::lost_effect)), [](const auto&) { return true; },
+        [&](const auto&, RecordSlot record) { never_processed_.mark(history_.origin(record)); });
+}
+
+void SendEnds::note_batch(const BatchState& batch) {
+    const Transaction* transaction = batch.transaction == no_transaction
+                                         ? nullptr
+                                         : &history_.transactions().all()[batch.transaction];
+    const bool has_ended = transaction == nullptr ? batch.outcome != BatchOutcome::open
+                                                  : transaction->ended != trace::no_event;
+    const ClientState& client = history_.clients()[batch.client];
+    const bool is_aborted = has_ended && transaction != nullptr && !transaction->is_committed;
+    const bool is_in_flight =
+        !has_ended && batch.life == client.lives && history_.is_running(client.name);
+    if (!is_aborted && !is_in_flight) return;
+    for (const RecordRun& run : batch.records.runs())
+        for (std::int64_t n = run.first; n < run.first + run.count; ++n)
+            (is_aborted ? aborted_ : in_flight_).mark({batch.client, n});
+}
+
+bool SendEnds::has_crashed(trace::Name node, trace::EventId since) const {
+    const auto ends = incidents_.process_ends.find(node);
+    if (ends == incidents_.process_ends.end()) return false;
+    const auto next = std::ranges::upper_bound(ends->second, since, {}, &ProcessEnd::event);
+    return next != ends->second.end() && next->crashed;
+}
+
+RecordEnd SendEnds::of(RecordSlot record) const {
+    if (evidence_.copies(record).count > 0) return RecordEnd::once;
+    const RecordState& state = history_.state(record);
+    if (evidence_.is_kept(record)) {
+        if (evidence_.occurrences(record).count > 0) return RecordEnd::once;
+        return history_.is_deleted(state.partition) ? RecordEnd::topic_deleted
+                                                    : RecordEnd::uncommitted;
+    }
+    if (evidence_.is_in_deleted_log(record)) return RecordEnd::topic_deleted;
+    const bool is_acked = state.acked != trace::no_event;
+    if (state.withdrawn && !is_acked && state.sends == 1) return RecordEnd::aborted;
+    if (state.batched && evidence_.may_be_hidden(record)) return RecordEnd::unobserved;
+    if (is_acked) return state.called ? RecordEnd::once : RecordEnd::lost;
+    const scenario::Client* client = clients_[record.client];
+    if (client == nullptr || client->is_real())
+        return aborted_.has(record) ? RecordEnd::aborted : RecordEnd::unobserved;
+    if (client->producer && history_.origin(record) == record)
+        return undelivered(record, *client->producer);
+    return undelivered_output(record);
+}
+
+bool SendEnds::is_in_outbox(RecordSlot record, const scenario::ProducerSpec& producer) const {
+    return std::ranges::any_of(producer.database, [&](const scenario::DatabaseSpec& table) {
+        const trace::Name* name = evidence_.names.find(table.topic);
+        return table.write == scenario::DatabaseSpec::Write::outbox && name != nullptr &&
+               history_.own_rows().contains(
+                   {history_.clients()[record.client].name, *name, record.n});
+    });
+}
+
+/// The record is in no log, and was never acknowledged. What matters is whether its application
+/// knows that, or is still going to send it.
+RecordEnd SendEnds::undelivered(RecordSlot record, const scenario::ProducerSpec& producer) const {
+    const RecordState& state = history_.state(record);
+    const ClientState& client = history_.clients()[record.client];
+    const bool is_aborted = state.withdrawn || aborted_.has(record) ||
+                            (state.failed && producer.config.contains("transactional.id"));
+    const RecordEnd handled = is_aborted ? RecordEnd::aborted : RecordEnd::failed;
+    if (state.alarmed || state.withdrawn) return handled;
+    if (state.sent == trace::no_event) return RecordEnd::unsent;
+    if (is_in_outbox(record, producer)) return RecordEnd::uncommitted;
+    const bool has_failed = state.failed || state.unknown || is_aborted;
+    if (has_failed && producer.on_failure == scenario::OnFailure::ignore) return RecordEnd::ignored;
+    const bool crashed = has_crashed(client.name, state.sent);
+    // An exit with an error reports nothing about the records of an earlier process.
+    if (record.n <= client.sent_before_stop && (has_failed || !crashed)) return handled;
+    const bool will_resend = history_.is_running(client.name)
+                                 ? producer.on_failure == scenario::OnFailure::resend && !crashed
+                                 : producer.on_restart != scenario::OnRestart::next;
+    if (in_flight_.has(record) || (state.calls_open > 0 && !crashed) || will_resend)
+        return RecordEnd::uncommitted;
+    return has_failed && !crashed ? RecordEnd::ignored : RecordEnd::forgotten;
+}
+
+/// A processor handles a failed result by not committing its input, whose own entry then shows it.
+RecordEnd SendEnds::undelivered_output(RecordSlot record) const {
+    if (in_flight_.has(record)) return RecordEnd::uncommitted;
+    if (aborted_.has(record) || history_.state(record).withdrawn) return RecordEnd::aborted;
+    return never_processed_.has(history_.origin(record)) ? RecordEnd::forgotten : RecordEnd::failed;
+}
+
+RecordEnd SendEnds::of_row(const scenario::Client& client, const OwnRowId& id,
+                           const OwnRow& row) const {
+    if (row.written == trace::no_event) return RecordEnd::aborted;
+    const auto is_outbox = [&](const scenario::DatabaseSpec& table) {
+        return table.topic == evidence_.names.text(id.table) &&
+               table.write == scenario::DatabaseSpec::Write::outbox;
+    };
+    const bool is_kept =
+        client.producer && std::ranges::any_of(client.producer->database, is_outbox);
+    return !is_kept && has_crashed(id.client, row.written) ? RecordEnd::forgotten
+                                                           : RecordEnd::unsent;
+}
+
+}  // namespace brokerscope::sim

@@ -1,0 +1,58 @@
+#pragma once
+// How far each record got on its way into a log, whoever reads it.
+
+#include "sim/judge/account/account.h"
+#include "sim/judge/check/evidence.h"
+#include "sim/judge/guarantee/incidents.h"
+#include "sim/judge/guarantee/terms.h"
+#include "sim/scenario/scenario.h"
+
+#include <vector>
+
+namespace brokerscope::sim {
+
+class SendEnds {
+public:
+    /// All arguments must outlive it.
+    SendEnds(const scenario::Scenario& scenario, const Evidence& evidence,
+             const Incidents& incidents, const CheckResults& checks);
+
+    /// `once` if consumers could read the record at some time.
+    RecordEnd of(RecordSlot record) const;
+    /// For a record of `client` that never got to send(), but has a row in its database.
+    RecordEnd of_row(const scenario::Client& client, const OwnRowId& id, const OwnRow& row) const;
+    /// False for a spare instance that nothing started.
+    bool takes_part(const scenario::Client& client) const {
+        return sim::takes_part(client, evidence_.names, incidents_);
+    }
+
+private:
+    RecordEnd undelivered(RecordSlot record, const scenario::ProducerSpec& producer) const;
+    RecordEnd undelivered_output(RecordSlot record) const;
+    bool is_in_outbox(RecordSlot record, const scenario::ProducerSpec& producer) const;
+    bool has_crashed(trace::Name node, trace::EventId since) const;
+    void note_batch(const BatchState& batch);
+
+    const Evidence& evidence_;
+    const ClientHistory& history_;
+    const Incidents& incidents_;
+    std::vector<const scenario::Client*> clients_;  ///< by client index; null if unknown
+    RecordMarks in_flight_;                         ///< in a process that still runs
+    RecordMarks aborted_;                           ///< as its application was told
+    RecordMarks never_processed_;                   ///< by some group that has passed it
+};
+
+/// Calls `visit(tally, record)` for the last record of each violation that `wants(kind)`.
+void for_each_violation(const ClientHistory& history, const CheckResult& result, auto&& wants,
+                        auto&& visit) {
+    for (const auto& [kind, tally] : result.kinds)
+        if (wants(kind))
+            for (const std::int64_t number : tally.numbers)
+                if (const RecordSlot record = history.record_of(kind.producer, number))
+                    visit(tally, record);
+}
+
+/// Counts one more record, and keeps the first as the example.
+void count_record(CountedRecords& counted, const Evidence& evidence, RecordSlot record);
+
+}  // namespace brokerscope::sim
