@@ -1,4 +1,4 @@
-# inconclusive
+# not-as-expected
 scenario: retention-before-the-consumer-starts
 title: Retention deletes everything before the consumer starts
 cluster:

@@ -1,4 +1,4 @@
-# inconclusive
+# not-as-expected
 scenario: topic-deleted-before-it-is-read
 title: The topic is deleted before anybody has read it
 cluster:

@@ -19,15 +19,17 @@ SendEnds::SendEnds(const scenario::Scenario& scenario, const Evidence& evidence,
       history_(evidence.history),
       incidents_(incidents),
       in_flight_(history_),
-      aborted_(history_),
-      never_processed_(history_) {
+      aborted_(history_) {
     clients_.reserve(history_.clients().size());
     for (const ClientState& client : history_.clients())
         clients_.push_back(scenario.client(evidence.names.text(client.name)));
     for (const BatchState& batch : history_.batches()) note_batch(batch);
     for_each_violation(
         history_, checks.at(check_name(Check::lost_effect)), [](const auto&) { return true; },
-        [&](const auto&, RecordSlot record) { never_processed_.mark(history_.origin(record)); });
+        [&](const CheckResult::Tally& tally, RecordSlot record) {
+            passed_.try_emplace(tally.first.consumer, history_)
+                .first->second.mark(history_.origin(record));
+        });
 }
 
 void SendEnds::note_batch(const BatchState& batch) {
@@ -111,7 +113,11 @@ RecordEnd SendEnds::undelivered(RecordSlot record, const scenario::ProducerSpec&
 RecordEnd SendEnds::undelivered_output(RecordSlot record) const {
     if (in_flight_.has(record)) return RecordEnd::uncommitted;
     if (aborted_.has(record) || history_.state(record).withdrawn) return RecordEnd::aborted;
-    return never_processed_.has(history_.origin(record)) ? RecordEnd::forgotten : RecordEnd::failed;
+    const scenario::Client& client = *clients_[record.client];
+    const std::string group = client.consumer ? client.consumer->group() : "";
+    const auto passed = passed_.find(group.empty() ? client.id : group);
+    const bool is_given_up = passed != passed_.end() && passed->second.has(history_.origin(record));
+    return is_given_up ? RecordEnd::forgotten : RecordEnd::failed;
 }
 
 RecordEnd SendEnds::of_row(const scenario::Client& client, const OwnRowId& id,

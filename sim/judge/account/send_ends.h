@@ -39,7 +39,7 @@ private:
     std::vector<const scenario::Client*> clients_;  ///< by client index; null if unknown
     RecordMarks in_flight_;                         ///< in a process that still runs
     RecordMarks aborted_;                           ///< as its application was told
-    RecordMarks never_processed_;                   ///< by some group that has passed it
+    std::map<std::string, RecordMarks> passed_;     ///< by group: inputs that it left unprocessed
 };
 
 /// Calls `visit(tally, record)` for the last record of each violation that `wants(kind)`.

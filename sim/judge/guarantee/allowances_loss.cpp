@@ -228,7 +228,7 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
     // A consumer that lacks a fix gets stuck only if its log is replaced.
     if (group.polls_in_order == because::real_client_seeks ||
         (!group.polls_in_order.empty() &&
-         (deleted || run_.rewritten(partition, std::nullopt, trace::no_event))))
+         (deleted || run_.rewritten(partition, std::nullopt, end_of_run))))
         return {group.polls_in_order, group.name};
     if (deleted) return deleted;
     const std::vector<trace::Name> clients = nodes_of(group);

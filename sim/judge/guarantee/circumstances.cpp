@@ -243,7 +243,10 @@ void CircumstanceFinder::note_stored(const trace::OffsetsCommitted& commit, Inci
 void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circumstances) {
     note_damage(event, circumstances);
     if (std::holds_alternative<trace::PollOverdue>(event.payload)) overdue_[event.node] = event.id;
-    if (is_work(event.payload)) note_work(event, circumstances);
+    // A consumer can also miss its poll because it keeps retrying a send() that is rejected.
+    const bool is_retry = std::holds_alternative<trace::RecordRefused>(event.payload) &&
+                          overdue_.contains(event.node);
+    if (is_work(event.payload) || is_retry) note_work(event, circumstances);
     note_waiting(event);
     if (const auto* next = std::get_if<trace::RunPhase>(&event.payload))
         note_phase(event, next->phase, circumstances);

@@ -312,9 +312,11 @@ Allowance RunRecord::unfinished(std::span<const trace::Name> clients,
     for (const auto& [from, to] : active.links)
         if (is_involved(from) && is_involved(to)) return endless(is_server(to) ? from : to);
     // The cluster works around a broker that is down, as long as it has enough replicas.
-    const bool is_available = !needed.empty() && std::ranges::all_of(needed, [&](auto partition) {
-        return ending.writable.contains(partition);
-    });
+    // Without KIP-841, a fenced replica can hold back the high watermark until the next write.
+    const bool is_available = scenario.cluster.fixes.has(core::Fix::kip_841) && !needed.empty() &&
+                              std::ranges::all_of(needed, [&](auto partition) {
+                                  return ending.writable.contains(partition);
+                              });
     // It also works around controllers that are down, as long as a majority of them runs.
     const auto& controllers = scenario.cluster.controllers;
     const auto voters_down = std::ranges::count_if(

@@ -1,5 +1,5 @@
-scenario: old-consumer-misses-truncation
-title: A consumer without KIP-320 skips records after a truncation
+scenario: fenced-replica-holds-the-watermark
+title: Without KIP-841, a broker that stays down stalls a group's coordinator
 # The records are not seen, but this version of Kafka does not guarantee that they are.
 seed: 7200354
 cluster:
