@@ -61,7 +61,7 @@ TEST_F(Explain, a_transaction_is_not_mistaken_for_another) {
 
 TEST_F(Explain, what_harms_nobody_is_no_finding) {
     expect_facts(sample("partition-without-a-consumer.yaml"), {"Nothing went wrong"});
-    expect_facts(sample("open-in-a-deleted-topic.yaml"), {"failed: shop"}, {"hung-txn"});
+    expect_facts(sample("open-in-a-deleted-topic.yaml"), {"failed: app"}, {"hung-txn"});
     expect_facts(sample("only-the-response-waits.yaml"), {"shop was paused"},
                  {"committed no record"});
 }

@@ -244,3 +244,6 @@ MESSAGE(fact_timeout_unstored,
     "Transaction {number} of {owner} outlasted transaction.timeout.ms, and coordinator {node} had "
     "raised the producer epoch to abort it",
     "{owner} 的事务 {number} 超过了 transaction.timeout.ms，协调者 {node} 已提升生产者 epoch 以中止它")
+MESSAGE(fact_send_skipped,
+    "{record} was not sent, because an error or a restart had ended its transaction",
+    "{record} 没有发出，因为它所在的事务已因错误或重启而结束")

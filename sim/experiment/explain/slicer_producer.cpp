@@ -81,6 +81,7 @@ void Slicer::about(const trace::RecordRefused& fact) {
     Message why = Message::fact_send_failed;
     if (fact.error == ErrorCode::message_too_large) why = Message::fact_send_too_large;
     if (fact.error == ErrorCode::request_timed_out) why = Message::fact_send_blocked;
+    if (fact.error == ErrorCode::transaction_abortable) why = Message::fact_send_skipped;
     const auto number = [&](std::string_view key, std::string_view otherwise) {
         return scenario::parse_integer(words_.setting(sender, key, otherwise)).value_or(0);
     };

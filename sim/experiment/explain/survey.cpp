@@ -26,6 +26,10 @@ public:
             if (!replicas.offline.empty() || replicas.in_sync < replicas.most)
                 survey_.unsettled.push_back(partition);
         std::ranges::stable_sort(survey_.failures, std::greater{}, &FailureGroup::count);
+        // The skipped rest of a transaction only follows from the failure that ended it.
+        std::ranges::stable_partition(survey_.failures, [](const FailureGroup& group) {
+            return !group.in_send || group.error != core::ErrorCode::transaction_abortable;
+        });
         std::ranges::stable_sort(survey_.unread, std::greater{}, &UnreadRecords::count);
         return std::move(survey_);
     }

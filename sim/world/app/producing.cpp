@@ -32,8 +32,8 @@ public:
     void pump() {
         if (pumping_) return;  // an outcome may come while we send
         pumping_ = true;
-        // The result that it waited for may complete a transaction, although more records are due.
-        if (spec_.wait && application_.outbox_.made(index_) > 0) end_transaction();
+        // An awaited result or a resend may complete a transaction, although more records are due.
+        if (application_.outbox_.made(index_) > 0) end_transaction();
         pump_burst();
         pumping_ = false;
         end_transaction();
@@ -62,9 +62,14 @@ public:
     std::int64_t send(std::int64_t first, std::int64_t count) {
         if (calls()) return call(first, count);
         SendTransactions* const transactions = application_.transactions_.get();
-        if (transactions != nullptr && !transactions->open(index_)) {
-            blocked_ = true;
-            return 0;
+        if (transactions != nullptr) {
+            const std::int64_t before = place_in_transaction(application_.outbox_.origin(first).n);
+            if (before > 0 && transactions->is_ready()) return skip(first, count);
+            if (!transactions->open(index_)) {
+                blocked_ = true;
+                return 0;
+            }
+            ASSERT(transactions->size() == before, "a transaction has the records of its script");
         }
         // Of records that had to wait the rest lies there still.
         const bool is_laid_out = !records_.empty() &&
@@ -136,13 +141,49 @@ private:
         pump();
     }
 
+    /// The entry whose last transaction this one continues; null if there is none.
+    const Entry* continued() const {
+        if (index_ == 0) return nullptr;
+        const Entry* before = application_.entries_[index_ - 1].get();
+        return before->spec_.transactions.end == scenario::Transactions::End::next ? before
+                                                                                   : nullptr;
+    }
+
+    /// How many records the script has before this entry's record `n` in the same transaction.
+    std::int64_t place_in_transaction(std::int64_t n) const {
+        std::int64_t records = 0;
+        for (const Entry* entry = this; entry != nullptr; entry = entry->continued()) {
+            const std::int64_t made = entry == this ? n : application_.outbox_.made(entry->index_);
+            const std::int64_t each = entry->spec_.transactions.records;
+            if (each > 0 && made > each) return records + ((made - 1) % each);
+            records += made;
+        }
+        return records - 1;
+    }
+
+    /// The start of their transaction was given up, by an abort or with an earlier process. A new
+    /// transaction would commit the rest alone.
+    std::int64_t skip(std::int64_t first, std::int64_t count) {
+        core::Tracer& tracer = application_.env_.tracer();
+        const trace::RecordNumber number{first};
+        const auto records = static_cast<std::int32_t>(count);
+        tracer.emit(trace::RecordRefused{number, records, core::ErrorCode::transaction_abortable});
+        if (application_.spec_.on_failure != scenario::OnFailure::ignore)
+            tracer.emit(trace::AlarmRaised{number, records});
+        application_.outbox_.answered(first, count);
+        on_outcome(first, count);
+        return count;
+    }
+
     /// Records that are sent again come first, and an entry waits for the one that it continues.
     bool has_turn() const {
-        const Entry* before = index_ == 0 ? nullptr : application_.entries_[index_ - 1].get();
-        const bool continues = before != nullptr &&
-                               before->spec_.transactions.end == scenario::Transactions::End::next;
+        const Entry* before = continued();
+        // An entry without records is done from the start.
+        while (before != nullptr && before->is_done() &&
+               application_.outbox_.made(before->index_) == 0)
+            before = before->continued();
         return application_.resend_.empty() && application_.transactions_->is_turn_of(index_) &&
-               (!continues || before->is_done());
+               (before == nullptr || before->is_done());
     }
 
     void end_transaction() {
@@ -329,6 +370,8 @@ void ProducingApplication::open_transactions() {
         else
             on_given_up(first, count, error);
         std::ranges::sort(resend_);
+        // The transaction is still unfinished if the process crashes before it has resent them.
+        if (std::ranges::binary_search(resend_, first)) outbox_.sent(first, count);
     };
     transactions_ = std::make_unique<SendTransactions>(
         env_, *producer_,

@@ -29,6 +29,12 @@ void SendTransactions::on_sent(std::int64_t first, std::int64_t count) {
         records_.emplace_back(first, count);
 }
 
+std::int64_t SendTransactions::size() const {
+    std::int64_t records = 0;
+    for (const auto& [first, count] : records_) records += count;
+    return records;
+}
+
 void SendTransactions::on_failed(core::ErrorCode error) {
     send_error_ = error;
     if (transactor_.is_open() && !is_abandoned_) transactor_.abort(error);
@@ -37,7 +43,7 @@ void SendTransactions::on_failed(core::ErrorCode error) {
 void SendTransactions::on_caught_up(std::uint32_t entry, const scenario::Transactions& rule,
                                     std::int64_t made, bool is_last) {
     using End = scenario::Transactions::End;
-    const bool is_full = rule.records > 0 && made % rule.records == 0;
+    const bool is_full = rule.records > 0 && made > 0 && made % rule.records == 0;
     if (owner_ != entry || !transactor_.is_open() || is_abandoned_ || (!is_last && !is_full))
         return;
     const std::int64_t number = rule.records > 0 ? (made - 1) / rule.records + 1 : 1;

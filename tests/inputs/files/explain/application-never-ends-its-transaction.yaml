@@ -14,7 +14,7 @@ cluster:
 clients:
   shop:
     producer: {transactional.id: shop-tx, transaction.timeout.ms: 2000}
-    send: {topic: mails, count: 71, every: 200ms, key: "customer-{n % 12}", size: 100B, transaction: {records: 50, end: never}}
+    send: {topic: mails, count: 5, every: 200ms, key: "customer-{n % 12}", size: 100B, transaction: {records: 50, end: never}}
   billing:
     profile: java-3.0
     consumer: {group.id: billing, auto.offset.reset: earliest, isolation.level: read_committed}
