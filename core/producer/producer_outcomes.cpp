@@ -3,6 +3,7 @@
 #include "core/base/corrections.h"
 #include "core/base/mutant.h"
 #include "core/producer/producer.h"
+#include "core/producer/transaction_errors.h"
 #include "core/producer/transaction_manager.h"
 
 #include <algorithm>
@@ -17,6 +18,10 @@ bool ends_idempotent_producer(ErrorCode error) {
            error == ErrorCode::transactional_id_authorization_failed ||
            error == ErrorCode::producer_fenced || error == ErrorCode::unsupported_version ||
            error == ErrorCode::invalid_producer_id_mapping;
+}
+
+bool has_librdkafka_transactions(const ProducerOptions& options) {
+    return options.profile == ClientProfile::librdkafka && !options.config.transactional_id.empty();
 }
 
 }  // namespace
@@ -39,12 +44,24 @@ void Producer::complete(const Carried& carried, const Verdict& verdict) {
     queue.sent.erase(place);
     if (verdict.error == ErrorCode::none) return acknowledge(queue, *batch, verdict.base_offset);
     if (verdict.maybe_written) batch->maybe_written = true;
-    if (verdict.error == ErrorCode::message_too_large && batch->record_count() > 1)
+    const bool is_librdkafka = has_librdkafka_transactions(options_);
+    if (verdict.error == ErrorCode::message_too_large && batch->record_count() > 1 &&
+        !is_librdkafka)
         return split(queue, *batch);
     if (can_retry(queue, *batch, verdict)) return retry(queue, std::move(batch), verdict.error);
     // The leader has it, and no longer knows where.
     if (verdict.error == ErrorCode::duplicate_sequence_number)
         return acknowledge(queue, *batch, Offset{-1});
+    if (is_librdkafka) {
+        // rd_kafka_handle_idempotent_Produce_error: a sequence error is fatal unless an earlier
+        // batch explains it, which is when Java would retry.
+        if (verdict.error == ErrorCode::out_of_order_sequence_number &&
+            !queue.sequence.is_unresolved() &&
+            !idempotence_.can_retry(queue.sequence, *batch, {.error = verdict.error}))
+            transactions_->on_sequence_lost();
+        // It leaves the gap in the sequence, so the next transaction in this partition fails too.
+        return give_up(queue, *batch, verdict.error, false);
+    }
     // If the retries are used up nobody knows whether the sequence was taken; only a final refusal
     // leaves a gap for certain.
     give_up(queue, *batch, verdict.error, has_retries_left(*batch));
@@ -67,6 +84,7 @@ bool Producer::can_retry(PartitionQueue& queue, const ProducerBatch& batch,
         transactions_->bump_inside_transaction();
         return true;
     }
+    if (has_librdkafka_transactions(options_)) return librdkafka_retries_batch(verdict.error);
     return idempotence_.can_retry(queue.sequence, batch,
                                   BrokerRefusal{verdict.error, verdict.log_start_offset});
 }

@@ -21,7 +21,8 @@ void Producer::open_transactions() {
                                     .retry_backoff_max = config.client.retry_backoff_max,
                                     .network = std::move(network),
                                     .knows_version_2 = options_.knows_transaction_version_2,
-                                    .sends_generation = options_.fixes.has(Fix::kip_447)},
+                                    .sends_generation = options_.fixes.has(Fix::kip_447),
+                                    .profile = options_.profile},
         TransactionManager::Hooks{.on_epoch =
                                       [this](ProducerIdAndEpoch producer) {
                                           idempotence_.restart(producer, accumulator_.sequences());

@@ -2,6 +2,8 @@
 
 #include "core/producer/transaction_manager.h"
 
+#include "core/producer/transaction_errors.h"
+
 #include <utility>
 
 namespace brokerscope::core {
@@ -103,16 +105,14 @@ bool TransactionManager::include(const TopicPartition& partition) {
     return uses_version_2_;
 }
 
-/// TransactionManager.maybeTransitionToErrorState
 void TransactionManager::on_send_failed(ErrorCode error) {
     if (!is_open_) return;
-    const bool is_fatal = error == ErrorCode::cluster_authorization_failed ||
-                          error == ErrorCode::transactional_id_authorization_failed ||
-                          error == ErrorCode::producer_fenced ||
-                          error == ErrorCode::unsupported_version ||
-                          error == ErrorCode::invalid_producer_id_mapping;
-    if (state_ != State::committing && state_ != State::aborting) needs_bump_ = !uses_version_2_;
-    fail(error, is_fatal);
+    const TxnReaction reaction = reaction_to_failed_send(options_.profile, error);
+    const bool is_ending = state_ == State::committing || state_ == State::aborting;
+    if (reaction == TxnReaction::abort_and_bump &&
+        (!is_ending || options_.profile == ClientProfile::librdkafka))
+        needs_bump_ = !uses_version_2_;
+    fail(error, reaction == TxnReaction::fatal);
 }
 
 void TransactionManager::on_gap() {

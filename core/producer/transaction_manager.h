@@ -11,6 +11,7 @@
 // With transaction version 2, leaders add their partitions and every end bumps the epoch. With the
 // old protocol the producer adds them, and bumps its epoch only after a failed send (KIP-360).
 
+#include "core/client/client_profile.h"
 #include "core/client/coordinator_client.h"
 #include "core/producer/producer_batch.h"
 #include "core/producer/transaction.h"
@@ -34,6 +35,7 @@ public:
         NetworkClientConfig network;
         bool knows_version_2 = true;
         bool sends_generation = true;  ///< KIP-447
+        ClientProfile profile = ClientProfile::java;
     };
     struct Hooks {
         /// Sequence numbers start again with this producer ID and epoch.
@@ -60,6 +62,8 @@ public:
     void on_send_failed(ErrorCode error);
     /// The sequence numbers of a partition have a gap.
     void on_gap();
+    /// A leader rejects the very sequence number that follows those it has acknowledged.
+    void on_sequence_lost() { fail(ErrorCode::out_of_order_sequence_number, true); }
     /// What librdkafka did before 1.8.2: get a new epoch, which aborts the transaction so far, and
     /// carry on as if nothing had happened.
     void bump_inside_transaction();
@@ -101,6 +105,7 @@ private:
     template <class Request>
     void send(CoordinatorClient& coordinator, Request request, std::int16_t version_max,
               auto error_of, const auto& on_success);
+    void on_error(CoordinatorClient& coordinator, ApiKey api, ErrorCode error);
     void send_init();
     void send_partitions();
     void send_offsets_partition();

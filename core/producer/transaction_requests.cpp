@@ -1,6 +1,6 @@
-// The requests of a transactional producer, and which of their errors are abortable or fatal (the
-// handlers in TransactionManager.java).
+// The requests of a transactional producer. transaction_errors.h says what their errors mean.
 
+#include "core/producer/transaction_errors.h"
 #include "core/producer/transaction_manager.h"
 #include "core/protocol/add_offsets_to_txn.h"
 #include "core/protocol/add_partitions_to_txn.h"
@@ -34,24 +34,6 @@ ErrorCode first_error(const auto& topics) {
     return found;
 }
 
-bool is_abortable(ApiKey api, ErrorCode error) {
-    switch (error) {
-        case ErrorCode::transaction_abortable:
-        case ErrorCode::unknown_producer_id: return api != ApiKey::init_producer_id;
-        // The consumer has lost its partitions, so another member will process these records.
-        case ErrorCode::group_authorization_failed:
-        case ErrorCode::fenced_instance_id:
-        case ErrorCode::unknown_member_id:
-        case ErrorCode::illegal_generation: return true;
-        case ErrorCode::invalid_producer_epoch:
-        case ErrorCode::producer_fenced:
-        case ErrorCode::transactional_id_authorization_failed:
-        case ErrorCode::invalid_txn_state:
-        case ErrorCode::invalid_producer_id_mapping: return false;
-        default: return api == ApiKey::add_partitions_to_txn;
-    }
-}
-
 }  // namespace
 
 bool TransactionManager::is_ready(CoordinatorClient& coordinator) {
@@ -75,27 +57,38 @@ void TransactionManager::send(CoordinatorClient& coordinator, Request request,
         ErrorCode error = response ? error_of(*response) : ErrorCode::network_exception;
         if (!response && response.error().kind == Failure::Kind::unsupported_version)
             error = ErrorCode::unsupported_version;
-        if (error == ErrorCode::none) {
+        if (error == ErrorCode::none)
             on_success(*response);
-        } else if (is_retriable(error)) {
-            const bool is_soon = Request::api == ApiKey::add_partitions_to_txn &&
-                                 error == ErrorCode::concurrent_transactions && partitions_.empty();
-            retry_.arm(is_soon ? std::min(first_partitions_backoff, options_.retry_backoff)
-                               : options_.retry_backoff);
-            if (error == ErrorCode::not_coordinator ||
-                error == ErrorCode::coordinator_not_available ||
-                error == ErrorCode::request_timed_out)
-                coordinator.forget();
-        } else {
-            const bool is_abort = Request::api == ApiKey::end_txn && state_ == State::aborting;
-            needs_bump_ |= error == ErrorCode::unknown_producer_id && !uses_version_2_;
-            fail(error == ErrorCode::invalid_producer_epoch ? ErrorCode::producer_fenced : error,
-                 is_abort || !is_abortable(Request::api, error));
-        }
+        else
+            on_error(coordinator, Request::api, error);
         hooks_.on_change();
     };
     coordinator.send(std::move(request), OnAnswer<Response>(on_response),
                      {.version_max = version_max});
+}
+
+void TransactionManager::on_error(CoordinatorClient& coordinator, ApiKey api, ErrorCode error) {
+    const bool is_abort = api == ApiKey::end_txn && state_ == State::aborting;
+    const bool adds = api == ApiKey::add_partitions_to_txn;
+    // librdkafka assumes that a failed request may have opened the transaction (txn_req_cnt).
+    has_started_ |=
+        adds && options_.profile == ClientProfile::librdkafka && state_ != State::aborting;
+    const TxnReaction reaction = reaction_to_response(options_.profile, api, is_abort, error);
+    if (reaction == TxnReaction::retry) {
+        const bool is_soon =
+            adds && error == ErrorCode::concurrent_transactions && partitions_.empty();
+        retry_.arm(is_soon ? std::min(first_partitions_backoff, options_.retry_backoff)
+                           : options_.retry_backoff);
+        if (error == ErrorCode::not_coordinator || error == ErrorCode::coordinator_not_available ||
+            error == ErrorCode::request_timed_out)
+            coordinator.forget();
+        return;
+    }
+    needs_bump_ |= reaction == TxnReaction::abort_and_bump && !uses_version_2_;
+    // The request for the new epoch aborts whatever the coordinator has open.
+    if (is_abort && reaction == TxnReaction::abort_and_bump) return finish_transaction();
+    fail(error == ErrorCode::invalid_producer_epoch ? ErrorCode::producer_fenced : error,
+         reaction == TxnReaction::fatal);
 }
 
 void TransactionManager::send_init() {
