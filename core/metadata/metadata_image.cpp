@@ -56,9 +56,9 @@ bool is_consistent(const PartitionRegistration& partition) {
     if (!are_distinct(partition.isr) || !are_distinct(partition.elr)) return false;
     if (!partition.directories.empty() && partition.directories.size() != partition.replicas.size())
         return false;
+    // The ELR can keep a replica that a reassignment has removed.
     const auto assigned = [&](BrokerId id) { return contains(partition.replicas, id); };
     return std::all_of(partition.isr.begin(), partition.isr.end(), assigned) &&
-           std::all_of(partition.elr.begin(), partition.elr.end(), assigned) &&
            (!partition.has_leader() || assigned(partition.leader));
 }
 

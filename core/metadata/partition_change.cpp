@@ -68,15 +68,21 @@ private:
     }
 
     /// A member that leaves an ISR below the minimum stays eligible: nothing can have been
-    /// committed without it since (KIP-966).
+    /// committed without it since (KIP-966). That includes one that a reassignment removes: it can
+    /// never lead, but keeps the last known leader from being elected
+    /// (PartitionChangeBuilder.maybePopulateTargetElr).
     void populate_elr() {
         if (!situation_.elr_enabled) return;
         if (std::ssize(target_isr_) >= situation_.min_isr) {
             target_elr_.clear();
             return;
         }
+        Replicas candidates = target_.replicas;
+        for (const Replicas* members : {&partition_.elr, &partition_.isr})
+            for (const BrokerId replica : *members)
+                if (!contains(candidates, replica)) candidates.push_back(replica);
         Replicas eligible;
-        for (const BrokerId replica : target_.replicas) {
+        for (const BrokerId replica : candidates) {
             const bool was = contains(partition_.elr, replica) || contains(partition_.isr, replica);
             if (was && !contains(target_isr_, replica) && replica != situation_.unclean_shutdown)
                 eligible.push_back(replica);
