@@ -1,7 +1,9 @@
 #include "core/transaction/transaction_shard.h"
 
+#include "core/base/assert.h"
 #include "core/base/mutant.h"
 #include "core/record/builder.h"
+#include "core/transaction/transaction_transitions.h"
 
 #include <utility>
 
@@ -184,7 +186,11 @@ void TransactionShard::end(const TxnCaller& caller, TxnProducer producer, bool c
 }
 
 void TransactionShard::write(Change change, const CoordinatorLog::OnStored& then) {
-    entries_.at(change.id).is_pending = true;
+    Entry& entry = entries_.at(change.id);
+    // The completion is pending from the moment that the markers are sent.
+    ASSERT(entry.is_pending == (change.cause == TxnCause::markers), "one change at a time");
+    ASSERT(is_valid_transition(entry.metadata, change.next));
+    entry.is_pending = true;
     const Bytes value =
         encode_transaction_value(change.next.stored(), context_.transaction_version >= 1 ? 1 : 0);
     const Bytes batch = record_batch(change.id, value, context_.env.clock().wall());
@@ -202,6 +208,7 @@ void TransactionShard::write(Change change, const CoordinatorLog::OnStored& then
 
 void TransactionShard::apply(const Change& change) {
     TransactionMetadata& metadata = entries_.at(change.id).metadata;
+    ASSERT(is_valid_transition(metadata, change.next), "the state changed during the write");
     report(change, metadata.partitions);
     metadata = change.next;
     if (metadata.state == TxnState::ongoing) arm_timeouts();
@@ -234,6 +241,7 @@ void TransactionShard::prepare(Change change, const CoordinatorLog::OnStored& th
 void TransactionShard::fence(const std::string& id, TxnCause cause, trace::Name client,
                              const CoordinatorLog::OnStored& then) {
     Entry& entry = entries_.at(id);
+    ASSERT(entry.metadata.state == TxnState::ongoing && !entry.is_pending);
     const bool bumps = cause != TxnCause::timeout || context_.fixes.has(Fix::kafka_6119);
     const bool bumps_when_stored = bumps && context_.transaction_version >= 2;
     if (bumps && !bumps_when_stored) {
@@ -252,6 +260,7 @@ void TransactionShard::fence(const std::string& id, TxnCause cause, trace::Name 
 void TransactionShard::send_markers(const std::string& id) {
     Entry& entry = entries_.at(id);
     const TransactionMetadata& metadata = entry.metadata;
+    ASSERT(metadata.is_preparing() && !entry.markers, "markers follow a stored decision, once");
     entry.is_pending = true;
     entry.has_failed_fence = false;
     entry.markers = std::make_shared<MarkerJob>(
@@ -327,6 +336,7 @@ void TransactionShard::remove_expired() {
             Entry& removed = entries_.at(id);
             removed.is_pending = false;
             if (error != ErrorCode::none) return;
+            ASSERT(removed.metadata.is_idle(), "an ID does not expire during a transaction");
             removed.metadata.state = TxnState::dead;
             report({id, removed.metadata, TxnCause::expired}, {});
             entries_.erase(id);

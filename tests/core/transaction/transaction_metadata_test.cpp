@@ -2,6 +2,8 @@
 
 #include "core/transaction/transaction_metadata.h"
 
+#include "core/transaction/transaction_transitions.h"
+
 #include <gtest/gtest.h>
 
 namespace brokerscope::core {
@@ -20,7 +22,7 @@ protected:
     ErrorCode end(TxnProducer producer, bool commit, std::int16_t version) {
         return apply(decide_end(now(), producer, commit, version));
     }
-    void write_markers() { state = completed(state, WallTime{0}); }
+    void write_markers() { apply(completed(state, WallTime{0})); }
     /// Returns the producer that it belonged to.
     TxnProducer commit_one(std::int16_t version) {
         const TxnProducer producer = state.producer;
@@ -36,12 +38,30 @@ private:
     TxnSituation now() const { return {state, false, WallTime{0}, next_id_}; }
     ErrorCode apply(const TxnDecision& decision) {
         if (!decision) return decision.error();
-        state = decision->value_or(state);
+        const TransactionMetadata next = decision->value_or(state);
+        EXPECT_TRUE(!decision->has_value() || is_valid_transition(state, next));
+        state = next;
         return ErrorCode::none;
     }
 
     NextProducerId next_id_ = [] { return ProducerId{8}; };
 };
+
+TEST_F(TransactionalId, cannot_skip_or_reverse_a_decision_or_lose_a_partition_or_an_epoch) {
+    ASSERT_EQ(init(), ErrorCode::none);
+    EXPECT_FALSE(is_valid_transition(state, prepared(state, true, 2, WallTime{0})));
+    ASSERT_EQ(add(state.producer, 2), ErrorCode::none);
+    const TransactionMetadata commit = prepared(state, true, 2, WallTime{0});
+    const TransactionMetadata aborted =
+        completed(prepared(state, false, 2, WallTime{0}), WallTime{0});
+    EXPECT_TRUE(is_valid_transition(state, commit));
+    EXPECT_FALSE(is_valid_transition(state, aborted));
+    EXPECT_FALSE(is_valid_transition(commit, aborted));
+    EXPECT_FALSE(is_valid_transition(aborted, state)) << "the epoch goes back";
+    TransactionMetadata smaller = commit;
+    smaller.partitions.clear();
+    EXPECT_FALSE(is_valid_transition(state, smaller));
+}
 
 TEST_F(TransactionalId, fences_its_previous_producer) {
     ASSERT_EQ(init(), ErrorCode::none);
