@@ -6,6 +6,7 @@
 #include "core/protocol/txn_offset_commit.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace brokerscope::core {
@@ -411,12 +412,17 @@ void GroupHandler::remove(const Request& request) {
             responder_.answer(request.id, DeleteGroupsResponse{});
             return;
         }
+        // KafkaApis.handleDeleteGroupsRequest: a group that is listed twice gets one result.
+        std::vector<std::string> groups;
+        std::set<std::string> seen;
+        for (const std::string& group : body.groups_names)
+            if (seen.insert(group).second) groups.push_back(group);
         const std::uint64_t key = next_key_++;
         auto& parted = removals_[key];
-        parted = {.request = request.id, .missing = body.groups_names.size()};
-        parted.response.results.resize(body.groups_names.size());
-        for (std::size_t i = 0; i < body.groups_names.size(); ++i)
-            coordinator_.remove(body.groups_names[i], [this, key, i](const auto& result) {
+        parted = {.request = request.id, .missing = groups.size()};
+        parted.response.results.resize(groups.size());
+        for (std::size_t i = 0; i < groups.size(); ++i)
+            coordinator_.remove(groups[i], [this, key, i](const auto& result) {
                 removals_.at(key).response.results[i] = result;
                 complete_part(removals_, key);
             });

@@ -9,8 +9,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <numeric>
-#include <set>
 
 namespace brokerscope::core {
 
@@ -49,18 +49,28 @@ AlterPartitionReassignmentsResponse ReplicationControl::alter_reassignments(
     const AlterPartitionReassignmentsRequest& request, MetadataRecords& records) const {
     AlterPartitionReassignmentsResponse response;
     response.allow_replication_factor_change = request.allow_replication_factor_change;
-    std::set<TopicPartition> named;
+    std::map<TopicPartition, MetadataRecords::value_type> changes;
     for (const auto& topic : request.topics) {
         auto& results = response.responses.emplace_back();
         results.name = topic.name;
         for (const auto& target : topic.partitions) {
             auto& result = results.partitions.emplace_back();
             result.partition_index = target.partition_index;
-            // A second change would be based on a state that the first one has replaced.
-            const Reassigned done =
-                named.insert({topic.name, target.partition_index}).second
-                    ? reassign(topic.name, target, request.allow_replication_factor_change, records)
-                    : rejected(ErrorCode::invalid_request, "The partition is listed twice.");
+            MetadataRecords change;
+            Reassigned done =
+                reassign(topic.name, target, request.allow_replication_factor_change, change);
+            // As in Kafka, every entry is checked against the state before the request. Two
+            // different changes of that state could leave a leader that is not a replica.
+            if (!change.empty()) {
+                const auto first =
+                    changes
+                        .emplace(TopicPartition{topic.name, target.partition_index}, change.front())
+                        .first;
+                if (first->second == change.front())
+                    records.push_back(change.front());
+                else
+                    done = rejected(ErrorCode::invalid_request, "The partition is listed twice.");
+            }
             if (done) continue;
             result.error_code = done.error().first;
             if (!done.error().second.empty()) result.error_message = done.error().second;
