@@ -4,7 +4,8 @@
 foreach(scenario compact-delete-retention max-compaction-lag own-partition-back
         backlog-comes-in-one-poll busy-reader-does-not-fetch fatal-produce-error follower-back-within-session
         kip848-auto-commit-after-overrun kip848-short-overrun only-copy-wiped outage-send-expires
-        request-timeout-noticed-late requests-after-close)
+        request-timeout-noticed-late requests-after-close half-a-transfer half-a-transfer-crash
+        removed-replica-stays-eligible transaction-is-resent-alone)
     add_test(NAME conformance.scenario.${scenario}
         COMMAND brokerscope run ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/${scenario}.yaml)
     set_tests_properties(conformance.scenario.${scenario} PROPERTIES LABELS compat TIMEOUT 60)
@@ -31,9 +32,16 @@ add_test(NAME conformance.requests.later
 add_test(NAME conformance.scenario.clear-elr
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/clear_elr.py
             $<TARGET_FILE:brokerscope> ${jars})
+add_test(NAME conformance.served-transactions
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/served_transactions.py
+            $<TARGET_FILE:brokerscope> ${jars})
+add_test(NAME conformance.librdkafka
+    COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/librdkafka_errors.py
+            $<TARGET_FILE:brokerscope>)
 set_tests_properties(conformance.requests conformance.requests.later
+                     conformance.served-transactions conformance.librdkafka
                      conformance.scenario.clear-elr PROPERTIES
-                     LABELS "compat;waits" TIMEOUT 300 FIXTURES_REQUIRED clients)
+                     LABELS "compat;waits" TIMEOUT 600 FIXTURES_REQUIRED clients)
 add_test(NAME conformance.differences
     COMMAND ${DEBIAN_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/differences_test.py)
 set_tests_properties(conformance.differences PROPERTIES LABELS compat TIMEOUT 60)

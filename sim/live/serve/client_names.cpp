@@ -43,7 +43,7 @@ const std::string& ClientNames::open(GuestLink link, const std::string& client_i
         known = std::ranges::find_if(nodes, [](const Node& node) { return node.links.empty(); });
     Node& node = known != nodes.end() ? *known : add_node(client_id);
     node.links.insert(link);
-    links_[link] = {.client_id = client_id, .broker = broker, .node = &node};
+    links_[link] = {.client_id = client_id, .broker = broker, .node = &node, .producer = &node};
     return node.name;
 }
 
@@ -84,6 +84,12 @@ std::optional<std::string> ClientNames::on_request(GuestLink link, const core::S
     const core::ApiKey api = header->api_key;
     // A producer's retries must come from the node that has sent the batch.
     known.is_settled |= api == core::ApiKey::produce;
+    if (api == core::ApiKey::produce) known.producer = known.node;
+    if (api == core::ApiKey::add_partitions_to_txn || api == core::ApiKey::add_offsets_to_txn ||
+        api == core::ApiKey::txn_offset_commit || api == core::ApiKey::end_txn) {
+        known.is_settled = true;
+        return move_link(link, *known.producer);
+    }
     if (known.is_settled && api != core::ApiKey::offset_fetch) return std::nullopt;
 
     const ClientRequest request = read_client_request(frame, lookups_.topic_name);
@@ -107,6 +113,11 @@ std::optional<std::string> ClientNames::on_request(GuestLink link, const core::S
         node.group = request.group;
         node.topics.merge(topics);
     }
+    return move_link(link, node);
+}
+
+std::optional<std::string> ClientNames::move_link(GuestLink link, Node& node) {
+    Link& known = links_.at(link);
     if (&node == known.node) return std::nullopt;
     known.node->links.erase(link);
     node.links.insert(link);

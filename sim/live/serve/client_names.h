@@ -7,6 +7,7 @@
 // restarted process takes over the node that it has left.
 //
 // A connection shows its group only after its first requests, so it can change its node once.
+// It returns if it is used for a transaction, which must stay with the node that sends its records.
 
 #include "core/base/bytes.h"
 #include "core/base/types.h"
@@ -52,10 +53,13 @@ private:
         Node* node = nullptr;
         bool is_settled = false;
         bool fetches = false;
+        Node* producer = nullptr;  ///< the node at which it was opened, or has produced
     };
 
     Node& add_node(const std::string& client_id);
     bool is_same_process(GuestLink link, const Node& node) const;
+    /// Returns the name of `node`, unless the connection is there already.
+    std::optional<std::string> move_link(GuestLink link, Node& node);
     Node& node_for_group(GuestLink link, const std::string& group);
     Node& node_for_fetch(GuestLink link, const std::set<std::string>& topics);
 

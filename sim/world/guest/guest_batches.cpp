@@ -33,17 +33,26 @@ std::uint64_t content_of(const core::RecordView& record) {
     return hash;
 }
 
-std::uint64_t hash_of(const core::RecordView& record) {
-    return core::hash_step(content_of(record), static_cast<std::uint64_t>(record.timestamp.value));
+/// Tells transactions of different producers or epochs apart; 0 outside a transaction.
+std::uint64_t scope_of(const core::BatchView& batch) {
+    if (!batch.is_transactional()) return 0;
+    return core::hash_step(
+        core::hash_step(1, static_cast<std::uint64_t>(batch.producer_id().value)),
+        static_cast<std::uint64_t>(batch.producer_epoch().value));
 }
 
-/// Calls `visit(record, number)` for each record of a batch that was read before.
+std::uint64_t hash_of(const core::RecordView& record, const core::BatchView& batch) {
+    return core::hash_step(content_of(record), static_cast<std::uint64_t>(record.timestamp.value)) ^
+           scope_of(batch);
+}
+
+/// Calls `visit(record, hash, number)` for each record of a batch that was read before.
 void for_each_numbered(const GuestBatch& batch, auto&& visit) {
     const auto view = core::BatchView::parse(batch.records.view());
     core::Bytes scratch;
     std::int32_t index = 0;
     (void)core::for_each_record(*view, scratch, [&](const core::RecordView& record) {
-        visit(record, batch.contents.record_at(index++));
+        visit(record, hash_of(record, *view), batch.contents.record_at(index++));
     });
 }
 
@@ -95,10 +104,11 @@ std::optional<GuestBatch> GuestBatches::send(core::Tracer& tracer, trace::Partit
     core::RecordView record;
     auto read = reader->next(record);
     for (; read && *read; read = reader->next(record)) {
-        std::int64_t number = has_open ? recall_record(partition, hash_of(record)) : 0;
+        std::int64_t number = has_open ? recall_record(partition, hash_of(record, *view)) : 0;
         if (number == 0) {
             number = next_record_++;
-            if (has_open) unconfirmed_.on_new_record(number, partition.topic, content_of(record));
+            if (has_open && !view->is_transactional())
+                unconfirmed_.on_new_record(number, partition.topic, content_of(record));
             if (record.key) made.push_back({number, core::hash64(*record.key), !record.value});
         }
         batch.contents.add({number, 1, batch.contents.count()});
@@ -125,9 +135,10 @@ std::optional<GuestBatch> GuestBatches::recall(trace::Partition partition,
                                                core::ContentHash content) {
     const std::optional<Place> place = place_of(batch);
     const auto is_same = [&](const GuestBatch& open) {
-        return !open.is_of_earlier_life && open.partition == partition &&
-               (open.content == content ||
-                (place && place == place_of(*core::BatchView::parse(open.records.view()))));
+        if (open.is_of_earlier_life || open.partition != partition) return false;
+        const auto view = core::BatchView::parse(open.records.view());
+        return scope_of(*view) == scope_of(batch) &&
+               (open.content == content || (place && place == place_of(*view)));
     };
     const auto found = std::ranges::find_if(open_, is_same);
     if (found == open_.end()) return std::nullopt;
@@ -143,8 +154,8 @@ std::int32_t GuestBatches::close_records(const GuestBatch& batch) {
     const auto records = open_records_.find(batch.partition);
     if (records == open_records_.end()) return 0;
     std::int32_t closed = 0;
-    for_each_numbered(batch, [&](const core::RecordView& record, std::int64_t number) {
-        const auto [first, last] = records->second.equal_range(hash_of(record));
+    for_each_numbered(batch, [&](const core::RecordView&, std::uint64_t hash, std::int64_t number) {
+        const auto [first, last] = records->second.equal_range(hash);
         const auto one =
             std::find_if(first, last, [&](const auto& entry) { return entry.second == number; });
         if (one == last) return;
@@ -188,8 +199,9 @@ void GuestBatches::succeed(const GuestBatch& batch) {
 void GuestBatches::put_back(GuestBatch batch, core::ErrorCode error) {
     batch.error = error;
     auto& records = open_records_[batch.partition];
-    for_each_numbered(batch, [&](const core::RecordView& record, std::int64_t number) {
-        records.emplace(hash_of(record), number);
+    for_each_numbered(batch, [&](const core::RecordView& record, std::uint64_t hash,
+                                 std::int64_t number) {
+        records.emplace(hash, number);
         unconfirmed_.add(number, batch.partition.topic, content_of(record), batch.content, error);
     });
     open_bytes_ += batch.records.size();
@@ -211,16 +223,33 @@ void GuestBatches::begin_life() {
 void GuestBatches::give_up(core::Tracer& tracer) {
     auto remembered = open_records_;
     // A record that went on in another batch is given up with that one, or has had success there.
-    for (const GuestBatch& batch : open_ | std::views::reverse) {
-        const std::int32_t count = batch.is_of_earlier_life ? 0 : close_records(batch);
-        if (count == 0) continue;
-        const bool has_failed =
-            count == batch.contents.count() && unconfirmed_.are_rejected(batch.contents);
-        tracer.emit(
-            trace::BatchFailed{batch.partition, batch.number, count, batch.error,
-                               has_failed ? trace::Outcome::failed : trace::Outcome::unknown});
-    }
+    for (const GuestBatch& batch : open_ | std::views::reverse)
+        if (!batch.is_of_earlier_life) report_failed(tracer, batch, close_records(batch));
     open_records_ = std::move(remembered);
+}
+
+/// With the old protocol, the next transaction can have the same epoch and sequence numbers.
+void GuestBatches::end_transaction(core::Tracer& tracer, core::ProducerId producer) {
+    const auto is_own = [&](const GuestBatch& batch) {
+        return core::BatchView::parse(batch.records.view())->producer_id() == producer;
+    };
+    for (const GuestBatch& batch : open_ | std::views::reverse) {
+        if (!is_own(batch)) continue;
+        const std::int32_t count = close_records(batch);
+        if (!batch.is_of_earlier_life) report_failed(tracer, batch, count);
+        open_bytes_ -= batch.records.size();
+    }
+    std::erase_if(open_, is_own);
+}
+
+/// `count` of its records did not continue in another batch.
+void GuestBatches::report_failed(core::Tracer& tracer, const GuestBatch& batch,
+                                 std::int32_t count) const {
+    if (count == 0) return;
+    const bool has_failed =
+        count == batch.contents.count() && unconfirmed_.are_rejected(batch.contents);
+    tracer.emit(trace::BatchFailed{batch.partition, batch.number, count, batch.error,
+                                   has_failed ? trace::Outcome::failed : trace::Outcome::unknown});
 }
 
 }  // namespace brokerscope::sim

@@ -8,6 +8,9 @@ std::int64_t GuestTransactions::on_write(core::Tracer& tracer, std::string_view 
                                          core::ProducerId producer, core::ProducerEpoch epoch) {
     Open& open = open_[producer];
     if (open.number != 0 && open.epoch == epoch) return open.number;
+    // A fenced producer with the same client.id does not end the transaction of its successor. Its
+    // write is in no transaction, which has the number 0.
+    if (open.number != 0 && epoch < open.epoch) return 0;
     open = {++count_, epoch};
     tracer.emit(trace::TxnBegun{open.number, tracer.intern(id), producer, epoch});
     return open.number;

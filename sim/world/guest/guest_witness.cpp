@@ -115,6 +115,7 @@ void GuestWitness::on_offsets(const core::SharedBytes& frame,
     const std::int64_t number =
         transactions_.on_write(tracer, body->transactional_id, core::ProducerId{body->producer_id},
                                core::ProducerEpoch{body->producer_epoch});
+    if (number == 0) return;
     for (const auto& topic : body->topics)
         for (const auto& offset : topic.partitions)
             tracer.emit(
@@ -222,9 +223,13 @@ void GuestWitness::on_answer(GuestLink link, const core::FrameInfo& info,
         case ApiKey::end_txn:
             if (const auto request = ending_.extract({link, info.correlation_id}))
                 if (const auto response =
-                        core::decode_response<core::EndTxnResponse>(frame, info.version))
+                        core::decode_response<core::EndTxnResponse>(frame, info.version)) {
+                    if (response->body.error_code == core::ErrorCode::none)
+                        memory_.batches.end_transaction(
+                            env_.tracer(), core::ProducerId{request.mapped().producer_id});
                     transactions_.on_ended(env_.tracer(), request.mapped(),
                                            response->body.error_code);
+                }
             return;
         case ApiKey::metadata: on_metadata(info.version, frame); return;
         default: return;
