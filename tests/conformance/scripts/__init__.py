@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
 from . import (
@@ -14,10 +14,11 @@ from . import (
     reassignment,
     records,
     sequences,
+    state_sequences,
     transactions,
 )
 from rig.releases import numbers
-from rig.session import Script
+from rig.session import Script, Session
 
 # Of both clusters. All other settings have Kafka's defaults.
 SETTINGS = {
@@ -37,7 +38,15 @@ def settings_for(release: str) -> dict[str, str]:
     return SETTINGS | ({ASSIGNMENT_INTERVAL: "0"} if numbers(release) >= (4, 3) else {})
 
 
-def all_scripts(seeds: Iterable[int], release: str) -> Iterator[Script]:
+def drawn(
+    kind: Callable[[Session, sequences.Dice], None], seed: int, alone: bool = False
+) -> Script:
+    """These scripts poll, so a random version for each request would not be the same twice."""
+    dice = sequences.Dice(name := f"random-{kind.__name__.replace('_', '-')}-{seed}")
+    return Script(name, lambda s: kind(s, dice), max if seed % 2 else min, alone)
+
+
+def all_scripts(seeds: Sequence[int], release: str) -> Iterator[Script]:
     of_groups = (*groups.SCRIPTS, *migration.SCRIPTS)
     alone = (*admin.ALONE, *reassignment.ALONE)
     of_admins = (*admin.SCRIPTS, *reassignment.SCRIPTS, *alone)
@@ -54,7 +63,11 @@ def all_scripts(seeds: Iterable[int], release: str) -> Iterator[Script]:
         for kind in sequences.KINDS:
             dice = sequences.Dice(name := f"random-{kind.__name__}-{seed}")
             yield Script(name, partial(kind, dice=dice), dice.pick)
+        yield drawn(state_sequences.transactions, seed)
+        yield drawn(state_sequences.group_admin, seed)
     yield Script("migration-failover", migration.migration_failover, max, alone=True)
     yield Script("txn-failover", transactions.txn_failover, max, alone=True)
     yield Script("stalled-reassignment", reassignment.stalled_reassignment, max, alone=True)
     yield Script("outage", outage.outage, max, alone=True)
+    # They leave broker 2 down.
+    yield from (drawn(state_sequences.reassignments, seed, alone=True) for seed in seeds)

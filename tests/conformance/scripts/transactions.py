@@ -82,12 +82,14 @@ class Producer:
             self.add(f"{label}-add", topic, partition)
         self.write(label, topic, partition, to=to)
 
-    def commit_offset(self, label: str, group: Group, topic: Topic, at: int, **more: Any) -> None:
+    def commit_offset(self, label: str, group: Group, topic: Topic, at: int, **more: Any) -> int:
+        """Returns the error code."""
         asked = [{"PartitionIndex": 0, "CommittedOffset": at}]
         named = {"TopicId": topic.id} if self.s.version("TxnOffsetCommit") >= 6 else {}
         topics = [{"Name": topic.name, "Partitions": asked, **named}]
         body = self.identity(GroupId=group.id, Topics=topics, **more)
-        group.check(label, "TxnOffsetCommit", **body)
+        response = group.check(label, "TxnOffsetCommit", **body)
+        return int(response["Topics"][0]["Partitions"][0]["ErrorCode"])
 
     def add_offsets(self, label: str, group: Group, **more: Any) -> None:
         body = self.identity(GroupId=group.id, **more)
