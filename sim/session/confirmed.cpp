@@ -43,8 +43,10 @@ std::string Confirmations::version_for(const std::string& fingerprint) const {
 }
 
 std::string confirmed_on(std::string_view version, std::string_view language) {
-    return language == "zh" ? fmt::format("结果已在 Apache Kafka {} 上验证", version)
-                            : fmt::format("outcome confirmed on Apache Kafka {}", version);
+    return language == "zh"
+               ? fmt::format("发送、存储和消费的消息已在 Apache Kafka {} 上验证", version)
+               : fmt::format("sent, stored and consumed records confirmed on Apache Kafka {}",
+                             version);
 }
 
 }  // namespace brokerscope::sim

@@ -29,7 +29,7 @@ private:
     std::map<std::string, std::string> versions_;
 };
 
-/// "outcome confirmed on Apache Kafka 4.1.2"
+/// "sent, stored and consumed records confirmed on Apache Kafka 4.1.2"
 std::string confirmed_on(std::string_view version, std::string_view language);
 
 }  // namespace brokerscope::sim

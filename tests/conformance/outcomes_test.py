@@ -65,7 +65,8 @@ class OutcomesTest(unittest.TestCase):
             self.assertNotIn("confirmed", report("dup-lost-response", f"--set={change}"))
 
     def test_the_report_and_the_listing_name_the_version_of_kafka(self) -> None:
-        confirmed = f"outcome confirmed on Apache Kafka {RESULTS['dup-lost-response'].version}\n"
+        version = RESULTS["dup-lost-response"].version
+        confirmed = f"sent, stored and consumed records confirmed on Apache Kafka {version}\n"
         self.assertIn(confirmed, report("dup-lost-response"))
         self.assertIn(confirmed, report("dup-lost-response", "--set=title=Other"))
         for other in ("--seed=2", "--until=20ms"):

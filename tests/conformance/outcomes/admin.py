@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from contextlib import closing
 from typing import TYPE_CHECKING, Any
+from uuid import UUID
 
 from .appends import records_in
 from .units import kafka_settings, size
@@ -30,6 +31,7 @@ class Admin:
 
     def __init__(self, stage: Stage) -> None:
         self.stage = stage
+        self.topic_names: dict[UUID, str] = {}  # of the topics that it has created
 
     async def ask(self, node: str, name: str, version: int | None = None, **body: Any) -> Struct:
         api, server = self.stage.apis[name], self.stage.servers[node]
@@ -54,6 +56,7 @@ class Admin:
             topic["NumPartitions"] = spec.get("partitions", -1)
             topic["ReplicationFactor"] = spec.get("replication.factor", -1)
         response = await self.ask_controller("CreateTopics", Topics=[topic], timeoutMs=30000)
+        self.topic_names[response["Topics"][0]["TopicId"]] = name
         return int(response["Topics"][0]["ErrorCode"])
 
     async def delete_topic(self, name: str) -> None:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from rig.batches import HEADER
-from rig.wire import read_varint
+from rig.wire import Struct, read_varint
 
 if TYPE_CHECKING:
     from .proxy import Message
@@ -49,10 +49,12 @@ class Appends:
         self.seen: set[tuple[str, str]] = set()
         self.fetched: dict[tuple[Any, ...], list[tuple[int, str]]] = {}
 
-    def emit(self, node: str, record: str) -> None:
+    def emit(self, node: str, record: str, topic: Struct, index: int) -> None:
         if (node, record) not in self.seen:
             self.seen.add((node, record))
-            self.stage.emit(kind="record.appended", node=node, record=record)
+            name = topic.get("Name") or self.stage.admin.topic_names.get(topic["TopicId"])
+            partition = f"{name}/{index}"
+            self.stage.emit(kind="record.appended", node=node, record=record, partition=partition)
 
     def observe(self, message: Message) -> None:
         if "record.appended" not in self.stage.watched:
@@ -67,12 +69,12 @@ class Appends:
                         records = list(records_in(each["Records"]))
                         self.fetched[follower, topic["TopicId"], each["PartitionIndex"]] = records
                         for _, name in records:
-                            self.emit(leader, name)
+                            self.emit(leader, name, topic, each["PartitionIndex"])
                         continue
                     key = (follower, topic["TopicId"], each["Partition"])
                     for offset, name in self.fetched.pop(key, []):
                         if offset < each["FetchOffset"]:
-                            self.emit(follower, name)
+                            self.emit(follower, name, topic, each["Partition"])
 
     def observe_result(self, response: Message, request: Message) -> None:
         written = {
@@ -85,4 +87,4 @@ class Appends:
             for each in topic["PartitionData"]:
                 if (topic["TopicId"], each["Index"]) in written:
                     for _, name in records_in(each["Records"]):
-                        self.emit(response.link.server, name)
+                        self.emit(response.link.server, name, topic, each["Index"])

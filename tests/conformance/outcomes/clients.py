@@ -12,6 +12,8 @@ from typing import TYPE_CHECKING, Any
 
 from .host import Event
 from .nodes import Node
+from .scenarios import is_transactional
+from .transactions import Transactions
 from .units import expand, kafka_settings, milliseconds, seconds, size
 
 if TYPE_CHECKING:
@@ -57,6 +59,8 @@ class Client(Node):
         self.is_processing = False
         self.has_failed = False  # poll() has thrown
         self.owned: set[str] = set()
+        self.transactions = Transactions(self) if is_transactional(spec) else None
+        self.emitted = 0
 
     @property
     def group(self) -> str | None:
@@ -65,6 +69,7 @@ class Client(Node):
     @property
     def is_done(self) -> bool:
         has_more = any(entry.next_due() is not None for entry in self.entries)
+        has_more |= bool(self.transactions and self.transactions.left)
         return not self.is_stopping and not (
             self.is_wanted and (has_more or self.unanswered or self.is_processing)
         )
@@ -76,6 +81,8 @@ class Client(Node):
         settings["bootstrap.servers"] = ",".join(f"127.0.0.1:{port}" for port in ports)
         if "group.instance.id" in settings:
             settings["group.instance.id"] += f"-{self.instance}"
+        if "transactional.id" in settings and (self.spec["instances"] > 1 or self.instance > 1):
+            settings["transactional.id"] += f"-{self.instance}"
         return {**settings, "client.id": self.name, "metric.reporters": ""}
 
     async def launch(self) -> None:
@@ -86,6 +93,8 @@ class Client(Node):
             }
             if "process" in self.spec:
                 spec["process"] = self.process()
+            if "emit" in spec.get("process", {}):
+                spec |= {"output": self.settings("producer"), "emitted": self.emitted}
             await self.add_guest(
                 "consumer", settings=self.settings("consumer"), triggers=triggers, **spec
             )
@@ -96,6 +105,9 @@ class Client(Node):
             self.producer = await self.add_guest(
                 "producer", settings=self.settings("producer"), triggers=triggers, **spec
             )
+            if self.transactions:
+                self.senders = [self.stage.spawn(self.transactions.run())]
+                return
             for name in self.unanswered:
                 self.to_resend.put_nowait(name)
             self.senders = [self.stage.spawn(self.resend())]
@@ -118,6 +130,11 @@ class Client(Node):
             self.entries.append(Entry(spec, self.stage.now))
             self.senders.append(self.stage.spawn(self.send(self.entries[-1])))
 
+    def make(self, entry: Entry) -> str:
+        name = f"{self.name}/{len(self.records) + 1}"
+        self.records[name] = entry.make(name)
+        return name
+
     async def send(self, entry: Entry) -> None:
         while (due := entry.next_due()) is not None:
             await self.stage.sleep_until(due)
@@ -126,8 +143,7 @@ class Client(Node):
             while (following := entry.next_due()) is not None and (
                 not names or (following <= self.stage.now and not entry.spec["wait"])
             ):
-                names.append(f"{self.name}/{len(self.records) + 1}")
-                self.records[names[-1]] = entry.make(names[-1])
+                names.append(self.make(entry))
             results = await self.hand_over(names)
             if entry.spec["wait"]:
                 await results[0].wait()
@@ -150,6 +166,7 @@ class Client(Node):
 
     def on_event(self, event: Event) -> None:
         kind = event["kind"]
+        self.emitted += kind == "record.derived"
         if not self.guests:
             pass  # it has crashed at an event of the same instant
         elif kind in RESULTS:
@@ -158,15 +175,24 @@ class Client(Node):
             self.is_processing = kind == "record.polled"
         elif kind == "application.stopped":
             self.has_failed, self.is_processing = True, False
+        elif kind == "txn.failed" and self.transactions:
+            self.transactions.has_failed = True
+        elif kind == "record.derived":
+            self.unanswered[event["record"]] = asyncio.Event()
         elif kind == "partition.acquired":
             self.owned.add(event["partition"])
         elif kind == "partition.revoked":
             self.owned.discard(event["partition"])
         self.stage.emit(**event, node=self.name)
+        if event.get("exits"):
+            self.end("node.stopped")
 
     def on_result(self, event: Event) -> None:
         name, is_refused = event["record"], event["kind"] == "record.refused"
         self.unanswered.pop(name).set()
+        if self.transactions:
+            self.transactions.has_failed |= "error" in event
+            return
         resends = "error" in event and self.spec["on.failure"] == "resend" and not self.is_stopping
         if resends and (not is_refused or event["error"] == "REQUEST_TIMED_OUT"):
             self.unanswered[name] = asyncio.Event()
@@ -188,6 +214,6 @@ class Client(Node):
         self.producer, self.to_resend = None, asyncio.Queue()
         self.is_processing = self.has_failed = False
         self.owned.clear()
-        if self.spec.get("on.restart") != "resend":
+        if self.transactions or self.spec.get("on.restart") != "resend":
             self.unanswered.clear()
         super().end(kind)

@@ -26,6 +26,7 @@ ECONOMY = {
     "log.cleaner.dedupe.buffer.size": 1 << 21,
     "log.cleaner.io.buffer.size": 1 << 16,
     "offsets.topic.num.partitions": 3,
+    "transaction.state.log.num.partitions": 3,
     "metadata.max.idle.interval.ms": 0,
     "metric.reporters": "",
 }
@@ -161,6 +162,8 @@ class Server(Node):
         settings = {
             **ECONOMY,
             "offsets.topic.replication.factor": min(3, len(self.stage.brokers)),
+            "transaction.state.log.replication.factor": min(3, len(self.stage.brokers)),
+            "transaction.state.log.min.isr": min(2, len(self.stage.brokers)),
             **self.stage.settings,
             "node.id": self.number,
             "process.roles": "controller" if is_controller else "broker",
@@ -176,6 +179,7 @@ class Server(Node):
             "server",
             properties=str(file),
             cluster="Y29uZm9ybWFuY2UtdGVzdA",
+            features=self.stage.plan["cluster"].get("features", {}),
             format=not (self.data / "meta.properties").exists(),
         )
         await self.stage.proxy.listen(self.name, self.front, self.back)

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from .host import Event
-from .scenarios import Plan, cleaned_topics, instances, topic_specs
+from .scenarios import Plan, cleaned_topics, instances, is_transactional, topic_specs
 
 Outcome = dict[str, str]  # a value that is 0 or empty is left out
 
@@ -58,6 +58,9 @@ def outcome_of(plan: Plan, events: Iterable[Event]) -> Outcome:
         for family, client in plan["clients"].items()
         for node in instances(plan, family)
     }
+    # For any other consumer, the effects are the processed records.
+    families = (name for name, client in plan["clients"].items() if is_transactional(client))
+    transactional = {node for family in families for node in instances(plan, family)}
     placed = topics_with_known_leaders(plan)
     cleaned = cleaned_topics(plan)
     actions = [fault["do"] for fault in plan.get("faults", [])]
@@ -84,6 +87,11 @@ def outcome_of(plan: Plan, events: Iterable[Event]) -> Outcome:
             what = f"{kind.removeprefix('record.')} by {scopes[event['node']]}"
             records[f"{what} from {partition}"].append(event["record"])
             counts[f"count of {what}"] += 1
+        elif kind == "record.effect" and event["node"] in transactional:
+            records[f"effects of {scopes[event['node']]}"].append(event["record"])
+        elif kind == "txn.ended":
+            ends = "commits" if event["commit"] else "aborts"
+            counts[f"count of {ends} by {scopes[event['node']]}"] += 1
         elif kind == "application.stopped":
             counts[f"count of errors in {scopes[event['node']]}"] += 1
         elif kind == "fault.fired":

@@ -75,7 +75,8 @@ def statuses_of(
         if not result or result.digest != scenario.digest:
             return scenario.name, Status(table.CHANGED if result else table.NOT_PLAYED)
         agreement = compare(program, scenario, result.outcome)
-        return scenario.name, Status(table.WORDS[agreement.grade], result.version, agreement)
+        text = table.WORDS[agreement.grade]
+        return scenario.name, Status(text, result.version, agreement, tuple(result.outcome))
 
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         return dict(pool.map(status, scenarios))

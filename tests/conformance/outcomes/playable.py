@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from .faults import ERRORS, MESSAGE_FIELDS, ON_MESSAGES, Awaited, action_of, awaited_by
-from .scenarios import Plan, topic_specs
+from .scenarios import SWITCHES, Plan, is_transactional, topic_specs
 from .units import is_time, seconds, size
 from rig.releases import DEFAULT, numbers
 
@@ -20,6 +20,7 @@ EVENTS = {
     **dict.fromkeys(("record.taken", "record.effect", "record.processed"), RECORD_FIELDS),
     **dict.fromkeys(("node.started", "node.stopped", "node.crashed"), {"node"}),
     **dict.fromkeys(("broker.fenced", "broker.unfenced"), {"broker"}),
+    "txn.ended": {"node", "commit"},
     "leader.elected": {"partition", "leader"},
     "leader.started": {"node", "partition"},
 }
@@ -49,6 +50,7 @@ ANSWERED = {"Produce", "OffsetCommit", "Heartbeat", "JoinGroup", "SyncGroup"}
 CLIENT_KEYS = {"instances", "start", "producer", "consumer", "send", "subscribe", "assign", "seek"}
 CLIENT_KEYS |= {"process", "on.failure", "on.restart", "close.timeout"}
 PROCESS_KEYS = {"takes", "threads", "fails", "on.error", "effect", "commit", "on.revoke"}
+OUTPUT_KEYS = {"emit", "abort", "on.abort"}
 COMMIT_KEYS = {"when", "every", "async", "offset", "upto", "rescan"}
 
 
@@ -76,11 +78,13 @@ def in_client(client: dict[str, Any]) -> Iterator[str]:
     commit = process.get("commit", {})
     yield from other_values(client, {"profile": ()})
     yield from unknown(client, CLIENT_KEYS | {"profile"})
-    yield from unknown(process, PROCESS_KEYS)
+    yield from unknown(process, PROCESS_KEYS | (OUTPUT_KEYS if is_transactional(client) else set()))
     yield from unknown(commit, COMMIT_KEYS)
     yield from in_settings(client.get("producer", {}))
     for entry in client.get("send", []):
-        yield from unknown(entry, SEND_KEYS | {"parallel"})
+        yield from unknown(entry, SEND_KEYS | {"parallel", "transaction"})
+        yield from unknown(entry.get("transaction", {}), {"records", "abort", "end"})
+        yield from other_values(entry.get("transaction", {}), {"end": ("commit", "abort", "next")})
         yield from other_values(entry, {"ratio": (1,)})
     yield from other_values(
         client | process | process.get("threads", {}) | commit,
@@ -90,7 +94,7 @@ def in_client(client: dict[str, Any]) -> Iterator[str]:
             "on.error": ("retry", "skip"),
             "seek": ("beginning", "end"),
             "by": ("record",),
-            "when": ("auto", "after", "before", "never"),
+            "when": ("auto", "after", "before", "never", "in-transaction"),
         },
     )
     if not all(is_time(takes["is"]) for takes in process.get("takes", [])):
@@ -99,7 +103,8 @@ def in_client(client: dict[str, Any]) -> Iterator[str]:
 
 def in_event(awaited: Awaited) -> Iterator[str]:
     if awaited.kind in BATCH_EVENTS:
-        if awaited.nth != 1 or not awaited.fields.keys() <= {"node", "record"}:
+        known = {"node", "record", *["partition"] * (awaited.kind == "record.appended")}
+        if awaited.nth != 1 or not awaited.fields.keys() <= known:
             yield f"`{awaited.kind}` with more than `node` and `record`"
     elif awaited.kind in EVENTS:
         yield from unknown(awaited.fields, EVENTS[awaited.kind])
@@ -107,7 +112,7 @@ def in_event(awaited: Awaited) -> Iterator[str]:
         yield f"`{awaited.kind}`"
 
 
-def in_fault(fault: dict[str, Any]) -> Iterator[str]:
+def in_fault(fault: dict[str, Any], clients: dict[str, Any]) -> Iterator[str]:
     action, spec = action_of(fault)
     yield from unknown(fault, {"id", "at", "when", "after", "do", "for", "until"})
     yield from unknown([action], {*ACTIONS})
@@ -123,7 +128,9 @@ def in_fault(fault: dict[str, Any]) -> Iterator[str]:
             yield "a random time"
         elif is_time(time) and seconds(time) > LONGEST:
             yield f"a wait of more than {LONGEST} s"
-    for role in re.findall(r"\b(any|follower|coordinator|rack|client)\(", str(fault)):
+    for role in re.findall(
+        r"\b(any|follower|coordinator|rack|client)\((?!transaction )", str(fault)
+    ):
         yield f"the role `{role}`"
     if action in ON_MESSAGES and not MESSAGE_FIELDS & words.keys():
         trigger = fault.get("when", {})
@@ -132,8 +139,11 @@ def in_fault(fault: dict[str, Any]) -> Iterator[str]:
         words = words | trigger.get("message.sent", trigger.get("message.delivered", {}))
     if action == "answer":
         yield from other_values(words, {"error": (*ERRORS,)})
-        if words.get("kind") != "request" or words.get("api") not in ANSWERED:
+        is_request = words.get("kind") == "request" or str(words.get("from")) in clients
+        if not is_request or words.get("api") not in ANSWERED:
             yield "`answer` for this message"
+    if action == "send" and any(map(is_transactional, clients.values())):
+        yield "`send` as a fault, with transactions"
     if (action, is_time(words.get("to"))) == ("reset-offsets", True):
         yield "`reset-offsets` to a time"
     if action == "elect" and "leader" in words and words.get("unclean"):
@@ -142,10 +152,10 @@ def in_fault(fault: dict[str, Any]) -> Iterator[str]:
 
 def obstacles(plan: Plan) -> Iterator[str]:
     cluster = plan["cluster"]
-    if any("transactional.id" in each.get("producer", {}) for each in plan["clients"].values()):
-        yield "transactions"
     yield from unknown(plan, {"cluster", "clients", "faults", "duration", "until", "settle"})
-    yield from unknown(cluster, {"brokers", "controllers", "config", "topics", "version"})
+    known = {"brokers", "controllers", "config", "topics", "version", "features"}
+    can_switch = {*cluster.get("without", [])} <= SWITCHES.keys()
+    yield from unknown(cluster, known | ({"without"} if can_switch else set()))
     if not isinstance(cluster.get("controllers", 1), int):
         yield "combined controllers"
     yield from other_values(plan, {"settle": ("none",)})
@@ -160,7 +170,7 @@ def obstacles(plan: Plan) -> Iterator[str]:
     for client in plan["clients"].values():
         yield from in_client(client)
     for fault in plan.get("faults", []):
-        yield from in_fault(fault)
+        yield from in_fault(fault, plan["clients"])
     if "until" in plan:
         yield from in_event(Awaited(plan["until"]))
     clients = plan["clients"].values()

@@ -31,10 +31,16 @@ WARM_UP = {
     "title": "Warm-up",
     "cluster": {
         "config": {"group.initial.rebalance.delay.ms": 0},
-        "topics": {"t": {"partitions": 2, "replication.factor": 3}},
+        "topics": {name: {"partitions": 2, "replication.factor": 3} for name in "tu"},
     },
     "clients": {
         "producer": {"send": {"topic": "t", "count": 600, "every": "5ms", "key": "{n}"}},
+        "processor": {
+            "consumer": {"group.id": "processor", "isolation.level": "read_committed"},
+            "producer": {"transactional.id": "processor"},
+            "subscribe": "t",
+            "process": {"emit": "u", "commit": "in-transaction"},
+        },
         **{
             protocol: {
                 "consumer": {"group.id": protocol, "group.protocol": protocol},

@@ -17,8 +17,12 @@ from rig.wire import Api, Codec, Struct, read_varint
 if TYPE_CHECKING:
     from .stage import Stage
 
-# A server's client IDs: of a replica fetcher, of the metadata log, and toward the controller.
-BROKER_ID = re.compile(r"broker-(\d+)-fetcher-\d+|raft-client-(\d+)|(\d+)")
+# A server's client IDs: of a replica fetcher, for markers, of the metadata log, and toward a
+# transaction coordinator or the controller.
+BROKER_ID = re.compile(
+    r"broker-(\d+)-(?:fetcher-\d+|txn-marker-sender)|(?:raft|AddPartitionsManager)-client-(\d+)"
+    r"|(\d+)"
+)
 
 
 @dataclass(eq=False)

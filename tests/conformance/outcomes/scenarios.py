@@ -20,6 +20,8 @@ Plan = dict[str, Any]
 # These keys do not change what happens on Kafka.
 DESCRIPTIVE = {"scenario", "title", "summary", "group", "teaches", "source", "lesson", "seed"}
 DESCRIPTIVE |= {"expect", "variants", "fault.models"}
+# The fixes that a broker setting takes out of Kafka.
+SWITCHES = {"KIP-890": "transaction.partition.verification.enable"}
 PLAINEST = {
     "scenario": "plainest",
     "title": "Only defaults",
@@ -147,6 +149,10 @@ def instances(plan: Plan, family: str) -> list[str]:
     scales = [fault["do"]["scale"] for fault in plan.get("faults", []) if "scale" in fault["do"]]
     most = max(count, 1, *(scale["instances"] for scale in scales if scale["client"] == family))
     return [family if n == 1 and count <= 1 else f"{family}-{n}" for n in range(1, most + 1)]
+
+
+def is_transactional(client: dict[str, Any]) -> bool:
+    return "transactional.id" in client.get("producer", {})
 
 
 def topic_specs(plan: Plan) -> list[tuple[str, dict[str, Any]]]:

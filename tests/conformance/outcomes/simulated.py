@@ -11,11 +11,14 @@ from .host import Event
 from .outcome import Outcome, Phases, outcome_of
 from .scenarios import Program, Scenario
 
-UNCHANGED = ("application.stopped", "fault.fired", "leader.elected")
+UNCHANGED = ("application.stopped", "fault.fired", "leader.elected", "txn.ended")
 SENDING = ("record.sent", "record.refused", "batch.split", "batch.sent")
 SENDING += ("batch.acknowledged", "batch.failed")
 STORING = ("batch.appended", "produce.handled", "audit.read", "audit.ended", "topic.deleted")
 READING = ("record.polled", "record.processed", "offsets.committed", "offsets.expired")
+READING += ("record.effect",)
+# The rest of a failed transaction, for which an application never calls send().
+SKIPPED = "TRANSACTION_ABORTABLE"
 
 
 class Names:
@@ -42,10 +45,10 @@ class Names:
         kind, node = event["kind"], event["node"]
         if kind in ("record.sent", "record.refused"):
             names = [f"{node}/{event['record'] + n}" for n in range(event["count"])]
-            if kind == "record.refused":
-                yield from (event | {"record": name} for name in names)
-            else:
+            if kind == "record.sent":
                 self.batches[node, event["batch"]][event["index"] :] = names
+            elif event["error"] != SKIPPED:
+                yield from (event | {"record": name} for name in names)
             return
         names = self.batches[node, event["batch"]]
         if kind == "batch.split":
@@ -65,7 +68,7 @@ class Names:
             for offset, name in enumerate(names, event["base_offset"]):
                 self.stored[partition, offset, self.appended[node, partition]] = name
                 self.latest[partition, offset] = name
-        elif kind == "audit.read" and not partition.startswith("__"):
+        elif kind == "audit.read" and not partition.startswith("__") and not event["control"]:
             self.audited[partition] += self.at(event, event["base_offset"])
         elif kind == "audit.ended" and not partition.startswith("__"):
             start = event["log_start_offset"]
@@ -82,7 +85,7 @@ class Names:
             for offset, name in self.at(event, event["offset"]):
                 self.polled[node, partition, offset] = name
                 yield event | {"record": name}
-        elif kind == "record.processed" and not event["failed"]:
+        elif kind in ("record.effect", "record.processed") and not event.get("failed"):
             yield event | {"record": self.polled[node, partition, event["offset"]]}
         elif kind == "offsets.committed":
             self.committed[event["group"], partition] = event
@@ -96,7 +99,7 @@ def without_poll_at_crash(events: list[Event], crash: Event) -> list[Event]:
     last = [
         e for e in events if (e.get("node"), e.get("time_ns")) == (crash["node"], crash["time_ns"])
     ]
-    if not last or last[0]["kind"] != "record.processed":
+    if not last or last[0]["kind"] not in ("record.effect", "record.processed"):
         return events
     return [e for e in events if e not in last or e["kind"] != "record.polled"]
 

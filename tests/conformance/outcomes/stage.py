@@ -19,7 +19,7 @@ from .nodes import Node, Server
 from .outcome import Phases
 from .proxy import Message, Proxy
 from .quorum import Quorum
-from .scenarios import Plan, cleaned_topics, instances
+from .scenarios import SWITCHES, Plan, cleaned_topics, instances
 from .units import kafka_settings, seconds
 from rig.clusters import ClusterError
 from rig.wire import Api
@@ -27,6 +27,14 @@ from rig.wire import Api
 BOOT = 10  # seconds from the start of a simulated cluster to time 0
 PATIENCE = 60  # how much longer than in Brokerscope a phase may take
 PERIODIC = ("Fetch", "BrokerHeartbeat", "ApiVersions")  # left out of the timeline
+STATE_TOPIC = "__transaction_state"
+
+
+def java_hash(text: str) -> int:
+    value = 0
+    for character in text:
+        value = (31 * value + ord(character) + 2**31) % 2**32 - 2**31
+    return value
 
 
 class Stage:
@@ -35,6 +43,7 @@ class Stage:
         self.cleanup = ExitStack()
         self.folder = Path(self.cleanup.enter_context(tempfile.TemporaryDirectory(dir=scratch)))
         self.settings = kafka_settings(plan["cluster"].get("config", {}))
+        self.settings |= {SWITCHES[fix]: "false" for fix in plan["cluster"].get("without", [])}
         declared = plan["cluster"].get("topics", {})
         self.topics = {name: spec for name, spec in declared.items() if spec != "automatic"}
         self.origin = time.monotonic() + BOOT
@@ -133,6 +142,9 @@ class Stage:
         """The names of the nodes that a name, a role or a list of them stands for right now."""
         if isinstance(nodes, list):
             return [name for each in nodes for name in self.resolve(each)]
+        if role := re.fullmatch(r"coordinator\(transaction (.+)\)", str(nodes)):
+            index = abs(java_hash(role[1])) % len(self.partitions_of([STATE_TOPIC]))
+            return self.resolve(f"leader({STATE_TOPIC}/{index})")
         if role := re.fullmatch(r"leader\((.+)\)", str(nodes)):
             name = f"broker-{self.partitions.get(role[1], {}).get('leader')}"
             return [name] if name in self.servers else []
@@ -180,6 +192,9 @@ class Stage:
                 if await self.admin.committed(group) is not None:
                     break
                 await asyncio.sleep(0.1)
+        if any(client.transactions for client in self.clients.values()):
+            await self.admin.ask("broker-1", "FindCoordinator", KeyType=1, CoordinatorKeys=["any"])
+            await expect(f"{STATE_TOPIC} exists", lambda: self.partitions_of([STATE_TOPIC]))
         await expect("the topics exist", self.is_replicated)
 
     def is_replicated(self) -> bool:

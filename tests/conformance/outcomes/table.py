@@ -22,6 +22,17 @@ WORDS = {
     Grade.IN_RANGE: "depends on timing",
     Grade.DIFFERS: "differs",
 }
+# What a row says was compared, by the start of the names of its values.
+COMPARED = {
+    "sends": ("acked", "failed", "rejected"),
+    "logs": ("log of",),
+    "polls": ("polled",),
+    "processing": ("processed", "effects"),
+    "offsets": ("committed",),
+    "transactions": ("count of commits", "count of aborts"),
+    "errors": ("count of errors",),
+    "leaders": ("leaders",),
+}
 
 
 @dataclass(frozen=True)
@@ -29,6 +40,7 @@ class Status:
     text: str
     version: str = ""  # of the Kafka that played it
     agreement: Agreement | None = None
+    values: tuple[str, ...] = ()  # the names of those in Kafka's outcome
 
 
 def row(scenario: str, statuses: Mapping[str, Status]) -> str:
@@ -47,7 +59,13 @@ def row(scenario: str, statuses: Mapping[str, Status]) -> str:
         else:
             others.append(f"{'seed ' * (scenario == 'random')}{which} ({text})")
     versions = (f"{version}: {'; '.join(each)}" for version, each in confirmed.items())
-    cells = (f"`{scenario}`", "; ".join(versions), "; ".join(others))
+    values = [
+        v for each in statuses.values() if each.text.startswith(CONFIRMED) for v in each.values
+    ]
+    compared = (
+        word for word, starts in COMPARED.items() if any(v.startswith(starts) for v in values)
+    )
+    cells = (f"`{scenario}`", "; ".join(versions), ", ".join(compared), "; ".join(others))
     return "|" + "".join(f" {cell} |" if cell else " |" for cell in cells) + "\n"
 
 
@@ -57,7 +75,8 @@ def text_of(statuses: Mapping[str, Status]) -> str:
         scenario, _, variant = name.partition("-" if name.startswith("random-") else ":")
         scenarios[scenario][variant or "base"] = status
     rows = "".join(row(*each) for each in sorted(scenarios.items()))
-    return f"\n| Scenario | Confirmed on Kafka | Not confirmed |\n| --- | --- | --- |\n{rows}"
+    heading = "| Scenario | Confirmed on Kafka | Compared | Not confirmed |"
+    return f"\n{heading}\n| --- | --- | --- | --- |\n{rows}"
 
 
 def library_text(statuses: Mapping[str, Status], fingerprints: Mapping[str, str]) -> str:

@@ -34,6 +34,7 @@ final class Consuming extends Guest implements ConsumerRebalanceListener {
     private final Thread thread = new Thread(this, this::run);
     private volatile KafkaConsumer<byte[], byte[]> consumer;
     private volatile boolean polling;
+    private Emitting output;
     private long finished;
 
     Consuming(int id, JsonNode spec) {
@@ -66,6 +67,7 @@ final class Consuming extends Guest implements ConsumerRebalanceListener {
         ExecutorService workers =
                 Executors.newFixedThreadPool(process.path("threads").path("count").asInt(1));
         try {
+            output = process.has("emit") ? new Emitting(this) : null;
             pollUntilStopped(workers);
             stopping.await();
         } catch (InterruptedException | InterruptException | ExecutionException error) {
@@ -75,6 +77,9 @@ final class Consuming extends Guest implements ConsumerRebalanceListener {
         } finally {
             workers.shutdownNow();
             Thread.interrupted();
+            if (output != null) {
+                output.close();
+            }
             consumer.close(CloseOptions.timeout(Duration.ofSeconds(killed ? 0 : 30)));
         }
     }
@@ -112,7 +117,9 @@ final class Consuming extends Guest implements ConsumerRebalanceListener {
         if (process.isMissingNode() || commits("before") && !commitBefore(records)) {
             return;
         }
-        if (process.get("threads").get("count").asInt() == 1) {
+        if (output != null) {
+            transform(records);
+        } else if (process.get("threads").get("count").asInt() == 1) {
             for (var record : records) {
                 finish(work(record));
             }
@@ -125,6 +132,38 @@ final class Consuming extends Guest implements ConsumerRebalanceListener {
         }
         if (commits("after") && rule.get("every").asInt() == 0) {
             commit(rule.get("async").asBoolean());
+        }
+    }
+
+    /** One transaction for the poll, or for each `every` records of it. */
+    private void transform(ConsumerRecords<byte[], byte[]> records) throws InterruptedException {
+        List<ConsumerRecord<byte[], byte[]>> left = new ArrayList<>();
+        records.forEach(left::add);
+        int every = rule.path("every").asInt();
+        while (!left.isEmpty()) {
+            var inputs = left.subList(0, every > 0 ? Math.min(every, left.size()) : left.size());
+            for (var record : inputs) {
+                if (work(record) == null || killed) {
+                    return;
+                }
+                output.emit(record);
+            }
+            if (output.end(consumer.groupMetadata())) {
+                report(inputs.stream().map(record -> event("record.processed", record)).toList());
+            } else if (!process.path("on.abort").asText().equals("continue")) {
+                rewind(left);
+                return;
+            }
+            inputs.forEach(this::finish);
+            inputs.clear();
+        }
+    }
+
+    private void rewind(List<ConsumerRecord<byte[], byte[]>> unfinished) {
+        for (var record : unfinished) {
+            if (progress.remove(partitionOf(record)) != null) {
+                consumer.seek(partitionOf(record), record.offset());
+            }
         }
     }
 
@@ -145,9 +184,12 @@ final class Consuming extends Guest implements ConsumerRebalanceListener {
             }
             Thread.sleep(Math.max(takes, RETRY_PAUSE_MS));
         }
-        report(process.has("effect")
-                ? List.of(event("record.effect", record), event("record.processed", record))
-                : List.of(event("record.processed", record)));
+        List<Map<String, Object>> events = new ArrayList<>();
+        if (process.has("effect")) {
+            events.add(event("record.effect", record));
+        }
+        events.add(output == null ? event("record.processed", record) : output.derive());
+        report(events);
         return record;
     }
 

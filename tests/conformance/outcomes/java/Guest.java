@@ -54,8 +54,12 @@ abstract class Guest extends ThreadGroup {
     }
 
     final Map<String, Object> settings() {
+        return settings("settings");
+    }
+
+    final Map<String, Object> settings(String key) {
         Map<String, Object> settings = new HashMap<>();
-        spec.get("settings").properties()
+        spec.get(key).properties()
                 .forEach(each -> settings.put(each.getKey(), each.getValue().asText()));
         return settings;
     }

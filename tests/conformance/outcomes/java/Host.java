@@ -56,6 +56,8 @@ public final class Host {
         switch (verb) {
             case "start" -> inThread(guest, command, guest::start);
             case "send" -> inThread(guest, command, () -> ((Producing) guest).send(command));
+            case "transact" ->
+                    inThread(guest, command, () -> ((Producing) guest).transact(command));
             case "stop" -> inThread(guest, command, guest::shutDown);
             case "continue" -> guest.acknowledge();
             case "pause" -> {

@@ -3,6 +3,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,8 +35,12 @@ final class Server extends Guest {
         starting = Thread.currentThread();
         String file = spec.get("properties").asText();
         if (spec.get("format").asBoolean()) {
-            String[] format = {"format", "-t", spec.get("cluster").asText(), "-c", file};
-            StorageTool.execute(format, new PrintStream(OutputStream.nullOutputStream()));
+            List<String> format = new ArrayList<>(
+                    List.of("format", "-t", spec.get("cluster").asText(), "-c", file));
+            spec.get("features").properties().forEach(
+                    each -> format.add("--feature=" + each.getKey() + "=" + each.getValue()));
+            StorageTool.execute(format.toArray(String[]::new),
+                    new PrintStream(OutputStream.nullOutputStream()));
         }
         server = new KafkaRaftServer(
                 KafkaConfig.fromProps(Utils.loadProps(file), false), Time.SYSTEM);
