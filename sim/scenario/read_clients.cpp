@@ -329,6 +329,8 @@ std::vector<Client> read_clients(const ShapedValue& view, const ShapedValue& fau
         Client client;
         client.family = *entry.name;
         client.start = body["start"].duration();
+        if (body["restart.after"].in_file())
+            client.restart_after = body["restart.after"].duration();
         const bool follows_version =
             !body["profile"].in_file() && cluster.fixes.release() != core::default_release;
         client.profile = follows_version ? std::string(Client::java) : body["profile"].string();

@@ -212,6 +212,7 @@ private:
         line(4, "profile", client.profile);
         line(4, "instances", fmt::to_string(instances));
         line(4, "start", span(client.start));
+        if (client.restart_after) line(4, "restart.after", span(*client.restart_after));
         if (client.quota != Quota{}) line(4, "quota", write_quota(client.quota));
         if (client.producer)
             producer(*client.producer, client.profile);

@@ -19,6 +19,7 @@ struct Work {
         touch,    ///< `effect` has reached one `touched`
         wait,     ///< nothing happens, but the run does not end before
         forward,  ///< the next step of a `clock.forward`
+        restart,  ///< the application on `node` has stopped itself, and its supervisor acts
     };
     Kind kind = Kind::fire;
     std::int32_t fault = 0;

@@ -127,6 +127,25 @@ void Injector::Impl::start_again(NodeId node, const FaultEffect& effect) {
         restarting_.insert(node.value);  // still on its way down
 }
 
+void Injector::Impl::supervise(const trace::Event& event) {
+    if (!std::holds_alternative<trace::ApplicationStopped>(event.payload)) return;
+    const scenario::Client* client = scenario_.client(world_.names().text(event.node));
+    if (client == nullptr || !client->restart_after) return;
+    plan(world_.now() + *client->restart_after,
+         {.kind = Work::Kind::restart, .cause = event.id, .node = node_id(event.node)});
+}
+
+void Injector::Impl::restart_application(NodeId node, trace::EventId stopped) {
+    // Like systemd's StartLimitBurst: an application that always fails must not prolong the run.
+    constexpr int restarts_max = 5;
+    const bool is_back = last_starts_[world_.names().intern(world_.name(node))] > stopped;
+    if (is_back || !may_run(node) || ++restarts_[node.value] > restarts_max) return;
+    if (!world_.has_process(node)) return world_.start(node, stopped);
+    // A consumer that has given up still has its process.
+    restarting_.insert(node.value);
+    world_.shutdown(node, stopped);
+}
+
 bool Injector::Impl::may_run(NodeId node) const {
     return !is_kept_down(node) && !is_kept_full(node) && !filled_.contains(node.value);
 }

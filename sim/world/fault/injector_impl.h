@@ -202,6 +202,8 @@ private:
     bool is_kept_down(NodeId node) const;
     bool is_kept_paused(NodeId node) const;
     bool is_kept_full(NodeId node) const;
+    void supervise(const core::trace::Event& event);
+    void restart_application(NodeId node, core::trace::EventId stopped);
     void note_space(const core::trace::Event& event);
     void forget_ended();
 
@@ -229,13 +231,14 @@ private:
     std::set<std::uint32_t> restarting_;  // nodes that start again when their shutdown is over
     std::map<core::trace::Name, core::trace::EventId> last_starts_;
     std::map<core::trace::Name, core::trace::Name> member_ids_;  // of running consumers
-    std::set<core::trace::Name> removed_;  // those that their coordinator has removed
-    core::Instant rejoin_by_;              // the run waits for them until then
-    std::set<std::uint32_t> offline_;      // brokers that go on without one of their disks
-    std::set<std::uint32_t> filled_;       // servers whose current process ran out of disk space
-    std::set<std::uint32_t> supervised_;   // servers that start again whenever they end
-    const FaultEffect* acting_ = nullptr;  // whose action is being done
-    std::int64_t acting_bytes_ = 0;        // bytes of disks that it took or made durable
+    std::set<core::trace::Name> removed_;    // those that their coordinator has removed
+    core::Instant rejoin_by_;                // the run waits for them until then
+    std::set<std::uint32_t> offline_;        // brokers that go on without one of their disks
+    std::set<std::uint32_t> filled_;         // servers whose current process ran out of disk space
+    std::set<std::uint32_t> supervised_;     // servers that start again whenever they end
+    std::map<std::uint32_t, int> restarts_;  // by node: how often its supervisor has acted
+    const FaultEffect* acting_ = nullptr;    // whose action is being done
+    std::int64_t acting_bytes_ = 0;          // bytes of disks that it took or made durable
 };
 
 }  // namespace brokerscope::sim

@@ -224,6 +224,7 @@ void Injector::Impl::note_change(const trace::Event& event) {
     note_silence(event);
     note_start(event);
     note_death(event);
+    supervise(event);
 }
 
 void Injector::Impl::on_event(const trace::Event& event) {
@@ -295,6 +296,10 @@ void Injector::Impl::run_due() {
         }
         if (work.kind == Work::Kind::touch) {
             touch(*work.effect, work.touched, 1);
+            continue;
+        }
+        if (work.kind == Work::Kind::restart) {
+            restart_application(work.node, work.cause);
             continue;
         }
         if (work.kind == Work::Kind::start) {
