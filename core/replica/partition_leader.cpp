@@ -1,5 +1,6 @@
 // What a leader does for clients and followers: append, acknowledge, read.
 #include "core/base/assert.h"
+#include "core/base/coordinator_acks.h"
 #include "core/base/corrections.h"
 #include "core/base/mutant.h"
 #include "core/record/record.h"
@@ -49,7 +50,10 @@ AppendAnswer Partition::append_as_leader(const AppendQuestion& question) {
     if (!is_leader())
         return {.error = ErrorCode::not_leader_or_follower,
                 .reason = "this broker does not lead the partition"};
-    if (question.acks == acks_all && std::cmp_less(isr_.committed().size(), effective_min_isr()))
+    const bool needs_min_isr =
+        question.acks == acks_all ||
+        (question.proof.is_coordinator && coordinators_need_min_isr(context_.fixes));
+    if (needs_min_isr && std::cmp_less(isr_.committed().size(), effective_min_isr()))
         return refuse(question, ErrorCode::not_enough_replicas,
                       "fewer replicas in sync than min.insync.replicas");
     const auto batch = validate_client_append(question.records,

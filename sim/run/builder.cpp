@@ -12,6 +12,7 @@
 #include "sim/scenario/client_config.h"
 #include "sim/scenario/disk_size.h"
 #include "sim/scenario/limits.h"
+#include "sim/scenario/role_settings.h"
 #include "sim/scenario/transactions.h"
 #include "sim/world/app/admin.h"
 #include "sim/world/app/application.h"
@@ -123,7 +124,7 @@ std::vector<core::ControllerOptions> controller_options(const scenario::Scenario
         options.fixes = scenario.cluster.fixes;
         options.voters = voters_of(scenario);
         options.advertises_tool_apis = advertises_tool_apis(scenario);
-        apply(options.config, scenario.cluster.config);
+        apply(options.config, scenario::controller_settings(scenario.cluster, controller));
     }
     return all;
 }
@@ -141,13 +142,18 @@ core::BrokerOptions broker_options(const scenario::Scenario& scenario,
     options.voters = voters_of(scenario);
     options.fixes = scenario.cluster.fixes;
     apply(options.config, broker.config);
-    // A small cluster would not get its offsets topic with Kafka's three copies.
-    std::int16_t& copies = options.config.group.offsets_topic_replication_factor;
-    const std::size_t brokers = scenario.cluster.initial_brokers();
-    copies = static_cast<std::int16_t>(std::min(static_cast<std::size_t>(copies), brokers));
+    // A small cluster would not get its internal topics with Kafka's default of three replicas. An
+    // explicit value stays, and fails as it does on Kafka.
+    const auto lower_default = [&](std::string_view name, std::int16_t& factor) {
+        const std::size_t brokers = scenario.cluster.initial_brokers();
+        if (!broker.config.contains(name) && std::cmp_greater(factor, brokers))
+            factor = static_cast<std::int16_t>(brokers);
+    };
     core::TransactionConfig& transactions = options.config.transaction;
-    if (std::cmp_greater(transactions.state_log_replication_factor, brokers))
-        transactions.state_log_replication_factor = static_cast<std::int16_t>(brokers);
+    lower_default("offsets.topic.replication.factor",
+                  options.config.group.offsets_topic_replication_factor);
+    lower_default("transaction.state.log.replication.factor",
+                  transactions.state_log_replication_factor);
     if (!broker.config.contains("transaction.state.log.min.isr"))
         transactions.state_log_min_isr = std::min<std::int32_t>(
             transactions.state_log_min_isr, transactions.state_log_replication_factor);
@@ -491,7 +497,12 @@ std::map<std::int32_t, PartitionRule::Declared> settings_by_fault(
         const bool elects = std::holds_alternative<scenario::Elect>(fault.action.what);
         if (!elects && !changes_settings(fault.action)) continue;
         scenario::Scenario alone;
-        alone.cluster.config = scenario.cluster.config;
+        for (const char* name : {"min.insync.replicas", "unclean.leader.election.enable"}) {
+            const scenario::Settings& deciding =
+                scenario::settings_deciding(scenario.cluster, name);
+            if (const auto set = deciding.find(name); set != deciding.end())
+                alone.cluster.config.insert(*set);
+        }
         alone.faults = {fault};
         settings[number] = {effective_min_isr(alone, topic),
                             is_unclean(alone, topic) || asks_unclean_election(fault.action),

@@ -38,6 +38,9 @@ std::optional<core::ConfigRole> settings_at(DocumentPath path) {
         if (path[2] == "producer") return core::ConfigRole::producer;
         if (path[2] == "consumer") return core::ConfigRole::consumer;
     }
+    if (size == 2 && path[0] == "cluster" &&
+        (path[1] == "broker.config" || path[1] == "controller.config"))
+        return core::ConfigRole::broker;
     if (size < 2 || path.back() != "config") return std::nullopt;
     if (path[size - 2] == "create-topic") return core::ConfigRole::topic;
     if (path[0] != "cluster") return std::nullopt;

@@ -14,6 +14,7 @@
 #include "sim/scenario/readers.h"
 #include "sim/scenario/secrets.h"
 #include "sim/scenario/set_path.h"
+#include "sim/scenario/setting_effects.h"
 #include "sim/scenario/validate.h"
 
 #include <fmt/format.h>
@@ -119,6 +120,8 @@ Scenario resolve(const Node& document, const LoadOptions& options, Diagnostics& 
         restore_defaults_of_0_1_0(view["clients"], scenario.clients);
         scenario.cluster.fixes = scenario.cluster.fixes.without(core::corrections_since_0_1_0);
     }
+    if (options.has_settings_of_0_2_0) restore_settings_of_0_2_0(scenario.cluster);
+    remark_on_cluster_settings(view["cluster"], scenario, diagnostics);
     scenario.services = read_services(view["services"], scenario, diagnostics);
     const DeclaredNames names(scenario, diagnostics);
     check_client_names(view["clients"], names);

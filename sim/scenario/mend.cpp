@@ -373,6 +373,8 @@ private:
         std::size_t choices = 0;
         for (const Key& key : shape.keys) {
             if (key.pending || !leads_to(*key.shape, name)) continue;
+            // `config` counts for both roles, so their own maps are no further choice.
+            if (found != nullptr && found->name == "config" && key.shape == found->shape) continue;
             const bool is_there = node.find(key.name) != nullptr;
             if (is_there && (found == nullptr || node.find(found->name) == nullptr)) found = &key;
             if (found == nullptr) found = &key;

@@ -1,6 +1,7 @@
 #include "core/config/broker_config.h"
 #include "sim/scenario/read_controllers.h"
 #include "sim/scenario/readers.h"
+#include "sim/scenario/role_settings.h"
 #include "sim/scenario/scalar_source.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/transactions.h"
@@ -69,8 +70,7 @@ public:
         : diagnostics_(diagnostics), defaults_(defaults) {}
 
     Cluster read(const ShapedValue& view) {
-        cluster_.config = read_settings(view["config"], core::ConfigRole::broker);
-        check(view["config"], cluster_.config);
+        settings(view);
         cluster_.disk = read_disk(view["disk"], diagnostics_);
         version(view["version"]);
         features(view["features"]["transaction.version"]);
@@ -84,6 +84,9 @@ public:
                 fmt::format("{} has no effect before version 4.3", assignment_interval));
         brokers(view["brokers"]);
         cluster_.controllers = read_controllers(view, cluster_, diagnostics_);
+        if (view["brokers"].is_list())
+            for (const ShapedValue& item : view["brokers"].items())
+                remark_on_ignored(item["config"]);
         cluster_.cpu = read_cpu(view["cpu"]);
         cluster_.network.latency = view["network"]["latency"].latency();
         cluster_.network.bandwidth = view["network"]["bandwidth"].bandwidth();
@@ -95,6 +98,41 @@ public:
     }
 
 private:
+    void settings(const ShapedValue& view) {
+        Settings shared = read_settings(view["config"], core::ConfigRole::broker);
+        if (brokers_at_boot(view["brokers"]) < 3 && lists_the_defaults(shared))
+            std::erase_if(shared, [](const auto& setting) {
+                return setting.second == "3" &&
+                       std::ranges::count(internal_replication_factors, setting.first) > 0;
+            });
+        const auto of_role = [&](const ShapedValue& written) {
+            Settings own = read_settings(written, core::ConfigRole::broker);
+            own.insert(shared.begin(), shared.end());
+            return own;
+        };
+        const ShapedValue of_brokers = view["broker.config"];
+        const ShapedValue of_controllers = view["controller.config"];
+        cluster_.config = of_role(of_brokers);
+        check(of_brokers.in_file() ? of_brokers : view["config"], cluster_.config);
+        Settings separate = of_role(of_controllers);
+        if (view["controllers"].is_map()) {
+            if (separate != shared)
+                diagnostics_.add(
+                    of_controllers.place(),
+                    "a combined controller shares its broker's settings; move these to \"config\"");
+        } else if (separate != cluster_.config) {
+            check(of_controllers.in_file() ? of_controllers : view["config"], separate);
+            cluster_.controller_config = std::move(separate);
+        }
+    }
+
+    static std::int64_t brokers_at_boot(const ShapedValue& view) {
+        if (!view.is_list()) return parse_integer(view.text()).value_or(3);
+        return std::ranges::count_if(view.items(), [](const ShapedValue& item) {
+            return !item["start"].in_file() || item["start"].duration() == core::Duration{};
+        });
+    }
+
     /// A declared topic is created before any broker with a `start` has joined.
     void check_brokers_at_boot(const NamedValue& entry, const Topic& topic) {
         if (topic.later || std::cmp_greater(topic.replication_factor, cluster_.brokers.size()))
@@ -148,21 +186,41 @@ private:
     /// brokers have for all topics.
     void check_topic(const ShapedValue& config, const Settings& own) {
         core::BrokerConfig together;
-        for (const auto& [name, value] : cluster_.config) (void)together.apply(name, value);
+        for (const auto& [name, value] : of_controller()) (void)together.apply(name, value);
         if (own.empty() || !together.topic.check()) return;  // what brokers say is told there
         for (const auto& [name, value] : own) (void)together.topic.apply(name, value);
         if (const auto possible = together.topic.check(); !possible)
             diagnostics_.add(config.place(), possible.error());
     }
 
-    /// Who is eligible to lead is judged by one value for all (KAFKA-16540).
-    bool has_its_own_min_isr(const Settings& broker) const {
-        const auto value = [](const Settings& settings) {
-            const auto found = settings.find("min.insync.replicas");
-            return found == settings.end() ? "1" : found->second;
-        };
-        return broker.contains("min.insync.replicas") && value(broker) != value(cluster_.config) &&
-               cluster_.fixes.has(core::Fix::kip_966);
+    const Settings& of_controller() const {
+        return cluster_.controllers.empty()
+                   ? cluster_.config
+                   : controller_settings(cluster_, cluster_.controllers.front());
+    }
+
+    /// One broker's value of a setting that controllers read counts only if a controller has it.
+    void remark_on_ignored(const ShapedValue& config) {
+        for (const auto& setting : read_settings(config, core::ConfigRole::broker)) {
+            const std::string& name = setting.first;
+            const auto agrees = [&](const Controller& controller) {
+                const Settings& own = controller_settings(cluster_, controller);
+                const auto set = own.find(name);
+                return set != own.end()
+                           ? set->second == setting.second
+                           : core::find_config(core::ConfigRole::broker, name)->default_text ==
+                                 setting.second;
+            };
+            if (role_reading(name, cluster_.fixes) != ReadBy::controllers ||
+                std::ranges::any_of(cluster_.controllers, agrees))
+                continue;
+            diagnostics_.remark(
+                config.place(),
+                fmt::format("{}: a per-broker value is ignored {}", name,
+                            name == "min.insync.replicas"
+                                ? "since Kafka 4.1; set it for the cluster or for a topic"
+                                : "because the controllers read it; set it for the cluster"));
+        }
     }
 
     void brokers(const ShapedValue& view) {
@@ -192,10 +250,6 @@ private:
             broker.node_id = core::BrokerId{number.value_or(0)};
             broker.rack = item["rack"].string();
             broker.config = read_settings(item["config"], core::ConfigRole::broker);
-            if (has_its_own_min_isr(broker.config))
-                diagnostics_.remark(item["config"].place(),
-                                    "min.insync.replicas: a per-broker value is ignored since "
-                                    "Kafka 4.1; set it for the cluster or for a topic");
             broker.config.insert(cluster_.config.begin(), cluster_.config.end());
             if (item["config"].present()) check(item["config"], broker.config);
             broker.disk =
@@ -260,12 +314,14 @@ private:
         cluster_.topics.push_back(std::move(topic));
     }
 
-    /// The controller creates topics, so only the settings of the whole cluster count.
+    /// The controller fills in what CreateTopics leaves open. A broker that creates a topic
+    /// automatically sends its own values (AutoTopicCreationManager.scala).
     void apply_defaults(const NamedValue& entry, Topic& topic) {
         const ShapedValue& view = entry.value;
         if (view["replicas"].in_file()) return;
         core::BrokerConfig broker;
-        for (const auto& [name, value] : cluster_.config) (void)broker.apply(name, value);
+        for (const auto& [name, value] : topic.automatic ? cluster_.config : of_controller())
+            (void)broker.apply(name, value);
         const auto take = [&](std::string_view key, std::string_view setting, std::int32_t value,
                               std::int64_t most, std::string_view limit) {
             if (view[key].in_file()) return 1;

@@ -49,7 +49,15 @@ std::vector<Controller> read_controllers(const ShapedValue& view, const Cluster&
         controllers.push_back({fmt::format("controller-{}", i), core::BrokerId{3'000 + i}});
     if (count == 1 && !written.is_map()) return controllers;
 
-    if (count > 1) check_quorum_timeouts(view["config"], cluster.config, diagnostics);
+    if (count > 1) {
+        const auto source = [&](std::string_view key) {
+            return view[view[key].in_file() ? key : "config"];
+        };
+        check_quorum_timeouts(source("broker.config"), cluster.config, diagnostics);
+        if (cluster.controller_config)
+            check_quorum_timeouts(source("controller.config"), *cluster.controller_config,
+                                  diagnostics);
+    }
     if (count % 2 == 0)
         diagnostics.remark(
             written.place(),

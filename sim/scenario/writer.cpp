@@ -1,6 +1,7 @@
 #include "sim/scenario/writer.h"
 
 #include "sim/scenario/fault_models.h"
+#include "sim/scenario/role_settings.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/transactions.h"
 #include "sim/scenario/writer_parts.h"
@@ -140,6 +141,34 @@ private:
         }
     }
 
+    /// What both roles have in common is `config`.
+    void server_settings(bool is_combined) {
+        const Cluster& cluster = scenario_.cluster;
+        const Settings of_controllers = cluster.controller_config.value_or(cluster.config);
+        Settings shared = cluster.config;
+        std::erase_if(shared, [&](const auto& setting) {
+            return std::ranges::count(of_controllers, setting) == 0;
+        });
+        // Among all the defaults, an explicit 3 would be read back as one of them.
+        if (cluster.initial_brokers() < 3 &&
+            (options_.configuration_defaults || lists_the_defaults(shared)))
+            std::erase_if(shared, [](const auto& setting) {
+                return setting.second == "3" &&
+                       std::ranges::count(internal_replication_factors, setting.first) > 0;
+            });
+        settings_block(2, "config", core::ConfigRole::broker, shared);
+        const auto overrides = [&](std::string_view key, const Settings& all) {
+            FlowMap own;
+            for (const auto& [name, value] : all)
+                if (!shared.contains(name))
+                    own.add(name,
+                            yaml_scalar(write_setting(core::ConfigRole::broker, name, value)));
+            if (!own.empty()) line(2, key, own.text());
+        };
+        overrides("broker.config", cluster.config);
+        if (!is_combined) overrides("controller.config", of_controllers);
+    }
+
     void cluster() {
         const Cluster& cluster = scenario_.cluster;
         line(0, "cluster", "");
@@ -149,7 +178,7 @@ private:
         line(2, "controllers",
              is_combined ? fmt::format("{{combined: {}}}", cluster.controllers.size())
                          : fmt::to_string(cluster.controllers.size()));
-        settings_block(2, "config", core::ConfigRole::broker, cluster.config);
+        server_settings(is_combined);
         if (const core::Release release = cluster.fixes.release(); release != core::default_release)
             line(2, "version", fmt::format("\"{}\"", core::to_string(release)));
         if (cluster.transaction_version < default_transaction_version(cluster.fixes.release()))

@@ -262,6 +262,8 @@ scenario::LoadOptions load_options(const TraceHeader& header,
     scenario::LoadOptions options{variant.value_or(header.variant), {}, header.seed};
     options.is_from_trace = true;
     options.has_defaults_of_0_1_0 = is_by_release_0_1_0(header);
+    options.has_settings_of_0_2_0 = std::ranges::none_of(
+        header.more, [](const auto& entry) { return entry.first == "settings"; });
     for (const auto& [name, value] : header.more)
         if (name == "set") options.sets.push_back(value);
     return options;

@@ -2,6 +2,7 @@
 
 #include "sim/experiment/remedy/set_syntax.h"
 #include "sim/experiment/rerun/settings_in_force.h"
+#include "sim/scenario/role_settings.h"
 #include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
@@ -126,7 +127,8 @@ std::string Draft::get(const scenario::Topic& topic, std::string_view key) const
 }
 
 std::string Draft::broker(std::string_view key) const {
-    return in_force(core::ConfigRole::broker, scenario.cluster.config, key);
+    return in_force(core::ConfigRole::broker, scenario::settings_deciding(scenario.cluster, key),
+                    key);
 }
 
 bool Draft::had(std::initializer_list<std::string_view> actions) const {
@@ -202,7 +204,13 @@ void Draft::lower_request_timeouts(const Consumer& consumer, std::int64_t value)
 }
 
 void Draft::set_brokers(std::string_view key, std::string_view value) {
-    set_key(Setting::Owner::broker, "", "cluster.config.", key, value, broker(key));
+    // A role's own value would override one in cluster.config.
+    std::string path = "cluster.config.";
+    if (scenario.cluster.controller_config)
+        path = scenario::role_reading(key, scenario.cluster.fixes) == scenario::ReadBy::controllers
+                   ? R"(cluster."controller.config".)"
+                   : R"(cluster."broker.config".)";
+    set_key(Setting::Owner::broker, "", path, key, value, broker(key));
 }
 
 void Draft::set_behavior(const Producer& producer, std::string_view key, std::string_view value,

@@ -1,5 +1,7 @@
 #include "sim/experiment/rerun/cluster_obstacles.h"
 
+#include "sim/scenario/role_settings.h"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -32,7 +34,7 @@ void ClusterObstacles::limit(Wait& wait, core::ConfigRole role, const scenario::
 }
 
 void ClusterObstacles::limit_by_brokers(Wait& wait, std::string_view key) const {
-    limit(wait, core::ConfigRole::broker, scenario_.cluster.config, key);
+    limit(wait, core::ConfigRole::broker, scenario::settings_deciding(scenario_.cluster, key), key);
 }
 
 Waits ClusterObstacles::of_process(trace::Name who, trace::Name whom) {
@@ -206,7 +208,8 @@ Waits ClusterObstacles::of_followers(trace::Partition partition) {
         return {few};
     }
     const auto limit_of = [&](std::string_view name) {
-        return number_in(in_force(core::ConfigRole::broker, scenario_.cluster.config, name));
+        return number_in(in_force(core::ConfigRole::broker,
+                                  scenario::settings_deciding(scenario_.cluster, name), name));
     };
     const bool lags_out_first =
         limit_of("replica.lag.time.max.ms") < limit_of("broker.session.timeout.ms");

@@ -1,5 +1,7 @@
 #include "sim/experiment/rerun/settings_in_force.h"
 
+#include "sim/scenario/role_settings.h"
+
 #include <charconv>
 
 namespace brokerscope::sim::cause {
@@ -12,7 +14,7 @@ std::string in_force(core::ConfigRole role, const scenario::Settings& own, std::
 
 std::string in_force(const scenario::Scenario& scenario, const scenario::Topic& topic,
                      std::string_view key) {
-    const scenario::Settings& cluster = scenario.cluster.config;
+    const scenario::Settings& cluster = scenario::settings_deciding(scenario.cluster, key);
     const auto shared = cluster.find(core::config_synonym(core::ConfigRole::broker, key));
     if (!topic.config.contains(key) && shared != cluster.end()) return shared->second;
     return in_force(core::ConfigRole::topic, topic.config, key);

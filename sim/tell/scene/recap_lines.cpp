@@ -1,5 +1,6 @@
 #include "sim/tell/scene/recap_lines.h"
 
+#include "sim/scenario/role_settings.h"
 #include "sim/scenario/transactions.h"
 #include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/sentence_writer.h"
@@ -149,8 +150,10 @@ struct RecapSentences : SentenceWriter {
                    std::holds_alternative<scenario::SetConfig>(fault.action.what);
         };
         const scenario::Topic* declared = run.scenario.topic(topic);
-        return allows(run.scenario.cluster.config) || declared == nullptr ||
-               allows(declared->config) || std::ranges::any_of(run.scenario.faults, may_allow);
+        return allows(scenario::settings_deciding(run.scenario.cluster,
+                                                  "unclean.leader.election.enable")) ||
+               declared == nullptr || allows(declared->config) ||
+               std::ranges::any_of(run.scenario.faults, may_allow);
     }
     /// Null if the event's node has no deduplication table of this kind.
     const scenario::Sink* inbox(scenario::Sink::Inbox kind) const {

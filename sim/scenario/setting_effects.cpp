@@ -1,0 +1,128 @@
+#include "sim/scenario/setting_effects.h"
+
+#include "core/base/coordinator_acks.h"
+#include "sim/scenario/forms.h"
+#include "sim/scenario/readers.h"
+#include "sim/scenario/role_settings.h"
+#include "sim/scenario/transactions.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim::scenario {
+
+namespace {
+
+std::string_view server_value(const Settings& settings, std::string_view name) {
+    if (const auto set = settings.find(name); set != settings.end()) return set->second;
+    const core::ConfigKey* key = core::find_config(core::ConfigRole::broker, name);
+    return key == nullptr ? std::string_view() : key->default_text;
+}
+
+std::int64_t server_number(const Settings& settings, std::string_view name) {
+    return parse_integer(server_value(settings, name)).value_or(0);
+}
+
+/// `written` holds the settings of nodes that have only `role`.
+void remark_on_role(const ShapedValue& written, ReadBy role, const Cluster& cluster,
+                    Diagnostics& diagnostics) {
+    const std::string_view other = role == ReadBy::brokers ? "controllers" : "brokers";
+    for (const auto& [name, value] : read_settings(written, core::ConfigRole::broker)) {
+        const ReadBy reader = role_reading(name, cluster.fixes);
+        if (reader != role && reader != ReadBy::both &&
+            server_value(settings_deciding(cluster, name), name) != value)
+            diagnostics.remark(written.place(),
+                               fmt::format("{} has no effect here, because Kafka reads it on the "
+                                           "{}; set it in cluster.config",
+                                           name, other));
+        if (role == ReadBy::brokers &&
+            (name == "default.replication.factor" || name == "num.partitions") &&
+            server_value(controller_settings(cluster, cluster.controllers.front()), name) != value)
+            diagnostics.remark(written.place(),
+                               fmt::format("{} applies only to automatically created topics here; "
+                                           "the others get the controllers' value",
+                                           name));
+    }
+}
+
+struct InternalTopicUse {
+    std::string_view factor;  ///< the name of the setting
+    std::string_view topic;
+    std::string_view user;
+    bool is_used = false;
+    std::string_view min_isr;  ///< the name of the setting
+};
+
+void remark_on_internal_topic(const ShapedValue& view, const InternalTopicUse& use,
+                              const Cluster& cluster, Diagnostics& diagnostics) {
+    if (!use.is_used || cluster.brokers.empty()) return;
+    const Settings& config = cluster.brokers.front().config;
+    const Place place = view[view["config"].in_file() ? "config" : "broker.config"].place();
+    std::int64_t factor = server_number(config, use.factor);
+    if (!config.contains(use.factor)) {
+        factor = std::min(factor, static_cast<std::int64_t>(cluster.initial_brokers()));
+        // `show` spells out these keys too, and its output must run like the original.
+        const bool is_shown = view["without"].in_file() && view["cpu"].in_file();
+        if (!is_shown && view["config"].is_map() &&
+            view["config"].node()->find(use.factor) != nullptr)
+            diagnostics.remark(
+                place, fmt::format("note: {} is listed among all the defaults, so it is lowered to "
+                                   "{} for this cluster; to keep it, set it in broker.config",
+                                   use.factor, factor));
+    }
+    if (factor > std::ssize(cluster.brokers))
+        diagnostics.remark(
+            place, fmt::format("{}={} exceeds the number of brokers ({}), so Kafka cannot create "
+                               "{} and no {} can start; lower it or add brokers",
+                               use.factor, factor, cluster.brokers.size(), use.topic, use.user));
+    else if (core::coordinators_need_min_isr(cluster.fixes) && config.contains(use.min_isr) &&
+             server_number(config, use.min_isr) > factor)
+        diagnostics.remark(place, fmt::format("{}={} exceeds the replication factor of {} ({}), so "
+                                              "no {} can start without KAFKA-15583 (Kafka 3.7)",
+                                              use.min_isr, server_value(config, use.min_isr),
+                                              use.topic, factor, use.user));
+}
+
+}  // namespace
+
+void remark_on_cluster_settings(const ShapedValue& view, const Scenario& scenario,
+                                Diagnostics& diagnostics) {
+    const Cluster& cluster = scenario.cluster;
+    remark_on_role(view["broker.config"], ReadBy::brokers, cluster, diagnostics);
+    remark_on_role(view["controller.config"], ReadBy::controllers, cluster, diagnostics);
+    // Real clients may use anything.
+    const bool is_served =
+        scenario.clients.empty() || std::ranges::any_of(scenario.clients, &Client::is_real);
+    const bool has_groups = std::ranges::any_of(scenario.clients, [](const Client& client) {
+        return client.consumer && !client.consumer->group().empty();
+    });
+    remark_on_internal_topic(view,
+                             {internal_replication_factors[0], "__consumer_offsets",
+                              "consumer group", is_served || has_groups, "min.insync.replicas"},
+                             cluster, diagnostics);
+    remark_on_internal_topic(
+        view,
+        {internal_replication_factors[1], "__transaction_state", "transaction",
+         is_served || has_transactions(scenario), "transaction.state.log.min.isr"},
+        cluster, diagnostics);
+}
+
+void restore_settings_of_0_2_0(Cluster& cluster) {
+    const auto brokers = static_cast<std::int64_t>(cluster.initial_brokers());
+    const auto lower = [&](Settings& config) {
+        for (const std::string_view name : internal_replication_factors)
+            if (config.contains(name) && server_number(config, name) > brokers)
+                config[std::string(name)] = std::to_string(brokers);
+    };
+    lower(cluster.config);
+    for (Broker& broker : cluster.brokers) lower(broker.config);
+    for (const Controller& controller : cluster.controllers)
+        if (!controller.broker.empty() &&
+            controller_settings(cluster, controller) != cluster.config)
+            cluster.controller_config = cluster.config;
+    if (core::coordinators_need_min_isr(cluster.fixes))
+        cluster.fixes = cluster.fixes.without(core::correction_of_coordinator_acks);
+}
+
+}  // namespace brokerscope::sim::scenario

@@ -1,0 +1,17 @@
+#pragma once
+// Warnings about valid cluster settings that have no effect, or with which Kafka cannot work.
+
+#include "sim/scenario/diagnostics.h"
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/shaped_value.h"
+
+namespace brokerscope::sim::scenario {
+
+/// `view` is the scenario's `cluster`.
+void remark_on_cluster_settings(const ShapedValue& view, const Scenario& scenario,
+                                Diagnostics& diagnostics);
+
+/// Gives the settings the effect that they had in release 0.2.0, for its traces.
+void restore_settings_of_0_2_0(Cluster& cluster);
+
+}  // namespace brokerscope::sim::scenario
