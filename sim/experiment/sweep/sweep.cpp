@@ -7,11 +7,13 @@
 #include "sim/scenario/load.h"
 #include "sim/scenario/writer.h"
 #include "sim/session/version.h"
+#include "sim/tell/report/account_text.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iomanip>
 #include <sstream>
 
 namespace brokerscope::sim {
@@ -47,6 +49,10 @@ void explain_checks(const Report& report, RunOutcome& outcome) {
         if (!row.holds && row.is_judged)
             add(row.name, fmt::format("{} {}, expected {}", row.name, row.found,
                                       scenario::to_string(row.expected)));
+    if (names.empty())
+        for (const GuaranteeRow& row : report.guarantees)
+            if (row.status == Status::violated)
+                add(row.name, guarantee_reason(row, report.account, "en"));
     for (const std::string& kind : report.not_reached) add(kind, kind + " did not occur");
     outcome.what = join(names);
     outcome.example = join(figures);
@@ -63,6 +69,11 @@ void explain_unjudged(const Report& report, RunOutcome& outcome) {
     for (const FigureRow& row : report.figures) {
         if (row.is_judged || std::ranges::count(names, row.name) > 0) continue;
         if (names.empty()) outcome.example = "nothing was measured";
+        names.push_back(row.name);
+    }
+    for (const GuaranteeRow& row : report.guarantees) {
+        if (row.status != Status::not_judged || !names.empty()) continue;
+        outcome.example = guarantee_reason(row, report.account, "en");
         names.push_back(row.name);
     }
     outcome.what = join(names) + " not judged";
@@ -95,12 +106,47 @@ SweepCoverage coverage_of(const Report& report) {
     for (const std::string& state : report.rare_states) coverage.rare_states[state] = 1;
     for (const CheckRow& row : report.checks) count(row.name, row.promise.given, row.status);
     for (const InvariantRow& row : report.invariants) count(row.name, !row.allowed, row.status);
+    for (const CheckRow& row : report.checks) {
+        if (row.promise.given) continue;
+        if (row.status == Status::violated && row.holds && row.is_asked)
+            coverage.allowed.try_emplace(row.name,
+                                         RunsWithReason{1, report.seed, row.promise.because});
+        const Promise& reason = row.configured.given ? row.promise : row.configured;
+        if (row.expected && row.expected->holds(0, 1) && !row.expected->holds(INT32_MAX, 1))
+            coverage.unguaranteed.try_emplace(row.name,
+                                              RunsWithReason{1, report.seed, reason.because});
+    }
+    // A named guarantee needs more than its checks do, such as handling failed sends.
+    for (const GuaranteeRow& row : report.guarantees)
+        if (!row.configured.given)
+            coverage.unguaranteed[row.name] = {1, report.seed, row.configured.because};
     return coverage;
+}
+
+std::string pack(const std::map<std::string, RunsWithReason>& table) {
+    std::ostringstream out;
+    out << ' ' << table.size();
+    for (const auto& [name, row] : table)
+        out << ' ' << name << ' ' << row.runs << ' ' << row.first_seed << ' '
+            << std::quoted(row.because);
+    std::string text = out.str();
+    std::ranges::replace(text, '\t', ' ');  // separates the parts of a result
+    return text;
+}
+
+void unpack(std::istream& in, std::map<std::string, RunsWithReason>& table) {
+    std::size_t size = 0;
+    in >> size;
+    for (std::string name; size > 0 && in >> name; --size) {
+        RunsWithReason& row = table[name];
+        in >> row.runs >> row.first_seed >> std::quoted(row.because);
+    }
 }
 
 std::string pack(const SweepCoverage& coverage) {
     std::string text = fmt::format("{} {} {} {}", coverage.runs, coverage.without_faults,
                                    coverage.with_idle_fault, to_words(coverage.tried));
+    text += pack(coverage.allowed) + pack(coverage.unguaranteed);
     text += fmt::format(" {}", coverage.rare_states.size());
     for (const auto& [state, runs] : coverage.rare_states)
         text += fmt::format(" {} {}", state, runs);
@@ -114,6 +160,8 @@ SweepCoverage unpack_coverage(const std::string& text) {
     std::istringstream in(text);
     in >> coverage.runs >> coverage.without_faults >> coverage.with_idle_fault;
     coverage.tried = read_faults_tried(in);
+    unpack(in, coverage.allowed);
+    unpack(in, coverage.unguaranteed);
     std::size_t states = 0;
     in >> states;
     for (std::string state; states-- > 0 && in >> state;) in >> coverage.rare_states[state];

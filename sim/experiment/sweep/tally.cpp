@@ -26,6 +26,16 @@ void add_finding(std::map<std::string, Finding>& findings, const std::string& wh
     keep_first(at->second.seeds, found.seeds);
 }
 
+void add_runs(std::map<std::string, RunsWithReason>& sum,
+              const std::map<std::string, RunsWithReason>& more) {
+    for (const auto& [name, theirs] : more) {
+        RunsWithReason& own = sum[name];
+        const std::uint64_t runs = own.runs + theirs.runs;
+        if (own.runs == 0 || theirs.first_seed < own.first_seed) own = theirs;
+        own.runs = runs;
+    }
+}
+
 }  // namespace
 
 std::string_view to_string(SweepVerdict verdict) {
@@ -48,6 +58,8 @@ void SweepCoverage::add(const SweepCoverage& other) {
     without_faults += other.without_faults;
     with_idle_fault += other.with_idle_fault;
     tried.add(other.tried);
+    add_runs(allowed, other.allowed);
+    add_runs(unguaranteed, other.unguaranteed);
     for (const auto& [state, reached] : other.rare_states) rare_states[state] += reached;
     for (const auto& [name, theirs] : other.checks) {
         Enforcement& own = checks[name];

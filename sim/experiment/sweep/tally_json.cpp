@@ -14,6 +14,9 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
+constexpr std::array reason_tables{std::pair("allowed", &SweepCoverage::allowed),
+                                   std::pair("unguaranteed", &SweepCoverage::unguaranteed)};
+
 Json json_of(const SweepCoverage& coverage) {
     Json checks = Json::object();
     for (const auto& [name, check] : coverage.checks)
@@ -23,6 +26,10 @@ Json json_of(const SweepCoverage& coverage) {
               {"with_idle_fault", coverage.with_idle_fault},
               {"checks", checks}};
     if (!coverage.rare_states.empty()) json["rare_states"] = coverage.rare_states;
+    for (const auto& [key, table] : reason_tables)
+        for (const auto& [name, row] : coverage.*table)
+            json[key][name] = {
+                {"runs", row.runs}, {"first_seed", row.first_seed}, {"because", row.because}};
     return json;
 }
 
@@ -34,6 +41,13 @@ SweepCoverage coverage_from(const Json& json) {
         coverage.checks[name] = {check.at("guaranteed").get<std::uint64_t>(),
                                  check.at("not_judged").get<std::uint64_t>()};
     if (json.contains("rare_states")) json.at("rare_states").get_to(coverage.rare_states);
+    for (const auto& [key, table] : reason_tables) {
+        if (!json.contains(key)) continue;
+        for (const auto& [name, row] : json.at(key).items())
+            (coverage.*table)[name] = {row.at("runs").get<std::uint64_t>(),
+                                       row.at("first_seed").get<std::uint64_t>(),
+                                       row.at("because").get<std::string>()};
+    }
     return coverage;
 }
 

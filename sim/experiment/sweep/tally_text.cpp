@@ -1,7 +1,9 @@
 #include "sim/experiment/sweep/tally.h"
 
 #include "core/base/printable.h"
+#include "sim/experiment/sweep/step_kinds.h"
 #include "sim/judge/metrics/rare_states.h"
+#include "sim/scenario/check_table.h"
 #include "sim/tell/report/junit_text.h"
 
 #include <fmt/format.h>
@@ -23,6 +25,9 @@ struct SweepWords {
     std::string operator()(std::string_view english, std::string_view chinese,
                            const Values&... values) const {
         return fmt::format(fmt::runtime(is_chinese ? chinese : english), values...);
+    }
+    std::string reason(const RunsWithReason& row) const {
+        return core::printable(in_words(Promise{.because = row.because}, is_chinese ? "zh" : "en"));
     }
     std::string runs(std::uint64_t count) const {
         return (*this)(count == 1 ? "{} run" : "{} runs", "{} 次运行", count);
@@ -124,6 +129,22 @@ std::uint64_t fault_count(const FaultsTried& tried) {
     return faults;
 }
 
+/// Kinds of step that never occurred are listed too: a pass says nothing about them.
+std::string describe_kinds_of_step(const FaultsTried& tried, SweepWords say) {
+    std::vector<std::string> hit, missed;
+    for (const KindOfStep& kind : kinds_of_step) {
+        const bool is_hit = std::ranges::any_of(
+            tried.by_step, [&](const auto& step) { return kind.has(step.first); });
+        (is_hit ? hit : missed).push_back(say(kind.english, kind.chinese));
+    }
+    const auto list = [&](const std::vector<std::string>& names) {
+        return names.empty() ? say("none", "无")
+                             : fmt::format("{}", fmt::join(names, say(", ", "、")));
+    };
+    return say("  Kinds of step hit: {}; not hit: {}\n", "  命中的步骤类别：{}；未命中：{}\n",
+               list(hit), list(missed));
+}
+
 /// What a fault search has tried, and what it has not.
 std::string describe_search(const ScenarioTally& tally, SweepWords say) {
     const FaultsTried& tried = tally.coverage.tried;
@@ -145,6 +166,7 @@ std::string describe_search(const ScenarioTally& tally, SweepWords say) {
                  tried.by_model);
     list_untried(say("  Steps without a fault: ", "  没有注入故障的步骤："), search.steps,
                  tried.by_step);
+    text += describe_kinds_of_step(tried, say);
     if (search.aimed_seeds > 0 && !tally.seeds.missing({1, search.aimed_seeds}).empty())
         text += say("  To try each kind of fault at each step, run seeds 1..{}.\n",
                     "  要在每个步骤上尝试每种故障，请运行种子 1..{}。\n", search.aimed_seeds);
@@ -165,6 +187,49 @@ std::string describe_rare_states(const SweepCoverage& coverage, SweepWords say) 
             fmt::format("  {:>10}  {}\n", found == coverage.rare_states.end() ? 0 : found->second,
                         descriptions[i]);
     }
+    return text;
+}
+
+/// Violations that did not fail their runs, in the order of a report.
+std::string describe_allowed(const SweepCoverage& coverage, SweepWords say) {
+    std::string text;
+    for (const CheckInfo& check : check_table) {
+        const auto found = coverage.allowed.find(std::string(check.name));
+        if (found == coverage.allowed.end()) continue;
+        const RunsWithReason& row = found->second;
+        text +=
+            say("  allowed: {0} in {1} of {2} ({3})\n      first with seed {4}: {5}\n",
+                "  允许：{2}中有 {1} 次出现 {0}\n      首次出现于种子 {4}：{5}\n", check.name,
+                row.runs, say.runs(coverage.runs), check.counts, row.first_seed, say.reason(row));
+    }
+    return text;
+}
+
+/// The rest of the verdict's line: the expected checks that could only have held by luck.
+std::string describe_unguaranteed(const Tally& tally, SweepWords say) {
+    std::string text;
+    std::size_t more = 0;
+    for (const ScenarioTally& scenario : tally.scenarios) {
+        std::map<std::string, std::vector<std::string>> by_reason;
+        for (const auto& [check, row] : scenario.coverage.unguaranteed)
+            if (row.runs == scenario.coverage.runs)
+                by_reason[say.reason(row)].push_back(core::printable(check));
+        if (!text.empty()) {
+            if (!by_reason.empty()) ++more;
+            continue;
+        }
+        const std::string where = tally.scenarios.size() == 1
+                                      ? ""
+                                      : say(" of {}", " {} 的", core::printable(scenario.name));
+        for (const auto& [reason, checks] : by_reason)
+            text += say("; {0} {1} guaranteed in no run{2}: {3}",
+                        "；{0} 在{2}所有运行中都没有保证：{3}",
+                        fmt::format("{}", fmt::join(checks, ", ")),
+                        checks.size() == 1 ? "was" : "were", where, reason);
+    }
+    if (more > 0)
+        text +=
+            say("; likewise in {} of the other scenarios", "；另有 {} 个场景也有这类检查", more);
     return text;
 }
 
@@ -201,6 +266,12 @@ std::string describe_totals(const Tally& tally, std::ptrdiff_t passed, SweepWord
         text += say("Added {0} in {1}; --verbose lists them.\n",
                     "在 {1}中注入了 {0}；详见 --verbose。\n", say.faults(fault_count(tried)),
                     say.runs(tried.runs_with_faults));
+    if (const auto harmed = std::ranges::count_if(
+            tally.scenarios,
+            [](const ScenarioTally& one) { return !one.coverage.allowed.empty(); });
+        harmed > 0)
+        text += say("{} of them had violations that Kafka allows; --verbose lists them.\n",
+                    "其中 {} 个出现了 Kafka 允许的违例；详见 --verbose。\n", harmed);
     if (const auto faultless = std::ranges::count_if(tally.scenarios, tried_no_fault);
         faultless > 0)
         text += say("No fault was tried in {} of them. {}\n", "其中 {} 个没有尝试任何故障。{}\n",
@@ -247,12 +318,13 @@ std::string to_text(const Tally& tally, bool colour, bool verbose, std::string_v
         for (std::size_t i = 0; i < fate_names.size(); ++i)
             if (scenario.fates[i] > 0)
                 text += fmt::format("  {:<17} {:>8}\n", fate_names[i], scenario.fates[i]);
-        text += explain(scenario, say);
+        text += explain(scenario, say) + describe_allowed(scenario.coverage, say);
         text += describe_coverage(scenario, tally.scenarios.size() == 1 || verbose, say);
     }
     if (tally.scenarios.size() > 1)
         text += describe_totals(tally, std::ranges::count_if(tally.scenarios, passes), say);
-    return text + say("verdict: {}\n", "结论：{}\n", painted(tally.verdict()));
+    return text + say("verdict: {}{}\n", "结论：{}{}\n", painted(tally.verdict()),
+                      describe_unguaranteed(tally, say));
 }
 
 std::string to_junit(const Tally& tally) {
