@@ -7,6 +7,7 @@ cluster:
 clients:
   shop:
     producer: {acks: all}
+    on.restart: resend
     send: {topic: orders, count: 100, start: 4s, every: 100ms, key: "customer-{n % 5}"}
   billing:
     consumer: {group.id: billing, auto.offset.reset: earliest}

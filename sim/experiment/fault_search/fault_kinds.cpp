@@ -1,6 +1,7 @@
 #include "sim/experiment/fault_search/fault_kinds.h"
 
 #include "core/base/assert.h"
+#include "sim/scenario/role_settings.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/yaml_text.h"
 
@@ -47,12 +48,14 @@ constexpr auto fault_kind_table = [] {
         {network, On::link, cut_inbound, session},
         {network, On::link, cut, delivery},
         {network, On::client, isolate, session},
+        {network, On::message, hold, brief},
 
         {clients, On::client, crash, brief},
         {clients, On::client, pause, session},
         {clients, On::client, shutdown, brief},
         {clients, On::client, join, brief},
         {clients, On::client, crash, session},
+        {clients, On::client, pause, commit},
 
         {power, On::brokers, power_loss, brief},
         {power, On::machines, power_loss, failover},
@@ -63,7 +66,7 @@ constexpr auto fault_kind_table = [] {
 
 constexpr std::array<std::string_view, 9> target_words{
     "broker", "rack", "follower", "isr", "brokers", "machines", "client", "message", "link"};
-constexpr std::array<std::string_view, 15> act_words{"crash",
+constexpr std::array<std::string_view, 16> act_words{"crash",
                                                      "power-loss",
                                                      "pause",
                                                      "shutdown",
@@ -77,7 +80,8 @@ constexpr std::array<std::string_view, 15> act_words{"crash",
                                                      "lose",
                                                      "lose-silently",
                                                      "delay",
-                                                     "join"};
+                                                     "join",
+                                                     "hold"};
 
 /// The longest value of a timeout among all nodes of a role, or its default if there are none.
 core::Duration longest_timeout(const scenario::Scenario& scenario, core::ConfigRole role,
@@ -85,7 +89,10 @@ core::Duration longest_timeout(const scenario::Scenario& scenario, core::ConfigR
     // Longer faults would end with the run, which takes ten minutes by default.
     constexpr std::int64_t most_ms = 360'000;
     std::vector<const scenario::Settings*> configs;
-    if (role == core::ConfigRole::broker)
+    if (scenario::role_reading(name, scenario.cluster.fixes) == scenario::ReadBy::controllers)
+        for (const scenario::Controller& controller : scenario.cluster.controllers)
+            configs.push_back(&scenario::controller_settings(scenario.cluster, controller));
+    else if (role == core::ConfigRole::broker)
         for (const scenario::Broker& broker : scenario.cluster.brokers)
             configs.push_back(&broker.config);
     for (const scenario::Client& client : scenario.clients) {
@@ -119,6 +126,9 @@ public:
           health_(context.limit.health()) {}
 
     std::optional<std::string> write() const {
+        if (is_in_application(occurrence_.step) && kind_.target != On::client &&
+            kind_.target != On::machines)
+            return std::nullopt;
         if (kind_.target == On::message) return on_message();
         const Nodes nodes = targets();
         if (nodes.empty()) return std::nullopt;
@@ -137,6 +147,13 @@ public:
 private:
     std::optional<std::string> on_message() const {
         if (!occurrence_.is_message()) return std::nullopt;
+        if (kind_.act == Act::hold) {
+            // A late response finds its connection closed, but a late request is still handled.
+            if (occurrence_.filter.direction != core::trace::Kind::request ||
+                occurrence_.step == ProtocolStep::heartbeat)
+                return std::nullopt;
+            return "do: hold";
+        }
         if (kind_.act == Act::lose) return "do: lose";
         if (kind_.act == Act::lose_silently) return "do: {lose: {notice: silence}}";
         return fmt::format("do: {{delay: {{by: {}}}}}", scenario::to_string(details_.duration));
@@ -261,6 +278,8 @@ core::Duration duration_of(FaultLength length, const scenario::Scenario& scenari
     const core::Duration failover = timeout(broker, "broker.session.timeout.ms") + margin;
     switch (length) {
         case FaultLength::brief: return core::milliseconds(500);
+        case FaultLength::commit:
+            return timeout(consumer, "auto.commit.interval.ms") + core::milliseconds(500);
         case FaultLength::failover: return failover;
         case FaultLength::request:
             return std::max(timeout(producer, "request.timeout.ms"), failover) + margin;

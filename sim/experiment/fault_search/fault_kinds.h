@@ -20,8 +20,9 @@ enum class FaultLength : std::uint8_t {
     session,   ///< a consumer's session timeout
     lag,       ///< replica.lag.time.max.ms, and then a failover
     delivery,  ///< delivery.timeout.ms
+    commit,    ///< auto.commit.interval.ms
 };
-inline constexpr std::int64_t fault_length_count = 6;
+inline constexpr std::int64_t fault_length_count = 7;
 
 core::Duration duration_of(FaultLength length, const scenario::Scenario& scenario);
 
@@ -54,6 +55,7 @@ struct FaultKind {
         lose_silently,
         delay,
         join,
+        hold,  ///< a request, until a step after its sender has given up on it
     };
 
     scenario::FaultModel model = scenario::FaultModel::one_broker;

@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace brokerscope::sim {
@@ -20,6 +21,9 @@ struct PlannedFault {
     FaultDetails details;
     bool takes_any_step = false;  ///< if its own step does not occur
     bool waits_for_recovery = false;
+    std::string client = {};  ///< only the steps of this client's instances count; empty: all
+    /// It adds no fault, but releases the request that the previous one holds.
+    bool releases = false;
 };
 using FaultPlan = std::vector<PlannedFault>;
 
@@ -33,7 +37,7 @@ public:
     FaultPlans(const scenario::Scenario& scenario, const std::vector<scenario::FaultModel>& models);
 
     const std::vector<FaultKind>& kinds() const { return kinds_; }
-    /// The runs whose steps must be surveyed: one without faults, and one for each kind of fault
+    /// The runs whose steps must be surveyed: one without faults, and one for each fault
     /// that opens a sequence.
     std::vector<FaultPlan> survey_plans() const;
     /// Derives the aimed combinations. `surveys` has an entry for each of `survey_plans()`.
@@ -47,21 +51,33 @@ public:
 
 private:
     struct Combination {
-        std::optional<std::size_t> opening;  ///< the kind of the fault before it
+        std::optional<std::size_t> opening;  ///< the fault before it, in `openings_`
         std::size_t kind = 0;
         ProtocolStep step = ProtocolStep::heartbeat;
         bool is_at_last = false;  ///< after an opening fault: the last occurrence, not the first
+        std::optional<ProtocolStep> release = {};  ///< of a held request
+        /// Up to so many occurrences pass before the second fault, or before the release.
+        std::int64_t spread = 0;
+        std::optional<std::int64_t> skipped = {};  ///< before the first fault; none: it is drawn
     };
 
     PlannedFault planned(std::size_t kind, ProtocolStep step) const;
     std::int64_t occurrences(std::size_t kind, ProtocolStep step) const;
     std::vector<Combination> combinations(const StepSurvey& survey, scenario::FaultModel model,
                                           std::optional<std::size_t> opening) const;
+    std::vector<Combination> in_applications(scenario::FaultModel model) const;
+    std::vector<Combination> late_requests(scenario::FaultModel model) const;
+    std::vector<Combination> pairs(const StepSurvey& survey, scenario::FaultModel model,
+                                   std::size_t opening) const;
+    /// The riskiest kinds of `model`, at most `most`, that apply where a survey has these counts.
+    std::vector<std::size_t> kinds_at(const std::vector<std::int64_t>& counts,
+                                      scenario::FaultModel model, std::size_t most) const;
     FaultPlan random_plan(std::uint64_t seed) const;
 
     std::vector<scenario::FaultModel> models_;
     std::vector<FaultKind> kinds_;
     std::array<core::Duration, fault_length_count> durations_;
+    std::vector<PlannedFault> openings_;
     StepSurvey baseline_;
     std::vector<Combination> aimed_;
 };

@@ -28,9 +28,12 @@ std::string plan_fingerprint(const FaultPlans& plans) {
 std::string describe_added(const SearchSpace& space, const SearchRun& searched) {
     std::vector<std::string> faults;
     faults.reserve(searched.faults.size());
-    for (const AddedFault& fault : searched.faults)
+    for (const AddedFault& fault : searched.faults) {
         faults.push_back(fmt::format("{} at {}", space.plans().kinds()[fault.kind].name(),
                                      to_string(fault.step)));
+        if (fault.released_at)
+            faults.back() += fmt::format(" until {}", to_string(*fault.released_at));
+    }
     return faults.empty() ? "no fault was added"
                           : fmt::format("faults: {}", fmt::join(faults, ", then "));
 }
@@ -42,6 +45,7 @@ bool is_about_violations(std::string_view what, const scenario::Expect& expect) 
         const std::size_t end = std::min(what.find(", ", start), what.size());
         const std::string_view name = what.substr(start, end - start);
         start = end + 2;
+        if (std::ranges::count(expect.guarantees, name) > 0) continue;
         const bool expects_findings = std::ranges::any_of(expect.checks, [&](const auto& check) {
             return check.name == name && !check.must.holds(0, 1);
         });

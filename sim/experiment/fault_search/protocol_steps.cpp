@@ -1,5 +1,6 @@
 #include "sim/experiment/fault_search/protocol_steps.h"
 
+#include "sim/experiment/sweep/step_kinds.h"
 #include "sim/scenario/yaml_text.h"
 
 #include <fmt/format.h>
@@ -12,6 +13,36 @@ namespace brokerscope::sim {
 namespace trace = core::trace;
 
 namespace {
+
+static_assert(std::ranges::all_of(protocol_step_names,
+                                  [](std::string_view step) {
+                                      return std::ranges::count_if(kinds_of_step,
+                                                                   [&](const KindOfStep& kind) {
+                                                                       return kind.has(step);
+                                                                   }) == 1;
+                                  }),
+              "every step needs its kind in step_kinds.h");
+
+/// By kind of event: the step that follows this action of an application.
+constexpr auto steps_after_actions = [] {
+    std::array<std::optional<ProtocolStep>, trace::kind_count> steps{};
+    const auto after = [&](std::string_view kind, ProtocolStep step) {
+        steps[trace::kind_index(kind).value_or(trace::kind_count)] = std::optional(step);
+    };
+    after(trace::RowWritten::kind_name, ProtocolStep::row_written);
+    after(trace::RecordSent::kind_name, ProtocolStep::buffered_not_sent);
+    after(trace::RecordTaken::kind_name, ProtocolStep::processing);
+    after(trace::RecordEffect::kind_name, ProtocolStep::effect_done);
+    after(trace::TxnOffsetSent::kind_name, ProtocolStep::offsets_added);
+    after(trace::TxnEnding::kind_name, ProtocolStep::transaction_ending);
+    after(trace::TxnBegun::kind_name, ProtocolStep::transaction_begun);
+    after(trace::CommitAnswered::kind_name, ProtocolStep::commit_confirmed);
+    after(trace::PartitionRevoked::kind_name, ProtocolStep::partition_revoked);
+    after(trace::CallMade::kind_name, ProtocolStep::call_made);
+    after(trace::RecordParked::kind_name, ProtocolStep::record_parked);
+    after(trace::BatchFailed::kind_name, ProtocolStep::send_failed);
+    return steps;
+}();
 
 /// The step that a message is, judged by its API alone.
 std::optional<ProtocolStep> step_of_message(const trace::Message& message) {
@@ -72,6 +103,8 @@ StepFinder::StepFinder(const scenario::Scenario& scenario, const trace::NameTabl
 void StepFinder::on_event(const Event& event) {
     if (is_main_phase_ || std::holds_alternative<trace::RunPhase>(event.payload))
         std::visit([&](const auto& fact) { on(event, fact); }, event.payload);
+    if (const auto step = steps_after_actions[event.payload.index()]; step && is_main_phase_)
+        report_in_application(count(event, {.node = event.node}), *step, event.node);
 }
 
 StepOccurrence StepFinder::count(const Event& event, StepFilter filter) {
@@ -95,6 +128,13 @@ void StepFinder::report(StepOccurrence occurrence, ProtocolStep step, Name broke
     occurrence.broker = broker;
     occurrence.client = client;
     if (occurrence.partition == Partition{}) occurrence.partition = last_written_[broker];
+    listener_(occurrence);
+}
+
+void StepFinder::report_in_application(StepOccurrence occurrence, ProtocolStep step, Name client) {
+    if (client_named(client) == nullptr) return;
+    occurrence.step = step;
+    occurrence.client = client;
     listener_(occurrence);
 }
 
@@ -122,6 +162,7 @@ void StepFinder::on(const Event&, const trace::RunPhase& fact) {
 }
 
 void StepFinder::on(const Event& event, const trace::NodeStarted&) {
+    committing_early_.erase(event.node);
     std::erase_if(unprocessed_, [&](const auto& entry) { return entry.first.first == event.node; });
 }
 
@@ -145,7 +186,16 @@ void StepFinder::on(const Event& event, const trace::MessageSent& fact) {
         return report(occurrence, *step, broker);
     if (step == ProtocolStep::rebalance || step == ProtocolStep::commit_in_flight)
         coordinators_[client] = broker;
+    if (step == ProtocolStep::commit_in_flight && committing_early_.erase(client) > 0)
+        report_in_application(occurrence, ProtocolStep::committing_not_processed, client);
     report(occurrence, *step, broker, client);
+}
+
+/// Fast processing ends before the coordinator stores the commit, so sending it is a step too.
+void StepFinder::on(const Event& event, const trace::CommitSent& fact) {
+    const std::set<std::int64_t>& offsets = unprocessed_[{event.node, fact.partition}];
+    if (!offsets.empty() && *offsets.begin() < fact.offset.value)
+        committing_early_.insert(event.node);
 }
 
 void StepFinder::on(const Event& event, const trace::BatchSent& fact) {

@@ -17,7 +17,8 @@
 
 namespace brokerscope::sim {
 
-/// The steps at which the most state is at risk come first; those of transactions follow the rest.
+/// The steps at which the most state is at risk come first; those of transactions follow the rest,
+/// and then those between two actions of an application.
 enum class ProtocolStep : std::uint8_t {
     acknowledged_on_leader_only,
     acknowledged_not_replicated,
@@ -49,6 +50,19 @@ enum class ProtocolStep : std::uint8_t {
     end_response_in_flight,
     transaction_ended,
     transaction_request_in_flight,
+    committing_not_processed,
+    row_written,
+    buffered_not_sent,
+    processing,
+    effect_done,
+    offsets_added,
+    transaction_ending,
+    transaction_begun,
+    commit_confirmed,
+    partition_revoked,
+    call_made,
+    record_parked,
+    send_failed,
 };
 inline constexpr auto protocol_step_names = std::to_array<std::string_view>({
     "acknowledged-on-leader-only",
@@ -81,9 +95,22 @@ inline constexpr auto protocol_step_names = std::to_array<std::string_view>({
     "end-response-in-flight",
     "transaction-ended",
     "transaction-request-in-flight",
+    "committing-not-processed",
+    "row-written",
+    "buffered-not-sent",
+    "processing",
+    "effect-done",
+    "offsets-added",
+    "transaction-ending",
+    "transaction-begun",
+    "commit-confirmed",
+    "partition-revoked",
+    "call-made",
+    "record-parked",
+    "send-failed",
 });
 static_assert(protocol_step_names.size() ==
-              static_cast<std::size_t>(ProtocolStep::transaction_request_in_flight) + 1);
+              static_cast<std::size_t>(ProtocolStep::send_failed) + 1);
 
 constexpr std::string_view to_string(ProtocolStep step) {
     return protocol_step_names[static_cast<std::size_t>(step)];
@@ -98,6 +125,11 @@ constexpr bool exposes_a_record(ProtocolStep step) {
 constexpr bool follows_from_faults(ProtocolStep step) {
     return exposes_a_record(step) ||
            (step >= ProtocolStep::isr_shrunk && step <= ProtocolStep::isr_restored);
+}
+
+/// Whether the step is between two actions of an application. No broker takes part in it.
+constexpr bool is_in_application(ProtocolStep step) {
+    return step >= ProtocolStep::committing_not_processed;
 }
 
 /// The conditions of a `when` trigger. Empty fields are not part of it.
@@ -137,6 +169,8 @@ public:
                const ClusterHealth& health, Listener listener);
 
     void on_event(const core::trace::Event& event);
+    /// How often each filter has matched so far.
+    const std::map<StepFilter, std::int64_t>& matches() const { return matches_; }
 
 private:
     using Event = core::trace::Event;
@@ -162,6 +196,7 @@ private:
     void on(const Event& event, const core::trace::TxnChanged& fact);
     void on(const Event& event, const core::trace::TxnOpened& fact);
     void on(const Event& event, const core::trace::TxnEnded& fact);
+    void on(const Event& event, const core::trace::CommitSent& fact);
     template <class Other>
     void on(const Event&, const Other&) {}
 
@@ -170,6 +205,7 @@ private:
     /// The same for the filter on the event's node and partition.
     StepOccurrence count_on(const Event& event, Partition partition);
     void report(StepOccurrence occurrence, ProtocolStep step, Name broker, Name client = {});
+    void report_in_application(StepOccurrence occurrence, ProtocolStep step, Name client);
     Name leader_of(Partition partition) const;
     Name coordinator_or_leader(Name client, Partition partition) const;
     bool is_declared(Partition partition) const;
@@ -191,6 +227,7 @@ private:
     std::map<std::pair<Name, Name>, Partition> unfetched_;
     /// By consumer and partition: the offsets that were polled and not yet processed.
     std::map<std::pair<Name, Partition>, std::set<std::int64_t>> unprocessed_;
+    std::set<Name> committing_early_;  ///< consumers whose next OffsetCommit is past such an offset
 };
 
 }  // namespace brokerscope::sim

@@ -24,6 +24,14 @@ constexpr std::uint64_t survey_seed = 1;
 /// Marks a worker's result as an error message.
 constexpr char survey_error = '!';
 
+std::string text_without_faults(scenario::Scenario scenario,
+                                const std::set<std::string>& supervised) {
+    scenario.faults.clear();
+    for (scenario::Client& client : scenario.clients)
+        if (supervised.contains(client.family)) client.restart_after = core::seconds(1);
+    return to_yaml(scenario);
+}
+
 StepSurvey empty_survey(std::size_t kinds) {
     StepSurvey survey;
     survey.fill(std::vector<std::int64_t>(kinds));
@@ -41,14 +49,15 @@ scenario::Scenario load_searched(const std::string& text, std::uint64_t seed) {
 /// One run with the faults placed so far, which looks for the place of the next.
 class SearchSpace::Attempt final : public trace::EventSink {
 public:
-    /// `next` and `survey` may be null.
+    /// `next` and `survey` may be null. Only the steps of `client` count, unless it is empty.
     Attempt(Run& run, const FaultPlans& plans, const std::vector<AddedFault>& placed,
-            const PlannedFault* next, StepSurvey* survey)
+            const PlannedFault* next, StepSurvey* survey, std::string client)
         : run_(run),
           plans_(plans),
           placed_(placed),
           next_(next),
           survey_(survey),
+          client_(std::move(client)),
           first_added_(run.scenario().faults.size() - placed.size()),
           limit_(run.scenario(), run.world().names()),
           context_{run.scenario(), run.world().names(), limit_},
@@ -68,7 +77,14 @@ public:
                 ++on_time_;
         }
         if (next_ != nullptr || survey_ != nullptr) steps_.on_event(event);
+        if (next_ != nullptr && next_->releases) follow_held_request(event);
+        if (!std::holds_alternative<trace::ApplicationStopped>(event.payload)) return;
+        if (const scenario::Client* client = client_named(event.node);
+            client != nullptr && !client->restart_after)
+            stopped_.insert(client->family);
     }
+
+    const std::set<std::string>& stopped() const { return stopped_; }
 
     /// The next fault has its place, so the rest of this run is not needed.
     bool is_decided() const { return next_ != nullptr && suitable_ > next_->skipped; }
@@ -92,21 +108,56 @@ public:
     }
 
 private:
+    const scenario::Client* client_named(trace::Name node) const {
+        return run_.scenario().client(context_.names.text(node));
+    }
+
+    void follow_held_request(const trace::Event& event) {
+        if (const auto* sent = std::get_if<trace::MessageSent>(&event.payload)) {
+            if (event.id != placed_.back().event) return;
+            held_on_ = sent->connection;
+            matches_when_held_ = steps_.matches();
+        } else if (const auto* closed = std::get_if<trace::ConnectionClosed>(&event.payload)) {
+            is_abandoned_ = is_abandoned_ || held_on_ == closed->connection;
+        }
+    }
+
+    /// The last fault, ending at this step. Nothing overtakes a request on its own connection, so
+    /// only the steps after that has closed are of interest.
+    std::optional<AddedFault> released_at(StepOccurrence occurrence) {
+        if (!is_abandoned_) return std::nullopt;
+        occurrence.nth -= matches_when_held_[occurrence.filter];  // `until` counts from the firing
+        ASSERT(occurrence.nth > 0, "a request is released before it is held");
+        AddedFault fault = placed_.back();
+        fault.action += ", until: " + occurrence.trigger(context_.names);
+        fault.released_at = occurrence.step;
+        return fault;
+    }
+
+    std::optional<AddedFault> fault_at(const StepOccurrence& occurrence) const {
+        auto action = action_at(occurrence, plans_.kinds()[next_->kind], next_->details, context_);
+        if (!action) return std::nullopt;
+        return AddedFault{next_->kind, occurrence.step, occurrence.event,
+                          occurrence.trigger(context_.names), std::move(*action)};
+    }
+
     void on_step(const StepOccurrence& occurrence) {
         if (on_time_ < placed_.size() || is_decided()) return;
+        if (!client_.empty()) {
+            const scenario::Client* client = client_named(occurrence.client);
+            if (client == nullptr || client->family != client_) return;
+        }
         if (next_ == nullptr) return add_to_survey(occurrence);
         if (next_->waits_for_recovery && !limit_.health().is_healthy()) return;
         const bool is_wanted = occurrence.step == next_->step;
         if (!is_wanted && (!next_->takes_any_step || elsewhere_.contains(occurrence.step))) return;
-        auto action = action_at(occurrence, plans_.kinds()[next_->kind], next_->details, context_);
-        if (!action) return;
-        AddedFault fault{next_->kind, occurrence.step, occurrence.event,
-                         occurrence.trigger(context_.names), std::move(*action)};
+        auto fault = next_->releases ? released_at(occurrence) : fault_at(occurrence);
+        if (!fault) return;
         if (is_wanted) {
             at_step_ = std::move(fault);
             ++suitable_;
         } else {
-            elsewhere_.emplace(occurrence.step, std::move(fault));
+            elsewhere_.emplace(occurrence.step, std::move(*fault));
         }
     }
 
@@ -121,6 +172,7 @@ private:
     const std::vector<AddedFault>& placed_;
     const PlannedFault* next_;
     StepSurvey* survey_;
+    std::string client_;
     std::size_t first_added_;
     FailureLimit limit_;
     StepContext context_;
@@ -129,18 +181,22 @@ private:
     std::int64_t suitable_ = 0;  ///< occurrences of the next fault's step
     std::optional<AddedFault> at_step_;
     std::map<ProtocolStep, AddedFault> elsewhere_;  ///< at the first occurrence of other steps
+    std::set<std::string> stopped_;
+    std::optional<trace::LinkId> held_on_;
+    bool is_abandoned_ = false;  ///< the connection of the held request has closed
+    std::map<StepFilter, std::int64_t> matches_when_held_;
 };
 
 SearchSpace::SearchSpace(scenario::Scenario scenario)
-    : scenario_(std::move(scenario)), plans_(scenario_, scenario_.fault_models) {
-    scenario::Scenario faultless = scenario_;
-    faultless.faults.clear();
-    text_ = to_yaml(faultless);
-}
+    : scenario_(std::move(scenario)),
+      text_(text_without_faults(scenario_, {})),
+      plans_(scenario_, scenario_.fault_models) {}
 
-std::string SearchSpace::text_with(const std::vector<AddedFault>& faults) const {
-    if (scenario_.faults.empty() && faults.empty()) return text_;
-    std::string text = text_ + "faults:\n";
+std::string SearchSpace::text_with(const std::vector<AddedFault>& faults,
+                                   const std::set<std::string>& supervised) const {
+    std::string text = supervised.empty() ? text_ : text_without_faults(scenario_, supervised);
+    if (scenario_.faults.empty() && faults.empty()) return text;
+    text += "faults:\n";
     for (const scenario::Fault& fault : scenario_.faults)
         text += fmt::format("  - {}\n", to_yaml(fault));
     for (const AddedFault& fault : faults)
@@ -151,16 +207,34 @@ std::string SearchSpace::text_with(const std::vector<AddedFault>& faults) const 
 SearchRun SearchSpace::execute(const FaultPlan& plan, std::uint64_t seed, StepSurvey* survey,
                                const BeforeAttempt& before) const {
     SearchRun searched;
+    std::set<std::string> supervised;
     for (std::size_t planned = 0;;) {
-        if (before && !before(searched.faults)) return {};
-        searched.run = std::make_unique<Run>(load_searched(text_with(searched.faults), seed),
-                                             RunOptions{.record = false});
+        const std::string text = text_with(searched.faults, supervised);
+        if (before && !before(text)) return {};
+        searched.run =
+            std::make_unique<Run>(load_searched(text, seed), RunOptions{.record = false});
         Run& run = *searched.run;
         const PlannedFault* next = planned < plan.size() ? &plan[planned] : nullptr;
-        Attempt attempt(run, plans_, searched.faults, next, next == nullptr ? survey : nullptr);
-        while (!attempt.is_decided() && run.inputs() < inputs_max_ && run.step()) {
+        ASSERT(next == nullptr || !next->releases || !searched.faults.empty());
+        Attempt attempt(run, plans_, searched.faults, next, next == nullptr ? survey : nullptr,
+                        plan.empty() ? "" : plan[std::min(planned, plan.size() - 1)].client);
+        const auto needs_supervisor = [&] {
+            return survey == nullptr && !std::ranges::includes(stopping_anyway_, attempt.stopped());
+        };
+        while (!attempt.is_decided() && !needs_supervisor() && run.inputs() < inputs_max_ &&
+               run.step()) {
         }
+        if (needs_supervisor()) {
+            // The run stays the same up to here, so the placed faults keep their events.
+            const std::size_t known = supervised.size();
+            for (const std::string& client : attempt.stopped())
+                if (!stopping_anyway_.contains(client)) supervised.insert(client);
+            ASSERT(supervised.size() > known, "a supervised client is reported as unsupervised");
+            continue;
+        }
+        searched.stopped = attempt.stopped();
         if (auto fault = attempt.next_fault()) {
+            if (fault->released_at) searched.faults.pop_back();
             searched.faults.push_back(std::move(*fault));
             ++planned;
             continue;
@@ -198,6 +272,7 @@ std::string SearchSpace::survey_in_worker(const FaultPlan& plan) const {
     std::string text = std::to_string(searched.run->inputs());
     for (const std::vector<std::int64_t>& counts : survey)
         for (const std::int64_t count : counts) text += fmt::format(" {}", count);
+    for (const std::string& client : searched.stopped) text += ' ' + client;
     return text;
 }
 
@@ -222,6 +297,7 @@ std::expected<SearchSpace, std::string> SearchSpace::survey(
     // A survey that crashes stays empty. The runs of the search then report the crash.
     std::vector<StepSurvey> surveys(plans.size(), empty_survey(space.plans_.kinds().size()));
     std::uint64_t inputs_most = 0;
+    std::set<std::string> stopping;
     std::string error;
     do_apart(
         plans.size(), workers,
@@ -236,12 +312,14 @@ std::expected<SearchSpace, std::string> SearchSpace::survey(
                 inputs_most = std::max(inputs_most, inputs);
                 for (std::vector<std::int64_t>& counts : surveys[done->piece])
                     for (std::int64_t& count : counts) in >> count;
+                for (std::string client; done->piece == 0 && in >> client;) stopping.insert(client);
             }
             if (go_on && !go_on()) error = "interrupted";
             return error.empty();
         });
     if (!error.empty()) return std::unexpected(error);
     space.plans_.aim(surveys);
+    space.stopping_anyway_ = std::move(stopping);
     space.inputs_max_ = inputs_most * 100 + 20'000'000;
     return space;
 }
@@ -255,8 +333,8 @@ std::expected<scenario::Scenario, std::string> SearchSpace::scenario_of(
         const auto work = [&](std::uint64_t) {
             std::string text;
             std::size_t attempts = 0;
-            execute(plans_.plan(seed), seed, nullptr, [&](const std::vector<AddedFault>& faults) {
-                text = text_with(faults);
+            execute(plans_.plan(seed), seed, nullptr, [&](const std::string& attempted) {
+                text = attempted;
                 return ++attempts < wanted;
             });
             return text;
@@ -270,7 +348,7 @@ std::expected<scenario::Scenario, std::string> SearchSpace::scenario_of(
     };
     std::string text = text_of_attempt(SIZE_MAX);
     // After a crash: the last attempt that can be reached is the one that crashes.
-    for (std::size_t wanted = 2 * FaultPlans::faults_max + 1;
+    for (std::size_t wanted = (3 * FaultPlans::faults_max) + scenario_.clients.size() + 1;
          text.empty() && wanted > 0 && !is_interrupted; --wanted)
         text = text_of_attempt(wanted);
     if (text.empty()) return std::unexpected("interrupted");

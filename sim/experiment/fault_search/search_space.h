@@ -4,7 +4,8 @@
 // A plan's faults are placed one at a time. The scenario runs with the faults placed so far until
 // the next one's step occurs; that fault is written down with a trigger on this very event, and the
 // run starts over. Runs are deterministic, so each reaches the same event again. The last run is
-// therefore exactly what `brokerscope run` does with the resulting file.
+// therefore exactly what `brokerscope run` does with the resulting file. The release of a
+// held request, and the supervisor of an application that exits, are added in the same way.
 
 #include "sim/experiment/fault_search/fault_plans.h"
 #include "sim/experiment/sweep/faults_tried.h"
@@ -15,6 +16,8 @@
 #include <expected>
 #include <functional>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,6 +29,7 @@ struct AddedFault {
     core::trace::EventId event;  ///< that triggers it
     std::string trigger;
     std::string action;
+    std::optional<ProtocolStep> released_at = {};  ///< of a held request
 };
 
 struct SearchRun {
@@ -33,6 +37,8 @@ struct SearchRun {
     std::unique_ptr<Run> run;
     /// Each of them had an effect, within the limits of the models.
     std::vector<AddedFault> faults;
+    std::set<std::string> stopped =
+        {};  ///< clients without a supervisor that stopped with an error
 };
 
 class SearchSpace {
@@ -58,11 +64,13 @@ public:
 
 private:
     class Attempt;
-    /// Called with the faults of each attempt before it runs; false ends `execute` without a run.
-    using BeforeAttempt = std::function<bool(const std::vector<AddedFault>&)>;
+    /// Called with the scenario of each attempt before it runs; false ends `execute` without a run.
+    using BeforeAttempt = std::function<bool(const std::string&)>;
 
     explicit SearchSpace(scenario::Scenario scenario);
-    std::string text_with(const std::vector<AddedFault>& faults) const;
+    /// The clients in `supervised` are restarted when they stop.
+    std::string text_with(const std::vector<AddedFault>& faults,
+                          const std::set<std::string>& supervised = {}) const;
     /// `survey`, if not null, receives the steps that occur after the plan's last fault.
     SearchRun execute(const FaultPlan& plan, std::uint64_t seed, StepSurvey* survey,
                       const BeforeAttempt& before) const;
@@ -71,6 +79,8 @@ private:
     scenario::Scenario scenario_;
     std::string text_;  ///< the scenario without any faults
     FaultPlans plans_;
+    /// Clients that stop even without added faults. The scenario decides what becomes of them.
+    std::set<std::string> stopping_anyway_;
     std::uint64_t inputs_max_ = UINT64_MAX;  ///< after which a run is given up as endless
 };
 

@@ -1,5 +1,6 @@
 brokerscope_test(sim/experiment/fault_search
     SOURCES command_test.cpp drawn_time_test.cpp fault_search_test.cpp model_limits_test.cpp
+            narrow_windows_test.cpp
     DEPENDS sim/experiment/fault_search sim/experiment/sweep sim/run sim/scenario)
 add_dependencies(test_sim_experiment_fault_search brokerscope)
 
