@@ -3,6 +3,7 @@
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/guarantee/still_impaired.h"
 #include "sim/judge/guarantee/terms.h"
+#include "sim/scenario/role_settings.h"
 
 #include <algorithm>
 #include <ranges>
@@ -15,8 +16,10 @@ namespace {
 /// election, nothing tries again (ReplicationControlManager.LeaderAcceptor).
 std::optional<trace::Name> topic_left_without_leader(const scenario::Scenario& scenario,
                                                      const Invariants& invariants) {
-    const auto setting = scenario.cluster.config.find("auto.leader.rebalance.enable");
-    if (setting == scenario.cluster.config.end() || setting->second != "false") return std::nullopt;
+    constexpr std::string_view name = "auto.leader.rebalance.enable";
+    const scenario::Settings& config = scenario::settings_deciding(scenario.cluster, name);
+    const auto setting = config.find(name);
+    if (setting == config.end() || setting->second != "false") return std::nullopt;
     const Incidents& incidents = invariants.circumstances().incidents;
     for (const trace::Partition partition : incidents.leaderships | std::views::keys) {
         const bool was_wiped = std::ranges::any_of(incidents.wiped, [&](const auto& wipe) {
@@ -101,11 +104,15 @@ bool excuse_leaderless(const core::MetadataImage& image, bool settings_can_chang
                        Invariants& invariants) {
     for (const auto& [id, topic] : image.topics())
         for (const core::PartitionRegistration& partition : topic.partitions) {
-            if (!partition.isr.empty() || !partition.elr.empty()) continue;
-            const bool is_cleared = partition.last_known_elr.empty();
-            if (is_cleared
-                    ? !settings_can_change
-                    : std::ranges::count(partition.replicas, partition.last_known_elr.front()) > 0)
+            // A removed replica in the ELR cannot lead, but blocks the last known leader.
+            if (!partition.isr.empty() ||
+                core::without_all(partition.elr, partition.replicas) != partition.elr)
+                continue;
+            const bool is_cleared = partition.elr.empty() && partition.last_known_elr.empty();
+            if (is_cleared ? !settings_can_change
+                           : partition.elr.empty() &&
+                                 std::ranges::count(partition.replicas,
+                                                    partition.last_known_elr.front()) > 0)
                 continue;
             invariants.leave_unjudged(
                 Invariant::conv, {.because = std::string(is_cleared ? because::elr_cleared

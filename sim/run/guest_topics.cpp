@@ -3,6 +3,7 @@
 #include "core/config/topic_config.h"
 #include "core/metadata/identifiers.h"
 #include "sim/scenario/forms.h"
+#include "sim/scenario/role_settings.h"
 
 #include <algorithm>
 #include <utility>
@@ -44,9 +45,9 @@ void GuestTopics::note_settings(const core::MetadataImage& image, scenario::Topi
     constexpr const char* min_isr = "min.insync.replicas";
     constexpr const char* unclean = "unclean.leader.election.enable";
     core::TopicConfig now;
-    for (const auto* settings :
-         {&scenario_.cluster.config, &image.default_config(), &image.topic_config(topic.name)})
-        for (const char* name : {min_isr, unclean})
+    for (const char* name : {min_isr, unclean})
+        for (const auto* settings : {&scenario::settings_deciding(scenario_.cluster, name),
+                                     &image.default_config(), &image.topic_config(topic.name)})
             if (const auto set = settings->find(name); set != settings->end())
                 (void)now.apply(name, set->second);  // whoever took it has judged it
 

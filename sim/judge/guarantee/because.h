@@ -21,7 +21,7 @@ inline constexpr std::string_view elr_cleared =
 inline constexpr std::string_view elr_cleared_before_loss =
     "setting min.insync.replicas cleared the ELR, and the last in-sync replica lost data";
 inline constexpr std::string_view last_leader_removed =
-    "no replica is eligible to lead, and a reassignment removed the last known leader";
+    "no replica is eligible to lead, and a reassignment removed the last one that was";
 inline constexpr std::string_view registered_late =
     "a late request from a broker's previous process replaced its registration";
 inline constexpr std::string_view no_election_after_wipe =

@@ -2,6 +2,7 @@
 
 #include "sim/judge/guarantee/terms.h"
 #include "sim/scenario/forms.h"
+#include "sim/scenario/role_settings.h"
 
 #include <algorithm>
 #include <charconv>
@@ -67,9 +68,11 @@ std::string topic_setting(const Scenario& scenario, const scenario::Topic& topic
     if (const auto seen = changed.find(topic.name); seen != changed.end())
         if (const auto at = seen->second.find(name); at != seen->second.end()) return at->second;
     const auto own = topic.config.find(name);
-    std::string weakest = own != topic.config.end()
-                              ? own->second
-                              : std::string(setting_or(scenario.cluster.config, name, otherwise));
+    std::string weakest =
+        own != topic.config.end()
+            ? own->second
+            : std::string(
+                  setting_or(scenario::settings_deciding(scenario.cluster, name), name, otherwise));
     for (const scenario::Fault& fault : scenario.faults)
         weaken(weakest, fault.action, topic.name, name);
     return weakest;

@@ -89,7 +89,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::elr_cleared, "设置 min.insync.replicas 清空了一个没有 Leader 的分区的 ELR"},
     {because::elr_cleared_before_loss,
      "设置 min.insync.replicas 清空了 ELR，而最后一个同步副本丢失了数据"},
-    {because::last_leader_removed, "没有副本有资格成为 Leader，而最后的已知 Leader 已被迁移移除"},
+    {because::last_leader_removed, "没有副本有资格成为 Leader，最后一个有资格的已被迁移移除"},
     {because::no_election_after_wipe,
      "磁盘被清空后分区没有 Leader，而且 auto.leader.rebalance.enable=false"},
     {because::disk_filled_up, "有磁盘写满了"},
