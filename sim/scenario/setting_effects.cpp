@@ -50,18 +50,39 @@ struct InternalTopicUse {
     std::string_view factor;  ///< the name of the setting
     std::string_view topic;
     std::string_view user;
-    bool is_used = false;
     std::string_view min_isr;  ///< the name of the setting
 };
+constexpr InternalTopicUse use_by_groups{internal_replication_factors[0], "__consumer_offsets",
+                                         "consumer group", "min.insync.replicas"};
+constexpr InternalTopicUse use_by_transactions{internal_replication_factors[1],
+                                               "__transaction_state", "transaction",
+                                               "transaction.state.log.min.isr"};
+
+std::int64_t replicas_of(const InternalTopicUse& use, const Cluster& cluster) {
+    const Settings& config = cluster.brokers.front().config;
+    const std::int64_t factor = server_number(config, use.factor);
+    return config.contains(use.factor)
+               ? factor
+               : std::min(factor, static_cast<std::int64_t>(cluster.initial_brokers()));
+}
+
+bool is_writable(const InternalTopicUse& use, const Cluster& cluster) {
+    if (cluster.brokers.empty()) return false;
+    const Settings& config = cluster.brokers.front().config;
+    const std::int64_t factor = replicas_of(use, cluster);
+    const bool is_below_minimum = core::coordinators_need_min_isr(cluster.fixes) &&
+                                  config.contains(use.min_isr) &&
+                                  server_number(config, use.min_isr) > factor;
+    return factor <= std::ssize(cluster.brokers) && !is_below_minimum;
+}
 
 void remark_on_internal_topic(const ShapedValue& view, const InternalTopicUse& use,
                               const Cluster& cluster, Diagnostics& diagnostics) {
-    if (!use.is_used || cluster.brokers.empty()) return;
+    if (cluster.brokers.empty()) return;
     const Settings& config = cluster.brokers.front().config;
     const Place place = view[view["config"].in_file() ? "config" : "broker.config"].place();
-    std::int64_t factor = server_number(config, use.factor);
+    const std::int64_t factor = replicas_of(use, cluster);
     if (!config.contains(use.factor)) {
-        factor = std::min(factor, static_cast<std::int64_t>(cluster.initial_brokers()));
         // `show` spells out these keys too, and its output must run like the original.
         const bool is_shown = view["without"].in_file() && view["cpu"].in_file();
         if (!is_shown && view["config"].is_map() &&
@@ -76,8 +97,7 @@ void remark_on_internal_topic(const ShapedValue& view, const InternalTopicUse& u
             place, fmt::format("{}={} exceeds the number of brokers ({}), so Kafka cannot create "
                                "{} and no {} can start; lower it or add brokers",
                                use.factor, factor, cluster.brokers.size(), use.topic, use.user));
-    else if (core::coordinators_need_min_isr(cluster.fixes) && config.contains(use.min_isr) &&
-             server_number(config, use.min_isr) > factor)
+    else if (!is_writable(use, cluster))
         diagnostics.remark(place, fmt::format("{}={} exceeds the replication factor of {} ({}), so "
                                               "no {} can start without KAFKA-15583 (Kafka 3.7)",
                                               use.min_isr, server_value(config, use.min_isr),
@@ -97,15 +117,16 @@ void remark_on_cluster_settings(const ShapedValue& view, const Scenario& scenari
     const bool has_groups = std::ranges::any_of(scenario.clients, [](const Client& client) {
         return client.consumer && !client.consumer->group().empty();
     });
-    remark_on_internal_topic(view,
-                             {internal_replication_factors[0], "__consumer_offsets",
-                              "consumer group", is_served || has_groups, "min.insync.replicas"},
-                             cluster, diagnostics);
-    remark_on_internal_topic(
-        view,
-        {internal_replication_factors[1], "__transaction_state", "transaction",
-         is_served || has_transactions(scenario), "transaction.state.log.min.isr"},
-        cluster, diagnostics);
+    if (is_served || has_groups)
+        remark_on_internal_topic(view, use_by_groups, cluster, diagnostics);
+    if (is_served || has_transactions(scenario))
+        remark_on_internal_topic(view, use_by_transactions, cluster, diagnostics);
+}
+
+bool can_coordinate_groups(const Cluster& cluster) { return is_writable(use_by_groups, cluster); }
+
+bool can_coordinate_transactions(const Cluster& cluster) {
+    return is_writable(use_by_transactions, cluster);
 }
 
 void restore_settings_of_0_2_0(Cluster& cluster) {

@@ -11,6 +11,10 @@ namespace brokerscope::sim::scenario {
 void remark_on_cluster_settings(const ShapedValue& view, const Scenario& scenario,
                                 Diagnostics& diagnostics);
 
+/// False if the settings keep Kafka from creating or writing the coordinators' internal topic.
+bool can_coordinate_groups(const Cluster& cluster);
+bool can_coordinate_transactions(const Cluster& cluster);
+
 /// Gives the settings the effect that they had in release 0.2.0, for its traces.
 void restore_settings_of_0_2_0(Cluster& cluster);
 

@@ -177,6 +177,22 @@ TEST_F(RecordAccount, a_cluster_that_kafka_would_not_repair_is_no_defect) {
     EXPECT_EQ(wiped.invariant("Q-conv")["status"], "not-judged");
 }
 
+TEST_F(RecordAccount, a_group_without_its_internal_topic_waits_for_that_reason) {
+    const JudgedRun run = shop("  shop: {send: {topic: orders}}",
+                               R"(--set 'cluster.config."offsets.topic.replication.factor"=4')");
+    EXPECT_EQ(summary(run), "inconclusive; orders>billing waiting=1");
+    EXPECT_THAT(run.check("unseen").value("reason", ""), HasSubstr("internal topic"));
+}
+
+TEST_F(RecordAccount, explain_and_shrink_see_a_violation_that_no_check_counts) {
+    const std::string path =
+        " '" + source_path("tests/verdicts/account/order-no-consumer.yaml") + "'";
+    EXPECT_THAT(run_brokerscope("explain" + path).text, HasSubstr("in several partitions"));
+    const Output shrunk = run_brokerscope("shrink" + path);
+    EXPECT_EQ(shrunk.exit, 0);
+    EXPECT_THAT(shrunk.text, HasSubstr("Minimal scenario for key-order"));
+}
+
 TEST_F(RecordAccount, a_time_is_printed_with_its_unit) {
     const JudgedRun run = shop("  shop: {send: {topic: orders}}",
                                R"(--set 'expect={metrics: {consume.latency.max: "<= 1ms"}}')");

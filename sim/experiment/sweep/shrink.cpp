@@ -254,7 +254,7 @@ void expect_only(scenario::Expect& expect, const Symptom& goal) {
     expect.counts.clear();
     expect.metrics.clear();
     expect.compare.clear();
-    expect.guarantees.clear();
+    std::erase_if(expect.guarantees, [&](const std::string& name) { return name != goal.name; });
     expect.reaches.clear();
 }
 

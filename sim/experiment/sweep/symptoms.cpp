@@ -40,6 +40,9 @@ Examined examine(std::string_view text, std::uint64_t inputs_max, const ShrinkHo
             examined.symptoms.push_back(
                 {row.holds ? Symptom::Kind::found : Symptom::Kind::broken, row.name});
     }
+    for (const GuaranteeRow& row : report.guarantees)
+        if (row.status == Status::violated)
+            examined.symptoms.push_back({Symptom::Kind::broken, row.name});
     if (hooks.fails && hooks.fails(report))
         examined.symptoms.push_back({Symptom::Kind::watched, {}});
     std::ranges::stable_sort(examined.symptoms, {}, &Symptom::kind);

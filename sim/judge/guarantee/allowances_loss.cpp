@@ -242,7 +242,8 @@ Allowance Allowances::unseen(const GroupTerms& group, const Case& one) const {
           IncidentKind::partitions_missed, IncidentKind::downgrade_forgotten})
         if (Allowance stuck = run_.hit_group(kind, group, one.partition, end_of_run, end_of_run))
             return stuck;
-    if (!group.fetches_promptly.empty()) return {group.fetches_promptly, group.name};
+    for (const Obstacle unmet : {group.has_coordinators, group.fetches_promptly})
+        if (!unmet.empty()) return {unmet, group.name};
     std::vector<trace::Partition> needed{partition};
     if (group.is_group) needed.push_back(run_.offsets_partition(group));
     if (group.has_dead_letters) needed.clear();  // it may need any broker

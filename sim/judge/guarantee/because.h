@@ -120,6 +120,8 @@ inline constexpr std::string_view ends_unsettled =
 inline constexpr std::string_view endless_fault = "a fault never ends";
 inline constexpr std::string_view replica_throttled =
     "a replication throttle still holds back a replica";
+inline constexpr std::string_view internal_topic_unwritable =
+    "a coordinator's internal topic needs more replicas than it can have";
 inline constexpr std::string_view disk_filled_up = "a disk filled up";
 inline constexpr std::string_view waits_too_long =
     "a client is configured to wait longer than the run lasts";

@@ -5,6 +5,7 @@
 #include "sim/judge/guarantee/terms.h"
 #include "sim/scenario/client_config.h"
 #include "sim/scenario/key_hash.h"
+#include "sim/scenario/setting_effects.h"
 #include "sim/scenario/transactions.h"
 
 #include <algorithm>
@@ -314,6 +315,13 @@ GroupTerms group_terms(const scenario::Scenario& scenario,
         terms.is_group = !group.empty();
         terms.name = terms.is_group ? group : member->id;
         weigh_reading(*member, *member->consumer, terms);
+        unless(terms.has_coordinators,
+               !terms.is_group || scenario::can_coordinate_groups(scenario.cluster),
+               because::internal_topic_unwritable);
+        unless(terms.has_coordinators,
+               scenario::transactional_id_of(*member).empty() ||
+                   scenario::can_coordinate_transactions(scenario.cluster),
+               because::internal_topic_unwritable);
         const core::Fixes fixes = member->fixes_in(scenario.cluster);
         for (const core::Fix fix :
              {core::Fix::kafka_5211, core::Fix::kafka_12257, core::Fix::kip_320})

@@ -233,6 +233,8 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
     {{lost_delivery}, Of::read_topic, no_tombstones, keeps_tombstones<>},
     {{lost_effect}, Of::read_topic, no_tombstones, keeps_tombstones<processes>},
     {{nonmonotonic_poll, poll_skip}, Of::group, keeps_position, group<&G::polls_in_order>},
+    {{unseen}, Of::group, "Kafka can create and write the internal topics that the group needs.",
+     group<&G::has_coordinators>},
     {{unseen}, Of::group, keeps_position, group<&G::polls_in_order>, Needs::incident},
     {{lost_delivery, nonmonotonic_poll, poll_skip}, Of::read_topic, is_durable, durable<>,
      Needs::incident},

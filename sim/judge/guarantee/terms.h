@@ -62,6 +62,7 @@ struct GroupTerms {
     bool commits_failing_on_close = false;
 
     Obstacle fetches_promptly;  ///< no setting makes it wait longer than a run gets to settle
+    Obstacle has_coordinators;  ///< of its group, and of its transactions
     Obstacle starts_at_earliest;
     Obstacle follows_commits;    ///< it resumes where its group committed
     Obstacle polls_in_order;     ///< it never moves its own position between polls

@@ -163,6 +163,10 @@ std::string guarantee_reason(const GuaranteeRow& row, const Account& account,
     for (const GuaranteeRow::Cause& cause : row.causes)
         if (parts.size() < causes_max) parts.push_back(cause_text(cause, account, say));
     if (row.causes.size() > causes_max) parts.emplace_back(say("and more", "等等"));
+    // Often that producer only feeds the application under test.
+    if (row.causes.size() == 1 && row.causes.front().end == RecordEnd::forgotten)
+        parts.emplace_back(say(R"(to accept that, add lost-unheard: ">= 0" to expect)",
+                               R"(若可以接受，请在 expect 中加上 lost-unheard: ">= 0")"));
     if (row.status == Status::held && !row.exceptions.empty())
         parts.push_back(say.fill("except for what the scenario expects of {}",
                                  "场景对 {} 另有预期的部分除外",
