@@ -24,7 +24,8 @@ void IncidentIndex::add(Incident incident) {
     ASSERT(incident.first <= incident.last && incident.last <= end_of_run,
            "an incident needs a time");
     ASSERT(!needs(Row::record | Row::transaction));
-    ASSERT(!needs(Row::topic | Row::partition) || incident.partition.topic != trace::Name{});
+    // A real client can name a topic that has no name. Here, that would stand for all topics.
+    if (needs(Row::topic | Row::partition) && incident.partition.topic == trace::Name{}) return;
     ASSERT(!needs(Row::partition) || incident.partition.index != Incident::all_partitions);
     ASSERT(!needs(Row::client | Row::group) || incident.who != trace::Name{});
     ASSERT(!needs(Row::offsets) || incident.first_offset.value != INT64_MIN ||

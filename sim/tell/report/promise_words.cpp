@@ -153,7 +153,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
     {because::producer_deleted, "生产者的批次全部被删除后，broker 重新加载了日志"},
     {because::topic_compacted, "日志压缩可能在消息被读取之前将其清除"},
     {because::static_member_departed, "已退出的静态成员在 session.timeout.ms 到期前仍占有其分区"},
-    {because::member_crashed, "已崩溃的成员在 session.timeout.ms 到期前仍占有其分区"},
+    {because::member_crashed, "已宕机的成员在 session.timeout.ms 到期前仍占有其分区"},
     {because::replica_throttled, "复制限流仍在拖慢某个副本"},
     {because::internal_topic_unwritable, "协调者的内部主题达不到所需的副本数"},
     {because::single_path, "一个生产者、一个分区、一个线程"},

@@ -2,6 +2,7 @@
 
 #include "sim/scenario/role_settings.h"
 #include "sim/scenario/transactions.h"
+#include "sim/tell/scene/harm_marks.h"
 #include "sim/tell/scene/record_label.h"
 #include "sim/tell/scene/sentence_writer.h"
 
