@@ -241,13 +241,21 @@ void CircumstanceFinder::note_stored(const trace::OffsetsCommitted& commit, Inci
 }
 
 void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circumstances) {
+    Incidents& all = circumstances.incidents;
+    if (is_work(event.payload)) note_work(event, circumstances);
+    note_waiting(event);
+    closing_commits_.on_event(event, all);
+    visit_handled(event.payload,
+                  [&](const auto& fact) -> decltype(note_incident(event, fact, all)) {
+                      note_incident(event, fact, all);
+                  });
+    if (is_record_step(event.payload)) return;  // most events, and none that the rest looks at
     note_damage(event, circumstances);
     if (std::holds_alternative<trace::PollOverdue>(event.payload)) overdue_[event.node] = event.id;
     // A consumer can also miss its poll because it keeps retrying a send() that is rejected.
-    const bool is_retry = std::holds_alternative<trace::RecordRefused>(event.payload) &&
-                          overdue_.contains(event.node);
-    if (is_work(event.payload) || is_retry) note_work(event, circumstances);
-    note_waiting(event);
+    if (std::holds_alternative<trace::RecordRefused>(event.payload) &&
+        overdue_.contains(event.node))
+        note_work(event, circumstances);
     if (const auto* next = std::get_if<trace::RunPhase>(&event.payload))
         note_phase(event, next->phase, circumstances);
     note_commit(event, circumstances);
@@ -256,7 +264,6 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
         request != nullptr && phase_ == trace::Phase::audit &&
         request->api == core::ApiKey::produce && request->kind == trace::Kind::request)
         circumstances.incidents.busy_at_end.insert(event.node);
-    Incidents& all = circumstances.incidents;
     note_touched_response(event, all);
     if (const auto* sent = std::get_if<trace::BatchSent>(&event.payload);
         sent != nullptr && sent->producer_epoch.value > 0) {
@@ -264,11 +271,6 @@ void CircumstanceFinder::on_event(const trace::Event& event, Circumstances& circ
         if (std::exchange(epochs_[route], sent->producer_epoch) != sent->producer_epoch)
             all.epoch_changes[route].push_back(event.id);
     }
-    closing_commits_.on_event(event, all);
-    visit_handled(event.payload,
-                  [&](const auto& fact) -> decltype(note_incident(event, fact, all)) {
-                      note_incident(event, fact, all);
-                  });
 }
 
 }  // namespace brokerscope::sim
