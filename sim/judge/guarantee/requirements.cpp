@@ -285,7 +285,7 @@ constexpr auto table = std::to_array<GuaranteeRequirement>({
      one_partition<false>},
     {effect_order, Of::source,
      "Without an inbox: the producer is idempotent, so that no abandoned request comes last.",
-     producer<&P::retries_once, lacks_inbox>},
+     producer<&P::retries_once, lacks_inbox>, Needs::incident},
     {effect_order, Of::service, "The records are not direct calls.",
      [](Path path) { return Allowance{because::concurrent_calls, path.service->id}; }},
 

@@ -153,6 +153,13 @@ void add_checks_and_guarantees(const scenario::Scenario& scenario, const RunFact
     report.checks = check_rows(scenario, facts, allowances, report.configured);
     if (!facts.account) return;
     report.account = *facts.account;
+    // The order checks compare first effects. They promise nothing once a duplicate has come last.
+    const bool has_stale_key = std::ranges::any_of(
+        report.account, [](const AccountEntry& entry) { return entry.stale_keys.count > 0; });
+    for (CheckRow& row : report.checks)
+        if (has_stale_key && (row.name == Check::order_key || row.name == Check::order_global) &&
+            row.found == 0 && row.promise.given)
+            row.promise = row.configured;
     report.guarantees = guarantee_rows(scenario, facts, allowances.terms(), report);
 }
 
