@@ -24,9 +24,9 @@ void IncidentIndex::add(Incident incident) {
     ASSERT(incident.first <= incident.last && incident.last <= end_of_run,
            "an incident needs a time");
     ASSERT(!needs(Row::record | Row::transaction));
-    // A real client can name a topic that has no name. Here, that would stand for all topics.
+    // A real client can send an empty topic or partition -1, which here would stand for all.
     if (needs(Row::topic | Row::partition) && incident.partition.topic == trace::Name{}) return;
-    ASSERT(!needs(Row::partition) || incident.partition.index != Incident::all_partitions);
+    if (needs(Row::partition) && incident.partition.index < 0) return;
     ASSERT(!needs(Row::client | Row::group) || incident.who != trace::Name{});
     ASSERT(!needs(Row::offsets) || incident.first_offset.value != INT64_MIN ||
            incident.last_offset.value != INT64_MAX);
