@@ -2,6 +2,7 @@
 // Text in English or Chinese, and the labels that all outputs share. Internal to this module.
 
 #include "sim/experiment/audit/audit.h"
+#include "sim/scenario/speech.h"
 
 #include <fmt/format.h>
 
@@ -13,7 +14,7 @@ struct Wording {
     template <class... Arguments>
     std::string operator()(std::string_view en, std::string_view zh,
                            const Arguments&... arguments) const {
-        return fmt::vformat(language == "zh" ? zh : en, fmt::make_format_args(arguments...));
+        return Speech(language).format({en, zh}, fmt::make_format_args(arguments...));
     }
 
     std::string list(const std::vector<std::string>& items) const;

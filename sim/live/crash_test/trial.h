@@ -13,7 +13,8 @@
 #include "sim/live/serve/client_request.h"
 #include "sim/live/serve/group_watch.h"
 #include "sim/live/serve/server.h"
-#include "sim/tell/report/speech.h"
+#include "sim/scenario/speech.h"
+#include "sim/tell/report/report_text.h"
 
 #include <nlohmann/json_fwd.hpp>
 

@@ -2,7 +2,8 @@
 // Faults, failures and their likely causes, in the user's language.
 
 #include "sim/live/crash_test/search.h"
-#include "sim/tell/report/speech.h"
+#include "sim/scenario/speech.h"
+#include "sim/tell/report/report_text.h"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,7 @@
 #include "sim/tell/report/account_text.h"
 
-#include "sim/tell/report/speech.h"
+#include "sim/scenario/speech.h"
+#include "sim/tell/report/report_text.h"
 
 #include <fmt/ranges.h>
 
@@ -172,8 +173,8 @@ std::string guarantee_reason(const GuaranteeRow& row, const Account& account,
                                  "场景对 {} 另有预期的部分除外",
                                  fmt::format("{}", fmt::join(row.exceptions, ", "))));
     else if (row.status == Status::held && !row.configured.given)
-        parts.push_back(
-            say.fill("not guaranteed, because {}", "但不保证，因为{}", say.reason(row.configured)));
+        parts.push_back(say.fill("not guaranteed, because {}", "但不保证，因为{}",
+                                 in_words(row.configured, say.language())));
     return fmt::format("{}", fmt::join(parts, say("; ", "；")));
 }
 

@@ -3,6 +3,7 @@
 #include "sim/tell/report/report_text.h"
 
 #include "sim/judge/guarantee/because.h"
+#include "sim/scenario/speech.h"
 
 #include <fmt/format.h>
 
@@ -14,7 +15,7 @@ namespace brokerscope::sim {
 
 namespace {
 
-constexpr std::pair<std::string_view, std::string_view> chinese[] = {
+constexpr Bilingual reason_words[] = {
     {because::transactions, "事务的消息和 offset 要么全部提交，要么都不提交"},
     {because::read_committed, "isolation.level=read_committed"},
     {because::transactions_time_out, "协调者最迟在 transaction.timeout.ms 之后结束每个事务"},
@@ -160,7 +161,7 @@ constexpr std::pair<std::string_view, std::string_view> chinese[] = {
 };
 
 /// `broker-2 and broker-3 crashed, broker-1 lost power`.
-std::string failures_text(const std::vector<Promise::Failure>& failures, bool in_chinese) {
+std::string failures_text(const std::vector<Promise::Failure>& failures, const Speech& say) {
     constexpr std::pair<std::string_view, std::string_view> verbs[] = {
         {"crashed", "宕机"},
         {"lost power", "断电"},
@@ -172,13 +173,13 @@ std::string failures_text(const std::vector<Promise::Failure>& failures, bool in
         const auto end = std::find_if(first, failures.end(), [&](const Promise::Failure& next) {
             return next.kind != first->kind;
         });
-        if (!text.empty()) text += in_chinese ? "；" : "; ";
+        if (!text.empty()) text += say("; ", "；");
         for (auto failure = first; failure != end; ++failure) {
-            if (failure != first) text += in_chinese ? "、" : failure + 1 == end ? " and " : ", ";
+            if (failure != first) text += say(failure + 1 == end ? " and " : ", ", "、");
             text += failure->node;
         }
         const auto& [english, translated] = verbs[static_cast<std::size_t>(first->kind)];
-        text += fmt::format(" {}", in_chinese ? translated : english);
+        text += fmt::format(" {}", say(english, translated));
         first = end;
     }
     return text;
@@ -187,17 +188,14 @@ std::string failures_text(const std::vector<Promise::Failure>& failures, bool in
 }  // namespace
 
 std::string in_words(const Promise& promise, std::string_view language) {
-    const bool in_chinese = language == "zh";
-    const auto* known =
-        std::ranges::find(chinese, promise.because, [](const auto& pair) { return pair.first; });
+    const Speech say(language);
+    const auto* known = std::ranges::find(reason_words, promise.because, &Bilingual::en);
     std::string text =
-        in_chinese && known != std::end(chinese) ? std::string(known->second) : promise.because;
+        known != std::end(reason_words) ? std::string(known->in(language)) : promise.because;
     std::string details = promise.subject;
-    if (!details.empty() && !promise.failures.empty()) details += in_chinese ? "：" : ": ";
-    details += failures_text(promise.failures, in_chinese);
-    if (details.empty()) return text;
-    return in_chinese ? fmt::format("{}（{}）", text, details)
-                      : fmt::format("{} ({})", text, details);
+    if (!details.empty() && !promise.failures.empty()) details += say(": ", "：");
+    details += failures_text(promise.failures, say);
+    return details.empty() ? text : say.fill("{} ({})", "{}（{}）", text, details);
 }
 
 }  // namespace brokerscope::sim

@@ -3,10 +3,10 @@
 #include "sim/tell/report/report_text.h"
 #include "core/base/printable.h"
 #include "sim/scenario/metric_names.h"
+#include "sim/scenario/speech.h"
 #include "sim/tell/report/account_text.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/figure_words.h"
-#include "sim/tell/report/speech.h"
 #include "sim/tell/report/thousandths.h"
 
 #include <fmt/format.h>
@@ -229,7 +229,7 @@ std::string found_text(const FigureRow& row) {
 
 /// What a check's count is held against, and what that result is worth.
 std::string standard_of(const CheckRow& row, const Speech& say) {
-    const std::string reason = say.reason(row.reason);
+    const std::string reason = in_words(row.reason, say.language());
     std::string expected =
         row.expected ? say.fill("expected {}", "预期 {}", scenario::to_string(*row.expected)) : "";
     const std::string before = row.expected ? expected + std::string(say("; ", "；")) : "";
@@ -244,7 +244,7 @@ std::string standard_of(const CheckRow& row, const Speech& say) {
     if (!row.configured.given)
         return before + std::string(say("nothing that happened in this run allows this",
                                         "本次运行中没有任何事件允许这一结果"));
-    return before + say.fill("guaranteed: {}", "有保证：{}", say.reason(row.promise));
+    return before + say.fill("guaranteed: {}", "有保证：{}", in_words(row.promise, say.language()));
 }
 
 /// If violations are allowed for different reasons, shows one for each, and returns true.
@@ -264,7 +264,7 @@ bool add_reasons(const CheckRow& row, const Speech& say, ReportPage& page) {
     for (const auto& [kind, count] : reasons)
         page.line(say.fill("             {}  ({} of this kind: {})",
                            "             {}  （这类共 {} 处：{}）", witness_text(kind->first, say),
-                           count, say.reason(kind->promise)),
+                           count, in_words(kind->promise, say.language())),
                   Tone::dim);
     return true;
 }
@@ -296,9 +296,9 @@ public:
     }
     void print(const Speech& say, ReportPage& page) const {
         for (const auto& [reason, names] : lines_)
-            page.line(say.fill("       ??  {}: not judged, because {}",
-                               "       ??  {}：无法判定，因为{}",
-                               fmt::format("{}", fmt::join(names, ", ")), say.reason(reason)));
+            page.line(say.fill(
+                "       ??  {}: not judged, because {}", "       ??  {}：无法判定，因为{}",
+                fmt::format("{}", fmt::join(names, ", ")), in_words(reason, say.language())));
     }
 
 private:
@@ -442,7 +442,7 @@ std::string to_line(const Report& report, std::string_view language) {
     for (const CheckRow& row : report.checks)
         if (!row.holds && row.status == Status::not_judged)
             reasons.push_back(say.fill("{} not judged, because {}", "{} 无法判定，因为{}",
-                                       name_of(row), say.reason(row.reason)));
+                                       name_of(row), in_words(row.reason, say.language())));
         else if (!row.holds)
             reasons.push_back(
                 say.fill("{} expected {}, found {}", "{} 预期 {}，实际 {}", name_of(row),

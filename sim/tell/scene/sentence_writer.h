@@ -2,6 +2,7 @@
 // What the sentences of all event families share. For event_sentence.cpp only.
 
 #include "sim/judge/trace/batch_identity.h"
+#include "sim/scenario/speech.h"
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/event_sentence.h"
 
@@ -20,7 +21,7 @@ struct SentenceWriter {
 
     template <class... Values>
     std::string say(Bilingual words, const Values&... values) const {
-        return fmt::format(fmt::runtime(words.in(teller.language)), values...);
+        return Speech(teller.language).format(words, fmt::make_format_args(values...));
     }
     std::string_view name(trace::Name known) const { return teller.names.text(known); }
     std::string node() const { return std::string(name(event.node)); }

@@ -1,6 +1,7 @@
 #pragma once
 // What the sandbox calls things, and its short messages, in both languages.
 
+#include "sim/scenario/speech.h"
 #include "sim/teach/sandbox/model/sandbox.h"
 #include "sim/teach/sandbox/screen/view_state.h"
 #include "sim/tell/scene/bilingual.h"
@@ -19,7 +20,7 @@ public:
 
     template <class... Values>
     std::string say(std::string_view en, std::string_view zh, const Values&... values) const {
-        return fmt::format(fmt::runtime(scene::Bilingual{en, zh}.in(language_)), values...);
+        return Speech(language_).format({en, zh}, fmt::make_format_args(values...));
     }
 
     /// `Producer 1` for `producer-1-v2`.
