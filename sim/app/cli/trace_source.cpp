@@ -2,7 +2,6 @@
 
 #include "core/base/printable.h"
 #include "core/base/shell_word.h"
-#include "sim/experiment/explain/trail.h"
 #include "sim/session/journal.h"
 
 #include <fmt/format.h>
@@ -148,10 +147,6 @@ std::optional<std::vector<Place>> life_of(TraceReader& reader, const TraceIndex&
                                           const std::string& record) {
     if (const auto id = parse_record(record, reader.names())) {
         std::vector<Place> life = index.life_of(*id);
-        if (!life.empty()) return life;
-        // The index knows only records that have left their producer.
-        const narrative::Trail trail = narrative::follow_records(reader, {*id});
-        for (const narrative::Touch& touch : trail.touches) life.push_back(touch.place);
         if (!life.empty()) return life;
     }
     const std::string all = records_in(reader);

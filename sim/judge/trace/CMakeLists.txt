@@ -4,7 +4,7 @@ brokerscope_library(sim/judge/trace
         batch_identity.cpp
         carriers.cpp
         causal_graph.cpp
-        codec.cpp
+        codec.cpp decision_joins.cpp trace_index_records.cpp
         event_text.cpp
         idle_folder.cpp
         output_target.cpp

@@ -1,6 +1,7 @@
 #include "sim/judge/trace/causal_graph.h"
 
 #include "core/base/assert.h"
+#include "sim/judge/trace/ancestors.h"
 
 #include <boost/graph/adjacency_list.hpp>
 #include <boost/graph/breadth_first_search.hpp>
@@ -19,6 +20,7 @@ namespace brokerscope::sim {
 struct EffectGraph {
     const TraceIndex* index = nullptr;
     Place floor = 0;
+    const std::function<bool(const InEdge&)>* follows = nullptr;  ///< null: every edge
 };
 struct EffectEdge {
     Place effect = no_place;
@@ -29,15 +31,17 @@ class EffectEdgeIterator : public boost::iterator_facade<EffectEdgeIterator, Eff
                                                          boost::forward_traversal_tag, EffectEdge> {
 public:
     EffectEdgeIterator() = default;
-    EffectEdgeIterator(Place effect, Place floor, const InEdge* at, const InEdge* end)
-        : effect_(effect), floor_(floor), at_(at), end_(end) {
+    EffectEdgeIterator(Place effect, const EffectGraph& graph, const InEdge* at, const InEdge* end)
+        : effect_(effect), graph_(&graph), at_(at), end_(end) {
         skip();
     }
 
 private:
     friend class boost::iterator_core_access;
     void skip() {
-        while (at_ != end_ && at_->from < floor_) ++at_;
+        while (at_ != end_ && (at_->from < graph_->floor ||
+                               (graph_->follows != nullptr && !(*graph_->follows)(*at_))))
+            ++at_;
     }
     void increment() {
         ++at_;
@@ -47,7 +51,7 @@ private:
     EffectEdge dereference() const { return {effect_, at_->from}; }
 
     Place effect_ = no_place;
-    Place floor_ = 0;
+    const EffectGraph* graph_ = nullptr;
     const InEdge* at_ = nullptr;
     const InEdge* end_ = nullptr;
 };
@@ -81,7 +85,7 @@ static std::pair<EffectEdgeIterator, EffectEdgeIterator> out_edges(Place effect,
                                                                    const EffectGraph& graph) {
     const auto edges = graph.index->in_edges(effect);
     const InEdge* end = edges.data() + edges.size();
-    return {{effect, graph.floor, edges.data(), end}, {effect, graph.floor, end, end}};
+    return {{effect, graph, edges.data(), end}, {effect, graph, end, end}};
 }
 [[maybe_unused]] static std::size_t out_degree(Place effect, const EffectGraph& graph) {
     const auto [begin, end] = out_edges(effect, graph);
@@ -129,13 +133,14 @@ struct FromFloor {
 };
 
 /// Breadth first from `start` back to what it came of, not beyond `floor`.
-Walk walk_back(const TraceIndex& index, Place start, Place floor) {
+Walk walk_back(const TraceIndex& index, Place start, Place floor,
+               const std::function<bool(const InEdge&)>* follows = nullptr) {
     ASSERT(start < index.size() && floor <= start);
     Walk walk;
     walk.floor = floor;
     walk.effect_of.assign(start - floor + 1, no_place);
     walk.effect_of[start - floor] = start;
-    const EffectGraph graph{&index, floor};
+    const EffectGraph graph{&index, floor, follows};
     std::vector<boost::default_color_type> colors(start - floor + 1, boost::white_color);
     boost::queue<Place> pending;
     boost::breadth_first_visit(graph, start, pending, WalkVisitor(walk),
@@ -144,6 +149,11 @@ Walk walk_back(const TraceIndex& index, Place start, Place floor) {
 }
 
 }  // namespace
+
+std::vector<Place> ancestors(const CausalGraph& graph, Place place,
+                             const std::function<bool(const InEdge&)>& follows) {
+    return walk_back(graph.index(), place, 0, &follows).found;
+}
 
 std::vector<Place> CausalGraph::cone(Place place) const {
     std::vector<Place> places = walk_back(index_, place, 0).found;

@@ -76,7 +76,9 @@ std::vector<RecordInBatch> TraceIndex::batches_of(RecordId record) const {
 
 std::vector<Place> TraceIndex::life_of(RecordId record) const {
     std::vector<Place> places;
-    for (const RecordInBatch& in : batches_of(record)) {
+    std::vector<RecordInBatch> batches = batches_of(record);
+    batches.push_back({TraceIndexBuilder::identity_of_record(record), 0});
+    for (const RecordInBatch& in : batches) {
         auto touch = std::ranges::lower_bound(touches_, in.content, {}, &Touch::content);
         for (; touch != touches_.end() && touch->content == in.content; ++touch)
             if (touch->index <= in.index && in.index < touch->index + touch->count)

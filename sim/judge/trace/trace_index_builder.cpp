@@ -2,6 +2,7 @@
 
 #include "core/base/assert.h"
 #include "core/base/hash.h"
+#include "sim/judge/trace/decision_joins.h"
 
 #include <algorithm>
 
@@ -40,11 +41,13 @@ void TraceIndexBuilder::build() {
     // Estimates: growing by doubling would double the peak memory, and unused pages cost nothing.
     index_.edges_.reserve(2 * size + size / 2);
     index_.touches_.reserve(size + size / 4);
+    DecisionJoins decisions(reader_.names());
     for (place_ = 0; place_ < size; ++place_) {
         const trace::Event& event = reader_.at(place_);
         ids_.push_back(event.id);
         index_.nodes_.push_back(event.node);
         visit(event);
+        for (const InEdge& edge : decisions.on_event(place_, event)) join(edge.from, edge.kind);
         index_.first_edge_.push_back(static_cast<std::uint32_t>(index_.edges_.size()));
     }
     finish();
@@ -101,6 +104,13 @@ std::uint64_t TraceIndexBuilder::key(std::uint64_t tag,
     std::uint64_t state = tag;
     for (const std::uint64_t part : words) state = core::hash_step(state, part);
     return state;
+}
+
+std::uint64_t TraceIndexBuilder::request_key(trace::Name broker, trace::Name client,
+                                             std::int32_t correlation_id,
+                                             trace::Partition partition) const {
+    return key(handled_tag, {broker.value, client.value, word(correlation_id),
+                             partition.topic.value, word(partition.index)});
 }
 
 void TraceIndexBuilder::wait(std::uint64_t key) {
@@ -167,13 +177,14 @@ TraceIndexBuilder::Batch& TraceIndexBuilder::batch(trace::BatchNumber number) {
     const std::uint32_t at = batch_at_.find(at_key);
     if (at != core::FlatMap::none) return batches_[at];
     batch_at_.set(at_key, static_cast<std::uint32_t>(batches_.size()));
-    return batches_.emplace_back();
+    return batches_.emplace_back(Batch{.producer = event_->node});
 }
 
 // Records and batches of producers.
 
 void TraceIndexBuilder::on(const trace::RecordMade& fact) {
     last_.set(key(made_tag, {event_->node.value, word(fact.record.value)}), place_);
+    touch_records({event_->node, fact.record}, 1, place_);
 }
 
 void TraceIndexBuilder::on(const trace::TombstoneMade& fact) {
@@ -189,7 +200,6 @@ void TraceIndexBuilder::on(const trace::RecordSent& fact) {
         const Place place = last_.find(made);
         if (place == no_place) continue;
         if (static_cast<std::size_t>(i) < fan_in_max) join(place, JoinKind::batched);
-        into.origins.push_back({fact.index + i, 1, place, false});
         last_.erase(made);
     }
 }
@@ -210,7 +220,7 @@ void TraceIndexBuilder::on(const trace::BatchSent& fact) {
     if (sent.tried == no_place) {
         std::size_t joined = 0;
         for (const Origin& origin : sent.origins)
-            if (origin.joins && ++joined <= fan_in_max) join(origin.place, JoinKind::batched);
+            if (++joined <= fan_in_max) join(origin.place, JoinKind::batched);
         join(sent.retried, JoinKind::resolved);
     } else {
         join(sent.retried != no_place ? sent.retried : sent.tried, JoinKind::resolved);
@@ -218,6 +228,8 @@ void TraceIndexBuilder::on(const trace::BatchSent& fact) {
     sent.content = fact.content;
     sent.count = fact.count;
     sent.tried = place_;
+    requested_.set(request_key(fact.to, event_->node, fact.correlation_id, fact.partition),
+                   static_cast<std::uint32_t>(&sent - batches_.data()));
     touch(identity, 0, fact.count);
     wait(key(request_tag, {event_->node.value, fact.to.value, word(fact.correlation_id)}));
 }
@@ -243,7 +255,11 @@ void TraceIndexBuilder::on(const trace::BatchSplit& fact) {
     part.records = std::move(records);
 }
 void TraceIndexBuilder::on(const trace::BatchAcknowledged& fact) { resolve_batch(fact.batch); }
-void TraceIndexBuilder::on(const trace::BatchFailed& fact) { resolve_batch(fact.batch); }
+void TraceIndexBuilder::on(const trace::BatchFailed& fact) {
+    resolve_batch(fact.batch);
+    if (const Batch& failed = batch(fact.batch); failed.tried == no_place)
+        touch_unsent(failed, {0, fact.count, place_});
+}
 
 // Messages.
 
@@ -312,6 +328,7 @@ void TraceIndexBuilder::on(const trace::NodePaused&) {
     if (last_fired_time_ == event_->time) join(last_fired_, JoinKind::faulted);
     silent_[event_->node] = place_;
 }
+void TraceIndexBuilder::on(const trace::NodeStopped&) { silent_[event_->node] = place_; }
 void TraceIndexBuilder::on(const trace::NodeResumed&) { silent_.erase(event_->node); }
 void TraceIndexBuilder::on(const trace::DiskLost&) {
     if (last_fired_time_ == event_->time) join(last_fired_, JoinKind::faulted);
@@ -403,7 +420,8 @@ void TraceIndexBuilder::on(const trace::BatchAppended& fact) {
     Replica& written = replica(fact.partition, event_->node);
     while (!written.log.empty() && written.log.back().end > fact.base_offset)
         written.log.pop_back();
-    written.log.push_back({fact.base_offset, fact.base_offset + fact.count, identity, place_, id});
+    written.log.push_back(
+        {fact.base_offset, fact.base_offset + fact.count, identity, place_, id, fact.producer_id});
     touch_appended(written.log.back());
 }
 
@@ -443,16 +461,18 @@ void TraceIndexBuilder::on(const trace::ProduceHandled& fact) {
     }
     if (fact.duplicate) join(leader.deduplicated, JoinKind::answered);
     if (fact.error != core::ErrorCode::none) join(leader.rejected, JoinKind::answered);
-    last_.set(key(handled_tag, {event_->node.value, fact.client.value, word(fact.correlation_id),
-                                fact.partition.topic.value, word(fact.partition.index)}),
-              place_);
+    const std::uint64_t request =
+        request_key(event_->node, fact.client, fact.correlation_id, fact.partition);
+    if (fact.error != core::ErrorCode::none) touch_rejected(request);
+    last_.set(request, place_);
 }
 
 void TraceIndexBuilder::on(const trace::ProduceAnswered& fact) {
     Replica& leader = replica(fact.partition, event_->node);
     const std::uint64_t handled =
-        key(handled_tag, {event_->node.value, fact.client.value, word(fact.correlation_id),
-                          fact.partition.topic.value, word(fact.partition.index)});
+        request_key(event_->node, fact.client, fact.correlation_id, fact.partition);
+    if (fact.error != core::ErrorCode::none) touch_rejected(handled);
+    requested_.erase(handled);
     join(last_.find(handled), JoinKind::answered);
     last_.erase(handled);
     if (const Appended* written = holding(leader, fact.base_offset)) {
@@ -568,21 +588,6 @@ void TraceIndexBuilder::on(const trace::AuditRead& fact) {
         }
     touch(identifier_.on_read(*event_, fact.partition, begin, fact.epoch, fact.content),
           fact.base_offset - begin, fact.count);
-}
-
-void TraceIndexBuilder::finish() {
-    const auto by_content = [](const TraceIndex::Span& a, const TraceIndex::Span& b) {
-        return std::tie(a.content, a.index, a.record) < std::tie(b.content, b.index, b.record);
-    };
-    const auto by_record = [](const TraceIndex::Span& a, const TraceIndex::Span& b) {
-        return std::tie(a.record, a.content, a.index) < std::tie(b.record, b.content, b.index);
-    };
-    index_.by_record_ = index_.by_content_;
-    std::ranges::sort(index_.by_content_, by_content);
-    std::ranges::sort(index_.by_record_, by_record);
-    std::ranges::sort(index_.touches_, [](const TraceIndex::Touch& a, const TraceIndex::Touch& b) {
-        return std::tie(a.content, a.place, a.index) < std::tie(b.content, b.place, b.index);
-    });
 }
 
 }  // namespace brokerscope::sim

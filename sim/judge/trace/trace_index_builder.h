@@ -23,6 +23,9 @@ public:
         : index_(index), reader_(reader), identifier_(index.as_sent_, reader) {}
     void build();
 
+    /// Stands in for a batch's content in the events that name a record directly.
+    static trace::ContentHash identity_of_record(RecordId record);
+
 private:
     /// Most edges that one event gets of one kind: a high watermark that passes a long log, a
     /// request full of batches.
@@ -34,6 +37,7 @@ private:
         trace::ContentHash identity;
         Place place = no_place;
         BatchIdentifier::Id id = BatchIdentifier::unknown;
+        core::ProducerId producer = {};
     };
     struct Mark {
         core::Offset hw;
@@ -49,9 +53,9 @@ private:
         std::int32_t index = 0;
         std::int32_t count = 0;
         Place place = no_place;
-        bool joins = true;  // record.sent; record.made came before it
     };
     struct Batch {  // of a producer
+        trace::Name producer;
         BatchContents records;
         std::vector<Origin> origins;
         trace::ContentHash content;
@@ -96,6 +100,7 @@ private:
     void on(const trace::NodeStarted&);
     void on(const trace::NodeCrashed&);
     void on(const trace::NodePaused&);
+    void on(const trace::NodeStopped&);
     void on(const trace::NodeResumed&);
     void on(const trace::ConnectionClosed& fact);
     void on(const trace::MessageSent& fact);
@@ -143,11 +148,27 @@ private:
     void on(const trace::RecordProcessed& fact);
     void on(const trace::RecordEffect& fact);
     void on(const trace::AuditRead& fact);
+    void on(const trace::RecordRefused& fact);
+    void on(const trace::AlarmRaised& fact);
+    void on(const trace::CallMade& fact);
+    void on(const trace::CallAnswered& fact);
+    void on(const trace::CallRefused& fact);
+    void on(const trace::ServiceEffect& fact);
+    void on(const trace::RowWritten& fact);
+    void on(const trace::RowUndone& fact);
+    void on(const trace::RecordParked& fact);
+    void on(const trace::RecordRecognised& fact);
+    void on(const trace::MarkerAppended& fact);
     template <class Fact>
     void on(const Fact&) {}
 
     void cut_log(Replica& replica, core::Offset end);
     void touch_appended(const Appended& appended);
+    void touch_records(RecordId first, std::int32_t count, Place place);
+    void touch_unsent(const Batch& unsent, const Origin& origin);
+    void touch_rejected(std::uint64_t request);
+    std::uint64_t request_key(trace::Name broker, trace::Name client, std::int32_t correlation_id,
+                              trace::Partition partition) const;
     void resolve_batch(trace::BatchNumber number);
     void process(trace::Partition partition, core::Offset offset, bool ends);
     void finish();
@@ -166,6 +187,7 @@ private:
     core::FlatMap replica_at_;
     std::vector<Batch> batches_;
     core::FlatMap batch_at_;
+    core::FlatMap requested_;  // the batch in each request that has no response yet
     std::map<trace::Name, std::uint64_t> lives_;
     std::map<std::pair<trace::Name, trace::Partition>, std::vector<Polled>> polled_;
     std::map<trace::Partition, trace::Name> leaders_;

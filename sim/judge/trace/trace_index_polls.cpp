@@ -16,6 +16,7 @@ const TraceIndexBuilder::Polled* TraceIndexBuilder::poll_of(trace::Partition par
 }
 
 void TraceIndexBuilder::on(const trace::RecordDerived& fact) {
+    process(fact.partition, fact.offset, false);
     if (const Polled* poll = poll_of(fact.partition, fact.offset))
         index_.sources_[{event_->node, fact.record}] = {
             poll->identity, static_cast<std::int32_t>(fact.offset - poll->batch)};
