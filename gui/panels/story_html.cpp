@@ -3,11 +3,10 @@
 #include "gui/engine/text.h"
 #include "gui/widgets/format.h"
 #include "gui/widgets/style.h"
-#include "sim/experiment/explain/catalog.h"
+#include "sim/experiment/explain/titles.h"
 
 namespace brokerscope::gui {
 
-using sim::narrative::Message;
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -17,9 +16,8 @@ public:
     Html(const sim::scene::Theme& theme, std::string_view language)
         : theme_(theme), language_(language) {}
 
-    void heading(Message title) {
-        text_ += u"<p style='margin:12px 0 4px 0'><b>%1</b></p>"_s.arg(
-            toQt(sim::narrative::say(title, language_)));
+    void heading(sim::Bilingual title) {
+        text_ += u"<p style='margin:12px 0 4px 0'><b>%1</b></p>"_s.arg(toQt(title.in(language_)));
     }
     void headline(const std::string& text) {
         if (text.empty()) return;
@@ -29,6 +27,25 @@ public:
     }
     void paragraph(const std::string& text) {
         text_ += u"<p style='margin:2px 0'>%1</p>"_s.arg(toQt(text).toHtmlEscaped());
+    }
+    void labeled(sim::Bilingual label, const std::string& text) {
+        if (text.empty()) return;
+        text_ += u"<p style='margin:4px 0'><b>%1</b> %2</p>"_s.arg(toQt(label.in(language_)),
+                                                                   toQt(text).toHtmlEscaped());
+    }
+    void reruns(const sim::Explanation& explanation) {
+        namespace title = sim::narrative::title;
+        const QString row =
+            u"<tr><td>%1</td><td style='white-space:nowrap'>&nbsp;%2</td>"
+            u"<td style='white-space:nowrap'>&nbsp;%3</td></tr>"_s;
+        text_ += u"<table cellspacing='0' cellpadding='2' style='margin-top:12px'>"_s;
+        text_ += row.arg(u"<b>%1</b>"_s.arg(toQt(title::reruns.in(language_))),
+                         toQt(explanation.measure), toQt(title::delivered.in(language_)));
+        for (const sim::RerunRow& one : explanation.reruns)
+            text_ += row.arg(
+                toQt(one.label + (one.note.empty() ? "" : " (" + one.note + ")")).toHtmlEscaped(),
+                toQt(one.harm_text), u"%1/%2"_s.arg(one.delivered).arg(one.total));
+        text_ += u"</table>"_s;
     }
     /// Sentences as rows: when, and what. Needed faults and decisive steps have a mark.
     void sentences(const std::vector<sim::Sentence>& all) {
@@ -79,32 +96,30 @@ private:
 
 QString storyHtml(const sim::Explanation& explanation, const sim::scene::Theme& theme,
                   std::string_view language) {
+    namespace title = sim::narrative::title;
     Html html(theme, language);
     html.headline(explanation.headline);
-    // The summary starts with the headline.
-    if (explanation.summary.size() > explanation.headline.size())
-        html.paragraph(explanation.summary.substr(explanation.headline.size()));
-    if (!explanation.story.empty()) html.heading(Message::title_story);
+    if (!explanation.account.empty()) html.paragraph(explanation.account);
+    html.labeled(title::cause, explanation.cause);
+    html.labeled(title::fix, explanation.fix);
+    if (!explanation.story.empty()) html.heading(title::story);
     html.sentences(explanation.story);
+    if (explanation.reruns.size() > 1) html.reruns(explanation);
     if (!explanation.why.empty()) {
-        html.heading(Message::title_why);
+        html.heading(title::why);
         html.sentences(explanation.why);
     }
-    if (!explanation.prevention.empty()) {
-        html.heading(Message::title_prevention);
-        html.sentences(explanation.prevention);
-    }
     if (explanation.groups.size() > 1) {
-        html.heading(Message::title_groups);
+        html.heading(title::groups);
         for (const sim::HarmGroup& group : explanation.groups) html.paragraph(group.text);
     }
     if (!explanation.logs.empty() || !explanation.logs_note.empty()) {
-        html.heading(Message::title_logs);
+        html.heading(title::logs);
         html.logs(explanation.logs);
         html.sentences(explanation.logs_note);
     }
     if (!explanation.metrics.empty()) {
-        html.heading(Message::title_metrics);
+        html.heading(title::metrics);
         html.metrics(explanation.metrics);
     }
     return html.text();

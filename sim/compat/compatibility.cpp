@@ -2,8 +2,9 @@
 
 #include "sim/compat/explanation_parts.h"
 #include "sim/compat/story_facts.h"
-#include "sim/experiment/explain/experiments.h"
+#include "sim/events/batch_contents.h"
 #include "sim/experiment/explain/kafka_view.h"
+#include "sim/experiment/explain/narrator.h"
 #include "sim/experiment/explain/vacuous_faults.h"
 
 namespace brokerscope::sim {
@@ -12,14 +13,6 @@ namespace {
 
 narrative::Words words_of(const Wording& wording) {
     return {wording.names, wording.scenario, wording.language};
-}
-
-narrative::Slice slice_of(const Explainable& what, const std::vector<RecordId>& records,
-                          std::string_view language) {
-    return narrative::make_slice(what.reader, {what.reader.names(), what.scenario, language},
-                                 {.records = records,
-                                  .consumers = narrative::Focus::Consumers::all,
-                                  .aspects = narrative::aspect::all});
 }
 
 Explanation explanation_of(const Explainable& what, const std::string& check,
@@ -67,26 +60,50 @@ std::vector<Sentence> reasons(const Finding& finding, const Wording&) {
 }
 
 std::vector<FailedSends> failed_sends(TraceReader& reader) {
-    const scenario::Scenario unknown;
-    std::vector<FailedSends> groups;
     using Kind = FailedSends::Kind;
-    for (const narrative::FailureGroup& group :
-         narrative::survey_trace(reader, {reader.names(), unknown, "en"}).failures)
-        groups.push_back({group.example, group.error,
-                          group.in_send   ? Kind::refused
-                          : group.unknown ? Kind::unknown
-                                          : Kind::failed,
-                          group.count, mark_at(reader, group.first)});
+    std::vector<FailedSends> groups;
+    std::map<std::pair<trace::Name, trace::BatchNumber>, BatchContents> batches;
+    for (Place place = 0; place < reader.size(); ++place) {
+        const narrative::Moment one = narrative::moment_at(reader, place);
+        const auto add = [&](std::int64_t record, Kind kind, std::int64_t count) {
+            for (FailedSends& group : groups)
+                if (group.record.client == one.client && group.error == one.error &&
+                    group.kind == kind)
+                    group.count += std::exchange(count, 0);
+            if (count > 0)
+                groups.push_back({{one.client, trace::RecordNumber{record}},
+                                  one.error,
+                                  kind,
+                                  count,
+                                  mark_at(reader, place)});
+        };
+        if (const auto* sent = one.as<trace::RecordSent>()) {
+            if (sent->index == 0) batches.erase({one.client, sent->batch});
+            batches[{one.client, sent->batch}].add({sent->record.value, sent->count, sent->index});
+        } else if (const auto* split = one.as<trace::BatchSplit>()) {
+            batches[{one.client, split->into}] =
+                batches[{one.client, split->batch}].part(split->index, split->count);
+        } else if (const auto* failed = one.as<trace::BatchFailed>()) {
+            add(batches[{one.client, failed->batch}].record_at(0),
+                failed->outcome == trace::Outcome::unknown ? Kind::unknown : Kind::failed,
+                failed->count);
+        } else if (const auto* refused = one.as<trace::RecordRefused>()) {
+            add(refused->record.value, Kind::refused, refused->count);
+        } else if (one.is<trace::CallAnswered>() && one.error != core::ErrorCode::none) {
+            add(one.get<trace::CallAnswered>().record.value, Kind::failed, 1);
+        }
+    }
+    std::ranges::stable_sort(groups, std::greater{}, &FailedSends::count);
     return groups;
 }
 
 std::vector<Sentence> reasons(const Explainable& what, const FailedSends& failed,
                               const RecordStory&, const Wording& words) {
-    std::vector<Sentence> why;
-    for (const narrative::Fact& fact : slice_of(what, {failed.record}, words.language).facts)
-        why.push_back(
-            {.text = words_of(words).sentence(fact.statement.text), .events = fact.events});
-    return why;
+    return explain(what, {.record = to_string(failed.record, words.names),
+                          .language = std::string(words.language),
+                          .is_brief = true})
+        .value_or(Explanation{})
+        .why;
 }
 
 std::vector<Sentence> vacuous_faults(const Explainable& what, const Wording& words) {
@@ -110,11 +127,11 @@ std::vector<Sentence> preventions(const Explainable& what, const Finding& findin
 
 std::vector<LogLine> kafka_log_lines(const Explainable& what, const RecordStory& story,
                                      const Wording& words) {
-    std::vector<RecordId> records;
-    records.reserve(story.records.size());
-    for (const RecordFacts& facts : story.records) records.push_back(facts.id);
-    return narrative::log_lines(what.reader, slice_of(what, records, words.language),
-                                words_of(words));
+    narrative::Slice slice{
+        .nodes = story.nodes, .partitions = story.partitions, .until = story.until};
+    for (const RecordFacts& facts : story.records)
+        for (const Place place : what.graph.index().life_of(facts.id)) slice.lives.insert(place);
+    return narrative::log_lines(what.reader, slice, words_of(words));
 }
 
 std::vector<MetricMove> kafka_metrics(const Explainable& what) {

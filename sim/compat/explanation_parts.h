@@ -1,5 +1,5 @@
 #pragma once
-// Kept for programs written against release 0.1.0 (see compatibility.cpp). Use `explain`.
+// Kept for programs written against release 0.1.0. Use `explain`.
 
 #include "sim/compat/record_story.h"
 

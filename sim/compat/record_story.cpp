@@ -3,8 +3,9 @@
 #include "sim/compat/record_story.h"
 
 #include "sim/compat/story_facts.h"
-#include "sim/experiment/explain/contains.h"
-#include "sim/experiment/explain/slice.h"
+#include "sim/experiment/explain/kafka_view.h"
+#include "sim/experiment/explain/narrator.h"
+#include "sim/experiment/rerun/contains.h"
 
 namespace brokerscope::sim {
 
@@ -79,24 +80,27 @@ std::vector<trace::Name> RecordFacts::holders_at(Place place) const {
 
 RecordStory tell_records(const Explainable& what, const std::vector<RecordId>& records,
                          std::string_view language) {
-    const narrative::Slice slice =
-        narrative::make_slice(what.reader, {what.reader.names(), what.scenario, language},
-                              {.records = records,
-                               .consumers = narrative::Focus::Consumers::all,
-                               .aspects = narrative::aspect::all});
+    const narrative::Evidence run{what.reader, what.graph, what.scenario};
+    const cause::ScenarioSettings settings(what.scenario);
+    const narrative::Words words{what.reader.names(), what.scenario, language};
+    narrative::History history;
+    for (const RecordId& record : records)
+        history.steps.merge(history_of(run, settings, record).steps);
+    const narrative::Slice slice = slice_of(run, records, history);
     RecordStory story{.partitions = slice.partitions,
                       .nodes = slice.nodes,
                       .until = slice.until,
-                      .sentences = slice.steps};
-    for (const narrative::Fate& fate : slice.trail.fates)
-        story.records.push_back({.id = fate.id, .label = fate.label, .partition = fate.partition});
-    std::map<std::tuple<std::size_t, trace::Name, core::Offset>, core::Instant> taken;
-    for (const narrative::Touch& touch : slice.trail.touches) {
-        const Mark mark = mark_at(what.reader, touch.place);
-        const trace::Payload& event = what.reader.at(touch.place).payload;
-        RecordFacts& facts = story.records[touch.record];
-        add_record_event(facts, mark, touch.offset, event);
-        add_processing(facts.effects, mark, event, taken[{touch.record, mark.node, touch.offset}]);
+                      .sentences = narrative::Narrator{run, settings, words}.timeline(history)};
+    for (const RecordId& record : records) {
+        RecordFacts& facts = story.records.emplace_back(
+            RecordFacts{.id = record, .label = to_string(record, words.names)});
+        std::map<std::pair<trace::Name, core::Offset>, core::Instant> taken;
+        for (const narrative::Moment& one : run.life(record)) {
+            const Mark mark = mark_at(what.reader, one.place);
+            if (one.is<trace::RecordSent>()) facts.partition = one.partition;
+            add_record_event(facts, mark, one.offset, one.event.payload);
+            add_processing(facts.effects, mark, one.event.payload, taken[{mark.node, one.offset}]);
+        }
     }
     add_surrounding_facts(what, story);
     return story;

@@ -1,6 +1,5 @@
 brokerscope_test(cli
-    SOURCES cli_test.cpp disk_test.cpp explain_cases_test.cpp explain_summaries_test.cpp
-            explain_test.cpp reports_test.cpp saved_files_test.cpp sweep_test.cpp
+    SOURCES cli_test.cpp disk_test.cpp reports_test.cpp saved_files_test.cpp sweep_test.cpp
     DEPENDS core/base
     LABEL story)
 add_dependencies(test_cli brokerscope)

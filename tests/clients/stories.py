@@ -306,7 +306,7 @@ def in_weather(weather: str, stage: Stage) -> None:
 
 def must_be_dated(server: Server) -> None:
     """Log lines and packets of a recording can be laid beside what the program has logged itself."""
-    logged = re.findall(r"\[(\d{4}-[^,]*),\d{3}\]", server.of_recording("explain").decode())
+    logged = re.findall(r"\[(\d{4}-[^,]*),\d{3}\]", server.of_recording("explain", "--full").decode())
     times = [datetime.fromisoformat(f"{one}+00:00").timestamp() for one in logged]
     times += struct.unpack_from(">I", server.of_recording("export", "--to", "pcap"), 24)
     if len(times) < 2 or any(abs(one - time.time()) > 600 for one in times):

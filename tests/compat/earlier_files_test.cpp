@@ -58,10 +58,10 @@ std::vector<std::string> losses(const OrderedJson& was, const OrderedJson& is) {
 
 /// By `serve --record`: librdkafka, without idempotence, has lost an answer.
 TEST(EarlierRecording, is_explained_with_its_cause_and_without_logs_that_its_programs_never_wrote) {
-    const test::Output told =
-        test::run_brokerscope("explain 9b0d3f2/real-programs.trace", source_path("tests/compat"));
+    const test::Output told = test::run_brokerscope("explain --full 9b0d3f2/real-programs.trace",
+                                                    source_path("tests/compat"));
     EXPECT_THAT(told.text, HasSubstr("at offsets 3 and 4 of t/0"));
-    EXPECT_THAT(told.text, HasSubstr("no producer ID or sequence number"));
+    EXPECT_THAT(told.text, HasSubstr("without idempotence"));
     EXPECT_THAT(told.text, HasSubstr("[Broker id=3]"));
     EXPECT_THAT(told.text, testing::Not(HasSubstr("org.apache.kafka.clients")));
 }
@@ -158,7 +158,7 @@ TEST(EarlierCommand, every_way_to_look_at_a_trace_still_reads_it) {
     EXPECT_EQ(life.exit, 0);
     EXPECT_THAT(life.text, HasSubstr("record.effect"));
     EXPECT_THAT(run("explain dup-lost-response.trace").text,
-                HasSubstr("shop/3 was sent once, but is in the log at offsets 2 and 3"));
+                HasSubstr("shop/3 was written more than once, at offsets 2 and 3"));
     EXPECT_THAT(run("export dup-lost-response.trace --to svg").text, HasSubstr("<svg"));
     EXPECT_THAT(run("export dup-lost-response.trace --to html").text, HasSubstr("<html"));
     EXPECT_EQ(run("export dup-lost-response.trace --to jsonl").lines.size(),

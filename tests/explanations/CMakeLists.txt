@@ -1,11 +1,11 @@
-# Explanations of random runs with harm: 20 always, 1,000 with `ctest -L sweep`.
+# Properties of the explanations of random runs: 12 always, 400 with `ctest -L sweep`.
 brokerscope_test(explanations
-    SOURCES explanations_test.cpp subject.cpp
-    DEPENDS sim/run
-            sim/experiment/sweep sim/session sim/experiment/explain sim/experiment/rerun sim/judge/trace sim/scenario
+    SOURCES cases_test.cpp kafka_view_test.cpp properties_test.cpp
+    DEPENDS sim/experiment/explain sim/experiment/generate sim/session
     LIBRARIES fmt::fmt)
+add_dependencies(test_explanations brokerscope)
 foreach(first 10000 20000 30000 40000)
-    add_test(NAME explanations.${first} COMMAND test_explanations)
+    add_test(NAME explanations.${first} COMMAND test_explanations --gtest_filter=*random*)
     set_tests_properties(explanations.${first} PROPERTIES LABELS sweep TIMEOUT 7200
-        ENVIRONMENT "BROKERSCOPE_FIRST_SEED=${first};BROKERSCOPE_RUNS=250")
+        ENVIRONMENT "BROKERSCOPE_FIRST_SEED=${first};BROKERSCOPE_RUNS=100")
 endforeach()

@@ -28,8 +28,9 @@ protected:
 };
 
 TEST_F(TerminalOutput, titles_and_group_ids_are_escaped) {
-    for (const char* arguments : {"list", "trace escapes", "trace escapes --fields",
-                                  "explain escapes", "explain escapes --record shop/1"})
+    for (const char* arguments :
+         {"list", "trace escapes", "trace escapes --fields", "explain --full escapes",
+          "explain --full escapes --record shop/1"})
         expect_harmless(arguments);
 }
 

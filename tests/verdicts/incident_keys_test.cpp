@@ -23,7 +23,7 @@ Output on_report(const std::string& command, const std::string& name, const std:
 
 /// The "Why" section of an explanation, on one line.
 std::string why_of(const std::string& name, const std::string& options = "") {
-    std::string text = on_report("explain", name, options).text;
+    std::string text = on_report("explain --full", name, options).text;
     text.erase(0, text.find("\nWhy\n") + 1);
     text.erase(std::min(text.find("\n\n"), text.size()));
     std::ranges::replace(text, '\n', ' ');
@@ -73,7 +73,7 @@ TEST(RecordTimestamp, can_be_relative_to_the_clock) {
 
 TEST(DiskSize, fills_up_before_retention_deletes_anything) {
     EXPECT_EQ(on_report("run", "retention-as-large-as-disk", "--all-variants").exit, 0);
-    EXPECT_THAT(why_of("retention-as-large-as-disk"), HasSubstr("retention.bytes (4MiB)"));
+    EXPECT_THAT(why_of("retention-as-large-as-disk"), HasSubstr("was full"));
     const JudgedRun run(report_path("retention-as-large-as-disk"), "");
     EXPECT_EQ(run.check("lost-acked")["status"], "not-judged");
     EXPECT_THAT(run.invariant("Q-conv").value("reason", ""), HasSubstr("a disk filled up"));
@@ -113,7 +113,7 @@ TEST(Emit, a_record_that_is_emitted_again_is_a_duplicate) {
     const JudgedRun run(report_path(name), "--set 'expect={dup-effect: {apply: 40}, dup-log: 40}'");
     EXPECT_EQ(run.exit, 0);
     EXPECT_EQ(run.check("dup-log")["promised"], false);
-    EXPECT_THAT(why_of(name), HasSubstr("emitted its result a second time"));
+    EXPECT_THAT(why_of(name), HasSubstr("a second result"));
     EXPECT_EQ(on_report("run", name,
                         "--set faults=[] --set 'expect={dup-effect: 0, dup-log: 0, "
                         "processed: 100}'")

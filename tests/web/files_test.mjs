@@ -66,7 +66,7 @@ await runTests(site, {
   'a sentence of an explanation goes to its event': () =>
     site.visit('#scenario=dup-lost-response', desktop, async page => {
       await button(page, 'Explain').click()
-      await page.locator('.sentence', { hasText: 'again, at offset 3' }).click()
+      await page.locator('.sentence', { hasText: 'to orders/0 at offset 3' }).click()
       await page.locator('.event b', { hasText: '0.136 s' }).waitFor()
       await shoot(page, 'explain')
     }),

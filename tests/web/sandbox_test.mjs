@@ -30,7 +30,7 @@ await runTests(site, {
       await described(page, 'button:score:lost', lost)
       await shoot(page, 'sandbox-loss-phone-dark')
       await press(page, 'button:explain')
-      assert.match(await page.locator('.summary').textContent(), /was acknowledged to .* but is not in/)
+      assert.match(await page.locator('.summary').textContent(), /was acknowledged to .* but cannot be read from/)
       await assertFits(page)
       await shoot(page, 'explain-phone-dark')
     })

@@ -11,6 +11,7 @@
 #include "sim/session/stored_run.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <atomic>
@@ -26,12 +27,14 @@ struct ExplainOptions {
     ScenarioChoice choice;
     std::string check;
     std::string record;
+    bool full = false;
 };
 
 /// What is explained: a run that has ended, with its scenario's other forms.
 struct Explained {
     std::shared_ptr<const Recording> recording;
     std::vector<scenario::Scenario> variants;
+    decltype(cause::Reruns::load) load = {};
 };
 
 /// The scenario's other forms: each variant, and the story itself where a variant is asked for.
@@ -78,25 +81,13 @@ std::expected<Explained, Exit> run_scenario(const ScenarioChoice& choice) {
     made.variants = other_forms(loaded->scenario, [&](const std::string& variant) {
         return scenario::load(loaded->text, loaded->path, {variant, choice.sets, choice.seed});
     });
+    made.load = [text = loaded->text, path = loaded->path, choice](const cause::Options& options) {
+        scenario::LoadOptions changed{choice.variant, choice.sets, choice.seed};
+        changed.sets.insert(changed.sets.end(), options.begin(), options.end());
+        auto rerun = scenario::load(text, path, changed);
+        return rerun ? std::optional(std::move(*rerun)) : std::nullopt;
+    };
     return made;
-}
-
-/// Titles, IDs and names in an explanation come from users and clients.
-Explanation with_printable_text(Explanation explanation) {
-    const auto escape = [](std::string& text) { text = core::printable(text); };
-    for (std::string* text : {&explanation.scenario, &explanation.variant, &explanation.title,
-                              &explanation.check, &explanation.headline, &explanation.summary})
-        escape(*text);
-    for (std::vector<Sentence>* part :
-         {&explanation.story, &explanation.why, &explanation.prevention, &explanation.logs_note})
-        for (Sentence& sentence : *part) escape(sentence.text);
-    for (HarmGroup& group : explanation.groups) escape(group.text);
-    for (LogLine& line : explanation.logs) escape(line.text);
-    for (MetricMove& metric : explanation.metrics) {
-        escape(metric.node);
-        escape(metric.mbean);
-    }
-    return explanation;
 }
 
 /// Calls `job(0)` to `job(count - 1)` on as many threads as there are cores.
@@ -125,22 +116,37 @@ int explain_run(const Common& common, const ExplainOptions& options) {
     const Recording& recording = *explained->recording;
     TraceReader reader(recording.store());
     const scenario::Scenario whole = with_acts(recording.scenario());
-    std::optional<cause::Reruns> reruns = reruns_of(recording, [] { return !was_interrupted(); });
-    if (reruns) reruns->for_each = run_on_all_cores;
-    const auto explanation =
-        explain({.reader = reader,
-                 .graph = recording.graph(),
-                 .report = recording.report(),
-                 .scenario = whole,
-                 .variants = explained->variants,
-                 .reruns = reruns ? &*reruns : nullptr},
-                {.check = options.check, .record = options.record, .language = common.language});
+    auto progress = std::make_unique<Progress>(common, options.choice.name);
+    const auto go_on = [&, owner = std::this_thread::get_id(), shows = isatty(STDERR_FILENO) == 1] {
+        if (shows && std::this_thread::get_id() == owner)
+            progress->show(0, "rerunning to find the cause");
+        return !was_interrupted();
+    };
+    std::optional<cause::Reruns> reruns = reruns_of(recording, go_on);
+    if (reruns) {
+        reruns->for_each = run_on_all_cores;
+        // The file's own faults may name steps and messages, which differ in a changed run.
+        if (!reruns->needs_control) reruns->load = explained->load;
+    }
+    const bool is_brief = !options.full && !common.json && !common.verbose;
+    const auto explanation = explain({.reader = reader,
+                                      .graph = recording.graph(),
+                                      .report = recording.report(),
+                                      .scenario = whole,
+                                      .variants = explained->variants,
+                                      .reruns = reruns ? &*reruns : nullptr},
+                                     {.check = options.check,
+                                      .record = options.record,
+                                      .language = common.language,
+                                      .is_brief = is_brief});
+    progress.reset();
     if (!explanation) {
         report_problem(explanation.error());
         return exit_bad_input;
     }
     print(common.json ? to_json(*explanation, 1) + "\n"
-                      : to_text(with_printable_text(*explanation), common.language, common.colour));
+          : is_brief  ? to_brief_text(*explanation, common.language, common.colour)
+                      : to_text(*explanation, common.language, common.colour));
     return exit_ok;
 }
 
@@ -151,14 +157,16 @@ void add_explain(CLI::App& app, const Common& common, int& exit) {
     auto options = std::make_shared<ExplainOptions>();
     options->choice.add_to(*command);
     accept_trace(*command);
-    auto* check = command->add_option(
-        "--check", options->check,
-        "What to explain: a check, invariant, count or metric, or failed, stopped, unread, stall "
-        "or vacuous");
+    auto* check = command->add_option("--check", options->check,
+                                      "What to explain: a check, invariant, count or metric, or "
+                                      "failed, stopped, unread, waiting, "
+                                      "errors, stall or vacuous");
     command
         ->add_option("--record", options->record,
                      "Explain what happened to one record, such as shop/3")
         ->excludes(check);
+    command->add_flag("--full", options->full,
+                      "Add Kafka's log lines and metrics, and the changes that did not help");
     command->callback([&common, &exit, options] { exit = explain_run(common, *options); });
 }
 

@@ -1,8 +1,8 @@
 #include "sim/app/web/reports.h"
 
 #include "sim/experiment/audit/audit.h"
-#include "sim/experiment/explain/catalog.h"
 #include "sim/experiment/explain/explanation.h"
+#include "sim/experiment/explain/titles.h"
 #include "sim/experiment/rerun/trial.h"
 #include "sim/run/acts_from_outside.h"
 #include "sim/scenario/config_files/config_file.h"
@@ -12,8 +12,7 @@ namespace brokerscope::sim::web {
 
 namespace {
 
-Json section(narrative::Message title, const std::vector<Sentence>& sentences,
-             std::string_view language) {
+Json section(Bilingual title, const std::vector<Sentence>& sentences, std::string_view language) {
     Json rows = Json::array();
     for (const Sentence& sentence : sentences) {
         Json& row =
@@ -21,14 +20,13 @@ Json section(narrative::Message title, const std::vector<Sentence>& sentences,
         if (sentence.time) row["time"] = scene::clock_text(*sentence.time);
         if (!sentence.events.empty()) row["event"] = sentence.events.back().value;
     }
-    return {{"title", narrative::say(title, language)}, {"sentences", std::move(rows)}};
+    return {{"title", title.in(language)}, {"sentences", std::move(rows)}};
 }
 
 }  // namespace
 
 Reply explain_run(const Recording& recording, const std::vector<scenario::Scenario>& variants,
                   const Json& request, const Context& context) {
-    using narrative::Message;
     const std::string& language = context.language;
     TraceReader reader(recording.store());
     const scenario::Scenario whole = with_acts(recording.scenario());
@@ -46,12 +44,12 @@ Reply explain_run(const Recording& recording, const std::vector<scenario::Scenar
     if (!found) return std::unexpected(found.error());
     Json others = Json::array();
     for (const HarmGroup& group : found->groups)
-        if (!group.explained) others.push_back({{"check", group.check}, {"text", group.text}});
+        if (group.is_distinct) others.push_back({{"check", group.check}, {"text", group.text}});
     return Json{{"summary", found->summary.empty() ? found->headline : found->summary},
                 {"sections",
-                 {section(Message::title_story, found->story, language),
-                  section(Message::title_why, found->why, language),
-                  section(Message::title_prevention, found->prevention, language)}},
+                 {section(narrative::title::story, found->story, language),
+                  section(narrative::title::why, found->why, language),
+                  section(narrative::title::prevention, found->prevention, language)}},
                 {"others", std::move(others)},
                 {"text", to_text(*found, language, false)}};
 }

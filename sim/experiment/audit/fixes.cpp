@@ -6,6 +6,7 @@
 
 #include "sim/experiment/audit/findings.h"
 #include "sim/experiment/audit/remedies.h"
+#include "sim/experiment/rerun/minimize.h"
 #include "sim/tell/report/report_text.h"
 
 namespace brokerscope::sim::audit {
@@ -32,7 +33,9 @@ public:
                 if (!has_limit()) return {FixResult::Kind::impossible};
                 break;
             }
-            std::vector<Remedy> kept = without_unneeded(all);
+            std::vector<Remedy> kept = minimize(all, 1, [&](const std::vector<Remedy>& some) {
+                return !some.empty() && !fails_in_replay(some);
+            });
             const Evidence& evidence =
                 searches_.search(with_remedies(setup_, kept), model_, wanted_);
             if (evidence.rules_out(wanted_)) return {FixResult::Kind::found, std::move(kept)};
@@ -71,18 +74,6 @@ private:
                                           return symptoms[i].shows_in(*report);
                                       });
                            });
-    }
-
-    std::vector<Remedy> without_unneeded(std::vector<Remedy> kept) {
-        for (std::size_t i = 0; i < kept.size() && kept.size() > 1;) {
-            std::vector<Remedy> fewer = kept;
-            fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
-            if (fails_in_replay(fewer))
-                ++i;
-            else
-                kept = std::move(fewer);
-        }
-        return kept;
     }
 
     const Setup& setup_;

@@ -45,12 +45,13 @@ void add_proof(Finding& finding, const Setup& setup, const Symptom& symptom,
     const auto recording = Recording::make(std::move(shrunk.scenario));
     TraceReader reader(recording->store());
     const std::vector<scenario::Scenario> no_variants;
-    const auto explanation = explain({.reader = reader,
-                                      .graph = recording->graph(),
-                                      .report = recording->report(),
-                                      .scenario = recording->scenario(),
-                                      .variants = no_variants},
-                                     {.check = finding.check, .language = say.language});
+    const auto explanation =
+        explain({.reader = reader,
+                 .graph = recording->graph(),
+                 .report = recording->report(),
+                 .scenario = recording->scenario(),
+                 .variants = no_variants},
+                {.check = finding.check, .language = say.language, .is_brief = true});
     ASSERT(explanation.has_value(), "a symptom that cannot be explained");
     finding.faults = faults_text(*recording, reader, say);
     const Counts& counts = recording->report().counts;
@@ -58,10 +59,10 @@ void add_proof(Finding& finding, const Setup& setup, const Symptom& symptom,
                          ? explanation->headline
                          : say("{} of {} sends failed.", "{1} 次发送中有 {0} 次失败。",
                                counts.failed + counts.unknown, counts.sent);
-    // The summary is the headline, the decisive facts, and what the settings guarantee.
-    finding.cause = explanation->summary.substr(
-        std::min(explanation->headline.size(), explanation->summary.size()));
-    finding.cause.erase(0, finding.cause.find_first_not_of(' '));
+    // `faults` already lists the faults, so these are only the mechanisms and the guarantee.
+    for (const Sentence& reason : explanation->why)
+        finding.cause += (finding.cause.empty() ? "" : say(" ", "")) + reason.text;
+    if (finding.cause.empty()) finding.cause = explanation->cause;
 }
 
 }  // namespace brokerscope::sim::audit

@@ -1,5 +1,6 @@
 #include "sim/experiment/audit/remedies.h"
 
+#include "sim/experiment/remedy/remedies.h"
 #include "sim/scenario/forms.h"
 
 #include <algorithm>
@@ -16,23 +17,35 @@ public:
 
     std::vector<Remedy> remedies;
 
-    void add_flush() {
-        if (setup_.topic_setting("flush.messages") == "1") return;
-        remedies.push_back(
-            {{for_topic("flush.messages", "1")},
-             say_("Kafka acknowledges a write once it is in the replicas' page caches, without "
-                  "fsync. This change adds an fsync to every write, which costs much throughput. "
-                  "The usual protection is replicas on separate power supplies.",
-                  "Kafka 在数据进入各副本的页缓存后就确认，并不 fsync。此修改让每次写入都 "
-                  "fsync，吞吐量会大幅下降。通常的做法是让副本使用互相独立的电源。")});
+    /// Adds a row of the table of remedies, unless it would change nothing.
+    void add(std::string_view id) {
+        const cause::Remedy& row = cause::remedy(id);
+        Remedy remedy{{}, std::string(row.advice.in(say_.language))};
+        const auto lookup = [&](cause::Scope scope, std::string_view key) {
+            return value_of(scope, key);
+        };
+        for (const auto& [scope, key, value] : cause::changes_of(row, lookup))
+            remedy.changes.push_back(scope == cause::Scope::topic
+                                         ? for_topic(std::string(key), value)
+                                         : SettingChange{role_for(scope), std::string(key),
+                                                         value == "null" ? "" : value});
+        if (remedy.changes.empty()) return;
+        if (remedy.changes.front().name.ends_with("replication.factor"))
+            add_with_brokers(std::move(remedy));
+        else
+            remedies.push_back(std::move(remedy));
     }
 
     void add_replication() {
-        if (setup_.replication_factor < 3) {
+        const auto lookup = [&](cause::Scope, std::string_view) {
+            return std::to_string(setup_.replication_factor);
+        };
+        if (const auto more = cause::changes_of(cause::remedy("replication"), lookup);
+            !more.empty()) {
             const bool is_own = setup_.replication_file != nullptr;
             Remedy remedy{
                 {{is_own ? ConfigRole::topic : ConfigRole::broker,
-                  is_own ? "replication.factor" : "default.replication.factor", "3",
+                  is_own ? "replication.factor" : "default.replication.factor", more.front().value,
                   ChangeKind::replication_factor}},
                 is_own ? ""
                        : say_("Existing topics keep their replicas until they are reassigned.",
@@ -43,97 +56,48 @@ public:
         }
     }
 
-    void add_offsets_replication() {
-        const std::string name = "offsets.topic.replication.factor";
-        if (setup_.broker.number(name) >= 3) return;
-        add_with_brokers({{{ConfigRole::broker, name, "3"}},
-                          say_("If __consumer_offsets exists, it must be reassigned.",
-                               "若 __consumer_offsets 已存在，需要重新分配它的副本。")});
-    }
-
     void add_durable_commit() {
-        if (topic_number("min.insync.replicas") < 2)
-            remedies.push_back({{for_topic("min.insync.replicas", "2")}, ""});
-        if (setup_.topic_setting("unclean.leader.election.enable") == "true")
-            remedies.push_back({{for_topic("unclean.leader.election.enable", "false")}, ""});
-        if (!waits_for_all()) remedies.push_back({{{ConfigRole::producer, "acks", "all"}}, ""});
-    }
-
-    void add_idempotence() {
-        const SetupPart& producer = setup_.producer;
-        if (producer.get("enable.idempotence") == "true") return;
-        const std::string in_flight = "max.in.flight.requests.per.connection";
-        Remedy remedy{{{ConfigRole::producer, "enable.idempotence", "true"}}, ""};
-        if (!waits_for_all()) remedy.changes.push_back({ConfigRole::producer, "acks", "all"});
-        if (producer.number("retries") == 0)
-            remedy.changes.push_back({ConfigRole::producer, "retries", "2147483647"});
-        if (producer.values.contains(in_flight) && producer.number(in_flight) > 5)
-            remedy.changes.push_back({ConfigRole::producer, in_flight, "5"});
-        remedies.push_back(std::move(remedy));
+        for (const std::string_view id : {"min-isr", "clean-election", "acks-all"}) add(id);
+        if (!setup_.is_transactional()) return;
+        add("state-replication");
+        add("state-min-isr");
     }
 
     void add_keyed_partitioning() {
-        const SetupPart& producer = setup_.producer;
-        if (!producer.get("partitioner.class").empty())
-            set(ConfigRole::producer, "partitioner.class", "");
-        if (producer.get("partitioner.ignore.keys") == "true")
-            set(ConfigRole::producer, "partitioner.ignore.keys", "false");
-        if (producer.get("partitioner") == "random")
-            set(ConfigRole::producer, "partitioner", "murmur2_random");
+        add("default-partitioner");
+        add("use-keys");
+        if (setup_.producer.get("partitioner") == "random") add("java-partitioner");
     }
 
     void add_complete_reading() {
-        const SetupPart& consumer = setup_.consumer;
         constexpr std::int64_t hour_ms = 3'600'000;
-        if (const std::int64_t retention = topic_number("retention.ms");
-            retention >= 0 && retention < hour_ms)
-            remedies.push_back({{for_topic("retention.ms", "604800000")}, ""});
-        if (consumer.is_librdkafka() && consumer.get("enable.auto.commit") == "true" &&
-            consumer.get("enable.auto.offset.store") == "true")
-            remedies.push_back({{{ConfigRole::consumer, "enable.auto.offset.store", "false"}},
-                                say_("The application must then store each offset after it has "
-                                     "processed the record.",
-                                     "此后应用须在处理完每条消息后自行保存 offset。")});
-        if (consumer.get("auto.offset.reset") != "earliest")
-            set(ConfigRole::consumer, "auto.offset.reset", "earliest");
-    }
-
-    void add_isolation() {
-        if (setup_.is_transactional() && setup_.consumer.get("isolation.level") != "read_committed")
-            set(ConfigRole::consumer, "isolation.level", "read_committed");
-    }
-
-    void add_state_replication() {
-        if (!setup_.is_transactional()) return;
-        const std::string replicas = "transaction.state.log.replication.factor";
-        if (setup_.broker.number(replicas) < 3)
-            add_with_brokers({{{ConfigRole::broker, replicas, "3"}},
-                              say_("If __transaction_state exists, it must be reassigned.",
-                                   "若 __transaction_state 已存在，需要重新分配它的副本。")});
-        if (setup_.broker.number("transaction.state.log.min.isr") < 2)
-            set(ConfigRole::broker, "transaction.state.log.min.isr", "2");
+        if (topic_number("retention.ms") < hour_ms) add("retention.ms");
+        add("store-after");
+        add("earliest");
     }
 
     void add_patience() {
-        const SetupPart& producer = setup_.producer;
-        const std::int64_t replicas = std::max<std::int64_t>(setup_.replication_factor, 3);
-        if (topic_number("min.insync.replicas") >= replicas)
-            remedies.push_back(
-                {{for_topic("min.insync.replicas", std::to_string(replicas - 1))}, ""});
-        // Otherwise the ISR can shrink to the leader, and nothing can replace it.
-        if (topic_number("min.insync.replicas") < 2)
-            remedies.push_back({{for_topic("min.insync.replicas", "2")}, ""});
-        if (producer.number("delivery.timeout.ms") < 120'000)
-            set(ConfigRole::producer, "delivery.timeout.ms", "120000");
-        if (producer.number("max.block.ms") < 60'000)
-            set(ConfigRole::producer, "max.block.ms", "60000");
-        if (producer.number("retries") < INT32_MAX)
-            set(ConfigRole::producer, "retries", "2147483647");
+        if (topic_number("min.insync.replicas") >= setup_.replication_factor) add("spare-replica");
+        add("min-isr");  // otherwise the ISR can shrink to the leader, and nothing can replace it
+        // No timeout outlasts every outage, so none is raised beyond its default.
+        if (setup_.producer.number("delivery.timeout.ms") < 120'000) add("delivery.timeout.ms");
+        if (setup_.producer.number("max.block.ms") < 60'000) add("max.block.ms");
+        add("retries");
     }
 
 private:
-    void set(ConfigRole role, std::string name, std::string value) {
-        remedies.push_back({{{role, std::move(name), std::move(value)}}, ""});
+    static ConfigRole role_for(cause::Scope scope) {
+        if (scope == cause::Scope::producer) return ConfigRole::producer;
+        return scope == cause::Scope::consumer ? ConfigRole::consumer : ConfigRole::broker;
+    }
+
+    std::optional<std::string> value_of(cause::Scope scope, std::string_view key) const {
+        if (scope == cause::Scope::topic) return setup_.topic_setting(key);
+        if (key == "profile") return setup_.consumer.profile;
+        const SetupPart& part = setup_.part(role_for(scope));
+        // With idempotence, librdkafka lowers this default itself.
+        if (key.starts_with("max.in.flight") && !part.values.contains(key)) return std::nullopt;
+        return key == "acks" && part.get(key) == "-1" ? "all" : part.get(key);
     }
 
     void add_with_brokers(Remedy remedy) {
@@ -153,10 +117,6 @@ private:
 
     std::int64_t topic_number(std::string_view name) const {
         return scenario::parse_integer(setup_.topic_setting(name)).value_or(0);
-    }
-
-    bool waits_for_all() const {
-        return setup_.producer.get("acks") == "all" || setup_.producer.get("acks") == "-1";
     }
 
     /// Whether the given assignment puts two replicas of a partition in one rack.
@@ -212,16 +172,16 @@ std::vector<Remedy> remedies_for(const Setup& setup, Question question, scenario
     }
     // Only a power loss on several brokers at once defeats replication.
     if (model == scenario::FaultModel::power || model == scenario::FaultModel::one_rack)
-        list.add_flush();
+        list.add("flush");
     if (affects_brokers) {
         list.add_replication();
-        if (question != Question::loss) list.add_offsets_replication();
+        if (question != Question::loss) list.add("offsets-replication");
         list.add_durable_commit();
-        list.add_state_replication();
     }
-    if (question != Question::loss && question != Question::skipped) list.add_isolation();
+    if (question != Question::loss && question != Question::skipped && setup.is_transactional())
+        list.add("read-committed");
     if (question == Question::order) list.add_keyed_partitioning();
-    if (question == Question::duplicates || question == Question::order) list.add_idempotence();
+    if (question == Question::duplicates || question == Question::order) list.add("idempotence");
     if (question == Question::skipped) list.add_complete_reading();
     return std::move(list.remedies);
 }

@@ -1,8 +1,8 @@
 #pragma once
 // The changes to configuration files that can prevent each failure. Internal to this module.
 //
-// sim/experiment/rerun changes a scenario. These change a setup, at the level at which the user's
-// files set the value, and never work against each other, so they can all be applied together.
+// They are rows of the table of remedies, applied at the level at which the user's files set the
+// value. They never work against each other, so they can all be applied together.
 
 #include "sim/experiment/audit/setup.h"
 

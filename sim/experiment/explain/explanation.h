@@ -1,11 +1,11 @@
 #pragma once
-// The explanation of a harm: a summary, what happened, why, and what would have prevented it.
+// The explanation of a harm: what happened, its cause, a fix, a timeline and the reruns.
 //
 // Every sentence states either a fact of the trace or the result of a rerun (sim/experiment/rerun).
 // The result is plain values, so that the GUI can lay it out itself; `to_text` and `to_json` print
 // it.
 
-#include "sim/experiment/rerun/lab.h"
+#include "sim/experiment/rerun/reruns.h"
 #include "sim/judge/trace/causal_graph.h"
 #include "sim/judge/trace/trace_index.h"
 #include "sim/judge/trace/trace_store.h"
@@ -27,6 +27,7 @@ struct Sentence {
     std::vector<trace::EventId> events;
     /// It is a needed fault, or a decisive step toward the harm.
     bool on_chain = false;
+    std::string kind = {};  ///< of its event in a timeline, such as `batch.retried`
 };
 
 /// A line that Kafka itself would have logged here.
@@ -88,6 +89,34 @@ struct HarmGroup {
     std::int64_t count = 0;
     bool explained = false;  ///< the explanation is about this group
     std::string text;
+    bool is_distinct = true;  ///< false: it follows from the explained one, or from an earlier one
+};
+
+/// What a decisive event did (mechanisms.h).
+struct MechanismSeen {
+    std::string id;
+    trace::EventId event = trace::no_event;
+    std::string setting;  ///< the timeout, limit or other setting that it names; may be empty
+};
+
+/// A client or setting that the harm needs.
+struct NeededSetting {
+    std::string target;  ///< the client or topic; empty: the cluster
+    std::string key;     ///< empty: the client itself
+    std::string value;
+    std::string without;  ///< the argument of `--set` that removes it
+};
+
+/// A row of the table of reruns. `run` gives the same figures with the same options.
+struct RerunRow {
+    std::string label;
+    std::vector<std::string> settings = {};  ///< arguments of `--set`
+    std::optional<std::string> variant = {};
+    std::optional<std::int64_t> harm = {};  ///< nothing: that run could not judge it
+    std::string harm_text = {};
+    std::int64_t delivered = 0, total = 0;  ///< in the account of `Explanation::topic`
+    std::string note = {};
+    bool is_brief = true;  ///< the short text shows it, if there is room
 };
 
 struct Explanation {
@@ -109,6 +138,17 @@ struct Explanation {
     std::vector<FaultTrial> faults = {};  ///< empty if there were no reruns
     std::vector<ChangeTrial> tried = {};  ///< the fixes first, best first
     std::vector<HarmGroup> groups = {};   ///< everything that went wrong, most important first
+
+    std::string account = {};          ///< what became of the records of the topic; may be empty
+    std::string cause = {}, fix = {};  ///< the other parts of `summary`; may be empty
+    std::vector<MechanismSeen> mechanisms = {};
+    std::vector<NeededSetting> needed_settings = {};
+    /// Arguments of `--set` that remove every fault, client and setting that makes no difference.
+    std::vector<std::string> reduced = {};
+    /// What the reruns count: `check`, or the harm behind it.
+    std::string measure = {};
+    std::string topic = {};  ///< whose delivered records they count; empty: all
+    std::vector<RerunRow> reruns = {};
 };
 
 /// What is explained, and from what. All outlives the call.
@@ -127,16 +167,20 @@ struct Explainable {
 };
 
 struct Question {
-    /// A check, an invariant, a count, a metric, `failed`, `stopped`, `unread`, `stall` or
-    /// `vacuous`. Empty: what matters most in this run.
+    /// A check, an invariant, a count, a metric, `failed`, `stopped`, `unread`, `waiting`,
+    /// `errors`, `stall` or `vacuous`. Empty: what matters most in this run.
     std::string check;
     std::string record;  ///< `shop/7`: its life, instead of a harm
     std::string language = "en";
+    bool is_brief = false;  ///< skip the work for what `to_brief_text` does not show
 };
 
 /// Error: a sentence about a check or record that does not exist.
 std::expected<Explanation, std::string> explain(const Explainable& what, const Question& question);
 
+/// At most 20 lines, and one more for each further problem.
+std::string to_brief_text(const Explanation& explanation, std::string_view language, bool color);
+/// Everything, with Kafka's log lines and metrics.
 std::string to_text(const Explanation& explanation, std::string_view language, bool colour);
 /// One JSON document; keys in a fixed order.
 std::string to_json(const Explanation& explanation, int indent = -1);

@@ -1,75 +1,25 @@
-// An explanation as text for a terminal, and as JSON.
+// An explanation as text for a terminal. All of it is made printable here, because names come from
+// users.
 
 #include "core/base/printable.h"
-#include "sim/experiment/explain/catalog.h"
 #include "sim/experiment/explain/explanation.h"
+#include "sim/experiment/explain/titles.h"
 #include "sim/experiment/explain/wrapped_text.h"
+#include "sim/scenario/speech.h"
 #include "sim/tell/report/figure_text.h"
 #include "sim/tell/report/thousandths.h"
 
 #include <fmt/chrono.h>
-#include <fmt/format.h>
-#include <nlohmann/json.hpp>
-
-#include <utility>
+#include <algorithm>
 
 namespace brokerscope::sim {
 
 namespace {
 
-using narrative::Message;
+namespace title = narrative::title;
 
-constexpr std::size_t width = 98;
-
-/// What stays in one piece at the front of `text`: up to a space, or an ideograph with the signs
-/// that must not begin a line, and those that must not end one.
-std::string_view piece_of(std::string_view text) {
-    for (const std::string_view opening : {"（", "“"})
-        if (text.starts_with(opening) && text.size() > opening.size())
-            return text.substr(0, opening.size() + piece_of(text.substr(opening.size())).size());
-    constexpr std::string_view closing[] = {"，", "。", "：", "；", "、", "）", "”", "？", "！"};
-    std::size_t end = 0;
-    while (end < text.size() && text[end] != ' ') {
-        const auto byte = static_cast<unsigned char>(text[end]);
-        const bool ideograph = byte >= 0xe3 && byte < 0xf0;
-        if (ideograph && end > 0) break;
-        end += byte < 0x80 ? 1 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4;
-        if (ideograph) break;
-    }
-    for (bool more = true; std::exchange(more, false);)
-        for (const std::string_view sign : closing)
-            if (text.substr(end).starts_with(sign)) {
-                end += sign.size();
-                more = true;
-            }
-    return text.substr(0, end);
-}
-
-/// Makes `raw` printable and breaks it at spaces and between ideographs; lines after the first
-/// start with `indent` spaces.
-std::string wrap(std::string_view raw, std::size_t first_column, std::size_t indent) {
-    const std::string escaped = core::printable(raw);
-    std::string_view text = escaped;
-    std::string out;
-    std::size_t column = first_column;
-    bool space = false;
-    while (!text.empty()) {
-        const std::string_view piece = piece_of(text);
-        const std::size_t size = columns_of(piece) + (space ? 1 : 0);
-        if (column > indent && column + size > width) {
-            out += "\n" + std::string(indent, ' ');
-            column = indent + size - (space ? 1 : 0);
-        } else {
-            if (space) out += ' ';
-            column += size;
-        }
-        out += piece;
-        text.remove_prefix(piece.size());
-        space = text.starts_with(' ');
-        if (space) text.remove_prefix(1);
-    }
-    return out + "\n";
-}
+constexpr std::size_t page_width = 98;
+constexpr std::ptrdiff_t brief_lines_max = 20;
 
 std::string clock_text(core::Instant time) {
     const std::int64_t us = time.ns / 1'000;
@@ -90,186 +40,195 @@ std::string event_list(const std::vector<trace::EventId>& events) {
     return text.empty() ? "" : " [" + text + "]";
 }
 
-/// All text goes through `wrap`, `plain` or `strong`, which make users' text printable.
-class Page {
-public:
-    Page(std::string_view language, bool colour) : language_(language), colour_(colour) {}
+std::string padded(std::string text, std::size_t columns) {
+    return text.append(columns - std::min(columns, columns_of(text)), ' ');
+}
 
-    void title(Message message) {
-        text_ += "\n" + strong(narrative::say(message, language_)) + "\n";
-    }
-    void headline(const Explanation& explanation) {
-        const std::string variant = explanation.variant.empty() ? "" : " · " + explanation.variant;
-        text_ += strong(explanation.scenario) +
-                 core::printable(variant + "  " + explanation.title) + "\n\n";
-        const bool has_label = !explanation.check.empty() &&
-                               !explanation.headline.starts_with(explanation.check + ' ');
-        if (has_label) text_ += strong(explanation.check) + ": ";
-        const std::size_t column = has_label ? explanation.check.size() + 2 : 0;
-        text_ += wrap(explanation.summary.empty() ? explanation.headline : explanation.summary,
-                      column, 0);
-    }
-    void sentence(const Sentence& sentence, bool marks) {
-        const std::string mark = marks && sentence.on_chain ? "*" : " ";
-        const std::string time = sentence.time ? clock_text(*sentence.time) : "";
-        text_ += fmt::format("{} {:>11}  ", mark, time);
-        text_ += wrap(sentence.text + event_list(sentence.events), 15, 15);
-    }
-    void paragraph(const Sentence& sentence) {
-        text_ += "  " + wrap(sentence.text + event_list(sentence.events), 2, 4);
-    }
-    void log(const LogLine& line, core::WallTime time_zero) {
-        std::string text = fmt::format("{} {} {} ({})", log_time(time_zero, line.time), line.level,
-                                       line.text, line.source);
-        if (line.repeats > 0)
-            text +=
-                " " + narrative::say(Message::logs_repeated, language_, {{"count", line.repeats}});
-        plain(text);
-    }
-    void metric(const MetricMove& move) {
-        plain(fmt::format("{:<12} {:<34} {} → {} → {}   ({})", move.node, move.name, move.before,
-                          move.highest, move.after, move.mbean));
-    }
-    void plain(std::string_view line) { text_ += fmt::format("  {}\n", core::printable(line)); }
-    std::string text() && { return std::move(text_); }
+/// The first `count` lines of `text`, with an ellipsis if it has more.
+std::string first_lines(std::string text, std::size_t count) {
+    std::size_t end = 0;
+    for (; count > 0 && end < text.size(); --count) end = text.find('\n', end) + 1;
+    return end < text.size() ? text.substr(0, end - 1) + " …\n" : std::move(text);
+}
 
-private:
+std::string shortened(std::string_view text, std::size_t columns) {
+    std::string line = first_lines(wrapped(text, 0, 0, columns), 1);
+    line.pop_back();
+    return line;
+}
+
+struct Page {
+    const Explanation& explanation;
+    Speech say;
+    bool color = false;
+
+    std::string_view label(Bilingual words) const { return words.in(say.language()); }
     std::string strong(std::string_view text) const {
-        return fmt::format("{}{}{}", colour_ ? "\x1b[1m" : "", core::printable(text),
-                           colour_ ? "\x1b[0m" : "");
+        return fmt::format("{}{}{}", color ? "\x1b[1m" : "", core::printable(text),
+                           color ? "\x1b[0m" : "");
     }
-    std::string_view language_;
-    bool colour_;
-    std::string text_;
+    std::string section(Bilingual heading, const std::string& body) const {
+        return body.empty() ? "" : "\n" + strong(label(heading)) + "\n" + body;
+    }
+
+    std::string opening(std::size_t lines_max) const {
+        constexpr std::size_t indent = 7;
+        const bool has_parts = explanation.summary.empty() || !explanation.cause.empty();
+        std::string text = first_lines(
+            wrapped(has_parts ? explanation.headline : explanation.summary, 0, 0), lines_max / 2);
+        if (!explanation.account.empty())
+            text += first_lines(wrapped(explanation.account, 0, 2), lines_max / 5);
+        for (const auto& [name, part] :
+             {std::pair(title::cause, &explanation.cause), {title::fix, &explanation.fix}})
+            if (!part->empty())
+                text += strong(padded(std::string(label(name)), indent)) +
+                        first_lines(wrapped(*part, indent, indent), lines_max--);
+        return text;
+    }
+
+    std::string table(const std::vector<RerunRow>& rows, std::size_t label_max) const {
+        if (rows.size() < 2) return {};
+        const bool shows_delivery = std::ranges::any_of(
+            rows, [](const RerunRow& row) { return row.delivered < row.total; });
+        std::vector<std::array<std::string, 4>> cells{{std::string(label(title::reruns)),
+                                                       explanation.measure,
+                                                       std::string(label(title::delivered))}};
+        for (const RerunRow& row : rows)
+            cells.push_back({"  " + shortened(row.label, label_max), row.harm_text,
+                             say.fill("{} of {}", "{}/{}", row.delivered, row.total),
+                             core::printable(row.note)});
+        std::array<std::size_t, 4> widths{};
+        for (const auto& line : cells)
+            for (std::size_t i = 0; i < line.size(); ++i)
+                widths[i] = std::max(widths[i], columns_of(line[i]) + 3);
+        std::string text = "\n";
+        for (const auto& line : cells) {
+            std::string row = padded(line[0], widths[0]) + padded(line[1], widths[1]) +
+                              (shows_delivery ? padded(line[2], widths[2]) : "") + line[3];
+            row.erase(row.find_last_not_of(' ') + 1);
+            text += (&line == cells.data() ? strong(row) : row) + "\n";
+        }
+        return text;
+    }
+
+    std::string more() const {
+        std::string text;
+        for (const HarmGroup& group : explanation.groups)
+            if (group.is_distinct)
+                text +=
+                    say.fill("Also:  {}\n", "另有： {}\n", shortened(group.text, page_width - 9));
+        if (explanation.story.empty() && explanation.reruns.empty() && explanation.why.size() < 2)
+            return text.empty() ? text : "\n" + text;
+        const bool has_record = !explanation.check.empty() && !explanation.records.empty();
+        return "\n" + text +
+               say.fill(
+                   "More:  --full{}{}\n", "更多： --full{}{}\n",
+                   has_record ? ", --record " + core::printable(explanation.records.front()) : "",
+                   text.empty() ? "" : ", --check NAME");
+    }
 };
 
-using Json = nlohmann::ordered_json;
-
-Json json_of(const std::vector<Sentence>& sentences) {
-    Json list = Json::array();
-    for (const Sentence& sentence : sentences) {
-        Json json;
-        json["time_ns"] = sentence.time ? Json(sentence.time->ns) : Json(nullptr);
-        json["text"] = sentence.text;
-        json["events"] = Json::array();
-        for (const trace::EventId event : sentence.events) json["events"].push_back(event.value);
-        json["on_chain"] = sentence.on_chain;
-        list.push_back(std::move(json));
+std::string brief_timeline(const std::vector<Sentence>& steps) {
+    constexpr std::size_t indent = 12, text_end = page_width - 7;
+    std::size_t end = 0;
+    for (const Sentence& step : steps)
+        end = std::max(end, std::min(indent + columns_of(step.text), text_end));
+    std::string text = steps.empty() ? "" : "\n";
+    for (const Sentence& step : steps) {
+        const std::int64_t us = step.time.value_or(core::Instant{}).ns / 1'000;
+        const std::string time = us >= 0 && us < 1'000'000
+                                     ? fmt::format("{}.{} ms", us / 1'000, us / 100 % 10)
+                                     : thousandths_text(us / 1'000) + " s";
+        const std::string lines =
+            fmt::format("{:>10}  {}", time, wrapped(step.text, indent, indent, text_end));
+        const std::size_t first = lines.find('\n');
+        text += padded(lines.substr(0, first), end) +
+                (step.events.empty() ? "" : fmt::format("  #{}", step.events.back().value)) +
+                lines.substr(first);
     }
-    return list;
+    return text;
 }
 
-Json json_of(const Shift& shift) {
-    return {{"name", shift.name}, {"before", shift.before}, {"after", shift.after}};
+std::string paragraphs(const std::vector<Sentence>& sentences) {
+    std::string text;
+    for (const Sentence& sentence : sentences)
+        text += "  " + wrapped(sentence.text + event_list(sentence.events), 2, 4);
+    return text;
 }
 
-Json json_of(const ChangeTrial& trial) {
-    Json json;
-    json["settings"] = trial.settings;
-    json["variant"] = trial.variant ? Json(*trial.variant) : Json(nullptr);
-    json["result"] = trial.result;
-    json["harm"] = json_of(trial.harm);
-    json["guaranteed"] = trial.guaranteed;
-    json["costs"] = Json::array();
-    json["side_effects"] = Json::array();
-    for (const Shift& cost : trial.costs) json["costs"].push_back(json_of(cost));
-    for (const Shift& effect : trial.side_effects) json["side_effects"].push_back(json_of(effect));
-    return json;
-}
+std::string indented(std::string_view line) { return fmt::format("  {}\n", core::printable(line)); }
 
-void add_experiments(const Explanation& explanation, Json& json) {
-    json["needed_faults"] = Json::array();
-    json["faults"] = Json::array();
-    for (const FaultTrial& trial : explanation.faults) {
-        if (trial.main_cause) json["needed_faults"].push_back(trial.fault);
-        Json entry;
-        entry["fault"] = trial.fault;
-        entry["description"] = trial.description;
-        entry["role"] = trial.role;
-        entry["without"] = trial.without ? Json(*trial.without) : Json(nullptr);
-        json["faults"].push_back(std::move(entry));
-    }
-    json["tried"] = Json::array();
-    for (const ChangeTrial& trial : explanation.tried) json["tried"].push_back(json_of(trial));
-    json["groups"] = Json::array();
-    for (const HarmGroup& group : explanation.groups) {
-        Json entry;
-        entry["check"] = group.check;
-        entry["who"] = group.who;
-        entry["topic"] = group.topic;
-        entry["cause"] = group.cause;
-        entry["count"] = group.count;
-        entry["explained"] = group.explained;
-        entry["text"] = group.text;
-        json["groups"].push_back(std::move(entry));
+/// Removes one line's worth, the least telling first.
+void shorten(std::vector<Sentence>& steps, std::vector<RerunRow>& rows, const Explanation& whole) {
+    constexpr std::size_t steps_min = 4, rows_min = 4;
+    const auto minor = std::ranges::find(steps, false, &Sentence::on_chain);
+    if (minor != steps.end() && steps.size() > 2) {
+        steps.erase(minor);
+    } else if (rows.size() > rows_min || (steps.size() <= steps_min && rows.size() > 3) ||
+               steps.empty()) {
+        const bool is_the_fix = !whole.tried.empty() &&
+                                rows.back().settings == whole.tried.front().settings &&
+                                rows.size() > 2;
+        rows.erase(rows.end() - (is_the_fix ? 2 : 1));
+    } else {
+        auto step = steps.begin() + std::ssize(steps) / 2;
+        // The first and the last step, and those that the cause speaks of, stay longest.
+        for (auto one = steps.begin() + 1; one < steps.end() - 1; ++one)
+            if (one->events.empty() || std::ranges::count(whole.mechanisms, one->events.back(),
+                                                          &MechanismSeen::event) == 0)
+                step = one;
+        steps.erase(step);
     }
 }
 
 }  // namespace
 
-std::string wrapped(std::string_view text, std::size_t first_column, std::size_t indent) {
-    return wrap(text, first_column, indent);
+std::string to_brief_text(const Explanation& explanation, std::string_view language, bool color) {
+    constexpr std::size_t cause_lines_max = 5, label_max = 54;
+    const Page page{explanation, Speech(language), color};
+    const std::ptrdiff_t lines_max =
+        brief_lines_max + std::ranges::count_if(explanation.groups, &HarmGroup::is_distinct);
+    std::vector<Sentence> steps = explanation.story;
+    std::vector<RerunRow> rows;
+    std::ranges::copy_if(explanation.reruns, std::back_inserter(rows), &RerunRow::is_brief);
+    for (;; shorten(steps, rows, explanation)) {
+        std::string text = page.opening(cause_lines_max) + brief_timeline(steps) +
+                           page.table(rows, label_max) + page.more();
+        if (std::ranges::count(text, '\n') <= lines_max) return text;
+        ASSERT(!steps.empty() || !rows.empty(), "the opening alone is too long");
+    }
 }
 
 std::string to_text(const Explanation& explanation, std::string_view language, bool colour) {
-    Page page(language, colour);
-    page.headline(explanation);
-    bool marks = false;
-    for (const Sentence& sentence : explanation.story) marks = marks || sentence.on_chain;
-    if (!explanation.story.empty()) page.title(Message::title_story);
-    for (const Sentence& sentence : explanation.story) page.sentence(sentence, marks);
-    if (marks) page.plain(narrative::say(Message::title_marks, language));
-    if (!explanation.why.empty()) page.title(Message::title_why);
-    for (const Sentence& sentence : explanation.why) page.paragraph(sentence);
-    if (!explanation.prevention.empty()) page.title(Message::title_prevention);
-    for (const Sentence& sentence : explanation.prevention) page.paragraph(sentence);
-    if (explanation.groups.size() > 1) {
-        page.title(Message::title_groups);
-        for (const HarmGroup& group : explanation.groups) page.paragraph({.text = group.text});
-    }
-    if (!explanation.logs.empty() || !explanation.logs_note.empty())
-        page.title(Message::title_logs);
-    for (const LogLine& line : explanation.logs) page.log(line, explanation.time_zero);
-    for (const Sentence& sentence : explanation.logs_note) page.paragraph(sentence);
-    if (!explanation.metrics.empty()) page.title(Message::title_metrics);
-    for (const MetricMove& move : explanation.metrics) page.metric(move);
-    return std::move(page).text();
-}
-
-std::string to_json(const Explanation& explanation, int indent) {
-    Json json;
-    json["scenario"] = explanation.scenario;
-    json["variant"] = explanation.variant.empty() ? Json(nullptr) : Json(explanation.variant);
-    json["check"] = explanation.check.empty() ? Json(nullptr) : Json(explanation.check);
-    json["records"] = explanation.records;
-    json["headline"] = explanation.headline;
-    json["summary"] = explanation.summary;
-    json["story"] = json_of(explanation.story);
-    json["why"] = json_of(explanation.why);
-    json["prevention"] = json_of(explanation.prevention);
-    json["logs"] = Json::array();
-    for (const LogLine& line : explanation.logs) {
-        Json entry;
-        entry["time_ns"] = line.time.ns;
-        entry["node"] = line.node;
-        entry["level"] = line.level;
-        entry["text"] = line.text;
-        entry["source"] = line.source;
-        entry["event"] = line.event.value;
-        entry["repeats"] = line.repeats;
-        json["logs"].push_back(std::move(entry));
-    }
-    json["logs_note"] = json_of(explanation.logs_note);
-    json["metrics"] = Json::array();
+    const Page page{explanation, Speech(language), colour};
+    std::string story, groups, logs, metrics;
+    for (const Sentence& step : explanation.story)
+        story += fmt::format("{} {:>11}  {}", step.on_chain ? '*' : ' ',
+                             step.time ? clock_text(*step.time) : "",
+                             wrapped(step.text + event_list(step.events), 15, 15));
+    if (std::ranges::any_of(explanation.story, &Sentence::on_chain))
+        story += indented(page.label(title::marks));
+    for (const HarmGroup& group : explanation.groups)
+        if (explanation.groups.size() > 1 || !group.explained)
+            groups += paragraphs({{.text = group.text}});
+    for (const LogLine& line : explanation.logs)
+        logs += indented(fmt::format(
+            "{} {} {} ({}){}", log_time(explanation.time_zero, line.time), line.level, line.text,
+            line.source,
+            line.repeats > 0 ? page.say.fill(" (repeats: {})", "（重复 {} 次）", line.repeats)
+                             : ""));
     for (const MetricMove& move : explanation.metrics)
-        json["metrics"].push_back({{"node", move.node},
-                                   {"name", move.name},
-                                   {"mbean", move.mbean},
-                                   {"before", move.before},
-                                   {"highest", move.highest},
-                                   {"after", move.after}});
-    add_experiments(explanation, json);
-    return json.dump(indent, ' ', false, Json::error_handler_t::replace);
+        metrics += indented(fmt::format("{:<12} {:<34} {} → {} → {}   ({})", move.node, move.name,
+                                        move.before, move.highest, move.after, move.mbean));
+    const std::string variant = explanation.variant.empty() ? "" : " · " + explanation.variant;
+    return page.strong(explanation.scenario) + core::printable(variant + "  " + explanation.title) +
+           "\n\n" + page.opening(SIZE_MAX) + page.section(title::story, story) +
+           page.section(title::why, paragraphs(explanation.why)) +
+           page.table(explanation.reruns, 60) +
+           page.section(title::prevention, paragraphs(explanation.prevention)) +
+           page.section(title::groups, groups) +
+           page.section(title::logs, logs + paragraphs(explanation.logs_note)) +
+           page.section(title::metrics, metrics);
 }
 
 }  // namespace brokerscope::sim

@@ -2,8 +2,8 @@
 // SubscriptionState.java and ConsumerUtils.java; for groups, AbstractCoordinator.java and
 // ConsumerCoordinator.java, or AbstractHeartbeatRequestManager.java and CommitRequestManager.java.
 
-#include "sim/experiment/explain/contains.h"
 #include "sim/experiment/explain/kafka_log_writer.h"
+#include "sim/experiment/rerun/contains.h"
 #include "sim/scenario/transactions.h"
 
 #include <fmt/format.h>
@@ -145,9 +145,7 @@ private:
     };
 
     Process& process() { return processes_[event_->node]; }
-    bool is_about_records() const {
-        return std::ranges::binary_search(slice_.trail.touches, place_, {}, &Touch::place);
-    }
+    bool is_about_records() const { return slice_.lives.contains(place_); }
     std::string consumer_setting(const std::string& key) const;
     bool is_classic() const {
         const std::string protocol = consumer_setting("group.protocol");
@@ -501,9 +499,8 @@ void KafkaClientLog::on(const trace::CommitAnswered& fact) {
         const auto [first, is_new] = commit_failures_.try_emplace(kind, CommitFailure{*line});
         if (!is_new) ++first->second.line.repeats;
     }
-    const auto tells_it = [&](const Sentence& step) { return contains(step.events, event_->id); };
     if (const auto failure = commit_failures_.find(kind); failure != commit_failures_.end())
-        failure->second.is_shown |= std::ranges::any_of(slice_.steps, tells_it);
+        failure->second.is_shown |= slice_.steps.contains(place_);
 }
 
 void KafkaClientLog::on_cluster(const trace::Event& event) {

@@ -1,7 +1,7 @@
 #pragma once
 // Facts that Kafka's log lines and metrics depend on, and that no single event contains.
 
-#include "sim/experiment/explain/slice.h"
+#include "sim/experiment/explain/kafka_view.h"
 #include "sim/scenario/client_config.h"
 
 #include <map>

@@ -1,5 +1,4 @@
 brokerscope_library(sim/experiment/remedy
-    SOURCES attempt.cpp change_table.cpp changes.cpp cluster_changes.cpp draft.cpp preventions.cpp
-            set_syntax.cpp transaction_changes.cpp
-    DEPENDS core/base core/config sim/experiment/rerun sim/judge/guarantee sim/scenario
+    SOURCES attempt.cpp changes.cpp cost.cpp fixes.cpp remedies.cpp remedy_table.cpp
+    DEPENDS core/base core/config sim/experiment/rerun sim/scenario
     LIBRARIES fmt::fmt)

@@ -1,179 +1,141 @@
 #include "sim/experiment/remedy/changes.h"
+#include "sim/experiment/rerun/contains.h"
 
-#include "sim/experiment/remedy/change_table.h"
-#include "sim/judge/guarantee/because.h"
-#include "sim/scenario/check_table.h"
-#include "sim/scenario/load.h"
-#include "sim/scenario/writer.h"
-
-#include <algorithm>
+#include <fmt/ranges.h>
 
 namespace brokerscope::sim::cause {
 
 namespace {
 
-using Symptom = int Relevance::*;
-using Symptoms = std::vector<Symptom>;
-
-/// A check shows its own symptom, and inherits those of the checks before it in a record's life.
-Symptoms symptoms_of_check(std::string_view check, const Report& report) {
-    using R = Relevance;
-    Symptoms symptoms;
-    const auto inherit = [&](Check other, Symptom symptom) {
-        const bool is_found = std::ranges::any_of(
-            report.checks, [&](const CheckRow& row) { return row.name == other && row.found > 0; });
-        if (is_found) symptoms.push_back(symptom);
-    };
-    if (check == Check::lost_acked || check == Check::divergent ||
-        check == Check::inconsistent_offset || check == Check::phantom)
-        return {&R::loss};
-    if (check == Check::aborted_read || check == Check::dirty_read || check == Check::read_cycle)
-        return {&R::isolation, &R::loss};
-    if (check == Check::torn_txn || check == Check::txn_lost || check == Check::hung_txn)
-        return {&R::atomicity, &R::loss};
-    if (check == Check::eos_loop) return {&R::duplicate, &R::unprocessed, &R::isolation, &R::loss};
-    if (check == Check::write_cycle) return {&R::key_order};
-    if (check == Check::lost_unheard) return {&R::unheard};
-    if (check == Check::ghost_effect)
-        return report.counts.failed + report.counts.unknown > 0 ? Symptoms{&R::ghost, &R::unheard}
-                                                                : Symptoms{&R::ghost};
-    if (check == Check::dup_log) return {&R::duplicate};
-    if (check == Check::order_log) return {&R::log_order};
-    if (check == Check::failed_but_visible) return {&R::failure, &R::duplicate};
-    if (check == Check::commit_ahead) return {&R::unprocessed};
-    if (check == Check::unseen) return {&R::slow_read, &R::slow_write};
-    if (check == Check::order_key || check == Check::order_global) {
-        symptoms = {&R::key_order};
-        inherit(Check::order_log, &R::log_order);
-        inherit(Check::dup_delivery, &R::redelivery);
-    } else if (check.starts_with("lost-") || check == Check::poll_skip) {
-        if (check != Check::lost_silent) symptoms.push_back(&R::skip);
-        if (check == Check::lost_effect) symptoms.push_back(&R::unprocessed);
-        inherit(Check::lost_acked, &R::loss);
-        if (check != Check::lost_silent) return symptoms;
-        inherit(Check::lost_unheard, &R::unheard);
-        inherit(Check::lost_delivery, &R::skip);
-        inherit(Check::lost_effect, &R::unprocessed);
-    } else {
-        symptoms = {&R::redelivery};
-        if (check == Check::dup_effect) symptoms.push_back(&R::repeated_effect);
-        // The duplicate may have left the log since.
-        if (report.counts.retries > 0) symptoms.push_back(&R::duplicate);
-        inherit(Check::dup_log, &R::duplicate);
-        inherit(Check::lost_acked, &R::loss);
-    }
-    return symptoms;
+std::string replaced(std::string_view text, char sign, std::string_view by) {
+    std::string result(text);
+    if (const std::size_t at = text.find(sign); at != std::string_view::npos)
+        result.replace(at, 1, by);
+    return result;
 }
 
-Symptoms symptoms_of_figure(std::string_view name) {
-    using R = Relevance;
-    if (std::ranges::count(check_names, name) > 0) return {};
-    if (name == "polled" || name == "processed")
-        return {&R::skip, &R::unprocessed, &R::redelivery, &R::loss, &R::failure};
-    if (name == "rebalances" || name.starts_with("consume.") || name == "requests.fetch")
-        return {&R::slow_read, &R::slow_write};
-    if (name.contains('.') || name == "copies") return {&R::slow_write};
-    return {&R::failure};
+/// More replicas may need more brokers, and an explicit assignment must list them.
+void add_room_for_replicas(const ScenarioSettings& settings, const scenario::Topic& topic,
+                           std::vector<Setting>& changed) {
+    std::vector<std::int32_t> brokers;
+    for (const scenario::Broker& broker : settings.scenario().cluster.brokers)
+        brokers.push_back(broker.node_id.value);
+    if (topic.automatic)
+        changed = {settings.change(Scope::broker, "", "default.replication.factor", "3")};
+    if (brokers.size() < 3) {
+        brokers = {1, 2, 3};
+        changed.push_back(settings.change(Scope::cluster, "", "brokers", "3"));
+    }
+    std::vector<std::vector<std::int32_t>> lists;
+    for (const auto& replicas : topic.replicas) {
+        std::vector<std::int32_t>& ids = lists.emplace_back();
+        for (const core::BrokerId id : replicas) ids.push_back(id.value);
+        for (const std::int32_t id : brokers)
+            if (ids.size() < 3 && !contains(ids, id)) ids.push_back(id);
+    }
+    if (!lists.empty())
+        changed.push_back(
+            settings.change(Scope::layout, topic.name, "replicas", fmt::format("{}", lists)));
 }
 
-Symptoms symptoms_of(const Harm& harm, const Report& report) {
-    using R = Relevance;
-    switch (harm.kind) {
-        case Harm::Kind::check: return symptoms_of_check(harm.name, report);
-        case Harm::Kind::figure: return symptoms_of_figure(harm.name);
-        case Harm::Kind::invariant: return {&R::loss};
-        case Harm::Kind::not_judged:
-            return {harm.reason == because::deleted_before_read ? &R::skip : &R::slow_write};
-        case Harm::Kind::not_reached: return {};
-        case Harm::Kind::stopped: return {&R::failure, &R::slow_read, &R::skip, &R::unprocessed};
-        case Harm::Kind::failed_sends: return {&R::failure};
-        case Harm::Kind::stall: break;
-    }
-    const bool writes = harm.stall && (harm.stall->subject == Stall::Subject::producer ||
-                                       harm.stall->subject == Stall::Subject::partition);
-    return {writes ? &R::slow_write : &R::slow_read};
+/// librdkafka has its own names for the assignors.
+std::string spelled_for(std::string_view profile, std::string value) {
+    if (!profile.starts_with("librdkafka")) return value;
+    if (value.ends_with("RangeAssignor")) return "range";
+    if (value.ends_with("RoundRobinAssignor")) return "roundrobin";
+    return value.ends_with("CooperativeStickyAssignor") ? "cooperative-sticky" : value;
 }
 
-/// Applies rows in order, and lists only those that changed something.
-Change write_rows(Draft draft, std::span<const std::string_view> ids) {
-    Change change;
-    for (const std::string_view id : ids) {
-        const auto row = std::ranges::find(change_rows(), id, &ChangeRow::id);
-        if (row == change_rows().end()) continue;
-        const std::size_t before = draft.settings.size();
-        row->write(draft);
-        if (draft.settings.size() > before) change.rows.push_back(row->id);
+void add_change(const ScenarioSettings& settings, const Remedy& row, const std::string& target,
+                Changes& changes) {
+    const std::string_view first = row.edits.front().key;
+    const std::size_t star = first.find(".*");
+    const std::string profile = settings.get(Scope::application, target, "profile").value_or("");
+    Change change{.remedy = &row};
+    for (const std::string& item : star == std::string_view::npos
+                                       ? std::vector<std::string>(1)
+                                       : settings.children(target, first.substr(0, star))) {
+        const auto lookup = [&](Scope scope, std::string_view key) {
+            return settings.get(scope, target, replaced(key, '*', item));
+        };
+        for (const NewValue& one : changes_of(row, lookup))
+            change.settings.push_back(
+                settings.change(one.scope, target, replaced(one.key, '*', item),
+                                spelled_for(profile, replaced(one.value, '$', target))));
     }
-    change.settings = std::move(draft.settings);
-    return change;
+    if (change.settings.empty() || change.settings.front().value == change.settings.front().was)
+        return;
+    if (first == "replication.factor")
+        add_room_for_replicas(settings, *settings.scenario().topic(target), change.settings);
+    if (!contains(changes, change)) changes.push_back(std::move(change));
+}
+
+std::vector<std::string> targets_of(Scope scope, const ScenarioSettings& settings,
+                                    const Leads& leads) {
+    if (scope >= Scope::broker) return {""};
+    std::vector<std::string> targets;
+    if (scope >= Scope::topic) {
+        for (const scenario::Topic& topic : settings.scenario().cluster.topics)
+            if (leads.topics.empty() || leads.topics.contains(topic.name))
+                targets.push_back(topic.name);
+        return targets;
+    }
+    for (const scenario::Client* client : settings.clients())
+        if (leads.topics.empty() || leads.clients.contains(client->family) ||
+            std::ranges::any_of(leads.topics, [&](const std::string& topic) {
+                return settings.uses(*client, topic);
+            }))
+            targets.push_back(client->family);
+    std::ranges::stable_partition(
+        targets, [&](const std::string& name) { return !leads.clients.contains(name); });
+    return targets;
+}
+
+/// A throttle belongs to the reassignment itself. A tenth of the bandwidth leaves room for clients.
+Changes throttled_moves(const scenario::Scenario& scenario) {
+    const std::string rate = fmt::format(
+        "{}KB/s", std::max<std::int64_t>(scenario.cluster.network.bandwidth / 10'000, 1));
+    Changes changes;
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+        const auto* move = std::get_if<scenario::Reassign>(&scenario.faults[i].action.what);
+        if (move == nullptr || move->replicas.empty() || move->throttle) continue;
+        changes.push_back(
+            {.settings = {{.scope = Scope::application,
+                           .target = core::to_string(move->partition),
+                           .key = "reassign.throttle",
+                           .value = rate,
+                           .option = fmt::format("faults.{}.do.reassign.throttle={}", i, rate)}}});
+    }
+    return changes;
 }
 
 }  // namespace
 
-std::vector<std::string_view> change_ids() {
-    std::vector<std::string_view> ids;
-    for (const ChangeRow& row : change_rows()) ids.push_back(row.id);
-    return ids;
-}
-
-std::vector<Change> changes_for(const scenario::Scenario& scenario, const Outcome& outcome,
-                                const Harm& harm) {
-    const Symptoms symptoms = symptoms_of(harm, outcome.report);
-    const Draft empty(scenario, outcome, harm);
-    std::vector<std::pair<int, Change>> scored;
-    const auto add = [&](std::span<const std::string_view> ids, const Relevance& cures) {
-        int score = 0;
-        for (const Symptom symptom : symptoms) score = std::max(score, cures.*symptom);
-        // A send that is repeated has still failed.
-        if (score == 0 ||
-            (harm.kind == Harm::Kind::failed_sends && ids.front() == "resend-failures"))
-            return;
-        Change change = write_rows(empty, ids);
-        // A combination with one effective row is that row.
-        if (change.rows.size() >= std::min<std::size_t>(ids.size(), 2))
-            scored.emplace_back(score, std::move(change));
-    };
-    for (const ChangeRow& row : change_rows()) add({&row.id, 1}, row.cures);
-    for (const ChangeCombination& together : change_combinations())
-        add(together.ids, together.cures);
-    std::ranges::stable_sort(scored, std::greater{}, &std::pair<int, Change>::first);
-    std::vector<Change> changes;
-    for (auto& [score, change] : scored)
-        if (std::ranges::count(changes, change.settings, &Change::settings) == 0)
-            changes.push_back(std::move(change));
-    return changes;
-}
-
-std::optional<Change> combine(const Change& first, const Change& second) {
-    if (first.variant || second.variant) return std::nullopt;
-    Change both = first;
-    for (const Setting& setting : second.settings) {
-        const auto same = std::ranges::find_if(both.settings, [&](const Setting& other) {
-            return other.owner == setting.owner && other.target == setting.target &&
-                   other.key == setting.key;
-        });
-        if (same == both.settings.end())
-            both.settings.push_back(setting);
-        else if (same->value != setting.value)
-            return std::nullopt;
+std::vector<Changes> changes_for(const ScenarioSettings& settings, const Leads& leads) {
+    std::vector<Changes> all;
+    if (leads.clues.contains("reassign") && (leads.symptoms & symptom::slow) != 0)
+        all.push_back(throttled_moves(settings.scenario()));
+    for (const Remedy& row : remedies()) {
+        const auto is_clue = [&](const std::string& clue) { return is_one_of(clue, row.clues); };
+        const bool helps = row.helps == symptom::any || (row.helps & leads.symptoms) != 0;
+        if (!helps || (!row.clues.empty() && std::ranges::none_of(leads.clues, is_clue))) continue;
+        Changes& changes = all.emplace_back();
+        for (const std::string& target : targets_of(row.edits.front().scope, settings, leads))
+            add_change(settings, row, target, changes);
     }
-    for (const std::string_view row : second.rows)
-        if (std::ranges::count(both.rows, row) == 0) both.rows.push_back(row);
-    return both;
+    std::erase(all, Changes{});
+    return all;
 }
 
-// The settings take the path of a user's `--set`, so they are validated, and what is recommended
-// is exactly what was tried.
-std::optional<scenario::Scenario> with_change(const scenario::Scenario& scenario,
-                                              const Change& change) {
-    scenario::LoadOptions options{.seed = scenario.seed};
-    for (const Setting& setting : change.settings) options.sets.push_back(setting.set);
-    auto changed = scenario::load(scenario::to_yaml(scenario), "the changed scenario", options);
-    if (!changed) return std::nullopt;
-    changed->expect = scenario.expect;
-    changed->variant = scenario.variant;
-    changed->variants = scenario.variants;
-    return std::move(*changed);
+std::vector<Setting> settings_of(const Changes& changes) {
+    std::vector<Setting> all;
+    const auto place_of = [](const Setting& one) {
+        return std::tie(one.scope, one.target, one.key);
+    };
+    for (const Change& change : changes)
+        for (const Setting& setting : change.settings)
+            if (!contains(all, place_of(setting), place_of)) all.push_back(setting);
+    return all;
 }
 
 }  // namespace brokerscope::sim::cause

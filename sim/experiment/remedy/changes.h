@@ -1,49 +1,32 @@
 #pragma once
-// The table of settings and application behaviors that can prevent a harm.
+// Applies the table of remedies to the clients and topics of a scenario.
 
-#include "sim/experiment/rerun/harm.h"
-#include "sim/scenario/scenario.h"
+#include "sim/experiment/remedy/remedies.h"
 
-#include <cstdint>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <vector>
+#include <set>
 
 namespace brokerscope::sim::cause {
 
-/// One value to change, as a user writes it.
-struct Setting {
-    enum class Owner : std::uint8_t { producer, consumer, application, topic, broker };
-    Owner owner = Owner::producer;
-    std::string target;  ///< the client (all its instances) or the topic; empty: all brokers
-    std::string key;     ///< `acks`, `min.insync.replicas`, `commit`, `on.failure`
-    std::string value;   ///< `all`, `2`, `after`, `{count: 4, by: key}`
-    std::string was;     ///< the value in the original run, defaults included; may be empty
-    std::string set;     ///< the argument of `--set`: `clients.shop.producer.acks=all`
-    friend bool operator==(const Setting&, const Setting&) = default;
+/// What the history of a harm says about where to look for a fix.
+struct Leads {
+    Symptoms symptoms = 0;
+    std::set<std::string, std::less<>> clues = {};    ///< see `Remedy::clues`
+    std::set<std::string, std::less<>> topics = {};   ///< empty: all
+    std::set<std::string, std::less<>> clients = {};  ///< that decisive events name, by family
 };
 
-/// One or more rows of the table applied to a scenario, or one of the scenario's variants.
+/// One remedy for one client or topic.
 struct Change {
-    std::vector<std::string_view> rows;  ///< IDs from `change_ids`; empty for a variant
-    std::vector<Setting> settings;       ///< only those that differ from the original run
-    std::optional<std::string> variant;  ///< its name; an empty name is the base scenario
+    const Remedy* remedy = nullptr;  ///< null: it is no row of the table
+    std::vector<Setting> settings;
+    friend bool operator==(const Change&, const Change&) = default;
 };
+using Changes = std::vector<Change>;
 
-/// The IDs of the table's rows, such as `acks-all` and `inbox`.
-std::vector<std::string_view> change_ids();
+/// For each row that fits the leads, its changes. Those for `leads.clients` come last.
+std::vector<Changes> changes_for(const ScenarioSettings& settings, const Leads& leads);
 
-/// The changes that could affect `harm`, most promising first, each applied to the clients and
-/// topics concerned. Changes that would leave the scenario as it is are omitted.
-std::vector<Change> changes_for(const scenario::Scenario& scenario, const Outcome& outcome,
-                                const Harm& harm);
-
-/// Both changes together; nothing if they give one setting two values.
-std::optional<Change> combine(const Change& first, const Change& second);
-
-/// `scenario` with the change's settings; nothing if the result is not a valid scenario.
-std::optional<scenario::Scenario> with_change(const scenario::Scenario& scenario,
-                                              const Change& change);
+/// If two changes set the same key, the first one counts.
+std::vector<Setting> settings_of(const Changes& changes);
 
 }  // namespace brokerscope::sim::cause

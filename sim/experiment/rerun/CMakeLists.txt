@@ -1,8 +1,6 @@
 brokerscope_library(sim/experiment/rerun
-    SOURCES blocked_sends.cpp cluster_obstacles.cpp excerpt.cpp fault_tests.cpp harm.cpp lab.cpp
-            needed_faults.cpp obstacles.cpp request_obstacles.cpp settings_in_force.cpp
-            situation.cpp situation_connections.cpp situation_faults.cpp situation_replication.cpp
-            stalls.cpp timeline.cpp trial.cpp waits.cpp
-    DEPENDS core/config core/trace sim/events sim/judge/guarantee sim/judge/trace sim/judge/verdict
+    SOURCES blocked_sends.cpp causes.cpp delivery.cpp harm.cpp harm_measure.cpp lab.cpp minimize.cpp
+            outcome_listener.cpp setting.cpp settings_in_force.cpp stalls.cpp trial.cpp
+    DEPENDS core/base core/config core/trace sim/judge/guarantee sim/judge/trace sim/judge/verdict
             sim/run sim/scenario sim/session
     LIBRARIES fmt::fmt)

@@ -1,80 +1,67 @@
 #pragma once
 // A harm: one thing that went wrong in a run, described so that it can be measured in any rerun.
 
-#include "sim/experiment/rerun/stalls.h"
-#include "sim/judge/verdict/report.h"
-
-#include <cstdint>
-#include <map>
-#include <optional>
-#include <string>
-#include <vector>
+#include "sim/experiment/rerun/reruns.h"
+#include "sim/experiment/rerun/symptom.h"
 
 namespace brokerscope::sim::cause {
 
-/// The result of a run, as far as harms are measured in it.
-struct Outcome {
-    Report report;
-    std::vector<Stall> stalls;
-    /// Failed sends by client and error name. Only reruns need to have them.
-    std::map<std::pair<std::string, std::string>, std::int64_t> failures = {};
-    /// The numbers of their records.
-    std::map<std::pair<std::string, std::string>, std::vector<std::int64_t>> failed_records = {};
-};
-
 struct Harm {
-    /// Each comment says what `name` is, and what `amount` counts.
+    /// Each comment says what `name` is, and what the harm's value counts.
     enum class Kind : std::uint8_t {
         invariant,     ///< the invariant; violations
         check,         ///< the check; violations
-        not_judged,    ///< the check; 1
-        figure,        ///< the count or metric; its distance from `expected`
+        stopped,       ///< `stopped`; applications that stopped with an error
+        failed_sends,  ///< `failed`; sends that failed or have an unknown outcome
+        records,       ///< `unread`, or the class of `end`; such records of `topic` in the account
+        keys,          ///< `stale-keys` or `split-keys`; such keys of `topic` in the account
+        errors,        ///< `errors`; how often `who` got the error `reason`
+        not_judged,    ///< the check or invariant; 1
+        figure,        ///< the count or metric; its value
         not_reached,   ///< the event type that `reaches` expects; 1
-        stopped,       ///< the error; applications that stopped themselves
-        failed_sends,  ///< `failed`; records whose send failed or has an unknown outcome
         stall,         ///< `stall`; nanoseconds
     };
     Kind kind = Kind::check;
     std::string name;
+    std::string scope = {};  ///< as in `expect`
+    /// The group or client, the topic, and the error or `Promise::because` of the most common case.
+    std::string who = {}, topic = {}, reason = {};
 
-    // What the harm is limited to. Empty means no limit.
-    /// check, figure: the scope that `expect` names, or the producer if the check counts by it.
-    std::string scope;
-    /// check: the group, or the consumer without one. failed_sends, stopped: the client.
-    /// stall: `Stall::name`.
-    std::string who;
-    /// check: the topic.
-    std::string topic;
-    /// check: why these violations are allowed or forbidden (`Promise::because`).
-    /// failed_sends: the error; `harms_of` sets no such limit.
-    std::string reason;
+    std::int64_t amount = 0;                            ///< its value in the original run
+    bool fails_run = false;                             ///< the verdict does not accept it
+    std::optional<scenario::Comparison> expected = {};  ///< check, figure
+    RecordEnd end = RecordEnd::once;                    ///< records
+    Stall stall = {};                                   ///< stall
 
-    std::int64_t amount = 0;  ///< in the original run
-    /// check, failed_sends: how many within the same limits have another reason. A rerun in which
-    /// they grow has only changed the reason of this harm.
-    std::int64_t others = 0;
-    bool fails_run = false;                        ///< the verdict does not accept it
-    std::optional<scenario::Comparison> expected;  ///< figure
-    std::optional<CheckRow::Seen> example;  ///< check: its first violation; failed_sends: one
-    std::optional<Stall> stall;             ///< stall
+    bool is_latency() const { return kind == Kind::figure && name.contains(".latency."); }
 };
 
-/// Every harm of a run. Those that fail the run come first; then losses, duplicates, reordering,
-/// stopped applications, failed sends, other checks, and stalls of at least `stall_worth_telling`.
-/// The violations of one check are grouped by consumer, topic and reason, most common first.
+/// Every harm of a run. Those that fail the run come first. Of the harms that one incident causes,
+/// the one closest to the cause comes first.
 std::vector<Harm> harms_of(const Outcome& outcome);
+/// `harms_of` omits shorter stalls.
 inline constexpr core::Duration stall_worth_telling = core::seconds(10);
-
-/// A stall of any length as a harm.
 Harm harm_of(const Stall& stall);
+Harm harm_of(const RepeatedError& error);
 
-/// How much of `harm` a run has; 0 if it is gone. A stall is gone when it has shrunk to a quarter.
-std::int64_t measure(const Harm& harm, const Outcome& outcome);
-/// The same as a user reads it: a figure's own value, a stall's length, otherwise `measure`.
-std::int64_t value_of(const Harm& harm, const Outcome& outcome);
-/// False if the reason covers every violation after any lost message, and so hides the real one.
-bool has_specific_reason(const Harm& harm);
-/// Whether a run does `harm`, a violation or a failed send, to the record of `example`.
-bool has_case(const Harm& harm, const CheckRow::Seen& example, const Outcome& outcome);
+/// What may have happened to the records of such a harm.
+Symptoms symptoms_of(const Harm& harm);
+
+/// The harm's value, as `run` reports it. Nothing if that run could not judge it.
+std::optional<std::int64_t> value_of(const Harm& harm, const Outcome& outcome);
+/// Whether a run has at least half of the harm. For a time it is 80%, because half of a stall may
+/// be an ordinary pause, such as a group's first rebalance.
+bool persists(const Harm& harm, const Outcome& outcome);
+/// A time without an expectation is gone when it has shrunk to a quarter.
+bool is_gone(const Harm& harm, const Outcome& outcome);
+/// By at least a fifth.
+bool is_reduced(const Harm& harm, const Outcome& outcome);
+
+/// Null unless the harm is about a check.
+const CheckRow* row_of(const Harm& harm, const Report& report);
+/// Some of the records that suffered the harm, those of the most common case first.
+std::vector<CheckRow::Seen> cases_of(const Harm& harm, const Outcome& outcome);
+/// Whether the record of `one` is known to have suffered the harm in that run.
+bool has_case(const Harm& harm, const CheckRow::Seen& one, const Outcome& outcome);
 
 }  // namespace brokerscope::sim::cause

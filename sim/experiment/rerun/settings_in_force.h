@@ -1,5 +1,5 @@
 #pragma once
-// The value that a Kafka setting has in a scenario, defaults included. Internal to this module.
+// The value that a Kafka setting has in a scenario, defaults included.
 
 #include "core/config/config_table.h"
 #include "sim/scenario/scenario.h"

@@ -42,9 +42,7 @@ public:
             set(clock, false, false);
             clock.longest.is_endless = !clock.longest.recovered && clock.longest.to == now_;
             Stall& stall = longest[{subject, name}];
-            stall.by_partition[partition] = {clock.longest.from, clock.longest.to};
             if (clock.longest.length() <= stall.length()) return;
-            clock.longest.by_partition = std::move(stall.by_partition);
             stall = std::move(clock.longest);
             stall.subject = subject;
             stall.name = name;
@@ -237,7 +235,12 @@ private:
         });
     }
 
+    /// The node of a real client exists before that client connects.
     void on(trace::Name node, const trace::NodeStarted&) {
+        if (!scenario_.is_real(names_->text(node))) start_reading(node);
+    }
+    void on(trace::Name, const trace::ConnectionOpened& fact) { start_reading(fact.from); }
+    void start_reading(trace::Name node) {
         Reader* reader = node_of(node).reader;
         if (reader == nullptr || reader->has_started) return;
         reader->has_started = true;
@@ -355,8 +358,13 @@ private:
             return true;
         });
     }
+    /// Such work is progress only once its transaction has committed.
+    bool is_transactional(trace::Name node) {
+        const scenario::Process* process = node_of(node).process;
+        return process != nullptr && process->commit.when == scenario::Commit::When::in_transaction;
+    }
     void on(trace::Name node, const trace::RecordTaken& fact) {
-        reach(node, fact.partition, fact.offset.value + 1);
+        if (!is_transactional(node)) reach(node, fact.partition, fact.offset.value + 1);
     }
     void on(trace::Name node, const trace::RecordParked& fact) {
         read(node, fact.partition, [&](Reading& reading) {
@@ -369,6 +377,11 @@ private:
     }
     void on(trace::Name node, const trace::RecordProcessed& fact) {
         const scenario::Process* process = node_of(node).process;
+        if (is_transactional(node)) {
+            if (!fact.failed || !process->rewinds)
+                reach(node, fact.partition, fact.offset.value + 1);
+            return;
+        }
         // An aborted transaction also counts as a failure of its input, but is not retried as one.
         const bool retries = fact.failed && process != nullptr &&
                              (!process->fails.empty() || process->emit.empty()) &&
@@ -418,12 +431,5 @@ StallFinder::~StallFinder() = default;
 void StallFinder::set_names(const trace::NameTable& names) { impl_->set_names(names); }
 void StallFinder::on_event(const trace::Event& event) { impl_->on_event(event); }
 std::vector<Stall> StallFinder::stalls() const { return impl_->stalls(); }
-
-std::vector<Stall> find_stalls(TraceReader& reader, const scenario::Scenario& scenario) {
-    StallFinder finder(scenario);
-    finder.set_names(reader.names());
-    for (std::size_t place = 0; place < reader.size(); ++place) finder.on_event(reader.at(place));
-    return finder.stalls();
-}
 
 }  // namespace brokerscope::sim::cause

@@ -1,7 +1,7 @@
 #pragma once
 // The same run with other settings, to see what they would have changed.
 
-#include "sim/experiment/rerun/lab.h"
+#include "sim/experiment/rerun/reruns.h"
 #include "sim/session/recording.h"
 
 #include <functional>

@@ -6,6 +6,6 @@ endif()
 brokerscope_library(sim/experiment/sweep
     SOURCES ${crew} faults_tried.cpp pinned_faults.cpp seeds.cpp shrink.cpp smaller.cpp sweep.cpp
             symptoms.cpp tally.cpp tally_json.cpp tally_text.cpp
-    DEPENDS core/base core/trace sim/experiment/generate sim/judge/metrics sim/run sim/scenario
+    DEPENDS sim/experiment/rerun core/base core/trace sim/experiment/generate sim/judge/metrics sim/run sim/scenario
             sim/session sim/tell/report
     LIBRARIES fmt::fmt)

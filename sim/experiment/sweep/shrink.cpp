@@ -1,5 +1,6 @@
 #include "sim/experiment/sweep/shrink.h"
 
+#include "sim/experiment/rerun/minimize.h"
 #include "sim/experiment/sweep/crew.h"
 #include "sim/experiment/sweep/pinned_faults.h"
 #include "sim/experiment/sweep/smaller.h"
@@ -130,13 +131,39 @@ private:
     bool remove_each(Node& document, std::string_view section, std::size_t first,
                      const Symptom& goal) {
         const auto path = path_of(document, section);
-        for (bool is_smaller = false; path && !is_stopped_; is_smaller = true) {
-            std::vector<Node> candidates;
-            for (std::size_t i = first; i < children_of(at(document, *path)); ++i)
-                candidates.push_back(without(document, *path, i, 1));
-            if (!take_first(document, candidates, goal)) return is_smaller;
-        }
-        return false;
+        return path && remove_children(document, *path, first, 1, goal);
+    }
+
+    /// Minimizes the children of a map or list from position `first` on.
+    bool remove_children(Node& document, const NodePath& path, std::size_t first,
+                         std::size_t run_length, const Symptom& goal) {
+        const std::size_t count = std::max(children_of(at(document, path)), first) - first;
+        const auto with_only = [&](const Subset& kept) {
+            Node smaller = document;
+            for (std::size_t end = count, i = kept.size() + 1; i-- > 0;) {
+                const std::size_t from = i == 0 ? 0 : kept[i - 1] + 1;
+                if (from < end) smaller = without(smaller, path, first + from, end - from);
+                end = from - 1;
+            }
+            return smaller;
+        };
+        const Subset kept = minimize(count, run_length, [&](const std::vector<Subset>& subsets) {
+            std::vector<std::string> texts;
+            std::vector<std::size_t> positions;
+            for (std::size_t i = 0; i < subsets.size() && !is_stopped_; ++i) {
+                const Node smaller = with_only(subsets[i]);
+                if (!says_brokers(smaller) ||
+                    unbounded_faults(smaller) > unbounded_faults(document))
+                    continue;
+                texts.push_back(to_text(smaller));
+                positions.push_back(i);
+            }
+            return first_acceptable(texts, goal).transform([&](std::size_t found) {
+                return positions[found];
+            });
+        });
+        document = with_only(kept);
+        return kept.size() < count;
     }
 
     bool lower_each(Node& document, std::string_view section, std::string_view key,
@@ -193,20 +220,7 @@ private:
         // Paths change with what is left out: look for the next one anew each time.
         for (std::size_t i = 0; i < containers(document).size() && !is_stopped_; ++i) {
             const NodePath path = containers(document)[i];
-            for (std::size_t part = children_of(at(document, path)); part > 0 && !is_stopped_;) {
-                const std::size_t all = children_of(at(document, path));
-                std::vector<Node> candidates;
-                for (std::size_t from = 0; from < all; from += part)
-                    candidates.push_back(without(document, path, from, std::min(part, all - from)));
-                std::erase_if(candidates, [&](const Node& node) {
-                    return !says_brokers(node) ||
-                           unbounded_faults(node) > unbounded_faults(document);
-                });
-                if (take_first(document, candidates, goal))
-                    is_smaller = true;
-                else
-                    part /= 2;
-            }
+            if (remove_children(document, path, 0, SIZE_MAX, goal)) is_smaller = true;
         }
         return is_smaller;
     }

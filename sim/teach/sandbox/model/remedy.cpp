@@ -1,5 +1,6 @@
 #include "sim/teach/sandbox/model/remedy.h"
 
+#include "sim/experiment/remedy/remedies.h"
 #include "sim/teach/sandbox/model/deployment.h"
 
 #include <algorithm>
@@ -8,12 +9,15 @@ namespace brokerscope::sim::sandbox {
 
 namespace {
 
+/// Applies a row of the table of remedies to the settings that the sandbox has controls for.
 Settings remedied(Settings settings, Remedy remedy) {
-    if (remedy == Remedy::commit_after)
-        settings.commit = CommitMode::after;
-    else
-        settings.acks = Acks::all;
-    settings.idempotence |= remedy == Remedy::idempotence;
+    constexpr std::string_view ids[] = {"acks-all", "idempotence", "commit-after"};
+    for (const cause::Edit& edit : cause::remedy(ids[static_cast<std::size_t>(remedy)]).edits) {
+        if (edit.key == "acks" && edit.value == "all") settings.acks = Acks::all;
+        if (edit.key == "enable.idempotence") settings.idempotence = edit.value == "true";
+        if (edit.key == "process.commit" && edit.value == "after")
+            settings.commit = CommitMode::after;
+    }
     return settings;
 }
 

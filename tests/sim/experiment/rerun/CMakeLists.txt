@@ -1,3 +1,3 @@
 brokerscope_test(sim/experiment/rerun
-    SOURCES faults_test.cpp preventions_test.cpp stalls_test.cpp
-    DEPENDS sim/session sim/experiment/rerun sim/experiment/remedy sim/scenario)
+    SOURCES minimize_test.cpp reruns_test.cpp stalls_test.cpp
+    DEPENDS sim/session sim/experiment/explain sim/experiment/rerun sim/scenario)

@@ -1,7 +1,9 @@
 #pragma once
 // A real run with everything that experiments on it need.
 
-#include "sim/experiment/remedy/preventions.h"
+#include "sim/experiment/explain/explanation.h"
+#include "sim/experiment/rerun/causes.h"
+#include "sim/experiment/rerun/outcome_listener.h"
 #include "sim/experiment/rerun/trial.h"
 #include "sim/scenario/load.h"
 
@@ -27,31 +29,29 @@ inline Reruns reruns_for(const Recording& recording) {
 }
 
 struct Experiment {
-    explicit Experiment(std::shared_ptr<const Recording> made,
-                        std::uint64_t budget = Lab::default_budget)
+    explicit Experiment(std::shared_ptr<const Recording> made)
         : recording(std::move(made)),
           reader(recording->store()),
           reruns(reruns_for(*recording)),
-          outcome{recording->report(), find_stalls(reader, reruns.scenario)},
-          lab(reruns, outcome, budget) {}
-    explicit Experiment(const std::string& body, std::uint64_t budget = Lab::default_budget)
-        : Experiment(Recording::make(scenario_from(body)), budget) {}
+          original(measure_trace(reader, reruns.scenario, recording->report())) {}
+    explicit Experiment(const std::string& body)
+        : Experiment(Recording::make(scenario_from(body))) {}
 
-    Harm harm(std::string_view name, std::string_view who = "") const {
-        for (const Harm& one : harms_of(outcome))
-            if (one.name == name && (who.empty() || one.who == who)) return one;
-        throw std::runtime_error("the run has no " + std::string(name));
-    }
-    NeededFaults needed(std::string_view name) { return find_needed_faults(lab, harm(name)); }
-    Preventions preventions(const Harm& harm, std::span<const scenario::Scenario> variants = {}) {
-        return find_preventions(lab, harm, find_needed_faults(lab, harm), variants);
+    Explanation explained() {
+        return explain({.reader = reader,
+                        .graph = recording->graph(),
+                        .report = recording->report(),
+                        .scenario = recording->scenario(),
+                        .variants = {},
+                        .reruns = &reruns},
+                       {})
+            .value();
     }
 
     std::shared_ptr<const Recording> recording;
     TraceReader reader;
     Reruns reruns;
-    Outcome outcome;
-    Lab lab;
+    Rerun original;
 };
 
 /// A producer without idempotence sends five orders, one every second.

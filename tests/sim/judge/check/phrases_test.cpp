@@ -1,9 +1,8 @@
-// The message catalog of explanations, and the released interface that is built on it.
+// The released interface of explanations, and its phrases.
 
 #include "sim/compat/phrases.h"
 #include "sim/compat/explanation_parts.h"
 #include "sim/compat/story_teller.h"
-#include "sim/experiment/explain/catalog.h"
 #include "sim/experiment/rerun/trial.h"
 #include "sim/judge/guarantee/promises.h"
 #include "sim/scenario/load.h"
@@ -28,25 +27,6 @@ std::set<std::string_view> names_in(std::string_view pattern) {
          at = pattern.find('{', at + 1))
         names.insert(pattern.substr(at, pattern.find('}', at) - at));
     return names;
-}
-
-TEST(Catalog, every_message_has_both_languages_and_the_same_placeholders) {
-    ASSERT_FALSE(sim::narrative::catalog().empty());
-    for (const sim::narrative::CatalogEntry& entry : sim::narrative::catalog()) {
-        EXPECT_FALSE(entry.english.empty() || entry.chinese.empty()) << entry.name;
-        EXPECT_EQ(names_in(entry.chinese), names_in(entry.english)) << entry.name;
-        if (entry.name != "summary_facts") {
-            EXPECT_NE(entry.chinese, entry.english) << entry.name;
-        }
-        EXPECT_EQ(std::ranges::count(entry.english, '{'), std::ranges::count(entry.english, '}'));
-        EXPECT_EQ(std::ranges::count(entry.chinese, '{'), std::ranges::count(entry.chinese, '}'));
-    }
-}
-
-TEST(Catalog, every_check_has_a_headline) {
-    using sim::narrative::find_message;
-    for (const std::string_view check : sim::check_names)
-        EXPECT_TRUE(find_message("head", check) || find_message("head_plain", check)) << check;
 }
 
 TEST(ReleasedExplain, phrases_take_their_released_placeholders) {
@@ -74,7 +54,7 @@ TEST(ReleasedExplain, works_with_the_settings_callback_or_with_none) {
 
     const auto plain = sim::explain(what, {});
     ASSERT_TRUE(plain.has_value());
-    EXPECT_THAT(plain->summary, HasSubstr("no producer ID or sequence number"));
+    EXPECT_THAT(plain->summary, HasSubstr("without idempotence"));
     EXPECT_TRUE(plain->prevention.empty() && plain->faults.empty());
 
     what.try_out = [&](const auto& settings) { return sim::try_settings(*run, settings); };

@@ -1,0 +1,327 @@
+#pragma once
+// The table of mechanisms: what a decisive event did, and the timeout, limit or setting that it
+// names. To explain something new, add a row here, and a join if the history lacks its event.
+
+#include "sim/experiment/rerun/setting.h"
+#include "sim/scenario/bilingual.h"
+
+#include <algorithm>
+#include <array>
+
+namespace brokerscope::sim::narrative {
+
+using cause::Scope;
+
+struct Mechanism {
+    std::string_view id;
+    /// The events that show it by their own fields; the first row that fits counts. Empty: it
+    /// depends on other events, so the code that builds the history names it.
+    struct {
+        std::string_view kind = {}, field = {}, value = {};
+    } when;
+    struct {
+        Scope scope = {};
+        std::string_view key = {};
+    } setting;
+    /// Its values are the fields of the event, and those of `Finding`.
+    Bilingual sentence;
+    /// It can cause a wait or a timeout, but by itself no loss, duplicate or reordering.
+    bool is_delay = false;
+};
+inline constexpr bool only_delays = true;
+
+// clang-format off
+inline constexpr auto mechanisms = std::to_array<Mechanism>({
+    // Replication
+    {"acknowledged-early", {}, {Scope::producer, "acks"},
+     {"{who} got its acknowledgment before the record was replicated ({setting})",
+      "{who} 在消息复制完成之前就收到了确认（{setting}）"}},
+    {"not-acknowledged", {}, {Scope::producer, "acks"},
+     {"{who} counted the record as sent without waiting for a response ({setting})",
+      "{who} 不等响应就把消息算作已发送（{setting}）"}},
+    {"leader-alone", {}, {Scope::topic, "min.insync.replicas"},
+     {"The leader was the only in-sync replica when it committed the record ({setting})",
+      "leader 提交这条消息时是唯一的同步副本（{setting}）"}},
+    {"unclean-election", {}, {Scope::topic, "unclean.leader.election.enable"},
+     {"An unclean election chose broker-{leader} ({setting})",
+      "一次非干净选举选中了 broker-{leader}（{setting}）"}},
+    {"not-on-leader", {}, {},
+     {"{node} became leader without the record", "{node} 成为 leader 时没有这条消息"}},
+    {"not-on-disk", {}, {},
+     {"After its restart, {node} no longer had the record", "{node} 重启后不再有这条消息"}},
+    {"truncated", {}, {},
+     {"{node} truncated the record from its log", "{node} 从日志中截断了这条消息"}},
+    {"topic-deleted", {"topic.deleted"}, {},
+     {"Topic {topic} was deleted", "主题 {topic} 被删除"}},
+    {"disk-full", {"disk.failed", "refusal", "full"}, {},
+     {"The disk of {node} was full", "{node} 的磁盘已满"}},
+    {"disk-failed", {"log.dir.failed"}, {},
+     {"A log directory of {node} failed", "{node} 的一个日志目录发生故障"}},
+    {"disk-damaged", {"disk.damaged"}, {},
+     {"The disk of {node} damaged its data", "{node} 的磁盘损坏了数据"}},
+    {"no-leader", {"leader.elected", "leader", "-1"}, {},
+     {"{partition} had no leader", "{partition} 没有 leader"}, only_delays},
+    {"broker-session", {}, {Scope::broker, "broker.session.timeout.ms"},
+     {"broker-{broker} was fenced only when its session expired ({setting})",
+      "broker-{broker} 直到会话超时才被隔离（{setting}）"}, only_delays},
+    {"replica-lag", {}, {Scope::broker, "replica.lag.time.max.ms"},
+     {"broker-{removed} stayed in the ISR until it had lagged too long ({setting})",
+      "broker-{removed} 直到落后太久才被移出 ISR（{setting}）"}, only_delays},
+    {"no-controller", {}, {},
+     {"Without {node}, no majority of the controllers was running, so no leader or ISR "
+      "could change",
+      "没有 {node}，运行中的控制器不足多数，leader 和 ISR 都无法变更"}, only_delays},
+
+    // Rejections
+    {"below-min-isr", {}, {Scope::topic, "min.insync.replicas"},
+     {"The ISR of {partition} had size {count} ({setting})",
+      "{partition} 的 ISR 只有 {count} 个副本（{setting}）"}},
+    {"too-large", {"produce.answered", "error", "MESSAGE_TOO_LARGE"},
+     {Scope::topic, "max.message.bytes"},
+     {"A batch was too large for {partition} ({setting})",
+      "批次对 {partition} 来说过大（{setting}）"}},
+    {"larger-than-segment", {"produce.answered", "error", "RECORD_LIST_TOO_LARGE"},
+     {Scope::topic, "segment.bytes"},
+     {"A batch was larger than a segment of {partition} ({setting})",
+      "批次比 {partition} 的日志段还大（{setting}）"}},
+    {"invalid-timestamp", {"produce.answered", "error", "INVALID_TIMESTAMP"}, {},
+     {"A timestamp was too far from the clock of {node}", "时间戳与 {node} 的时钟相差过大"}},
+    {"invalid-record", {"produce.answered", "error", "INVALID_RECORD"}, {},
+     {"A record of the batch was invalid, as one without a key is in a compacted topic",
+      "批次中有无效消息，例如压缩主题中没有键的消息"}},
+    {"out-of-sequence", {"produce.answered", "error", "OUT_OF_ORDER_SEQUENCE_NUMBER"}, {},
+     {"{node} expected another sequence number from {who}", "{node} 期待 {who} 的另一个序号"}},
+    {"rejected", {}, {},
+     {"{node} responded to {who} with {error}", "{node} 以 {error} 响应 {who}"}},
+    {"throttled", {"client.throttled"}, {},
+     {"{node} throttled {who} for exceeding its quota",
+      "{who} 超出配额，被 {node} 限流"}, only_delays},
+    {"service-full", {"call.refused"}, {},
+     {"{node} was at capacity", "{node} 已满"}},
+
+    // Producers
+    {"request-too-large", {"record.refused", "error", "MESSAGE_TOO_LARGE"},
+     {Scope::producer, "max.request.size"},
+     {"The record was too large for the producer ({setting}, or buffer.memory)",
+      "消息对生产者来说过大（{setting}，或 buffer.memory）"}},
+    {"send-blocked", {"record.refused", "error", "REQUEST_TIMED_OUT"},
+     {Scope::producer, "max.block.ms"},
+     {"send() waited too long for metadata or buffer space ({setting})",
+      "send() 等待元数据或缓冲区空间太久（{setting}）"}},
+    {"request-timeout", {}, {Scope::producer, "request.timeout.ms"},
+     {"A request of {who} timed out ({setting})", "{who} 的请求超时（{setting}）"}},
+    {"connect-timeout", {"connection.closed", "reason", "timed-out"}, {},
+     {"{from} tried to connect to {to} until socket.connection.setup.timeout.ms",
+      "{from} 尝试连接 {to}，直到 socket.connection.setup.timeout.ms 到期"}, only_delays},
+    {"out-of-retries", {}, {Scope::producer, "retries"},
+     {"{who} had no retry left ({setting})", "{who} 的重试次数已用完（{setting}）"}},
+    {"delivery-timeout", {}, {Scope::producer, "delivery.timeout.ms"},
+     {"{who} gave up when the batch expired ({setting})", "批次过期，{who} 放弃发送（{setting}）"}},
+    {"closed-early", {}, {},
+     {"{who} closed its producer before the send had a result",
+      "{who} 在发送有结果之前就关闭了生产者"}},
+    {"failure-ignored", {}, {},
+     {"{who} ignored the failure", "{who} 忽略了这次失败"}},
+    {"producer-ended", {}, {},
+     {"The process of {node} ended before the record was safely in Kafka",
+      "消息安全写入 Kafka 之前，{node} 的进程就结束了"}},
+    {"row-undone", {"row.undone"}, {},
+     {"{node} rolled back the database row", "{node} 回滚了数据库中的行"}},
+    {"retried-without-idempotence", {}, {Scope::producer, "enable.idempotence"},
+     {"{node} retried without idempotence", "{node} 在没有幂等的情况下重试"}},
+    {"new-epoch", {}, {},
+     {"{node} retried with a new producer ID or epoch, so the leader saw a new batch",
+      "{node} 用新的生产者 ID 或 epoch 重试，leader 把它当作新批次"}},
+    {"producer-expired", {"producers.expired"}, {Scope::broker, "producer.id.expiration.ms"},
+     {"{node} had expired the producer's state ({setting})",
+      "{node} 已清除该生产者的状态（{setting}）"}},
+    {"not-recognized", {}, {},
+     {"{node} did not recognize the sequence number of the retry",
+      "{node} 没有认出重试批次的序号"}},
+    {"sent-again", {}, {},
+     {"{node} called send() again, which idempotence does not cover",
+      "{node} 再次调用了 send()，幂等对此无效"}},
+    {"sent-after-restart", {}, {},
+     {"After its restart, {node} sent the record again", "{node} 重启后再次发送了这条消息"}},
+    {"emitted-again", {}, {},
+     {"The same input got a second result", "同一条输入产生了第二个结果"}},
+
+    // Order
+    {"overtaken", {}, {Scope::producer, "max.in.flight.requests.per.connection"},
+     {"While {node} retried the earlier record, the later one was written",
+      "{node} 重试较早的消息时，较晚的消息先写入了"}},
+    {"two-partitions", {}, {},
+     {"The records went to different partitions, and Kafka keeps order only within a partition",
+      "两条消息进入了不同的分区，而 Kafka 只保证分区内有序"}},
+    {"parallel-workers", {}, {},
+     {"{node} gave the records to different workers", "{node} 把两条消息交给了不同的 worker"}},
+    {"two-consumers", {}, {},
+     {"{node} finished its record only after another consumer had processed a later one",
+      "另一个消费者处理了较晚的消息之后，{node} 才处理完自己的消息"}},
+
+    // Groups
+    {"session-timeout", {}, {Scope::consumer, "session.timeout.ms"},
+     {"{who} was removed from the group when its session expired ({setting})",
+      "{who} 会话超时，被移出消费者组（{setting}）"}},
+    {"broker-side-session", {}, {Scope::broker, "group.consumer.session.timeout.ms"},
+     {"{who} was removed from the group when its session expired ({setting})",
+      "{who} 会话超时，被移出消费者组（{setting}）"}},
+    {"rejoined-late", {"member.left", "departure", "late"},
+     {Scope::consumer, "max.poll.interval.ms"},
+     {"{who} did not take part in a rebalance in time ({setting})",
+      "{who} 没有及时参加重平衡（{setting}）"}},
+    {"long-poll", {}, {Scope::consumer, "max.poll.records"},
+     {"{node} needed {span} for one poll of {count} record{s}",
+      "{node} 处理一次 poll 的 {count} 条消息用了 {span}"}},
+    {"poll-overdue", {"poll.overdue"}, {Scope::consumer, "max.poll.interval.ms"},
+     {"{node} did not poll in time, and left its group ({setting})",
+      "{node} 没有及时 poll，退出了消费者组（{setting}）"}},
+    {"instance-fenced", {"application.stopped", "error", "FENCED_INSTANCE_ID"},
+     {Scope::consumer, "group.instance.id"},
+     {"Another member has the same ID as {node} ({setting})",
+      "另一个成员与 {node} 的 ID 相同（{setting}）"}},
+    {"no-common-assignor", {"application.stopped", "error", "INCONSISTENT_GROUP_PROTOCOL"},
+     {Scope::consumer, "partition.assignment.strategy"},
+     {"{node} has no assignor or protocol in common with its group",
+      "{node} 与所在的组没有共同的分配策略或协议"}},
+    {"session-out-of-range", {"application.stopped", "error", "INVALID_SESSION_TIMEOUT"},
+     {Scope::consumer, "session.timeout.ms"},
+     {"{setting} is outside the broker's limits", "{setting} 超出了 broker 允许的范围"}},
+    {"group-full", {"application.stopped", "error", "GROUP_MAX_SIZE_REACHED"},
+     {Scope::broker, "group.max.size"},
+     {"The group was full", "消费者组已满"}},
+    {"no-reset", {"application.stopped", "error", "OFFSET_OUT_OF_RANGE"},
+     {Scope::consumer, "auto.offset.reset"},
+     {"{node} had no valid position ({setting})", "{node} 没有有效的消费位置（{setting}）"}},
+    {"stopped", {"application.stopped"}, {},
+     {"{node} stopped", "{node} 停止运行"}},
+    {"two-owners", {}, {},
+     {"Two consumers were reading {partition} at the same time",
+      "两个消费者同时在读取 {partition}"}},
+    {"static-member", {}, {Scope::consumer, "session.timeout.ms"},
+     {"As a static member, {node} kept its partitions ({setting})",
+      "{node} 是静态成员，仍保留着自己的分区（{setting}）"}, only_delays},
+    {"first-rebalance", {}, {Scope::broker, "group.initial.rebalance.delay.ms"},
+     {"The first rebalance of {group} took {span} ({setting})",
+      "组 {group} 的首次重平衡用了 {span}（{setting}）"}, only_delays},
+    {"slow-rebalance", {}, {},
+     {"A rebalance of {group} took {span}",
+      "组 {group} 的一次重平衡用了 {span}"}, only_delays},
+    {"stale-metadata", {}, {Scope::consumer, "metadata.max.age.ms"},
+     {"The partition had no owner until {who} refreshed its metadata ({setting})",
+      "直到 {who} 刷新元数据，这个分区才有消费者（{setting}）"}, only_delays},
+    {"idle-members", {}, {Scope::consumer, "partition.assignment.strategy"},
+     {"The {protocol} assignor gave {count} partitions to {who}, and none to {other} of "
+      "{members} members",
+      "{protocol} 分配策略把 {count} 个分区给了 {who}，{members} 个成员中有 {other} 个没有分区"},
+     only_delays},
+    {"backlog", {}, {},
+     {"{node} was busy with {count} other record{s}",
+      "{node} 正忙于处理另外 {count} 条消息"}, only_delays},
+    {"processing-failed", {}, {},
+     {"{node} failed to process offset {offset} of {partition}",
+      "{node} 处理 {partition} 的 offset {offset} 失败"}},
+    {"follower-fetch", {}, {Scope::consumer, "client.rack"},
+     {"{node} fetched from the follower broker-{replica} ({setting})",
+      "{node} 从 follower broker-{replica} 拉取（{setting}）"}, only_delays},
+
+    // Offsets
+    {"not-a-member", {}, {Scope::consumer, "group.id"},
+     {"{who} was never a member of group {group}, so its commits were rejected",
+      "{who} 从来不是组 {group} 的成员，所以它的提交被拒绝"}},
+    {"commit-rejected", {"commit.rejected"}, {},
+     {"A commit of {who} was rejected with {error}", "{who} 的提交被拒绝：{error}"}},
+    {"not-committed", {}, {},
+     {"The record's offset was not committed, so {node} resumed at offset {to}",
+      "这条消息的 offset 尚未提交，所以 {node} 从 offset {to} 继续"}},
+    {"commit-went-back", {}, {},
+     {"A later commit moved the group back to offset {offset}",
+      "之后的一次提交让消费者组退回到 offset {offset}"}},
+    {"commit-lost", {}, {},
+     {"{node} resumed at offset {to}, although offset {count} had been committed",
+      "虽然 offset {count} 已提交，{node} 仍从 offset {to} 继续"}},
+    {"offsets-expired", {"offsets.expired"}, {Scope::broker, "offsets.retention.minutes"},
+     {"The committed offset expired ({setting})", "已提交的 offset 过期（{setting}）"}},
+    {"no-group", {}, {},
+     {"{node} has no group to store its position, and started at offset {to}",
+      "{node} 没有消费者组来保存位置，从 offset {to} 开始"}},
+    {"no-offset", {}, {Scope::consumer, "auto.offset.reset"},
+     {"{node} found no committed offset, and started at offset {to} ({setting})",
+      "{node} 没有找到已提交的 offset，从 offset {to} 开始（{setting}）"}},
+    {"out-of-range", {}, {Scope::consumer, "auto.offset.reset"},
+     {"Offset {from} was not in the log, so {node} moved to offset {to} ({setting})",
+      "offset {from} 不在日志中，{node} 因此移到 offset {to}（{setting}）"}},
+    {"seek", {}, {},
+     {"{node} set its position to offset {to}", "{node} 把消费位置设为 offset {to}"}},
+    {"committed-early", {}, {},
+     {"{who} committed offset {offset} although the record was not processed",
+      "这条消息尚未处理，{who} 就提交了 offset {offset}"}},
+    {"committed-by-other", {}, {},
+     {"Offset {offset} was committed for the group although it had not polled the record",
+      "消费者组还没有 poll 到这条消息，offset {offset} 就已提交"}},
+    {"retention-time", {"log.start.advanced", "reason", "retention.ms"},
+     {Scope::topic, "retention.ms"},
+     {"Retention deleted the segment, going by its timestamps ({setting})",
+      "保留策略按时间戳删除了该日志段（{setting}）"}},
+    {"old-timestamp", {}, {},
+     {"The record had been in the log for only {span}", "这条消息写入日志仅 {span}"}},
+    {"retention-size", {"log.start.advanced", "reason", "retention.bytes"},
+     {Scope::topic, "retention.bytes"},
+     {"Retention deleted the segment, because the log was too large ({setting})",
+      "日志过大，保留策略删除了该日志段（{setting}）"}},
+    {"records-deleted", {"log.start.advanced", "reason", "delete-records"}, {},
+     {"DeleteRecords removed the record", "DeleteRecords 删除了这条消息"}},
+    {"compacted", {}, {Scope::topic, "cleanup.policy"},
+     {"Compaction kept only a later record with the same key ({setting})",
+      "日志压缩只保留了同一个键的更新消息（{setting}）"}},
+    {"tombstone-removed", {}, {Scope::topic, "delete.retention.ms"},
+     {"Compaction removed the tombstone ({setting})", "日志压缩清除了墓碑消息（{setting}）"}},
+
+    // Transactions
+    {"transaction-timeout", {"txn.changed", "cause", "timeout"},
+     {Scope::producer, "transaction.timeout.ms"},
+     {"The transaction of {who} timed out ({setting})", "{who} 的事务超时（{setting}）"}},
+    {"id-expired", {"txn.changed", "cause", "expired"},
+     {Scope::broker, "transactional.id.expiration.ms"},
+     {"The transactional ID of {who} expired ({setting})", "{who} 的事务 ID 过期（{setting}）"}},
+    {"id-taken", {}, {},
+     {"{client} took transactional.id={transactional_id}, which fenced {who}",
+      "{client} 使用了 transactional.id={transactional_id}，{who} 因此被隔离"}},
+    {"aborted", {}, {},
+     {"The record's transaction was aborted", "这条消息所在的事务被中止"}},
+    {"read-uncommitted", {}, {Scope::consumer, "isolation.level"},
+     {"{node} does not wait for a transaction to commit ({setting})",
+      "{node} 不等待事务提交（{setting}）"}},
+    {"early-marker", {}, {},
+     {"A marker ended the transaction in {partition} before its producer had asked for that",
+      "生产者还没有请求，一个标记就结束了 {partition} 中的事务"}},
+    {"no-marker", {}, {},
+     {"No marker followed the record", "这条消息之后没有任何标记"}},
+    {"open-transaction", {}, {},
+     {"An open transaction held the last stable offset of {partition} at {lso}",
+      "一个未结束的事务使 {partition} 的 LSO 停在 {lso}"}, only_delays},
+
+    // Waiting
+    {"not-running", {}, {},
+     {"{node} was not running for {span} of that time", "其间 {node} 有 {span} 没有运行"}, only_delays},
+    {"no-response", {}, {},
+     {"{from} waited {span} for the {api} response of {to}",
+      "{from} 等待 {to} 的 {api} 响应 {span}"}, only_delays},
+    {"repeated-request", {}, {},
+     {"{from} sent {count} {api} requests", "{from} 发送了 {count} 次 {api} 请求"}, only_delays},
+    {"in-buffer", {}, {Scope::producer, "linger.ms"},
+     {"The record waited {span} in the buffer of {node}",
+      "消息在 {node} 的缓冲区中等待了 {span}"}, only_delays},
+});
+// clang-format on
+
+/// A row by its ID. An unknown one does not compile.
+struct MechanismId {
+    consteval MechanismId(const char* id)
+        : row(&mechanisms.at(static_cast<std::size_t>(
+              std::ranges::find(mechanisms, std::string_view(id), &Mechanism::id) -
+              mechanisms.begin()))) {}
+    const Mechanism* row;
+};
+
+}  // namespace brokerscope::sim::narrative

@@ -1,0 +1,296 @@
+// The fix and the table of reruns. See narrator.h.
+
+#include "sim/experiment/explain/harm_text.h"
+#include "sim/experiment/explain/narrator.h"
+#include "sim/experiment/rerun/delivery.h"
+
+namespace brokerscope::sim::narrative {
+
+namespace {
+
+using Result = cause::Attempt::Result;
+
+RerunRow rerun_row(std::string label, cause::Options options, const cause::Harm& harm,
+                   const cause::Outcome& outcome, const Words& words) {
+    const std::optional<std::int64_t> value = value_of(harm, outcome);
+    const cause::Delivery delivery = cause::delivery_of(outcome.report, harm.topic);
+    std::string text = value ? amount_text(harm, *value) : words.say({"not judged", "无法判定"});
+    if (harm.kind == cause::Harm::Kind::not_judged)
+        text = words.say(value == 0 ? Bilingual{"judged", "可判定"}
+                                    : Bilingual{"not judged", "无法判定"});
+    return {.label = std::move(label),
+            .settings = std::move(options),
+            .harm = value,
+            .harm_text = std::move(text),
+            .delivered = delivery.delivered,
+            .total = delivery.total};
+}
+
+std::string change_text(const Narrator& tell, const cause::Attempt& attempt, bool with_targets) {
+    if (attempt.variant == nullptr)
+        return tell.settings_text(settings_of(attempt.changes), &cause::Setting::value,
+                                  with_targets);
+    return tell.words.say(attempt.variant->variant.empty()
+                              ? Bilingual{"the base scenario", "基础场景"}
+                              : Bilingual{"the variant {name}", "变体 {name}"},
+                          {{"name", attempt.variant->variant}});
+}
+
+std::string new_harms_text(const cause::Attempt& attempt, const Words& words) {
+    std::vector<std::string> harms;
+    harms.reserve(attempt.new_harms.size());
+    for (const auto& [harm, before] : attempt.new_harms)
+        harms.push_back(counted_text(harm, harm.amount, words) +
+                        words.aside(before > 0 ? words.say({"was {n}", "原为 {n}"},
+                                                           {{"n", amount_text(harm, before)}})
+                                               : ""));
+    return words.list(harms);
+}
+
+std::string note_on(const cause::Attempt& attempt, const Words& words) {
+    if (attempt.result == Result::avoids_work) return words.say({"not a fix", "不算修复"});
+    if (attempt.result == Result::avoids_fault)
+        return words.say({"avoids the fault", "避开了故障"});
+    return attempt.new_harms.empty() ? ""
+                                     : words.say({"but {harms}", "但{harms}"},
+                                                 {{"harms", new_harms_text(attempt, words)}});
+}
+
+/// What the user must know before making the change.
+void append_caveats(const cause::Attempt& attempt, const Words& words, std::string& text) {
+    if (!attempt.new_harms.empty())
+        words.append(text, {"But then the run has {harms}", "但这样会出现：{harms}"},
+                     {{"harms", new_harms_text(attempt, words)}});
+    if (attempt.cost && attempt.cost->is_significant())
+        words.append(text,
+                     {"Without faults, median produce latency rises from {before} to {after}",
+                      "没有故障时，发送延迟中位数从 {before} 升至 {after}"},
+                     {{"before", duration_text(attempt.cost->before)},
+                      {"after", duration_text(attempt.cost->after)}});
+    const cause::Remedy* told = nullptr;
+    for (const cause::Change& change : attempt.changes)
+        if (std::exchange(told, change.remedy) != change.remedy && told != nullptr &&
+            !told->advice.en.empty())
+            text = words.join({text, words.say(told->advice)}, {" ", ""});
+}
+
+/// A second fix that needs no remark, and is not the first one with more or other values.
+const cause::Attempt* alternative_to(const cause::Attempt& best,
+                                     const std::vector<cause::Attempt>& attempts) {
+    const std::vector<cause::Setting> own = settings_of(best.changes);
+    for (const cause::Attempt& other : attempts)
+        if (other.is_clean_fix() && !(other.cost && other.cost->is_significant()) &&
+            other.changes.size() == 1 && other.is_guaranteed >= best.is_guaranteed) {
+            const cause::Change& change = other.changes.front();
+            if (change.remedy != nullptr && change.remedy->advice.en.empty() &&
+                !contains(own, change.settings.front().key, &cause::Setting::key))
+                return &other;
+        }
+    return nullptr;
+}
+
+/// The first change that removes the harm, and still is no clean fix. It is worth a warning.
+const cause::Attempt* near_miss(const Analysis& found) {
+    for (const cause::Attempt& attempt : found.fixes.attempts)
+        if (attempt.variant == nullptr && !attempt.is_clean_fix() &&
+            is_gone(found.harm, *attempt.outcome))
+            return &attempt;
+    return nullptr;
+}
+
+std::string no_fix_text(const Narrator& tell, const Analysis& found) {
+    const Words& words = tell.words;
+    std::string text;
+    words.append(text, found.fixes.is_complete
+                           ? Bilingual{"none was found", "未找到"}
+                           : Bilingual{"none was found, but some reruns took too long",
+                                       "未找到，但有些重跑耗时过长"});
+    const cause::Attempt* near = near_miss(found);
+    if (near == nullptr) return text;
+    words.append(
+        text,
+        near->result == Result::avoids_fault
+            ? Bilingual{"With {change} it does not occur, but a fault then has no effect",
+                        "改用 {change} 后不再出现，但有故障因此没有生效"}
+        : near->outcome->report.reached_duration
+            ? Bilingual{"With {change} it does not occur, but the run reaches its time limit",
+                        "改用 {change} 后不再出现，但运行达到了时间上限"}
+            : Bilingual{"With {change} it does not occur, but records stay undelivered",
+                        "改用 {change} 后不再出现，但有消息没有送达"},
+        {{"change", change_text(tell, *near, true)}});
+    if (!near->new_harms.empty())
+        words.append(text, {"That run has {harms}", "那次运行中：{harms}"},
+                     {{"harms", new_harms_text(*near, words)}});
+    return text;
+}
+
+std::string fix_text(const Narrator& tell, const Analysis& found) {
+    const Words& words = tell.words;
+    const std::vector<cause::Attempt>& attempts = found.fixes.attempts;
+    if (attempts.empty() || attempts.front().result > Result::reduces)
+        return no_fix_text(tell, found);
+    const cause::Attempt& best = attempts.front();
+    const std::vector<cause::Setting> own = settings_of(best.changes);
+    std::string text;
+    words.append(
+        text,
+        best.result == Result::reduces ? Bilingual{"only in part: {change} brings it to {value}",
+                                                   "只能部分解决：改用 {change} 后为 {value}"}
+        : own.empty()                  ? Bilingual{"see {change}", "见{change}"}
+        : own.front().value == "null"  ? Bilingual{"use {change}", "{change}"}
+                                       : Bilingual{"set {change}", "设置 {change}"},
+        {{"change", change_text(tell, best, true)},
+         {"value", amount_text(found.harm, value_of(found.harm, *best.outcome).value_or(0))}});
+    if (best.result == Result::prevents && found.harm.kind == cause::Harm::Kind::check &&
+        !best.is_guaranteed)
+        words.append(text,
+                     {"That works here, but is no guarantee", "这在本次运行中有效，但不构成保证"});
+    append_caveats(best, words, text);
+    if (const cause::Attempt* part = near_miss(found);
+        part != nullptr && part != &best && part->result == Result::prevents &&
+        std::ranges::all_of(settings_of(part->changes),
+                            [&](const cause::Setting& one) { return contains(own, one); }))
+        words.append(
+            text, {"{change} alone gives {harms}", "只改 {change} 会出现：{harms}"},
+            {{"change", change_text(tell, *part, false)}, {"harms", new_harms_text(*part, words)}});
+    if (const cause::Attempt* other = alternative_to(best, attempts))
+        words.append(text, {"Or set {change}", "或者设置 {change}"},
+                     {{"change", change_text(tell, *other, true)}});
+    return text;
+}
+
+ChangeTrial trial_of(const cause::Attempt& attempt, const cause::Harm& harm) {
+    constexpr std::string_view results[] = {"prevents", "reduces", "avoids-fault", "avoids-work",
+                                            "does-not-help"};
+    ChangeTrial trial{
+        .settings = options_of(attempt.changes),
+        .result = std::string(results[static_cast<std::size_t>(attempt.result)]),
+        .harm = {harm.name, harm.amount, value_of(harm, *attempt.outcome).value_or(0)},
+        .guaranteed = attempt.is_guaranteed};
+    if (attempt.variant != nullptr) trial.variant = attempt.variant->variant;
+    if (attempt.cost)
+        trial.costs.push_back(
+            {"produce.latency.p50", attempt.cost->before.ns, attempt.cost->after.ns});
+    for (const auto& [added, before] : attempt.new_harms)
+        trial.side_effects.push_back({added.name, before, added.amount});
+    return trial;
+}
+
+std::string_view role_of(const Analysis& found, const FaultRow& row,
+                         const cause::Outcome* without) {
+    if (row.vacuous()) return "idle";
+    if (without == nullptr || !value_of(found.harm, *without)) return "untested";
+    if (is_gone(found.harm, *without)) return "needed";
+    if (is_reduced(found.harm, *without)) return "contributes";
+    if (contains(found.causes.faults, row.fault)) return "redundant";
+    return value_of(found.harm, *without) > found.harm.amount + found.harm.amount / 5
+               ? "mitigates"
+               : "irrelevant";
+}
+
+void tell_removals(const Narrator& tell, const Analysis& found, Explanation& made) {
+    const Words& words = tell.words;
+    bool is_replaceable = false;
+    for (const Removal& removal : found.removals) {
+        if (removal.outcome == nullptr) continue;
+        const std::string what =
+            removal.setting ? removal.setting->target : tell.fault_text(removal.faults.front());
+        RerunRow& row = made.reruns.emplace_back(
+            rerun_row(words.say({"without {what}", "去掉 {what}"}, {{"what", what}}),
+                      removal.options, found.harm, *removal.outcome, words));
+        row.is_brief = removal.setting || contains(found.causes.faults, removal.faults.front());
+        if (!row.is_brief || removal.setting || !persists(found.harm, *removal.outcome)) continue;
+        row.note = words.say({"other faults cause it too", "其他故障也会导致"});
+        is_replaceable = true;
+    }
+    if (const cause::Causes& causes = found.causes; !causes.only_faults.empty()) {
+        made.reruns.push_back(rerun_row(
+            words.say(causes.faults.empty() ? Bilingual{"without the faults", "去掉所有故障"}
+                                            : Bilingual{"only the faults named", "只保留所列故障"}),
+            causes.only_faults, found.harm, *causes.with_only_faults, words));
+        made.reruns.back().is_brief =
+            causes.faults.empty() || is_replaceable || made.reruns.back().harm != found.harm.amount;
+    }
+    for (const FaultRow& row : found.lab->original().report.faults) {
+        const auto removal =
+            std::ranges::find(found.removals, cause::Faults{row.fault}, &Removal::faults);
+        const cause::Outcome* without =
+            removal == found.removals.end() ? nullptr : removal->outcome;
+        made.faults.push_back({row.fault, tell.fault_text(row.fault),
+                               std::string(role_of(found, row, without)),
+                               contains(found.causes.faults, row.fault),
+                               without == nullptr ? std::nullopt : value_of(found.harm, *without)});
+    }
+}
+
+}  // namespace
+
+std::string Narrator::settings_text(const std::vector<cause::Setting>& some,
+                                    std::string cause::Setting::* value, bool with_targets) const {
+    const auto target_of = [&](const cause::Setting& one) {
+        if (one.scope >= Scope::broker) return words.say({"the cluster", "集群"});
+        return one.scope < Scope::topic
+                   ? one.target
+                   : words.say({"topic {name}", "主题 {name}"}, {{"name", one.target}});
+    };
+    std::vector<std::string> targets;
+    for (const cause::Setting& one : some)
+        if (!contains(targets, target_of(one))) targets.push_back(target_of(one));
+    std::vector<std::pair<std::string, std::vector<std::string>>>
+        groups;  // settings, and who gets them
+    for (const std::string& target : targets) {
+        std::vector<std::string> items;
+        for (const cause::Setting& one : some) {
+            const std::string& text = one.*value;
+            if (target_of(one) != target || one.key == "replicas") continue;
+            items.push_back(text == "null"
+                                ? words.say({"no {key}", "不设 {key}"}, {{"key", one.key}})
+                                : one.key + "=" +
+                                      text.substr(text.starts_with("org.apache.") && !with_targets
+                                                      ? text.rfind('.') + 1
+                                                      : 0));
+        }
+        const std::string text = words.join(items, {", ", "、"});
+        if (groups.empty() || groups.back().first != text) groups.emplace_back().first = text;
+        groups.back().second.push_back(target);
+    }
+    std::vector<std::string> parts;
+    parts.reserve(groups.size());
+    for (const auto& [text, owners] : groups)
+        parts.push_back(with_targets
+                            ? words.say({"{settings} on {targets}", "{settings}（{targets}）"},
+                                        {{"settings", text}, {"targets", words.list(owners)}})
+                            : text);
+    return words.join(parts, {with_targets ? ", and " : ", ", "，"});
+}
+
+void Narrator::tell_reruns(const Analysis& found, Explanation& made) const {
+    made.fix = fix_text(*this, found);
+    made.reruns.push_back(
+        rerun_row(words.say({"as written", "原样"}), {}, found.harm, found.lab->original(), words));
+    if (found.has_causes) tell_removals(*this, found, made);
+    const std::vector<cause::Attempt>& attempts = found.fixes.attempts;
+    for (const cause::Attempt& attempt : attempts) {
+        const ChangeTrial& trial = made.tried.emplace_back(trial_of(attempt, found.harm));
+        RerunRow& row =
+            made.reruns.emplace_back(rerun_row(change_text(*this, attempt, false), trial.settings,
+                                               found.harm, *attempt.outcome, words));
+        row.variant = trial.variant;
+        row.note = note_on(attempt, words);
+        row.is_brief = (&attempt == &attempts.front() && attempt.result <= Result::reduces) ||
+                       &attempt == alternative_to(attempts.front(), attempts) ||
+                       &attempt == near_miss(found);
+        std::string text;
+        words.append(
+            text,
+            {"With {change}, {name} is {value}{note}", "改用 {change} 后，{name} 为 {value}{note}"},
+            {{"change", change_text(*this, attempt, true)},
+             {"name", found.harm.name},
+             {"value", row.harm_text},
+             {"note", words.aside(attempt.result > Result::reduces ? row.note : "")}});
+        if (attempt.result <= Result::reduces) append_caveats(attempt, words, text);
+        made.prevention.push_back({.text = std::move(text)});
+    }
+}
+
+}  // namespace brokerscope::sim::narrative

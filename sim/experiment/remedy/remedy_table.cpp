@@ -1,0 +1,442 @@
+// The rows of the table of remedies. See remedies.h.
+
+#include "sim/experiment/remedy/remedies.h"
+
+namespace brokerscope::sim::cause {
+
+namespace remedy_rows {
+namespace {
+
+using namespace symptom;
+using enum Scope;
+using enum Edit::Op;
+
+constexpr std::string_view on_failure = R"("on.failure")", on_restart = R"("on.restart")",
+                           on_error = R"(process."on.error")", commit_when = "process.commit.when",
+                           assignor = "partition.assignment.strategy",
+                           in_flight = "max.in.flight.requests.per.connection";
+constexpr Edit subscribes{require, application, "subscribe", "*"};
+constexpr Edit is_classic{require, consumer, "group.protocol", "classic"};
+constexpr Edit no_auto_commit{set, consumer, "enable.auto.commit", "false"};
+constexpr Symptoms delayed = slow | unwritten | stopped;
+
+/// Raises a limit or timeout that a decisive event names.
+Remedy limit(Scope scope, std::string_view key, Symptoms helps = any) {
+    return {key, helps, key, {{raise, scope, key}}};
+}
+
+std::vector<Remedy> versions_and_names() {
+    return {
+        {"kafka-fixes", any, "", {{replace, cluster, "without", "[]"}}},
+        {"transaction-version",
+         undecided | erased | slow_read,
+         "",
+         {{replace, cluster, R"(features."transaction.version")", "2"}}},
+        {"strict-markers", undecided, "early-marker", {{set, cluster, "version", "4.2"}}},
+        {"verification",
+         undecided | slow_read,
+         "",
+         {{set, broker, "transaction.partition.verification.enable", "true"}}},
+        {"current-client",
+         erased | rewritten,
+         "",
+         {{require, application, "profile", "librdkafka-1.8"},
+          {set, application, "profile", "librdkafka-2.0"}}},
+        {"own-transactional-id",
+         any,
+         "id-taken",
+         {{replace, producer, "transactional.id", "$-tx"}}},
+        {"own-group",
+         any,
+         "not-a-member|committed-by-other",
+         {{replace, consumer, "group.id", "$"}}},
+        {"own-instance-id",
+         any,
+         "instance-fenced",
+         {{replace, consumer, "group.instance.id", "$"}}},
+        {"same-assignor",
+         any,
+         "no-common-assignor",
+         {{set, consumer, assignor, "org.apache.kafka.clients.consumer.RangeAssignor"}}},
+    };
+}
+
+std::vector<Remedy> limits() {
+    return {
+        {"smaller-polls", any, "long-poll", {{at_most, consumer, "max.poll.records", "20"}}},
+        limit(consumer, "max.poll.interval.ms"),
+        limit(producer, "transaction.timeout.ms"),
+        {"single-polls",
+         any,
+         "long-poll|slow-rebalance",
+         {{at_most, consumer, "max.poll.records", "1"}}},
+        limit(producer, "max.request.size"),
+        {"request-and-message-size",
+         any,
+         "max.request.size",
+         {{raise, topic, "max.message.bytes"}}},
+        limit(topic, "max.message.bytes"),
+        limit(topic, "segment.bytes"),
+        {"retries", any, "retries", {{at_least, producer, "retries", "2147483647"}}},
+        limit(producer, "delivery.timeout.ms", any & ~slow),
+        limit(producer, "max.block.ms", any & ~slow),
+        {"buffer-memory", any, "max.block.ms", {{at_least, producer, "buffer.memory", "33554432"}}},
+        {"log-append-time",
+         any,
+         "old-timestamp|invalid-timestamp|clock.skew",
+         {{set, topic, "message.timestamp.type", "LogAppendTime"}}},
+        limit(topic, "retention.ms"),
+        limit(topic, "retention.bytes"),
+        limit(topic, "delete.retention.ms"),
+        {"no-compaction",
+         any,
+         "compacted|invalid-record",
+         {{set, topic, "cleanup.policy", "delete"}}},
+        limit(broker, "offsets.retention.minutes"),
+        limit(broker, "producer.id.expiration.ms"),
+        limit(broker, "transactional.id.expiration.ms"),
+        limit(broker, "group.max.size"),
+        {"no-quota", any, "throttled", {{replace, application, "quota", "null"}}},
+        {"close-timeout", unwritten, "", {{replace, application, R"("close.timeout")", "null"}}},
+    };
+}
+
+std::vector<Remedy> durability() {
+    return {
+        {"acks-all", erased, "", {{set, producer, "acks", "all"}}},
+        {"clean-election",
+         any,
+         "unclean-election",
+         {{set, topic, "unclean.leader.election.enable", "false"}}},
+        {"min-isr", erased, "", {{at_least, topic, "min.insync.replicas", "2"}}},
+        {"replication",
+         erased | delayed,
+         "wipe|no-leader|below-min-isr|not-on-disk|not-on-leader",
+         {{at_least, layout, "replication.factor", "3"}}},
+        {"offsets-replication",
+         reread | skipped | slow_read,
+         "crash|power-loss|shutdown|wipe",
+         {{at_least, broker, "offsets.topic.replication.factor", "3"}},
+         {"If __consumer_offsets exists, it must be reassigned.",
+          "若 __consumer_offsets 已存在，需要重新分配它的副本。"}},
+        {"state-replication",
+         undecided,
+         "",
+         {{at_least, broker, "transaction.state.log.replication.factor", "3"}},
+         {"If __transaction_state exists, it must be reassigned.",
+          "若 __transaction_state 已存在，需要重新分配它的副本。"}},
+        {"state-min-isr",
+         undecided,
+         "",
+         {{at_least, broker, "transaction.state.log.min.isr", "2"}}},
+        {"flush",
+         erased,
+         "power-loss",
+         {{set, topic, "flush.messages", "1"}},
+         {"Kafka acknowledges a write once it is in the replicas' page caches, without fsync. This "
+          "change adds an fsync to every write, which costs much throughput. The usual protection "
+          "is replicas on separate power supplies.",
+          "Kafka 在数据进入各副本的页缓存后就确认，并不 fsync。此修改让每次写入都 "
+          "fsync，吞吐量会大幅下降。通常的做法是让副本使用互相独立的电源。"}},
+        {"three-controllers",
+         delayed,
+         "no-controller",
+         {{require, cluster, "controllers", "1|2"}, {set, cluster, "controllers", "3"}}},
+        {"three-combined-controllers",
+         delayed,
+         "no-controller",
+         {{require, cluster, "controllers.combined", "1|2"},
+          {set, cluster, "controllers", "{combined: 3}"},
+          {require, cluster, "brokers", "1|2"},
+          {set, cluster, "brokers", "3"}}},
+    };
+}
+
+std::vector<Remedy> producing() {
+    return {
+        {"idempotence",
+         rewritten | reordered,
+         "retried-without-idempotence|overtaken|dup-log|order-log",
+         {{set, producer, "enable.idempotence", "true"},
+          {set, producer, "acks", "all"},
+          {at_most, producer, in_flight, "5"},
+          {require, producer, "retries", "0"},
+          {set, producer, "retries", "2147483647"}}},
+        {"one-in-flight", any, "overtaken|out-of-sequence", {{at_most, producer, in_flight, "1"}}},
+        {"use-keys", reordered, "", {{set, producer, "partitioner.ignore.keys", "false"}}},
+        {"default-partitioner", reordered, "", {{replace, producer, "partitioner.class", "null"}}},
+        {"java-partitioner",
+         reordered,
+         "two-partitions",
+         {{replace, producer, "partitioner", "murmur2_random"}}},
+        {"any-partition", reordered, "", {{replace, application, "send.*.partition", "null"}}},
+        {"outbox",
+         unwritten,
+         "ghost-effect",
+         {{replace, application, "database.*.write", "outbox"}}},
+        {"resend-failures",
+         unwritten,
+         "failure-ignored",
+         {{replace, application, on_failure, "resend"}}},
+        {"resend-on-restart",
+         unwritten,
+         "producer-ended",
+         {{require, application, on_restart, "next"}, {set, application, on_restart, "resend"}}},
+        {"no-resend",
+         any,
+         "sent-again",
+         {{require, application, on_failure, "resend"}, {set, application, on_failure, "alarm"}},
+         {"A failed record may then stay unwritten.", "此后发送失败的消息可能不会写入。"},
+         true},
+        {"no-resend-on-restart",
+         any,
+         "sent-after-restart",
+         {{replace, application, on_restart, "next"}},
+         {"A crash can then drop records instead.", "此后宕机可能导致消息丢失。"},
+         true},
+        {"read-committed",
+         any,
+         "read-uncommitted|emitted-again",
+         {{set, consumer, "isolation.level", "read_committed"}}},
+        {"in-transaction",
+         any,
+         "emitted-again|eos-loop",
+         {{require, application, "process.emit", "*"},
+          {require, application, commit_when, "|auto|after|before"},
+          {set, application, "process.commit", "in-transaction"},
+          no_auto_commit,
+          {require, producer, "transactional.id", ""},
+          {set, producer, "transactional.id", "$"}}},
+        {"rewind", skipped, "", {{replace, application, R"(process."on.abort")", "rewind"}}},
+        {"end-transactions",
+         any,
+         "open-transaction|transaction-timeout",
+         {{require, application, "send.*.transaction.end", "never"},
+          {set, application, "send.*.transaction.end", "commit"}}},
+    };
+}
+
+std::vector<Remedy> consuming() {
+    return {
+        {"earliest",
+         skipped | stopped,
+         "auto.offset.reset",
+         {{set, consumer, "auto.offset.reset", "earliest"}}},
+        {"no-seek", any, "seek", {{replace, application, "seek", "null"}}},
+        {"use-group",
+         any,
+         "no-group",
+         {{require, consumer, "group.id", ""}, {set, consumer, "group.id", "$"}}},
+        {"store-after",
+         skipped,
+         "committed-early",
+         {{require, application, "profile", "librdkafka-1.8|librdkafka-2.0"},
+          {require, consumer, "enable.auto.commit", "true"},
+          {set, consumer, "enable.auto.offset.store", "false"}},
+         {"The application must then store each offset after it has processed the record.",
+          "此后应用须在处理完每条消息后自行保存 offset。"}},
+        {"rescan",
+         skipped,
+         "",
+         {{require, application, commit_when, "stored"},
+          {set, application, "process.commit.rescan", "true"}}},
+        {"commit-contiguous",
+         skipped,
+         "",
+         {{replace, application, "process.commit.upto", "contiguous"}}},
+        {"commit-next", reread, "", {{replace, application, "process.commit.offset", "next"}}},
+        {"commit-on-revoke",
+         reread,
+         "",
+         {{replace, application, R"(process."on.revoke")", "commit"}}},
+        {"commit-after",
+         skipped | reread,
+         "committed-early|not-committed",
+         {{require, application, "process", "*"},
+          {require, consumer, "group.id", "*"},
+          {require, application, commit_when, "|auto|before|stored|never"},
+          {set, application, "process.commit", "after"},
+          no_auto_commit}},
+        {"retry-commit",
+         any,
+         "stopped",
+         {{replace, application, R"(process.commit."on.refusal")", "retry"}}},
+        {"commit-in-order",
+         reread,
+         "commit-went-back|commit-regress",
+         {{replace, application, "process.commit.async", "false"}}},
+    };
+}
+
+std::vector<Remedy> processing() {
+    return {
+        {"retry-errors",
+         skipped | reordered | stopped,
+         "processing-failed",
+         {{replace, application, on_error, "retry"}}},
+        {"park-key",
+         slow_read,
+         "processing-failed",
+         {{replace, application, on_error, "park-key"}}},
+        {"workers-by-key",
+         reordered,
+         "parallel-workers",
+         {{replace, application, "process.threads.by", "key"}}},
+        {"one-worker",
+         reordered,
+         "order-global",
+         {{replace, application, "process.threads.count", "1"}}},
+        {"one-partition", reordered, "order-global", {{replace, layout, "partitions", "1"}}},
+        limit(consumer, "session.timeout.ms", reordered | stopped),
+        {"lasting-inbox", any, "dup-effect", {{replace, application, "process.sink.ttl", "null"}}},
+        {"atomic-inbox",
+         any,
+         "dup-effect",
+         {{replace, application, "process.sink.inbox", "insert-first"}}},
+        {"inbox",
+         any,
+         "dup-effect|repeated",
+         {{require, application, "process", "*"},
+          {require, application, "process.sink", ""},
+          {set, application, "process.sink", "{sqlite: effects, inbox: insert-first}"}},
+         {"An inbox is a deduplication table in the side effect's own database.",
+          "inbox 是业务效果所在数据库中的一张去重表。"}},
+    };
+}
+
+std::vector<Remedy> waiting() {
+    return {
+        {"no-fetch-minimum", slow_read, "", {{at_most, consumer, "fetch.min.bytes", "1"}}},
+        {"round-robin",
+         slow_read,
+         "idle-members",
+         {subscribes,
+          is_classic,
+          {set, consumer, assignor, "org.apache.kafka.clients.consumer.RoundRobinAssignor"}}},
+        {"static-membership",
+         slow_read,
+         "session-timeout",
+         {subscribes,
+          {require, consumer, "group.instance.id", ""},
+          {set, consumer, "group.instance.id", "$"}}},
+        {"short-session",
+         slow_read,
+         "session.timeout.ms",
+         {subscribes,
+          is_classic,
+          {at_most, consumer, "session.timeout.ms", "6000"},
+          {at_most, consumer, "heartbeat.interval.ms", "2000"}}},
+        {"cooperative",
+         slow_read,
+         "slow-rebalance",
+         {subscribes,
+          is_classic,
+          {set, consumer, assignor,
+           "org.apache.kafka.clients.consumer.CooperativeStickyAssignor"}}},
+        {"consumer-protocol",
+         slow_read,
+         "slow-rebalance",
+         {subscribes, {set, consumer, "group.protocol", "consumer"}}},
+        {"no-initial-delay",
+         slow_read,
+         "first-rebalance",
+         {{set, broker, "group.initial.rebalance.delay.ms", "0"}}},
+        {"fresh-metadata",
+         slow_read,
+         "stale-metadata|add-partitions|create-topic",
+         {{at_most, consumer, "metadata.max.age.ms", "1000"}}},
+        {"short-transactions",
+         slow_read,
+         "open-transaction",
+         {{require, producer, "transactional.id", "*"},
+          {at_most, producer, "transaction.timeout.ms", "10000"}}},
+        {"small-transactions",
+         slow_read,
+         "open-transaction",
+         {{require, application, "send.*.topic", "*"},
+          {require, producer, "transactional.id", "*"},
+          {set, application, "send.*.transaction.records", "1"}}},
+        {"more-workers",
+         slow_read,
+         "backlog",
+         {{require, application, "process.threads.count", "1|2|3|4"},
+          {set, application, "process.threads", "{count: 8, by: key}"}}},
+        {"read-from-leader",
+         slow_read,
+         "follower-fetch",
+         {{replace, consumer, "client.rack", "null"}}},
+    };
+}
+
+std::vector<Remedy> failover() {
+    return {
+        {"short-broker-session",
+         delayed,
+         "broker-session",
+         {{at_most, broker, "broker.session.timeout.ms", "2000"},
+          {at_most, broker, "broker.heartbeat.interval.ms", "500"}}},
+        {"short-replica-lag",
+         delayed,
+         "replica-lag",
+         {{at_most, broker, "replica.lag.time.max.ms", "3000"}}},
+        {"short-requests",
+         delayed,
+         "request-timeout",
+         {{at_most, producer, "request.timeout.ms", "2000"}}},
+        {"short-fetches",
+         slow_read,
+         "no-response",
+         {{at_most, consumer, "request.timeout.ms", "2000"}}},
+        {"short-connects",
+         delayed,
+         "connect-timeout",
+         {{at_most, producer, "socket.connection.setup.timeout.ms", "1000"}}},
+        {"short-consumer-connects",
+         slow_read,
+         "connect-timeout",
+         {{at_most, consumer, "socket.connection.setup.timeout.ms", "1000"}}},
+        {"spare-replica", delayed, "below-min-isr", {{at_most, topic, "min.insync.replicas", "2"}}},
+    };
+}
+
+std::vector<Remedy> tradeoffs() {
+    constexpr Bilingual risk{"Acknowledged records can then be lost.",
+                             "此后已确认的消息可能丢失。"};
+    return {
+        {"min-isr-1",
+         delayed,
+         "below-min-isr",
+         {{set, topic, "min.insync.replicas", "1"}},
+         risk,
+         true},
+        {"unclean-election",
+         delayed,
+         "no-leader",
+         {{set, topic, "unclean.leader.election.enable", "true"}},
+         risk,
+         true},
+        {"skip-errors",
+         slow_read | stopped,
+         "processing-failed",
+         {{replace, application, on_error, "skip"}},
+         {"A dead-letter topic would keep the record.", "死信主题可以保留这条消息。"},
+         true},
+    };
+}
+
+}  // namespace
+}  // namespace remedy_rows
+
+std::span<const Remedy> remedies() {
+    static const std::vector<Remedy> all = [] {
+        using namespace remedy_rows;
+        std::vector<Remedy> rows;
+        for (const auto part : {versions_and_names, durability, limits, producing, consuming,
+                                processing, waiting, failover, tradeoffs})
+            for (Remedy& row : part()) rows.push_back(std::move(row));
+        return rows;
+    }();
+    return all;
+}
+
+}  // namespace brokerscope::sim::cause
