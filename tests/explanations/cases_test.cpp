@@ -103,7 +103,7 @@ TEST(ExplainedCases, read_as_expected) {
 
 TEST(ExplainedCases, startup_time_is_no_cost_but_waiting_for_replicas_is) {
     for (const std::string more : {"", " --set clients.shop.send.count=100"}) {
-        const auto told = explained_as_json("dup-lost-response" + more);
+        const auto told = explained_as_json("dup-lost-response --check dup-log" + more);
         const auto& same = told.at("tried").at(0).at("costs").at(0);
         EXPECT_NEAR(same["after"].get<double>(), same["before"].get<double>(), 0.1e6);
         EXPECT_EQ(told["fix"], "set enable.idempotence=true on shop.");

@@ -61,6 +61,7 @@ struct Page {
     const Explanation& explanation;
     Speech say;
     bool color = false;
+    bool shows_account = true;
 
     std::string_view label(Bilingual words) const { return words.in(say.language()); }
     std::string strong(std::string_view text) const {
@@ -76,7 +77,7 @@ struct Page {
         const bool has_parts = explanation.summary.empty() || !explanation.cause.empty();
         std::string text = first_lines(
             wrapped(has_parts ? explanation.headline : explanation.summary, 0, 0), lines_max / 2);
-        if (!explanation.account.empty())
+        if (shows_account && !explanation.account.empty())
             text += first_lines(wrapped(explanation.account, 0, 2), lines_max / 5);
         for (const auto& [name, part] :
              {std::pair(title::cause, &explanation.cause), {title::fix, &explanation.fix}})
@@ -159,11 +160,14 @@ std::string paragraphs(const std::vector<Sentence>& sentences) {
 std::string indented(std::string_view line) { return fmt::format("  {}\n", core::printable(line)); }
 
 /// Removes one line's worth, the least telling first.
-void shorten(std::vector<Sentence>& steps, std::vector<RerunRow>& rows, const Explanation& whole) {
+void shorten(std::vector<Sentence>& steps, std::vector<RerunRow>& rows, Page& page) {
+    const Explanation& whole = page.explanation;
     constexpr std::size_t steps_min = 4, rows_min = 4;
     const auto minor = std::ranges::find(steps, false, &Sentence::on_chain);
     if (minor != steps.end() && steps.size() > 2) {
         steps.erase(minor);
+    } else if (page.shows_account && steps.size() <= steps_min + 1) {
+        page.shows_account = false;
     } else if (rows.size() > rows_min || (steps.size() <= steps_min && rows.size() > 3) ||
                steps.empty()) {
         const bool is_the_fix = !whole.tried.empty() &&
@@ -185,13 +189,13 @@ void shorten(std::vector<Sentence>& steps, std::vector<RerunRow>& rows, const Ex
 
 std::string to_brief_text(const Explanation& explanation, std::string_view language, bool color) {
     constexpr std::size_t cause_lines_max = 5, label_max = 54;
-    const Page page{explanation, Speech(language), color};
+    Page page{explanation, Speech(language), color};
     const std::ptrdiff_t lines_max =
         brief_lines_max + std::ranges::count_if(explanation.groups, &HarmGroup::is_distinct);
     std::vector<Sentence> steps = explanation.story;
     std::vector<RerunRow> rows;
     std::ranges::copy_if(explanation.reruns, std::back_inserter(rows), &RerunRow::is_brief);
-    for (;; shorten(steps, rows, explanation)) {
+    for (;; shorten(steps, rows, page)) {
         std::string text = page.opening(cause_lines_max) + brief_timeline(steps) +
                            page.table(rows, label_max) + page.more();
         if (std::ranges::count(text, '\n') <= lines_max) return text;

@@ -37,14 +37,13 @@ std::optional<Cost> cost_of(Lab& lab, const ScenarioSettings& settings, const Op
         if (!is_repair(lab.scenario(), row.fault)) faults.push_back(row.fault);
     Options calm = without_faults(lab.scenario(), faults);
     for (const scenario::Client* client : settings.clients()) {
-        const std::optional<scenario::ProducerSpec>& producer = client->producer;
-        if (!producer) continue;
-        for (std::size_t i = 0; i < producer->send.size(); ++i)
-            calm.push_back(settings
-                               .change(Scope::application, client->family,
-                                       fmt::format("send.{}.start", i),
-                                       fmt::format("{}ns", (producer->send[i].start + warm_up).ns))
-                               .option);
+        const std::vector<scenario::Send> sends =
+            client->producer.value_or(scenario::ProducerSpec{}).send;
+        for (std::size_t i = 0; i < sends.size(); ++i) {
+            const std::string key = fmt::format("send.{}.start", i);
+            const std::string later = fmt::format("{}ns", (sends[i].start + warm_up).ns);
+            calm.push_back(settings.change(Scope::application, client->family, key, later).option);
+        }
     }
     Options changed = change;
     changed.insert(changed.end(), calm.begin(), calm.end());
