@@ -113,6 +113,6 @@ await runTests(site, {
       await assertFits(page)
       await shoot(page, 'audit-report-phone')
       await button(page, 'Watch loss-one-broker').tap()
-      assert.match(await page.locator('.summary').textContent(), /was acknowledged to .* but is not in/)
+      assert.match(await page.locator('.summary').textContent(), /was acknowledged to .* but cannot be read from/)
     }),
 })
