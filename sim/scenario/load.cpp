@@ -7,6 +7,7 @@
 #include "sim/scenario/includes.h"
 #include "sim/scenario/input/input_file.h"
 #include "sim/scenario/limits.h"
+#include "sim/scenario/load_variants.h"
 #include "sim/scenario/mend.h"
 #include "sim/scenario/pasted_settings.h"
 #include "sim/scenario/pipelines.h"
@@ -145,8 +146,15 @@ std::size_t count_nodes(const Node& node) {
 
 class Loader {
 public:
-    Loader(std::string_view file, const LoadOptions& options)
-        : options_(options), sources_(source_names(file, options)), diagnostics_(sources_) {}
+    /// With `kept`, it also stores the document and the variants there.
+    Loader(std::string_view file, const LoadOptions& options, LoadedVariants* kept = nullptr)
+        : options_(options),
+          kept_(kept),
+          sources_(source_names(file, options)),
+          diagnostics_(sources_) {
+        ASSERT(kept == nullptr || (options.variant.empty() && options.sets.empty()),
+               "the kept variants would lack the settings of the one that was asked for");
+    }
 
     std::expected<Scenario, Diagnostics> load(std::string_view text) {
         std::optional<Scenario> wanted;
@@ -166,6 +174,7 @@ public:
                 "this is a course, not a scenario; list its lessons with `brokerscope lesson list "
                 "--course FILE`, or open it in the GUI with --course FILE");
         else {
+            if (kept_ != nullptr) kept_->written = *document;
             parse_sets();
             if (!options_.is_from_trace) expand_includes(*document);
             hide_secrets(*document);
@@ -240,10 +249,11 @@ private:
             VariantInfo info = read_info(variant, infos);
             const bool is_wanted = !options_.variant.empty() && info.name == options_.variant;
             Scenario scenario = judge_one(document, &variant, is_wanted);
-            if (is_wanted) {
+            scenario.variant = info.name;
+            if (is_wanted)
                 wanted = std::move(scenario);
-                wanted->variant = info.name;
-            }
+            else if (kept_ != nullptr)
+                kept_->variants.emplace(info.name, std::move(scenario));
             infos.push_back(std::move(info));
         }
         if (!wanted) {
@@ -253,8 +263,13 @@ private:
                                                 did_you_mean(options_.variant, known)));
             return std::nullopt;
         }
-        wanted->variants = std::move(infos);
-        if (diagnostics_.empty()) add_others(document, variants, *wanted);
+        const auto complete = [&](Scenario& scenario) {
+            scenario.variants = infos;
+            if (diagnostics_.empty()) add_others(document, variants, scenario);
+        };
+        complete(*wanted);
+        if (kept_ != nullptr)
+            for (auto& [name, scenario] : kept_->variants) complete(scenario);
         return wanted;
     }
 
@@ -349,6 +364,7 @@ private:
     static constexpr std::size_t judged_nodes_max = 4'000'000;
     static constexpr std::string_view story_name = "story";
     const LoadOptions& options_;
+    LoadedVariants* kept_;
     std::vector<std::string> sources_;
     Diagnostics diagnostics_;
     std::vector<IgnoredSetting> ignored_in_files_;
@@ -397,6 +413,16 @@ std::vector<std::string> topics_made_by(std::string_view entry) {
 std::expected<Scenario, Diagnostics> load(std::string_view text, std::string_view file,
                                           const LoadOptions& options) {
     return Loader(file, options).load(text);
+}
+
+std::expected<LoadedVariants, Diagnostics> load_variants(std::string_view text,
+                                                         std::string_view file) {
+    const LoadOptions options;
+    LoadedVariants loaded;
+    auto base = Loader(file, options, &loaded).load(text);
+    if (!base) return std::unexpected(std::move(base.error()));
+    loaded.base = std::move(*base);
+    return loaded;
 }
 
 std::expected<Scenario, Diagnostics> load_file(const std::string& path,

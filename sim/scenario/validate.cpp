@@ -43,13 +43,17 @@ std::string expected(const Shape& shape) {
 
 bool is_api(std::string_view text) { return core::api_key_from(text).has_value(); }
 
-std::vector<std::string_view> api_names() {
-    std::vector<std::string_view> names;
-    for (std::int16_t number = 0; number <= 1000; ++number) {
-        const std::string_view name = core::to_string(static_cast<core::ApiKey>(number));
-        if (is_api(name)) names.push_back(name);
-    }
-    return names;
+/// Built once: every condition on an API is checked against it.
+const std::vector<std::string_view>& api_names() {
+    static const std::vector<std::string_view> all = [] {
+        std::vector<std::string_view> names;
+        for (std::int16_t number = 0; number <= 1000; ++number) {
+            const std::string_view name = core::to_string(static_cast<core::ApiKey>(number));
+            if (is_api(name)) names.push_back(name);
+        }
+        return names;
+    }();
+    return all;
 }
 
 class Validator {
@@ -257,10 +261,8 @@ private:
             }
             case FieldType::word:
                 return check(entry.value, Shape{.what = field->name, .words = field->words});
-            case FieldType::api: {
-                const std::vector<std::string_view> names = api_names();
-                return check(entry.value, Shape{.what = "a Kafka API", .words = names});
-            }
+            case FieldType::api:
+                return check(entry.value, Shape{.what = "a Kafka API", .words = api_names()});
             case FieldType::error:
                 return check(entry.value, Shape{.what = "an error", .scalar = Form::error_code});
             case FieldType::unmatched:

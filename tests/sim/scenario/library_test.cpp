@@ -1,5 +1,6 @@
 // The library's files are good, say everything in two languages, and read back as they are written.
 
+#include "sim/scenario/load_variants.h"
 #include "sim/scenario/schema.h"
 #include "sim/scenario/writer.h"
 #include "sim/scenario/yaml_mistake.h"
@@ -83,6 +84,22 @@ TEST(Library, what_is_shown_reads_back_the_same) {
             if (!full) report(full.error());
         }
     }
+}
+
+TEST(Library, variants_loaded_together_equal_those_loaded_alone) {
+    std::size_t variants = 0;
+    for (const auto& file : library()) {
+        const std::string text(std::istreambuf_iterator<char>(std::ifstream(file).rdbuf()), {});
+        const auto all = load_variants(text, file.string());
+        ASSERT_TRUE(all) << file;
+        EXPECT_EQ(all->variants.size(), all->base.variants.size()) << file;
+        for (const auto& [name, scenario] : all->variants) {
+            const auto alone = load(text, file.string(), {.variant = name});
+            EXPECT_TRUE(alone && *alone == scenario) << file << " " << name;
+            ++variants;
+        }
+    }
+    EXPECT_GT(variants, 100u);
 }
 
 TEST(Library, what_compares_a_story_is_shown_as_a_comment) {

@@ -1,7 +1,7 @@
 #include "sim/teach/lesson/model/load.h"
 
 #include "sim/scenario/document.h"
-#include "sim/scenario/load.h"
+#include "sim/scenario/load_variants.h"
 #include "sim/scenario/readers.h"
 #include "sim/scenario/validate.h"
 #include "sim/session/library.h"
@@ -44,26 +44,21 @@ const Shape course_shape{.what = "a course", .keys = course_keys};
 
 std::expected<std::vector<Lesson>, Diagnostics> load_lessons(std::string_view text,
                                                              std::string_view file) {
-    auto scenario = scenario::load(text, file);
-    if (!scenario) return std::unexpected(std::move(scenario.error()));
+    auto loaded = scenario::load_variants(text, file);
+    if (!loaded) return std::unexpected(std::move(loaded.error()));
     Diagnostics diagnostics({std::string(file)});
     std::vector<Lesson> lessons;
-    const auto document = scenario::parse_document(text, 0, diagnostics);
-    const scenario::Node* written = document ? document->find("lesson") : nullptr;
-    if (written != nullptr) {
+    if (const scenario::Node* written = loaded->written.find("lesson")) {
         const ShapedValue view(written, scenario::lesson_shape, written->place);
         std::vector<ShapedValue> views = view.items();
         if (!view.is_list())
             views = {ShapedValue(written, scenario::one_lesson_shape, written->place)};
-        std::map<std::string, scenario::Scenario> variants;
         const VariantOf variant_of = [&](const std::string& name) -> const scenario::Scenario& {
-            if (name.empty()) return *scenario;
-            if (const auto at = variants.find(name); at != variants.end()) return at->second;
-            auto loaded = scenario::load(text, file, {.variant = name});
-            return loaded ? variants.emplace(name, std::move(*loaded)).first->second : *scenario;
+            const auto at = loaded->variants.find(name);
+            return at == loaded->variants.end() ? loaded->base : at->second;
         };
         for (const ShapedValue& one : views) {
-            Lesson lesson = read_lesson(one, *scenario, variant_of, diagnostics);
+            Lesson lesson = read_lesson(one, loaded->base, variant_of, diagnostics);
             lesson.path = std::string(file);
             if (std::ranges::find(lessons, lesson.id, &Lesson::id) != lessons.end())
                 diagnostics.add(lesson.place, fmt::format("duplicate lesson id \"{}\"", lesson.id));
