@@ -205,7 +205,7 @@ private:
     QLabel* troubles_ = nullptr;
     WorldPanel::Shows lesson_picture_ = WorldPanel::Shows::stage;
     std::vector<std::string> lesson_views_;        // that the lesson asked for last
-    QString lesson_here_;                          // of the file that is open; empty: it has none
+    QString lesson_here_;                          // the open file, if it has a lesson
     std::optional<core::Instant> time_when_open_;  // after a file was saved: where it stood
     std::string theme_before_;                     // of the presenter's layout
     WorldPanel::Shows shows_before_ = WorldPanel::Shows::both;

@@ -66,8 +66,14 @@ void MainWindow::addOwnCommands() {
         dialog->open();
     };
     add(file, u"saveAnswers"_s, {"Save your answers…", "保存你的答案…"}, {}, hand_in);
-    add(CommandGroup::run, u"beginLesson"_s, {"Start lesson", "开始这一课"}, {},
-        [this] { openLesson(lesson_here_); },
+    const auto begin_lesson = [this] {
+        // By its ID if the course has it. Otherwise, opening the file adds it to the course.
+        QString name = lesson_here_;
+        for (const lesson::Lesson& one : lesson_->library().lessons)
+            if (toQt(one.path) == lesson_here_) name = toQt(one.id);
+        openLesson(name);
+    };
+    add(CommandGroup::run, u"beginLesson"_s, {"Start lesson", "开始这一课"}, {}, begin_lesson,
         {.enabled = [this] { return open() && !lesson_->active() && !lesson_here_.isEmpty(); },
          .line_before = true});
     const auto copy = [this] {
@@ -141,9 +147,7 @@ void MainWindow::followFile() {
     } else if (const auto found = sim::find_scenario(fromQt(opened_name_));
                found && !isTraceFile(toQt(*found))) {
         path = toQt(*found);
-        for (const lesson::Lesson& one : lesson_->library().lessons)
-            if (one.path == *found) lesson_here_ = toQt(one.id);
-        if (lesson_here_.isEmpty() && !lessonsIn(path).isEmpty()) lesson_here_ = path;
+        if (!lessonsIn(path).isEmpty()) lesson_here_ = path;
     }
     // The library's lessons have the course; there the title needs the room.
     top_->offerLesson(!lesson_here_.isEmpty() && sim::is_path(fromQt(opened_name_)));

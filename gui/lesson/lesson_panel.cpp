@@ -36,7 +36,8 @@ LessonPanel::LessonPanel(Workspace& workspace, QWidget* parent)
         if (auto kept = lesson::Progress::from_json(file.readAll().toStdString()))
             progress_ = std::move(*kept);
 
-    view_ = new LessonView(workspace_, library().glossary, this);
+    // The view looks up terms only in an open lesson, and by then the library has been read.
+    view_ = new LessonView(workspace_, library_.glossary, this);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(view_);
@@ -112,17 +113,15 @@ void LessonPanel::fitHeight() {
 }
 
 const lesson::Library& LessonPanel::library() {
-    if (!library_)
-        library_ = std::make_unique<lesson::Library>(lesson::load_library(sim::library_folder()));
-    return *library_;
+    if (!has_library_) useOwn(own_);
+    return library_;
 }
 
 void LessonPanel::useOwn(const QString& path) {
     own_ = path;
-    lesson::Library read = lesson::load_library(sim::library_folder());
-    if (!path.isEmpty()) lesson::add_own(read, fromQt(path));
-    (void)library();  // others refer to this very library
-    *library_ = std::move(read);
+    library_ = lesson::load_library(sim::library_folder());
+    has_library_ = true;
+    if (!path.isEmpty()) lesson::add_own(library_, fromQt(path));
 }
 
 void LessonPanel::saveProgress() {
@@ -167,7 +166,7 @@ void LessonPanel::readAgain() {
 
 void LessonPanel::open(const std::string& name) {
     (void)library();
-    const auto found = lesson::find_lesson(*library_, name);
+    const auto found = lesson::find_lesson(library_, name);
     if (!found) {
         Q_EMIT failed(toQt(found.error().front()));
         return;

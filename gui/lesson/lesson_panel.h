@@ -155,7 +155,8 @@ private:
     bool branchIsLessons(const lesson::Target& target) const;
 
     Workspace& workspace_;
-    std::unique_ptr<lesson::Library> library_;
+    lesson::Library library_;  // other widgets refer to it
+    bool has_library_ = false;
     lesson::Progress progress_;
     bool progress_failure_shown_ = false;
     std::unique_ptr<lesson::LessonPlayer> player_;
