@@ -12,7 +12,7 @@ from rig.session import Script, Session, Topic
 from rig.wire import load_apis
 from scripts import SETTINGS
 from scripts.groups import Group
-from scripts.records import produce
+from scripts.records import fetch_body, produce
 from scripts.transactions import TRANSACTIONAL, Producer
 
 
@@ -46,15 +46,32 @@ def in_the_same_epoch(s: Session) -> None:
     bank.end("commit", True)
 
 
-def with_two_groups(s: Session) -> None:
-    """The second group's connection becomes a separate node, and then carries the commit."""
+def start_with_two_groups(s: Session) -> Producer:
+    """The connection to the coordinator serves the second group, so it is a separate node."""
     bank = Producer(s, "id").start()
     leader = next(broker for broker in s.brokers if broker != bank.coordinator)
     topic = s.create_topic("t", [[leader]])
     for name, broker in (("first", leader), ("second", bank.coordinator)):
         s.ask("Heartbeat", broker, GroupId=Group(s, name).id, MemberId="member")
     bank.send("debit", topic, to=leader)
-    bank.end("commit", True)
+    return bank
+
+
+def with_two_groups(s: Session) -> None:
+    start_with_two_groups(s).end("commit", True)
+
+
+def after_an_unanswered_request(s: Session) -> None:
+    bank = start_with_two_groups(s)
+    to = bank.coordinator
+    empty = s.create_topic("empty", [[to]])
+    requests = [
+        s.begin("Fetch", to, **fetch_body(empty), MaxWaitMs=300, MinBytes=1),
+        s.begin("EndTxn", to, **bank.identity(Committed=True)),
+        s.begin("ApiVersions", to, version=0),
+    ]
+    assert [s.finish(None, each)["ErrorCode"] for each in requests] == [0, 0, 0]
+    bank.await_state("CompleteCommit")
 
 
 def passes(run: Callable[[Session], None], pick: Callable[[range], int]) -> bool:
@@ -70,4 +87,5 @@ def passes(run: Callable[[Session], None], pick: Callable[[range], int]) -> bool
 
 if __name__ == "__main__":
     runs = [(after_timeout, max), (in_the_same_epoch, min), (with_two_groups, max)]
+    runs += [(after_an_unanswered_request, max)]
     sys.exit(sum(not passes(*each) for each in runs))

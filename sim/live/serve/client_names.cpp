@@ -14,6 +14,11 @@ namespace {
 /// Finding a connection's process takes longer the more connections there are.
 constexpr std::size_t links_with_lookup_max = 200;
 
+bool is_of_transaction(core::ApiKey api) {
+    return api == core::ApiKey::add_partitions_to_txn || api == core::ApiKey::add_offsets_to_txn ||
+           api == core::ApiKey::txn_offset_commit || api == core::ApiKey::end_txn;
+}
+
 }  // namespace
 
 ClientNames::Node& ClientNames::add_node(const std::string& client_id) {
@@ -85,8 +90,7 @@ std::optional<std::string> ClientNames::on_request(GuestLink link, const core::S
     // A producer's retries must come from the node that has sent the batch.
     known.is_settled |= api == core::ApiKey::produce;
     if (api == core::ApiKey::produce) known.producer = known.node;
-    if (api == core::ApiKey::add_partitions_to_txn || api == core::ApiKey::add_offsets_to_txn ||
-        api == core::ApiKey::txn_offset_commit || api == core::ApiKey::end_txn) {
+    if (is_of_transaction(api)) {
         known.is_settled = true;
         return move_link(link, *known.producer);
     }
@@ -114,6 +118,12 @@ std::optional<std::string> ClientNames::on_request(GuestLink link, const core::S
         node.topics.merge(topics);
     }
     return move_link(link, node);
+}
+
+bool ClientNames::returns_for(GuestLink link, core::ApiKey api) const {
+    const auto found = links_.find(link);
+    return found != links_.end() && is_of_transaction(api) &&
+           found->second.node != found->second.producer;
 }
 
 std::optional<std::string> ClientNames::move_link(GuestLink link, Node& node) {

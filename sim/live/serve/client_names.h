@@ -9,6 +9,7 @@
 // A connection shows its group only after its first requests, so it can change its node once.
 // It returns if it is used for a transaction, which must stay with the node that sends its records.
 
+#include "core/base/api_key.h"
 #include "core/base/bytes.h"
 #include "core/base/types.h"
 #include "sim/world/guest/guest_link.h"
@@ -38,6 +39,8 @@ public:
     const std::string& open(GuestLink link, const std::string& client_id, std::size_t broker);
     /// Returns a name if the request shows that the connection belongs to another node.
     std::optional<std::string> on_request(GuestLink link, const core::SharedBytes& frame);
+    /// Would a request of this API take the connection back to the node that sends its records?
+    bool returns_for(GuestLink link, core::ApiKey api) const;
     void close(GuestLink link);
 
 private:

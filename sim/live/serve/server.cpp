@@ -86,6 +86,7 @@ bool Server::catch_up() {
     const auto deadline = RealTime::Clock::now() + work_max;
     do {
         run_->run_until(std::min(now, run_->now() + slice));
+        if (switchboard_.release()) tell_inputs();
         for (std::size_t broker = 0; broker < endpoints().size(); ++broker)
             gateway_->set_listening(broker, run_->guests()->is_listening(broker));
         gateway_->flush();

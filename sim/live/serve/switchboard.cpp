@@ -28,7 +28,36 @@ void Switchboard::route(const GuestInput& input) {
                    .broker = found->second.broker});
 }
 
+bool Switchboard::must_wait(const GuestInput& input) const {
+    const auto found = links_.find(input.link);
+    if (found == links_.end() || !found->second.awaited || found->second.awaits_produce)
+        return false;
+    const auto header = core::peek_request_header(input.frame.view());
+    return header && names_.returns_for(input.link, header->api_key);
+}
+
 void Switchboard::deliver(const GuestInput& input) {
+    if (input.kind == GuestInput::Kind::frame && (held_.contains(input.link) || must_wait(input)))
+        return held_[input.link].push_back(input);
+    // What the client wrote before it closed the connection still reaches the broker.
+    if (input.kind == GuestInput::Kind::close)
+        if (const auto held = held_.extract(input.link))
+            for (const GuestInput& request : held.mapped()) pass(request);
+    pass(input);
+}
+
+bool Switchboard::release() {
+    bool has_passed = false;
+    for (auto& [link, requests] : held_)
+        for (; !requests.empty() && !must_wait(requests.front()); requests.pop_front()) {
+            pass(requests.front());
+            has_passed = true;
+        }
+    std::erase_if(held_, [](const auto& entry) { return entry.second.empty(); });
+    return has_passed;
+}
+
+void Switchboard::pass(const GuestInput& input) {
     if (input.kind == GuestInput::Kind::open) {
         links_[input.link] = {.broker = input.broker};
         GuestInput named = input;
@@ -41,8 +70,10 @@ void Switchboard::deliver(const GuestInput& input) {
         links_.erase(input.link);
         processes_.erase(input.link);
     } else if (const auto found = links_.find(input.link); found != links_.end()) {
-        if (const auto header = core::peek_request_header(input.frame.view()))
+        if (const auto header = core::peek_request_header(input.frame.view())) {
             found->second.awaited = header->correlation_id;
+            found->second.awaits_produce = header->api_key == core::ApiKey::produce;
+        }
     }
     run_->receive(input);
 }

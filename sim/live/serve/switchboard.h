@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -27,8 +28,12 @@ public:
     /// Names the node of a new connection, or changes it for the request in `input`. `deliver` does
     /// so itself; call this first to aim a fault at that node.
     void route(const GuestInput& input);
-    /// Passes an input of the gateway to the run.
+    /// Passes an input of the gateway to the run. A transaction's request that needs another node
+    /// is held back until the connection's earlier requests have their responses. The client cannot
+    /// tell, because a broker also handles one request of a connection at a time.
     void deliver(const GuestInput& input);
+    /// Passes on the held requests that need not wait any longer. Returns whether there were any.
+    bool release();
 
     /// Has the run yet to respond to the connection's latest request?
     bool awaits_response(GuestLink link) const;
@@ -50,7 +55,11 @@ private:
         std::size_t broker = 0;
         std::optional<std::int32_t> awaited = std::nullopt;  ///< a correlation ID
         std::optional<core::SharedBytes> own_response = std::nullopt;
+        bool awaits_produce = false;  ///< which has no response with acks=0
     };
+    bool must_wait(const GuestInput& input) const;
+    void pass(const GuestInput& input);
+
     /// Far from the gateway's numbers.
     static constexpr std::int64_t first_own_link = std::int64_t{1} << 40;
 
@@ -58,6 +67,7 @@ private:
     Run* run_ = nullptr;
     ClientNames names_;
     std::map<GuestLink, Link> links_;
+    std::map<GuestLink, std::deque<GuestInput>> held_;  ///< in order; never an empty list
     std::map<GuestLink, pid_t> processes_;
     std::int64_t next_own_link_ = first_own_link;
 };
