@@ -22,6 +22,7 @@
 #include "gui/sandbox/sandbox_page.h"
 #include "gui/widgets/plain_label.h"
 #include "gui/widgets/style.h"
+#include "sim/session/journal.h"
 #include "sim/teach/lesson/lint/sight.h"
 
 #include <QAbstractButton>
@@ -47,7 +48,18 @@ namespace {
 constexpr int side_width = 40 * grid;
 constexpr int bottom_height = 36 * grid;
 
-/// A banner that stays visible for as long as a truncated trace is open.
+/// Why the open file does not have its whole run; empty if it does.
+QString truncationNotice(const Workspace& workspace) {
+    if (!workspace.isOpen() || workspace.recording().file() == nullptr) return {};
+    if (isTruncated(workspace.recording())) return workspace.say(truncated_notice);
+    if (sim::unfinished_notice(workspace.recording().file()->header).empty()) return {};
+    return workspace.say(
+        {"This recording is incomplete: its server was killed, is still running or could not "
+         "write. Results cover only the requests up to where it is cut off.",
+         "录制文件不完整：服务器被强制终止、仍在运行或无法写入。结果只涵盖中断之前的请求。"});
+}
+
+/// A banner that stays visible for as long as a truncated trace or recording is open.
 QLabel* truncationBanner(Workspace& workspace, QWidget* parent) {
     QLabel* banner = plainLabel(parent);
     banner->setObjectName(u"truncated"_s);
@@ -55,8 +67,8 @@ QLabel* truncationBanner(Workspace& workspace, QWidget* parent) {
     banner->setMargin(2 * grid);
     banner->hide();
     const auto refresh = [banner, &workspace] {
-        banner->setText(workspace.say(truncated_notice));
-        banner->setVisible(workspace.isOpen() && isTruncated(workspace.recording()));
+        banner->setText(truncationNotice(workspace));
+        banner->setVisible(!banner->text().isEmpty());
     };
     for (const auto signal : {&Workspace::branchesChanged, &Workspace::languageChanged})
         QObject::connect(&workspace, signal, banner, refresh);

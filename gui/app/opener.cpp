@@ -1,6 +1,7 @@
 #include "gui/app/opener.h"
 
 #include "gui/engine/text.h"
+#include "gui/engine/truncated.h"
 #include "sim/judge/trace/trace_file.h"
 #include "sim/session/library.h"
 #include "sim/session/stored_run.h"
@@ -45,7 +46,8 @@ void openTrace(Workspace& workspace, const QString& path, std::function<void()> 
                                 }
                                 alive->open(*answer);
                                 done();
-                                if (!(*answer)->notice().empty())
+                                // A recording that is only incomplete has its banner.
+                                if (isTruncated(**answer))
                                     Q_EMIT alive->failed(toQt((*answer)->notice()));
                             });
 }

@@ -169,6 +169,18 @@ TEST_F(Saving, a_truncated_trace_has_a_banner_and_no_verdict) {
     EXPECT_FALSE(banner->isVisible());
 }
 
+TEST_F(Saving, the_recording_of_a_killed_server_opens_with_a_banner) {
+    const QString killed =
+        toQt(source_path("tests/compat/9b65f67/recordings/killed.journal.trace"));
+    const auto parsed = parseOptions({u"brokerscope-gui"_s, killed, u"--shot"_s, path(u"a.png"_s)});
+    Start start(window, parsed.options);
+    start.begin();
+    EXPECT_EQ(fromQt(start.runHeadless()), "");
+    EXPECT_TRUE(QFile::exists(path(u"a.png"_s)));
+    lines({"key End", "wait 20s", "expect This recording is incomplete", "language zh",
+           "expect 录制文件不完整", "open dup-lost-response", "refuse 录制文件不完整"});
+}
+
 /// Points the settings at `folder` until the result is destroyed.
 auto useSettingsFolder(const QString& folder) {
     const QByteArray before = qgetenv("BROKERSCOPE_SETTINGS_DIR");
