@@ -3,6 +3,7 @@
 #include "gui/engine/text.h"
 #include "sim/judge/trace/trace_file.h"
 #include "sim/judge/trace/whole_file.h"
+#include "sim/scenario/encoding.h"
 #include "sim/scenario/load.h"
 
 #include <QBuffer>
@@ -17,6 +18,12 @@ namespace {
 
 constexpr qint64 scenario_bytes_max = qint64{16} << 20;
 
+bool loadsAsScenario(const std::string& bytes, const QString& path) {
+    // Every scenario has this key. Parsing is slow, and the progress file is saved at each step.
+    return sim::scenario::decode_text(bytes).text.contains("scenario") &&
+           sim::scenario::load(bytes, fromQt(path), {});
+}
+
 /// The kind of the existing file at `path`.
 FileKind kindOnDisk(const QString& path) {
     const QFileInfo info(path);
@@ -29,8 +36,7 @@ FileKind kindOnDisk(const QString& path) {
     const QByteArray text = file.readAll();
     // A scenario can have any file name. One that does not load is recognized by its extension.
     const QString suffix = info.suffix().toLower();
-    if (suffix != u"yaml"_s && suffix != u"yml"_s &&
-        !sim::scenario::load(text.toStdString(), fromQt(path), {}))
+    if (suffix != u"yaml"_s && suffix != u"yml"_s && !loadsAsScenario(text.toStdString(), path))
         return FileKind::output;
     return text.startsWith("lesson:") || text.contains("\nlesson:") ? FileKind::lesson
                                                                     : FileKind::scenario;
