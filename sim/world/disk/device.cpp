@@ -126,6 +126,11 @@ void Device::forget(std::uint64_t file) {
     files_.erase(file);
 }
 
+void Device::forget_all() {
+    cache_.clear();
+    files_.clear();
+}
+
 void Device::power_loss() {
     cache_.clear();
     queue_.power_loss();

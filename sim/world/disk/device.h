@@ -70,6 +70,7 @@ public:
     void resize(std::uint64_t file, std::int64_t size) { files_[file].size = size; }
     /// Forgets what is cached of `file`.
     void forget(std::uint64_t file);
+    void forget_all();
 
     /// The device takes `factor` times as long from now on. Pre: factor >= 1.
     void set_slowdown(std::int64_t factor) { queue_.set_slowdown(factor); }

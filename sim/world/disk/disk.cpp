@@ -269,7 +269,7 @@ std::vector<DurableContent> Disk::write_back(core::Instant now) {
 std::int64_t Disk::wipe() {
     const std::int64_t held = used_bytes_;
     ++wipes_;
-    for (const auto& [path, inode] : names_) device_.forget(inode->number);
+    device_.forget_all();
     names_.clear();
     commit_names();
     put_off_.clear();
@@ -344,8 +344,8 @@ std::vector<LostContent> Disk::power_loss(const PowerLoss& how, core::RandomStre
         if (lose_content(*inode, how, torn, stream, lost)) all_lost.push_back(std::move(lost));
     }
     used_bytes_ = 0;
-    // Otherwise, the device would keep an entry for each file whose creation was undone.
-    for (const auto& [path, inode] : before) device_.forget(inode->number);
+    // Otherwise, the device would keep an entry for each file that was replaced or undone.
+    device_.forget_all();
     for (const auto& [path, inode] : names_) {
         used_bytes_ += inode->content.size();
         device_.resize(inode->number, inode->content.size());
