@@ -75,12 +75,6 @@ const scenario::Action* action_called(const scenario::Action& action, std::strin
     return nullptr;
 }
 
-const scenario::Action* action_of(const trace::FaultFired& fired, const Words& words) {
-    const scenario::Fault* fault = words.scenario.fault(fired.fault);
-    return fault == nullptr ? nullptr
-                            : action_called(fault->action, words.names.text(fired.action));
-}
-
 std::vector<const scenario::NodeRefs*> nodes_of(const scenario::Action& action) {
     return std::visit(
         [](const auto& what) {
@@ -175,6 +169,12 @@ std::string parameter_of(const scenario::Action& action) {
 }
 
 }  // namespace
+
+const scenario::Action* action_of(const trace::FaultFired& fired, const Words& words) {
+    const scenario::Fault* fault = words.scenario.fault(fired.fault);
+    return fault == nullptr ? nullptr
+                            : action_called(fault->action, words.names.text(fired.action));
+}
 
 std::string Words::target(const scenario::Action* action) const {
     if (action == nullptr) return say({"messages", "报文"});

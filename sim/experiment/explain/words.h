@@ -67,6 +67,9 @@ struct Words {
     std::int32_t min_isr(trace::Partition partition) const;
 };
 
+/// The scenario's action that fired; null if the scenario does not have that fault.
+const scenario::Action* action_of(const trace::FaultFired& fired, const Words& words);
+
 std::string duration_text(core::Duration duration);
 
 }  // namespace brokerscope::sim::narrative
