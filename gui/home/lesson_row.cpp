@@ -51,7 +51,7 @@ QVBoxLayout* wordsOf(const Lesson& lesson, const QString& title, bool next,
 CardButton* lessonRow(const Lesson& lesson, LessonSign::State state, bool next,
                       const Workspace& workspace) {
     auto* row = new CardButton(QStringLiteral("lesson-") + toQt(lesson.id),
-                               next ? QStringLiteral("up next") : QStringLiteral("row"));
+                               next ? QStringLiteral("next") : QStringLiteral("row"));
     const QString title = toQt(lesson.title.in(workspace.language()));
     QString spoken = title + QStringLiteral(", ") + minutesOf(lesson, workspace);
     if (state == LessonSign::State::finished)
