@@ -260,7 +260,7 @@
   zh_text: "已离开同步副本集合、但确知拥有全部已提交消息的副本，仍可安全当选。"
 - term: fencing
   en: "fencing"
-  zh_term: "fencing（隔离过期节点）"
+  zh_term: "fencing（屏蔽过期节点）"
   en_text: "Blocking a node whose state may be stale. A fenced node cannot be a leader, and its requests are rejected."
   zh_text: "把可能已过期的节点挡在外面：它不能当 Leader，它的请求会被拒绝。"
 - term: zombie
@@ -450,7 +450,7 @@
   zh_text: "消费者只读取已提交的事务（read_committed），还是读取所有消息（read_uncommitted）。"
 - term: producer-fencing
   en: "producer fencing"
-  zh_term: "生产者隔离"
+  zh_term: "生产者屏蔽"
   en_text: "A new producer with the same transactional.id gets a higher epoch, so brokers reject the old one."
   zh_text: "使用同一 transactional.id 的新生产者得到更高的 epoch，Broker 因此拒绝旧的生产者。"
 - term: verdict

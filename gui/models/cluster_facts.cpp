@@ -107,7 +107,7 @@ std::vector<Fact> factsOfController(Workspace& workspace) {
         return QStringLiteral("[") + ids.join(QStringLiteral(", ")) + QStringLiteral("]");
     };
     rows.add({"Active brokers", "可用的 broker"}, list(alive));
-    rows.add({"Fenced brokers", "已隔离的 broker"}, list(fenced));
+    rows.add({"Fenced brokers", "已屏蔽的 broker"}, list(fenced));
     Fact leaders{rows.say({"Partition leaders", "选出的 leader"}), {}, {}, trace::no_event, {}};
     for (const sim::PartitionView& partition : rows.view().partitions()) {
         // Kafka's own topics are no part of the story.

@@ -165,7 +165,7 @@ void Finder::node(const EntityRef& ref) {
     if (node->gave_up) add({"Application", "应用"}, say({"exited", "自行停止"}));
     if (node->registered) {
         add({"Broker ID", "broker 编号"}, node->broker.value);
-        add({"Fenced", "被隔离"}, yes(node->fenced));
+        add({"Fenced", "被屏蔽"}, yes(node->fenced));
     }
     if (std::ranges::find(story_.cluster.controllers, names_.text(ref.node),
                           &scenario::Controller::id) != story_.cluster.controllers.end())

@@ -37,9 +37,13 @@ expect:
   reaches: [record.sent, batch.sent, batch.appended, hw.advanced, batch.acknowledged, record.polled, record.effect]
 variants:
   - name: acks-1
-    title: {en: Only the leader acknowledges (acks=1), zh: 由 Leader 一个说了算}
+    title: {en: Only the leader acknowledges (acks=1), zh: 只等 Leader 确认（acks=1）}
     set: {clients.shop.producer.acks: 1, 'clients.shop.producer."enable.idempotence"': false}
     expect: {sent: 3, acked: 3, processed: 3, lost-acked: 0, dup-effect: {charge: 0}}
+  # acks=1 rules out idempotence, so a fair comparison turns it off on both sides.
+  - name: acks-all
+    title: {en: "acks=all, without idempotence", zh: acks=all，不开幂等}
+    set: {'clients.shop.producer."enable.idempotence"': false}
 lesson:
   id: life-of-a-record
   title: {en: The life of a record, zh: 一条消息的一生}
@@ -87,7 +91,7 @@ lesson:
           right: {request.parked: {node: broker-1, api: Produce}}
         - text: {en: "Yes: they are written", zh: 是的：已经写好了}
           right: {produce.answered: {node: broker-1}}
-          why: {en: "Only one broker has them. If it fails, the orders could be lost.", zh: 只写在一块盘上。它一坏，订单就没了。}
+          why: {en: "Only one broker has them. If it fails, the orders could be lost.", zh: 只有一个 Broker 有它们。这个 Broker 一出故障，订单就可能丢失。}
         - text: {en: "No: it responds only after billing has read them", zh: 不：等 billing 读到之后才回复}
           right: {record.polled: {node: billing}}
           why: {en: "The leader never waits for consumers.", zh: 谁来读、什么时候读，Leader 并不关心。}
@@ -155,7 +159,7 @@ lesson:
       reveal:
         en: "Reading removes nothing. Another consumer could read all three records, even tomorrow."
         zh: 读取不会删除任何东西。换一个消费者，明天来也都能读到。
-    - compare: acks-1
+    - compare: [acks-all, acks-1]
       pace: express
       look: [acked, processed, produce.latency.p99]
       ask:
@@ -189,8 +193,8 @@ lesson:
           do: {pause: broker-2}
           for: 2s
       debrief:
-        en: "With acks=all, the slowest in-sync replica determines the latency, until it is removed from the ISR."
-        zh: “全部同步副本”意味着最慢的那个决定速度，直到它被移出集合。
+        en: "With acks=all, the shop waits for the slowest in-sync replica. If the leader or a message is lost, it waits for an election or a retry."
+        zh: acks=all 要等最慢的同步副本。如果 Leader 宕机或消息丢失，则要等选举或重试。
   takeaway:
     en: "A record is appended, replicated, made readable and processed, in that order. Later lessons inject faults between these stages."
     zh: 已写入、已复制、可读取、已处理，是四个不同的时刻。后面每一课，都在其中两个之间放进一个故障。

@@ -36,7 +36,7 @@ variants:
     expect: {lost-acked: 0}
 lesson:
   id: your-own-client
-  title: {en: Test your own client, zh: 换上你的程序}
+  title: {en: Test your own client, zh: 测试你自己的客户端}
   minutes: 6
   needs: [once-or-twice]
   terms: [retry, idempotent-producer, at-least-once]

@@ -129,8 +129,8 @@ lesson:
       pace: express
       look: [acked, lost-acked]
       ask:
-        en: "Write-behind is on again. The power fails right after the last order is acknowledged. Which orders survive?"
-        zh: 一切恢复平常。但最后一笔订单刚确认就断电。来电之后还剩什么？
+        en: "Write-behind is on again, and the 1 MiB page cache is too small for the log. The power fails after the last ack. Which orders survive?"
+        zh: 恢复延迟写。页缓存只有 1 MiB，装不下整个日志。最后一笔刚确认就断电，还剩哪些订单？
       answers:
         - text: {en: "All 10,000: they were acknowledged", zh: 一万笔都在：都确认过了}
           right: {lost-acked: 0}
@@ -139,7 +139,7 @@ lesson:
           right: {lost-acked: "< 5000", lost-silent: ">= 1"}
         - text: {en: "None: they were all in memory", zh: 一笔不剩：全在内存里}
           right: {lost-acked: 10000}
-          why: {en: "Most had already been written to disk.", zh: 大部分这时已经写到磁盘了。}
+          why: {en: "That happens with a large page cache. This small one forced most of them to disk.", zh: 页缓存很大时确实如此。这里的页缓存小，大部分已被迫写到磁盘。}
       hints:
         - {en: "With write-behind, the disk write happens after the acknowledgment.", zh: “延迟写”的意思是：先确认，后落盘。}
       reveal:

@@ -38,7 +38,7 @@ variants:
     expect: {acked: 3, dup-effect: {charge: 0}, lost-effect: 0, reaches: [record.recognised]}
 lesson:
   id: look-before-you-write
-  title: {en: "Consumer deduplication: check, then write?", zh: 先查再写够吗}
+  title: {en: "Consumer deduplication: check, then write?", zh: 消费端去重：先查再写够吗}
   minutes: 6
   needs: [crash-before-commit]
   terms: [consumer-group, session-timeout, effect, inbox, at-least-once, exactly-once]

@@ -48,7 +48,7 @@ variants:
     expect: {lost-acked: 0, dup-log: 1, dup-effect: {charge: 1}}
 lesson:
   id: a-new-life
-  title: {en: "Idempotence and producer restarts", zh: 生产者重启之后}
+  title: {en: "Idempotence and producer restarts", zh: 幂等与生产者重启}
   minutes: 3
   needs: [once-or-twice]
   terms: [idempotent-producer, producer-id, sequence-number, retry]

@@ -91,7 +91,7 @@ lesson:
         zh: 不会。订单 7 和 8 在生产者里等待。直到现在，控制器才重新启动。
     - say:
         en: "The controller gets no heartbeat from broker-1, fences it and elects {leader(orders/0)}. The waiting orders are written."
-        zh: 控制器收不到 broker-1 的心跳，将它隔离，并选出 {leader(orders/0)}。等待中的订单得以写入。
+        zh: 控制器收不到 broker-1 的心跳，将它屏蔽，并选出 {leader(orders/0)}。等待中的订单得以写入。
       until: {batch.acknowledged: {node: shop, record: shop/8}}
       focus: [orders/0, controller-1]
       pace: express

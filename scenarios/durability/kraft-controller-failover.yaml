@@ -82,7 +82,7 @@ lesson:
         zh: 过半数，包括自己的一票。它领导新的 epoch。日志落后的候选人得不到选票，所以元数据不会丢。
     - say:
         en: "The new controller waits one session timeout for broker-1, [[fencing|fences]] it and elects {leader(orders/0)}. Writes can resume."
-        zh: 新控制器等 broker-1 一个会话超时，将它隔离，并选出 {leader(orders/0)}。写入可以恢复了。
+        zh: 新控制器等 broker-1 一个会话超时，将它屏蔽，并选出 {leader(orders/0)}。写入可以恢复了。
       until: {leader.started: {node: broker-2, partition: orders/0}}
       focus: [orders/0]
       pace: express

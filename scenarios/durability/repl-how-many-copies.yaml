@@ -63,7 +63,7 @@ variants:
     expect: {sent: 15, acked: 10, lost-acked: 10}
 lesson:
   id: two-copies-or-three
-  title: {en: "Replication factor: two replicas or three?", zh: 两份还是三份}
+  title: {en: "Replication factor: two replicas or three?", zh: 副本数：两个还是三个}
   minutes: 4
   needs: [when-is-it-safe]
   terms: [replication-factor, min-isr, isr, acks]

@@ -38,7 +38,7 @@ expect:
   reaches: [isr.shrunk, leader.elected]
 variants:
   - name: min-isr-2
-    title: {en: "min.insync.replicas=2, no unclean election", zh: 至少两个同步副本，且禁止不干净选举}
+    title: {en: "min.insync.replicas=2, request.timeout.ms=3s", zh: "min.insync.replicas=2，request.timeout.ms=3s"}
     set:
       'cluster.config."min.insync.replicas"': 2
       'cluster.config."unclean.leader.election.enable"': false
@@ -156,7 +156,7 @@ lesson:
       pace: express
       look: [acked, failed, unknown, alarms, lost-acked]
       ask:
-        en: "Same failure, but with [[min-isr|min.insync.replicas]]=2, no unclean election and no retries. What response does the shop get for orders 5 to 10?"
+        en: "Same failure, but with [[min-isr|min.insync.replicas]]=2, retries=0 and unclean.leader.election.enable=false. What response do orders 5 to 10 get?"
         zh: 同样断网，但 min.insync.replicas=2，禁止不干净选举，也不重试。订单 5 到 10 结果如何？
       answers:
         - text: {en: "An ack, as before", zh: 和刚才一样：成功}
@@ -170,14 +170,14 @@ lesson:
       hints:
         - {en: "The leader checks the size of the ISR before it appends.", zh: Leader 写入之前，会先数同步副本。}
       reveal:
-        en: "NOT_ENOUGH_REPLICAS: they are not written. {leader(orders/0)} has every acknowledged order, so it can become leader without an unclean election."
-        zh: "NOT_ENOUGH_REPLICAS，没有写入。{leader(orders/0)} 不缺已确认的订单，无需不干净选举就能接任。"
-    - compare: patient
+        en: "NOT_ENOUGH_REPLICAS: they are not written. {leader(orders/0)} left the ISR, but is safely elected as an [[elr|eligible leader replica]] (KIP-966)."
+        zh: "NOT_ENOUGH_REPLICAS，没有写入。{leader(orders/0)} 作为 [[elr|ELR]] 安全当选（KIP-966）。"
+    - compare: [min-isr-2, patient]
       pace: express
       look: [acked, retries, failed, lost-acked]
       ask:
-        en: "min.insync.replicas is still 2, but now the shop keeps retrying, and the network recovers. Which orders end up acknowledged?"
-        zh: 仍是 min.insync.replicas=2，但 shop 一直重试，过一会儿网线又插上了。最后哪些订单得到确认？
+        en: "min.insync.replicas is still 2. Now the shop retries, with enable.idempotence=true, and the network recovers. Which orders are acked?"
+        zh: 仍是 min.insync.replicas=2，但 shop 开启幂等并一直重试，随后网络恢复。哪些订单得到确认？
       answers:
         - text: {en: "All ten, and none are lost", zh: 十笔全部确认，而且都在}
           right: {acked: 10, lost-acked: 0}
@@ -228,8 +228,8 @@ lesson:
       zh: UnderMinIsrPartitionCount、UnderReplicatedPartitions 大于零；关注 UncleanLeaderElectionsPerSec、IsrShrinksPerSec。
     says: [NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND, "Shrinking ISR from 1,2,3 to 1"]
   simplified:
-    en: "Only unclean leader election is a 2013 default. min.insync.replicas and default.replication.factor still default to 1, so acks=all alone may mean a single disk. Here a follower is removed from the ISR after one second; the default is 30 seconds."
-    zh: 只有不干净选举是 2013 年的默认：min.insync.replicas=1 至今仍是默认值，新主题默认也只有一份副本，所以光有 acks=all 可能只等于一块盘。这里 Follower 落后一秒就被移出，默认是三十秒。
+    en: "Only unclean leader election is a 2013 default. min.insync.replicas and default.replication.factor still default to 1, so acks=all alone may mean a single disk. Here a follower is removed from the ISR after one second; the default is 30 seconds. Without KIP-966, as in Kafka 3.9, the partition with min.insync.replicas=2 has no leader until broker-1 returns."
+    zh: 只有不干净选举是 2013 年的默认：min.insync.replicas=1 至今仍是默认值，新主题默认也只有一份副本，所以光有 acks=all 可能只等于一块盘。这里 Follower 落后一秒就被移出，默认是三十秒。没有 KIP-966 时（如 Kafka 3.9），min.insync.replicas=2 的分区在 broker-1 回来之前没有 Leader。
   notes:
     en: "Common misconceptions: “all” means all replicas, and min.insync.replicas is the number of replicas that the leader waits for. The leader waits for the whole ISR; the setting only determines when it rejects writes. On the board: replication factor 3, with an ISR of 3, 2 and 1. Which replicas must have the record, are writes accepted, and how many failures can the data survive? Ask: with three replicas and min.insync.replicas=3, what happens every time a broker restarts?"
     zh: 常见误解：all 就是全部副本；min.insync.replicas 是 Leader 要等的个数（它等的是全部同步副本，这个配置只规定何时拒绝）。板书：三副本，同步副本为 3、2、1 时，谁必须写入、能否写入、能扛住什么。可以追问：三副本配 min.insync.replicas=3，每次重启一个 Broker 会怎样？

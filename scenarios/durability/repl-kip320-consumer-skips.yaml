@@ -45,7 +45,7 @@ variants:
     expect: {acked: 16, lost-acked: 4, lost-effect: 0, reaches: [position.reset]}
 lesson:
   id: read-on
-  title: {en: "Consumer offsets after a leader change", zh: 换了 Leader 接着读}
+  title: {en: "Consumer offsets after a leader change", zh: Leader 切换后的消费偏移量}
   minutes: 3
   needs: [all-gone]
   terms: [leader-epoch, truncation, offset, unclean-election]

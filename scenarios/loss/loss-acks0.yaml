@@ -76,7 +76,7 @@ lesson:
       pace: express
       look: [acked, retries, lost-acked, processed]
       ask:
-        en: "Now the shop uses [[acks|acks]]=all, with one request in flight. The leader crashes at the same point. How many orders are read?"
+        en: "Now the shop uses [[acks|acks]]=all and max.in.flight.requests.per.connection=1. The leader crashes at the same point. How many orders are read?"
         zh: 换成 [[acks]]=all，每次一个请求，Leader 在同一处宕机。最后读到几笔？
       answers:
         - text: {en: "All five", zh: 五笔全部}

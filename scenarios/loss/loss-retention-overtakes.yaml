@@ -49,7 +49,7 @@ variants:
     expect: {acked: 11, processed: 11, lost-acked: 0, lost-delivery: 0, lost-effect: 0, dup-effect: 0}
 lesson:
   id: the-cleaner-was-faster
-  title: {en: "Offset out of range and auto.offset.reset", zh: 消费者回来晚了}
+  title: {en: "Offset out of range and auto.offset.reset", zh: 偏移量越界与 auto.offset.reset}
   question: {en: "What if a consumer is offline for longer than the retention period?", zh: 消费者停得太久，消息过期了怎么办？}
   variant: latest
   minutes: 6

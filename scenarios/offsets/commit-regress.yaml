@@ -45,7 +45,7 @@ variants:
     expect: {acked: 10, commit-regress: 1, dup-effect: 0, lost-effect: 0}
 lesson:
   id: the-late-note
-  title: {en: "Delayed offset commits", zh: 迟到的提交}
+  title: {en: "Delayed offset commits", zh: 延迟到达的偏移量提交}
   minutes: 3
   needs: [crash-before-commit]
   terms: [committed-offset, commit, effect]

@@ -40,7 +40,7 @@ variants:
     expect: {acked: 5, processed: 5, order-log: 0, order-key: 0, order-global: 0, dup-effect: {charge: 0}, lost-effect: 0}
 lesson:
   id: many-hands
-  title: {en: "Ordering in a multithreaded consumer", zh: 多线程消费}
+  title: {en: "Ordering in a multithreaded consumer", zh: 多线程消费的顺序}
   minutes: 6
   needs: [one-line-for-all]
   terms: [consumer, partition, key, effect]

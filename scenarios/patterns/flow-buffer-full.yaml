@@ -37,7 +37,7 @@ variants:
     expect: {sent: 5000, acked: 5000, failed: 0, lost-acked: 0}
 lesson:
   id: the-full-buffer
-  title: {en: A full producer buffer and backpressure, zh: 缓冲区满了}
+  title: {en: A full producer buffer and backpressure, zh: 生产者缓冲区满与背压}
   minutes: 5
   needs: [from-outside]
   terms: [producer, backpressure, outbox, in-flight]

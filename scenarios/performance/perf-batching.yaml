@@ -32,7 +32,7 @@ expect:
     - {metric: requests.produce, variant: batches, at.least: 5x}
 variants:
   - name: batches
-    title: {en: "Batches with linger.ms=5", zh: 等 5 毫秒，攒成批次}
+    title: {en: "Batches: linger.ms=5, batch.size=16384", zh: 等 5 毫秒，攒成批次}
     set: {'clients.shop.producer."batch.size"': 16384, 'clients.shop.producer."linger.ms"': 5}
     expect: {lost-acked: 0, order-log: 0}
   - name: compressed
@@ -47,7 +47,7 @@ variants:
     set: {'clients.shop.producer."compression.type"': zstd}
     expect: {lost-acked: 0, order-log: 0}
   - name: quiet
-    title: {en: "Low traffic, no batching", zh: 夜里，逐笔发送}
+    title: {en: "Low traffic, no batching (batch.size=0)", zh: 夜里，逐笔发送}
     set: {clients.shop.send.rate: 10/s, clients.shop.send.count: 20}
     expect: {lost-acked: 0, order-log: 0}
   - name: quiet-batches
@@ -60,7 +60,7 @@ variants:
     expect: {lost-acked: 0, order-log: 0}
 lesson:
   id: one-by-one-or-by-the-box
-  title: {en: "Batching, linger.ms and compression", zh: 一件一件发，还是装箱再发}
+  title: {en: "Batching, linger.ms and compression", zh: 批量发送、linger.ms 与压缩}
   question: {en: "Why wait before sending?", zh: 为什么先等一等再发？}
   minutes: 6
   needs: [life-of-a-record]

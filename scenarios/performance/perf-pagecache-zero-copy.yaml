@@ -64,7 +64,7 @@ lesson:
     minutes: 5
     needs: [one-by-one-or-by-the-box]
     terms: [record-batch, page-cache, offset, leader-epoch]
-    show: {views: [stage], nodes: [shop, broker-1, billing], metrics: [copies]}
+    show: {views: [stage], nodes: [shop, broker-1, billing]}
     steps:
       - say:
           en: "The shop puts three orders into one [[record-batch|batch]] and sends it."
@@ -104,25 +104,24 @@ lesson:
           en: "Only the consumer processes individual orders. A fetch returns whole batches as they are stored in the log, even compressed ones."
           zh: 在它之前，谁也不需要单笔订单。Broker 发的就是日志里的内容，压缩过的也照发。
       - ask:
-          en: "This fetch uses zero-copy. How many copies of the orders' bytes does the simulator count between the shop and billing?"
-          zh: 这次拉取用了零拷贝。从 shop 到 billing，模拟器一共记了几次字节拷贝？
+          en: "A plain read and send makes 4 copies: to the page cache, the broker's heap, the socket buffer and the NIC. How many does zero-copy save?"
+          zh: 普通的读取再发送要拷贝 4 次：到页缓存、Broker 的堆、socket 缓冲区和网卡。零拷贝省掉几次？
         answers:
-          - text: {en: "None: it is zero-copy", zh: 零次：零拷贝}
-            right: {metrics: {copies: 0}}
-            why: {en: "Zero-copy only means that a fetch bypasses the broker's heap.", zh: 零拷贝只是说，拉取的数据不经过 Broker 的堆内存。}
-          - text: {en: "Four", zh: 四次}
-            right: {metrics: {copies: 4}}
-          - text: {en: "Ten", zh: 十次}
-            right: {metrics: {copies: 10}}
-            why: {en: "That is the simulator's count without zero-copy.", zh: 那是不用零拷贝时模拟器的计数。}
+          - text: {en: "All four: it is zero-copy", zh: 四次全省：零拷贝}
+            why: {en: "The bytes must still get from the disk into memory, and from there to the NIC.", zh: 字节仍要从磁盘进入内存，再从内存到网卡。}
+          - text: {en: "Two", zh: 两次}
+            right: true
+          - text: {en: "None: it only makes them faster", zh: 一次也不省，只是更快}
+            why: {en: "The broker changes no byte of the batch, so it doesn't need the batch in its heap.", zh: Broker 不改动批次的任何字节，所以不必把它读进堆内存。}
         hints:
-          - {en: "Count these steps: into the request, into the log, out of the log, into the response.", zh: 数一数：进请求、进日志、出日志、进响应。}
+          - {en: "Which copies only take the bytes into the broker's process and out again?", zh: 哪几次拷贝只是让字节进出 Broker 的进程？}
         until: end
-        chart: {figure: copies, of: [three-orders, three-copied]}
+        focus: [broker-1]
+        show: {views: [disk]}
         pace: express
         reveal:
-          en: "Four in this model. The textbook count is from disk, through the [[page-cache|page cache]], to the NIC: 4 copies normally, or 2 with sendfile."
-          zh: "本模型记四次。标准算法是从磁盘经[[page-cache|页缓存]]到网卡：普通方式 4 次，sendfile 只要 2 次。"
+          en: "Two. With sendfile, the bytes go from the [[page-cache|page cache]] straight to the NIC, and the CPU copies none of them."
+          zh: "两次。用 sendfile 时，字节从[[page-cache|页缓存]]直接到网卡，不需要 CPU 来拷贝。"
       - compare: [zero-copy, copied]
         pace: express
         chart: {figure: consume.throughput, of: [zero-copy, copied]}
@@ -156,13 +155,13 @@ lesson:
         en: "Broker CPU usage jumps after you enable TLS, or when a topic's compression.type differs from the producer's, which makes the broker recompress every batch."
         zh: 启用 TLS 后，或主题的 compression.type 与生产者不同时，Broker 的处理器明显更忙：后一种情况每个批次都要重新打包。
     simplified:
-      en: "The counts 4 and 10 are this simulator's own, from producer to consumer. A real broker reads each produced batch into its heap, checks the CRC and decompresses the batch to validate it. Zero-copy (sendfile) applies only to fetches, and only without TLS. Here, TLS costs only the extra copies; encryption takes no time."
-      zh: 4 次和 10 次是本模拟器自己的计数，从生产者算到消费者。真正的 Broker 会把写入的批次读进堆内存，检查 CRC，并解压校验。零拷贝（sendfile）只用于拉取，而且不能有 TLS。这里的 TLS 只算多出的拷贝，不算加密本身。
+      en: "A real broker reads each produced batch into its heap, checks the CRC and decompresses the batch to validate it. Zero-copy (sendfile) applies only to fetches, and only without TLS. Here, TLS costs only the extra copies; encryption takes no time."
+      zh: 真正的 Broker 会把写入的批次读进堆内存，检查 CRC，并解压校验。零拷贝（sendfile）只用于拉取，而且不能有 TLS。这里的 TLS 只算多出的拷贝，不算加密本身。
     notes:
       en: "The Bytes panel (V Y) shows the batch in the request, the segment and the response, and highlights the differences. On the board: disk → page cache → application buffer → socket buffer → NIC (4 copies), then disk → page cache → NIC with sendfile (2 copies). Ask: what extra work would a broker do if it filtered orders for each consumer?"
       zh: "“字节”面板（V Y）并排显示请求、日志段和响应里的同一个批次，并标出不同之处。板书：磁盘 → 页缓存 → 应用缓冲区 → socket 缓冲区 → 网卡（4 次拷贝）；用 sendfile 则是磁盘 → 页缓存 → 网卡（2 次）。可以追问：如果 Broker 要替每个消费者过滤订单，得多做哪些事？"
   - id: the-laggard
-    title: {en: The cost of a lagging consumer, zh: 掉队的消费者}
+    title: {en: The cost of a lagging consumer, zh: 消费者落后的代价}
     question: {en: "Who is affected when one group reads old orders?", zh: 一个组在读旧订单，谁会察觉？}
     variant: alone
     minutes: 5

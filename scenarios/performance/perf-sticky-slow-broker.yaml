@@ -32,7 +32,7 @@ variants:
     expect: {acked: 2000, lost-acked: 0}
 lesson:
   id: who-gets-the-most
-  title: {en: "The sticky partitioner and a slow broker", zh: 谁分得最多}
+  title: {en: "The sticky partitioner and a slow broker", zh: 粘性分区器与慢 Broker}
   minutes: 4
   needs: [one-by-one-or-by-the-box]
   terms: [partitioner, record-batch, key]

@@ -35,7 +35,7 @@ variants:
     expect: {failed: 0, lost-acked: 0}
 lesson:
   id: the-noisy-neighbour
-  title: {en: Quotas and noisy neighbors, zh: 吵闹的邻居}
+  title: {en: Quotas and noisy neighbors, zh: 配额与抢占资源的客户端}
   question: {en: "Why does another client's traffic slow down my producer?", zh: 别人发得多，为什么我变慢？}
   minutes: 6
   needs: [one-by-one-or-by-the-box]

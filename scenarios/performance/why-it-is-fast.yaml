@@ -82,7 +82,7 @@ variants:
     expect: {lost-acked: 0}
 lesson:
   id: one-at-a-time
-  title: {en: "Why is Kafka fast? Measuring each technique", zh: 关掉一样看看}
+  title: {en: "Why is Kafka fast? Measuring each technique", zh: Kafka 为什么快：逐项测量}
   question: {en: "How much does each technique contribute?", zh: 每一样各快多少？}
   minutes: 8
   needs: [one-by-one-or-by-the-box, the-same-bytes, the-laggard, more-partitions]

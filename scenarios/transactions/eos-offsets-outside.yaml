@@ -109,7 +109,7 @@ lesson:
           why: {en: "A new producer with the same transactional.id first aborts what the old one left open.", zh: 使用同一 transactional.id 的新生产者会先中止旧生产者留下的事务。}
       reveal:
         en: "The restart [[producer-fencing|fences]] the old producer and aborts its transaction. Each order has one visible invoice."
-        zh: 重启会[[producer-fencing|隔离]]旧的生产者并中止它的事务。每笔订单恰好有一张可见的发票。
+        zh: 重启会[[producer-fencing|屏蔽]]旧的生产者并中止它的事务。每笔订单恰好有一张可见的发票。
   takeaway:
     en: "For [[exactly-once]] processing, commit the consumer's offsets in the transaction that writes the output."
     zh: 要做到[[exactly-once]]，就把消费偏移量放进写输出的那个事务里提交。

@@ -38,7 +38,7 @@ variants:
     expect: {polled: 5, aborted-read: 2, torn-txn: 0}
 lesson:
   id: all-or-none
-  title: {en: All or nothing, zh: 要么全有，要么全无}
+  title: {en: All or nothing, zh: 事务：要么全有，要么全无}
   minutes: 5
   needs: [life-of-a-record, four-offsets]
   terms: [transaction, transaction-marker, last-stable-offset, isolation-level]

@@ -7,7 +7,7 @@ summary:
     What if a producer pauses for longer than transaction.timeout.ms? The coordinator aborts its transaction. Before
     KAFKA-6119, the producer kept a valid epoch: its next record opened a new transaction, and its commit succeeded
     with half of the transfer. Now the timeout raises the epoch, which fences it.
-  zh: 生产者暂停的时间超过 transaction.timeout.ms 会怎样？协调者中止它的事务。KAFKA-6119 之前，它的 epoch 仍然有效：下一条消息开启了新事务，提交成功，转账却只剩一半。现在超时会提高 epoch，把它隔离。
+  zh: 生产者暂停的时间超过 transaction.timeout.ms 会怎样？协调者中止它的事务。KAFKA-6119 之前，它的 epoch 仍然有效：下一条消息开启了新事务，提交成功，转账却只剩一半。现在超时会提高 epoch，把它屏蔽。
 group: transactions
 teaches: [producer-fencing, transaction]
 source: "KAFKA-6119"

@@ -7,7 +7,7 @@ summary:
     What happens when a replacement starts while the old instance is still running? The new producer initializes the
     same transactional.id, which aborts the open transaction and raises the epoch. The old producer is fenced: its
     commit fails, and it has to stop.
-  zh: 旧实例还在运行时，替代它的新实例启动了，会怎样？新生产者初始化同一个 transactional.id，未结束的事务被中止，epoch 提高。旧生产者被隔离：它的提交失败，只能停止。
+  zh: 旧实例还在运行时，替代它的新实例启动了，会怎样？新生产者初始化同一个 transactional.id，未结束的事务被中止，epoch 提高。旧生产者被屏蔽：它的提交失败，只能停止。
 group: transactions
 teaches: [producer-fencing, transaction]
 source: "KIP-98"

@@ -7,7 +7,7 @@ summary:
     Why does a consumer process records twice although the producer uses transactions? A job is killed in the middle
     of a transaction. After its restart, it fences the old producer and sends the same records again. A consumer
     with the default isolation level processes both copies.
-  zh: 生产者用了事务，为什么消费者还是处理了两次？任务在事务进行到一半时被杀死，重启后隔离旧的生产者并重新发送同样的消息。使用默认隔离级别的消费者把两份都处理了。
+  zh: 生产者用了事务，为什么消费者还是处理了两次？任务在事务进行到一半时被杀死，重启后屏蔽旧的生产者并重新发送同样的消息。使用默认隔离级别的消费者把两份都处理了。
 group: transactions
 teaches: [transaction, isolation-level, producer-fencing]
 source: "Kafka documentation, Message Delivery Semantics; librdkafka #3020"

@@ -7,7 +7,7 @@ summary:
     Is fencing by transactional.id enough? Two members of a group have different IDs. One pauses with an open
     transaction, and the other takes over its partition and processes the same orders. Before KIP-447, the first one
     could wake up and commit too. Now its offsets carry a stale generation, and are rejected.
-  zh: 只靠 transactional.id 隔离够吗？组里的两个成员使用不同的 ID。其中一个在事务进行中暂停，另一个接手分区并处理了同样的订单。KIP-447 之前，前者醒来后也能提交；现在它的偏移量带着过期的 generation，会被拒绝。
+  zh: 只靠 transactional.id 屏蔽够吗？组里的两个成员使用不同的 ID。其中一个在事务进行中暂停，另一个接手分区并处理了同样的订单。KIP-447 之前，前者醒来后也能提交；现在它的偏移量带着过期的 generation，会被拒绝。
 group: transactions
 teaches: [producer-fencing, exactly-once]
 source: "KIP-447"

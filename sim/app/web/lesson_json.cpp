@@ -2,6 +2,7 @@
 
 #include "sim/teach/lesson/model/contains.h"
 #include "sim/teach/lesson/play/outcome.h"
+#include "sim/teach/lesson/play/setting_names.h"
 
 #include <fmt/ranges.h>
 

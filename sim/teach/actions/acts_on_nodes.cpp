@@ -541,7 +541,7 @@ std::vector<Act> acts_on_partition(const Situation& now, std::string_view partit
             else if (const NodeView* node = now.node(broker.id);
                      node == nullptr || !node->registered || node->fenced)
                 why_not =
-                    words("The controller has fenced this broker.", "控制器已将它隔离（fenced）。");
+                    words("The controller has fenced this broker.", "控制器已将它屏蔽（fenced）。");
             else
                 why_not = undecided_reason(now);
             now.add(acts, std::move(elect), std::move(why_not));

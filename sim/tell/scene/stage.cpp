@@ -125,7 +125,7 @@ std::string state_in_words(const StageParts& parts, const NodeView* node) {
         case ProcessState::up:
             if (node->gave_up) return std::string(parts.say({"gave up", "已自行停止"}));
             if (node->registered && node->fenced)
-                return std::string(parts.say({"fenced", "被隔离（fenced）"}));
+                return std::string(parts.say({"fenced", "被屏蔽（fenced）"}));
             return std::string(parts.say({"up", "运行中"}));
         case ProcessState::paused: return since({"paused since {}", "自 {} 暂停"});
         case ProcessState::stopped: return since({"stopped at {}", "于 {} 停止"});

@@ -47,7 +47,7 @@ struct TransactionSentences : SentenceWriter {
         if (fact.cause == trace::TxnCause::fenced)
             return tell(
                 {"{0} fences the previous producer of {1} for {4} and aborts its transaction",
-                 "{0} 为 {4} 隔离 {1} 原来的生产者，并中止它的事务"});
+                 "{0} 为 {4} 屏蔽 {1} 原来的生产者，并中止它的事务"});
         if (fact.cause == trace::TxnCause::timeout)
             return tell({"{0} aborts the transaction of {1} after transaction.timeout.ms",
                          "{0} 在 transaction.timeout.ms 之后中止 {1} 的事务"});

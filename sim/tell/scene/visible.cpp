@@ -70,7 +70,7 @@ struct Judge {
     }
     Sight operator()(const trace::TxnChanged& fact) const {
         if (fact.cause == trace::TxnCause::fenced)
-            return {Weight::notable, {"producer fenced", "生产者被隔离"}};
+            return {Weight::notable, {"producer fenced", "生产者被屏蔽"}};
         if (fact.cause == trace::TxnCause::timeout)
             return {Weight::notable, {"transaction timed out", "事务超时"}};
         return {Weight::visible, {"transaction state stored", "事务状态已保存"}};
@@ -144,10 +144,10 @@ struct Judge {
     }
 
     Sight operator()(const trace::BrokerFenced&) const {
-        return {Weight::notable, {"broker fenced", "broker 被隔离（fenced）"}};
+        return {Weight::notable, {"broker fenced", "broker 被屏蔽（fenced）"}};
     }
     Sight operator()(const trace::BrokerUnfenced&) const {
-        return {Weight::visible, {"broker unfenced", "broker 解除隔离"}};
+        return {Weight::visible, {"broker unfenced", "broker 解除屏蔽"}};
     }
     Sight operator()(const trace::LeaderElected& fact) const {
         if (fact.leader == core::no_broker)

@@ -3,6 +3,7 @@
 #include "sim/scenario/writer.h"
 #include "sim/teach/lesson/challenge/challenge.h"
 #include "sim/teach/lesson/challenge/exploration.h"
+#include "sim/teach/lesson/lint/fair_comparison.h"
 #include "sim/teach/lesson/lint/sight.h"
 #include "sim/teach/lesson/lint/spoilers.h"
 #include "sim/teach/lesson/lint/wording.h"
@@ -12,6 +13,7 @@
 #include "sim/teach/lesson/publish/page.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -235,6 +237,7 @@ private:
                     const std::string where = fmt::format("{} ({})", what, language);
                     lesson_.is_own ? remark(place, where) : complain(place, where);
                 }
+                if (language == "en") comparison(prepared, step, place);
                 caption(step.text, language, place);
                 caption(step.question, language, place);
                 caption(step.reveal, language, place);
@@ -245,6 +248,19 @@ private:
                 }
             }
         }
+    }
+
+    void comparison(const PreparedLesson& prepared, const PageStep& step, Place place) {
+        if (!step.beside) return;
+        const std::set<std::string> unnamed = unnamed_changes(
+            prepared.runs[step.run]->scenario(), prepared.runs[*step.beside]->scenario(),
+            fmt::format("{} {} {}", plain(step.question), step.variant, step.variant_beside));
+        if (unnamed.empty()) return;
+        const std::string what = fmt::format(
+            "the two runs also differ in {}: use the same value in both, or name the setting in "
+            "the question or a variant's title",
+            fmt::join(unnamed, ", "));
+        lesson_.is_own ? remark(place, what) : complain(place, what);
     }
 
     /// What is asked about is in the picture. One line a step: the others are of the same kind.

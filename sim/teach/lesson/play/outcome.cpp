@@ -194,17 +194,4 @@ std::vector<Line> challenge_lines(const Screen& screen, std::string_view how_to_
     return OutcomeWords(screen, language).of_challenge(how_to_act, searching);
 }
 
-std::string setting_name(std::string_view path) {
-    const auto after_dot = [](std::string_view text) { return text.substr(text.find('.') + 1); };
-    if (!path.starts_with("clients.")) {
-        if (!path.ends_with('"')) return std::string(path.substr(path.rfind('.') + 1));
-        path.remove_suffix(1);
-        return std::string(path.substr(path.rfind('"') + 1));
-    }
-    const std::string_view client = after_dot(path);
-    std::string inner(after_dot(after_dot(client)));
-    std::erase(inner, '"');
-    return fmt::format("{}: {}", client.substr(0, client.find('.')), inner);
-}
-
 }  // namespace brokerscope::sim::lesson

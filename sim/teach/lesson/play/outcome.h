@@ -28,7 +28,4 @@ std::vector<Line> outcome_lines(const Screen& screen, const Cursor& playhead,
 std::vector<Line> challenge_lines(const Screen& screen, std::string_view how_to_act,
                                   const std::string* searching, std::string_view language);
 
-/// `clients.shop.producer."enable.idempotence"` is `shop: enable.idempotence`.
-std::string setting_name(std::string_view path);
-
 }  // namespace brokerscope::sim::lesson

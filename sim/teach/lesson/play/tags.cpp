@@ -7,6 +7,7 @@
 #include "sim/teach/lesson/model/challenge_words.h"
 #include "sim/teach/lesson/model/contains.h"
 #include "sim/teach/lesson/model/figure_value.h"
+#include "sim/teach/lesson/play/setting_names.h"
 #include "sim/tell/report/figure_words.h"
 #include "sim/tell/scene/bilingual.h"
 #include "sim/tell/scene/harm_marks.h"
@@ -16,7 +17,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 #include <map>
 
 namespace brokerscope::sim::lesson {
@@ -29,22 +29,6 @@ using scene::NoteTag;
 template <class... Values>
 std::string filled(Bilingual words, std::string_view language, const Values&... values) {
     return fmt::format(fmt::runtime(words.in(language)), values...);
-}
-
-/// Kafka's name of a setting; for any other path, its last two parts: `threads.count`.
-std::string tag_name(std::string_view path) {
-    if (path.ends_with('"')) {
-        path.remove_suffix(1);
-        return std::string(path.substr(path.rfind('"') + 1));
-    }
-    const std::size_t last = path.rfind('.');
-    if (last == std::string_view::npos) return std::string(path);
-    const std::size_t before = path.rfind('.', last - 1) + 1;
-    const std::string_view parent = path.substr(before, last - before);
-    const bool says_nothing = parent == "producer" || parent == "consumer" || parent == "config" ||
-                              parent == "cluster" || parent == "process" ||
-                              parent.find_first_not_of("0123456789") == std::string_view::npos;
-    return std::string(path.substr(says_nothing ? last + 1 : before));
 }
 
 /// The defaults of a client that only one run has are no differences.
@@ -113,17 +97,6 @@ void add_timestamps(Tags& tags, const scenario::Client& client, std::string_view
                         language, client.family, time_words(send.start)),
                  filled({"{} in the future", "{} 之后"}, language,
                         time_words(send.timestamp_shift))});
-}
-
-/// As a whole word: "racks" does not name `acks`.
-bool names_setting(std::string_view text, std::string_view name) {
-    const auto is_letter = [&](std::size_t at) {
-        return at < text.size() && std::isalpha(static_cast<unsigned char>(text[at])) != 0;
-    };
-    for (std::size_t at = text.find(name); at != std::string_view::npos;
-         at = text.find(name, at + 1))
-        if ((at == 0 || !is_letter(at - 1)) && !is_letter(at + name.size())) return true;
-    return false;
 }
 
 std::string name_of_value(const Value& value, const scenario::Scenario& run,
@@ -219,7 +192,7 @@ void add_differences(Tags& tags, const scenario::Scenario& run, const scenario::
             continue;
         std::string value = one.first;
         std::erase(value, '"');
-        add_tag(found, {NoteTag::Kind::change, tag_name(one.path) + "=", std::move(value)});
+        add_tag(found, {NoteTag::Kind::change, setting_label(one.path), std::move(value)});
     }
     // Two client libraries differ in many defaults, of which this one changes the most.
     std::ranges::stable_partition(

@@ -2,6 +2,7 @@
 
 #include "sim/teach/lesson/lint/rules.h"
 #include "sim/teach/lesson/model/new_lesson.h"
+#include "sim/teach/lesson/play/setting_names.h"
 #include "sim/teach/lesson/publish/html_page.h"
 #include "sim/teach/lesson/publish/page.h"
 #include "tests/sim/teach/lesson/lessons.h"
@@ -53,6 +54,43 @@ TEST_F(OwnLessons, a_new_one_keeps_every_rule_in_either_language) {
         EXPECT_THAT(report.complaints, IsEmpty());
         EXPECT_THAT(report.remarks, ElementsAre(HasSubstr("texts have no \"")));
     }
+}
+
+TEST_F(OwnLessons, a_comparison_that_changes_more_than_it_names_gets_a_note) {
+    const auto found = find_lesson(library_, write("unfair.yaml", R"(
+scenario: unfair
+title: Unfair
+cluster: {brokers: 1, topics: {orders: {partitions: 1}}}
+clients: {shop: {send: {topic: orders, count: 3}}}
+expect: {acked: 3}
+variants:
+  - name: other
+    title: Another run
+    set: {clients.shop.producer.acks: 1, 'clients.shop.producer."linger.ms"': 0}
+lesson:
+  id: unfair
+  title: Unfair
+  takeaway: Compare fairly.
+  steps:
+    - compare: other
+      ask: Is acks=1 faster?
+      answers: [{text: It is, right: true}, {text: It is not, why: Look again.}]
+      reveal: Here, the ack comes sooner.
+)"));
+    ASSERT_TRUE(found) << found.error().front();
+    const RuleReport report = hold_rules(**found, library_, {.seeds = 1});
+    EXPECT_THAT(report.complaints, IsEmpty());
+    EXPECT_THAT(report.remarks,
+                testing::Contains(HasSubstr("also differ in enable.idempotence, linger.ms:")));
+}
+
+TEST(SettingLabels, only_settings_of_kafka_look_like_them) {
+    EXPECT_EQ(setting_label(R"(clients.shop.producer."linger.ms")"), "linger.ms=");
+    EXPECT_EQ(setting_label("clients.producer.producer.acks"), "acks=");
+    EXPECT_EQ(setting_label("clients.producer.instances"), "producer instances:");
+    EXPECT_EQ(setting_label("clients.billing.process.commit.when"), "commit when:");
+    EXPECT_EQ(setting_label(R"(cluster.disk.profile."page.cache")"), "page cache:");
+    EXPECT_EQ(setting_name("clients.billing.process.commit.rescan"), "billing: commit rescan");
 }
 
 TEST_F(OwnLessons, one_in_english_is_in_english_for_every_reader) {
