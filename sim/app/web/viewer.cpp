@@ -139,9 +139,24 @@ scene::DrawList Viewer::picture(Reel& reel, View view, scene::Look look) {
 }
 
 void Viewer::add_panes(Frame& frame, Reel& reel, scene::Rect area, double scale) {
+    const scene::StopNotes* notes = notes_ ? &notes_->at(&reel == reel_.get() ? 0 : 1) : nullptr;
+    // Below its least height, the stage draws no logs. The list of events gives way first, and then
+    // the picture shrinks.
+    const double least = scene::stage_height_least(recording()->scenario(), *context_.theme);
+    const auto needed = [&] {
+        if (notes == nullptr) return least;
+        return least +
+               scene::notes_height({area.width / scale, least}, *context_.theme, notes->is_brief);
+    };
+    scene::StopNotes tags_only;
+    if (notes != nullptr && !notes->is_brief && area.height < scale * needed()) {
+        tags_only = {.tags = notes->tags, .keys = notes->keys, .is_brief = true};
+        notes = &tags_only;
+    }
+    if (view_ == View::both || view_ == View::stage)
+        scale = std::min(scale, std::max(area.height / needed(), 0.6));
     const double rows = static_cast<int>(area.height / scale);
     const scene::Size whole{area.width / scale, rows};
-    const scene::StopNotes* notes = notes_ ? &notes_->at(&reel == reel_.get() ? 0 : 1) : nullptr;
     const double strip =
         notes != nullptr ? scene::notes_height(whole, *context_.theme, notes->is_brief) : 0;
     const double height = whole.height - strip;
@@ -171,7 +186,8 @@ Frame Viewer::frame(scene::Size size, scene::Size timeline) {
     if (is_narrow && (view_ == View::both || view_ == View::stage)) {
         double least = scene::stage_height_least(recording()->scenario(), *context_.theme);
         if (notes_) least += scene::notes_height({area.width / scale, least}, *context_.theme);
-        area.height = std::max(area.height, scale * least);
+        area.height =
+            std::max(area.height, scale * least + (beside_ != nullptr ? title_height + 1 : 0));
     }
     if (is_narrow && view_ == View::overview)
         area.height = std::max(area.height, std::min(area.width, 420.0) * 1.1);
