@@ -411,7 +411,7 @@ void MainWindow::openFile() {
         lesson_->close();
         if (isTraceFile(path))
             openTrace(workspace_, path, [this] { revealAll(); });
-        else
+        else if (!openSandbox(path))
             openScenario(path, {});
     });
     dialog->open();
@@ -515,6 +515,7 @@ void MainWindow::press(const QKeyEvent& event) {
 
 void MainWindow::closeEvent(QCloseEvent* event) {
     if (!manual_) workspace_.settings().set(u"geometry"_s, saveGeometry());
+    if (sandbox_ != nullptr) sandbox_->keep();
     QMainWindow::closeEvent(event);
     for (QWidget* other : QApplication::topLevelWidgets())
         if (other != this) other->close();

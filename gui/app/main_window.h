@@ -86,6 +86,8 @@ public:
     void advance(double seconds);
     /// The first screen: a live cluster.
     void showSandbox();
+    /// False, and nothing changes, if `path` is not a saved sandbox.
+    bool openSandbox(const QString& path);
     /// Null unless it is on the screen.
     SandboxPage* sandbox() const;
     /// The home screen: search, course and library.

@@ -193,6 +193,9 @@ QString Script::pointing(const QString& verb, const QString& rest) {
     const QString more = whole_line ? QString() : rest.section(u' ', 1).trimmed();
     if (verb == u"menu"_s) return menu(name, more);
     if (verb == u"drag"_s) return drag(name, more);
+    // Scripts of earlier releases click controls that are now behind "More controls".
+    if (SandboxPage* sandbox = window_.sandbox(); sandbox != nullptr && !find(name))
+        sandbox->reveal(fromQt(name));
     const std::optional<Target> target = find(whole_line ? rest : name);
     if (!target) return u"there is no %1 on the screen"_s.arg(rest);
     if (verb == u"double"_s)
@@ -266,7 +269,8 @@ QString Script::drag(const QString& target, const QString& to) {
 QString Script::going(const QString& verb, const QString& rest) {
     Workspace& workspace = window_.workspace();
     if (verb == u"open"_s) {
-        window_.openScenario(rest.section(u' ', 0, 0), rest.section(u' ', 1, 1));
+        if (!window_.openSandbox(rest))
+            window_.openScenario(rest.section(u' ', 0, 0), rest.section(u' ', 1, 1));
     } else if (verb == u"lesson"_s) {
         window_.openLesson(rest);
     } else if (verb == u"seek"_s) {

@@ -74,7 +74,8 @@ void Start::begin() {
         window_.showSandbox();
     else if (isTraceFile(options_.what))
         openFile();
-    else
+    else if (!options_.at.isEmpty() || !options_.variant.isEmpty() ||
+             !window_.openSandbox(options_.what))
         window_.openScenario(options_.what, options_.variant);
 }
 

@@ -10,6 +10,7 @@
 #include "gui/panels/events_panel.h"
 #include "gui/panels/promises_page.h"
 #include "gui/panels/serve_bar.h"
+#include "gui/sandbox/sandbox_page.h"
 
 #include <QApplication>
 
@@ -102,9 +103,17 @@ void MainWindow::addPaceCommands() {
         {.enabled = is_open,
          .checked = [this] { return open() && workspace_.playback()->express(); }});
     add(CommandGroup::act, u"undo"_s, {"Undo", "撤销上一个操作"}, {Qt::CTRL | Qt::Key_Z},
-        [this] { workspace_.undo(); }, {.enabled = [this] { return workspace_.canUndo(); }});
+        [this] { sandbox() != nullptr ? sandbox()->press("button:undo") : workspace_.undo(); },
+        {.enabled = [this] {
+            return sandbox() != nullptr ? sandbox()->sandboxScreen().sandbox().can_undo()
+                                        : workspace_.canUndo();
+        }});
     add(CommandGroup::act, u"redo"_s, {"Redo", "重做"}, {Qt::CTRL | Qt::SHIFT | Qt::Key_Z},
-        [this] { workspace_.redo(); }, {.enabled = [this] { return workspace_.canRedo(); }});
+        [this] { sandbox() != nullptr ? sandbox()->press("button:redo") : workspace_.redo(); },
+        {.enabled = [this] {
+            return sandbox() != nullptr ? sandbox()->sandboxScreen().sandbox().can_redo()
+                                        : workspace_.canRedo();
+        }});
 }
 
 void MainWindow::addViewCommands() {

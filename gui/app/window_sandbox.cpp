@@ -9,20 +9,23 @@
 #include "gui/sandbox/navigation.h"
 #include "gui/sandbox/sandbox_page.h"
 
+#include <QSplitter>
 #include <QStackedWidget>
 
 namespace brokerscope::gui {
 
 void MainWindow::makeSandbox() {
-    sandbox_ = new SandboxPage(workspace_, this);
-    sandbox_->setManualTime(manual_);
+    sandbox_ = new SandboxPage(workspace_, manual_, this);
     pages_->addWidget(sandbox_);
     auto* navigation = new Navigation(workspace_, top_);
     top_->setNavigation(navigation);
-    connect(pages_, &QStackedWidget::currentChanged, this,
-            [this] { top_->showNavigation(sandbox() != nullptr); });
+    connect(pages_, &QStackedWidget::currentChanged, this, [this] {
+        top_->showNavigation(sandbox() != nullptr);
+        top_->setVisible(!workspace_.presenter() || pages_->currentWidget() != down_);
+    });
 
     connect(sandbox_, &SandboxPage::told, this, [this](const QString& what) { say(what); });
+    connect(sandbox_, &SandboxPage::changed, this, [this] { commands_.refresh(); });
     connect(sandbox_, &SandboxPage::searchWanted, navigation, &Navigation::focusSearch);
     connect(sandbox_, &SandboxPage::explained, this, [this](const QString& check) {
         showSide(Side::follow);
@@ -52,11 +55,21 @@ void MainWindow::makeSandbox() {
 void MainWindow::showSandbox() {
     if (sandbox_ == nullptr) makeSandbox();
     if (lesson_->active()) lesson_->close();
-    if (open()) workspace_.playback()->pause();
-    workspace_.setPresenter(false);
+    if (open()) {
+        workspace_.playback()->pause();
+        workspace_.setPresenter(false);
+    }
     pages_->setCurrentWidget(sandbox_);
     sandbox_->setFocus();
     retranslate();
+}
+
+bool MainWindow::openSandbox(const QString& path) {
+    auto saved = savedSandboxAt(path);
+    if (!saved) return false;
+    showSandbox();
+    sandbox_->open(std::move(*saved));
+    return true;
 }
 
 SandboxPage* MainWindow::sandbox() const {

@@ -2,10 +2,13 @@
 
 #include "gui/engine/save_file.h"
 #include "gui/engine/text.h"
+#include "sim/scenario/document.h"
 #include "sim/scenario/load.h"
 #include "sim/teach/sandbox/screen/controls.h"
 
+#include <QFile>
 #include <QFileDialog>
+#include <QFileInfo>
 #include <QInputDialog>
 #include <QKeyEvent>
 #include <QPointer>
@@ -18,6 +21,8 @@ using namespace Qt::StringLiterals;
 namespace sandbox = sim::sandbox;
 
 namespace {
+
+constexpr QLatin1StringView kept_key("sandbox/kept");
 
 /// The control that a key presses; empty: none.
 std::string_view controlOf(const QKeyEvent& event) {
@@ -46,18 +51,30 @@ std::string_view controlOf(const QKeyEvent& event) {
 
 }  // namespace
 
-SandboxPage::SandboxPage(Workspace& workspace, QWidget* parent)
-    : Canvas(u"sandbox"_s, parent), workspace_(workspace) {
+std::optional<sandbox::SavedSandbox> savedSandboxAt(const QString& path) {
+    // Reading a pipe here would leave nothing for whoever opens it as a scenario.
+    QFile file(path);
+    if (!QFileInfo(path).isFile() || std::cmp_greater(file.size(), scenario::document_bytes_max) ||
+        !file.open(QIODevice::ReadOnly))
+        return std::nullopt;
+    return sandbox::parse_saved(file.readAll().toStdString());
+}
+
+SandboxPage::SandboxPage(Workspace& workspace, bool manual_time, QWidget* parent)
+    : Canvas(u"sandbox"_s, parent), workspace_(workspace), manual_(manual_time) {
     setSource([this](sim::scene::Size size) {
+        screen_.set_preferences({.reduces_motion = workspace_.reducedMotion(),
+                                 .is_presenting = workspace_.presenter()});
         return screen_.draw(workspace_.theme(), workspace_.language(), size);
     });
     // Records come and go, so the keyboard reaches them through the scoreboard.
-    setWalks({"button:", "node:", "group:"});
+    setWalks({"button:", "node:", "group:", "partition:"});
     const auto look = [this] {
         setAccessibleName(workspace_.say({"Sandbox", "沙盒"}));
         refresh();
     };
-    for (const auto signal : {&Workspace::languageChanged, &Workspace::themeChanged})
+    for (const auto signal :
+         {&Workspace::languageChanged, &Workspace::themeChanged, &Workspace::presenterChanged})
         connect(&workspace_, signal, this, look);
     look();
     connect(this, &Canvas::clicked, this, &SandboxPage::pressAt);
@@ -67,12 +84,13 @@ SandboxPage::SandboxPage(Workspace& workspace, QWidget* parent)
     // The second click of a quick pair counts too: a stepper is often pressed that way.
     connect(this, &Canvas::doubleClicked, this, [this](const QString& entity) {
         if (entity.endsWith(u":+"_s) || entity.endsWith(u":-"_s) || entity == u"button:rewind"_s ||
-            entity == u"button:speed"_s || entity.startsWith(u"button:send:"_s))
+            entity == u"button:speed"_s || entity == u"button:forward"_s ||
+            entity == u"button:back"_s || entity.startsWith(u"button:send:"_s))
             press(fromQt(entity));
     });
     connect(&workspace_, &Workspace::progressed, this,
             [this](quint64 job, double, const QString& runs) {
-                if (job != search_) return;
+                if (job != job_) return;
                 screen_.show_search(runs.toULongLong());
                 refresh();
             });
@@ -83,6 +101,36 @@ SandboxPage::SandboxPage(Workspace& workspace, QWidget* parent)
         constexpr double frame_max = 0.1;
         advance(std::min(static_cast<double>(clock_.restart()) / 1000, frame_max));
     });
+    keeping_.setSingleShot(true);
+    keeping_.setInterval(1000);
+    connect(&keeping_, &QTimer::timeout, this, &SandboxPage::keep);
+    connect(this, &SandboxPage::changed, &keeping_, qOverload<>(&QTimer::start));
+    if (manual_) return;
+    if (auto kept = sandbox::parse_saved(fromQt(workspace_.settings().text(kept_key))))
+        open(std::move(*kept));
+}
+
+void SandboxPage::open(sandbox::SavedSandbox saved) {
+    if (job_ != 0) press("button:dismiss");
+    screen_.open(std::move(saved.script), saved.now, saved.live);
+    was_touched_ = true;
+    Q_EMIT changed();
+    refresh();
+}
+
+void SandboxPage::keep() {
+    const bool is_touched = !sandbox::is_untouched(screen_.sandbox().script());
+    was_touched_ |= is_touched;
+    // A window in which nothing was done must not erase what another one has kept.
+    if (manual_ || !was_touched_) return;
+    workspace_.settings().set(
+        kept_key, is_touched ? toQt(sandbox::saved_text(screen_.sandbox())) : QString());
+}
+
+void SandboxPage::reveal(std::string_view entity) {
+    if (screen_.state().shows_all_controls || !placeOf(entity).isEmpty()) return;
+    press("button:more");
+    if (placeOf(entity).isEmpty()) press("button:more");
 }
 
 SandboxPage::~SandboxPage() = default;
@@ -101,7 +149,7 @@ void SandboxPage::showEvent(QShowEvent* event) {
 void SandboxPage::hideEvent(QHideEvent* event) {
     frames_.stop();
     // The worker is needed for whatever is opened next.
-    if (search_ != 0) press("button:dismiss");
+    if (job_ != 0) press("button:dismiss");
     Canvas::hideEvent(event);
 }
 
@@ -121,20 +169,21 @@ void SandboxPage::press(std::string_view entity, double across) {
         case sandbox::Request::ask_for_key: askForKey(); break;
         case sandbox::Request::ask_for_value: askForValue(); break;
         case sandbox::Request::search: search(); break;
-        case sandbox::Request::stop_search:
-            workspace_.engine().cancel(std::exchange(search_, 0));
-            break;
+        case sandbox::Request::stop_work: workspace_.engine().cancel(std::exchange(job_, 0)); break;
         case sandbox::Request::explain: explain(); break;
+        case sandbox::Request::open_trace: openTrace(); break;
         case sandbox::Request::none: break;
     }
+    Q_EMIT changed();
     refresh();
 }
 
 bool SandboxPage::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride) {
         const auto& key = *static_cast<QKeyEvent*>(event);
-        // Without a choice or a callout to cancel, Escape leaves full screen.
-        const bool is_idle = !screen_.state().tool && screen_.state().subject.index() == 0;
+        // Without a choice, a zoom or a callout to cancel, Escape leaves full screen.
+        const bool is_idle =
+            !screen_.state().tool && !screen_.state().zoom && screen_.state().subject.index() == 0;
         if (!controlOf(key).empty() && (key.key() != Qt::Key_Escape || !is_idle)) {
             event->accept();
             return true;
@@ -150,12 +199,17 @@ void SandboxPage::keyPressEvent(QKeyEvent* event) {
     const bool had_tool = screen_.state().tool.has_value();
     press("button:" + std::string(control));
     // A fault that is chosen by key starts its aim at a broker.
-    if (!had_tool && screen_.state().tool && !walkedTo().starts_with("node:"))
-        walkTo("node:broker-1");
+    if (!had_tool && screen_.state().tool && !walkedTo().starts_with("node:")) {
+        const auto& entities = list().entities;
+        const auto broker = std::ranges::find_if(entities, [](const sim::scene::Entity& one) {
+            return one.id.starts_with("node:broker");
+        });
+        if (broker != entities.end()) walkTo(std::string(broker->id));
+    }
 }
 
 bool SandboxPage::save(const QString& path) {
-    const std::string text = screen_.sandbox().scenario_text();
+    const std::string text = sandbox::saved_text(screen_.sandbox());
     const SaveResult saved =
         saveFile(path, QByteArrayView(text), FileKind::scenario, workspace_.language());
     Q_EMIT told(saved ? workspace_.say({"Saved: %1", "已保存：%1"}).arg(path) : saved.error());
@@ -163,7 +217,7 @@ bool SandboxPage::save(const QString& path) {
 }
 
 void SandboxPage::askWhereToSave() {
-    auto* dialog = new QFileDialog(this, workspace_.say({"Save as a scenario", "保存为场景"}),
+    auto* dialog = new QFileDialog(this, workspace_.say({"Save the sandbox", "保存沙盒"}),
                                    u"sandbox.yaml"_s, u"*.yaml"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
@@ -203,7 +257,7 @@ void SandboxPage::askForText(const QString& title, const QString& label, const s
 }
 
 void SandboxPage::search() {
-    search_ = workspace_.engine().post(
+    job_ = workspace_.engine().post(
         [setup = screen_.sandbox().deployment().setup()](const JobControl& control) {
             return sandbox::break_it(setup, [&](std::uint64_t done, std::uint64_t total) {
                 control.report(static_cast<double>(done) / static_cast<double>(total),
@@ -213,13 +267,29 @@ void SandboxPage::search() {
         },
         [page = QPointer(this)](sandbox::BreakResult result) {
             if (page.isNull()) return;
-            page->search_ = 0;
+            page->job_ = 0;
             page->screen_.end_search(std::move(result));
+            Q_EMIT page->changed();
             page->refresh();
         });
 }
 
 void SandboxPage::explain() {
+    const std::string language = workspace_.language();
+    job_ = workspace_.engine().post(
+        [text = screen_.sandbox().scenario_text(),
+         focus = screen_.focus().value_or(sandbox::Focus{}), language](const JobControl& control) {
+            return sandbox::story_of(text, focus, language, control.asker());
+        },
+        [page = QPointer(this), language](const sandbox::RecordStory& story) {
+            if (page.isNull()) return;
+            page->job_ = 0;
+            page->screen_.show_story(story, language);
+            page->refresh();
+        });
+}
+
+void SandboxPage::openTrace() {
     const std::optional<sandbox::Focus> focus = screen_.focus();
     if (!focus) return;
     Q_EMIT told(workspace_.say({"Running the scenario to its end…", "正在把场景运行到结束…"}));

@@ -4,6 +4,7 @@
 
 #include "gui/canvas/canvas.h"
 #include "gui/engine/workspace.h"
+#include "sim/teach/sandbox/model/saved_sandbox.h"
 #include "sim/teach/sandbox/screen/screen.h"
 
 #include <QElapsedTimer>
@@ -11,11 +12,15 @@
 
 namespace brokerscope::gui {
 
+/// Nothing: `path` is not a saved sandbox.
+std::optional<sim::sandbox::SavedSandbox> savedSandboxAt(const QString& path);
+
 class SandboxPage : public Canvas {
     Q_OBJECT
 
 public:
-    explicit SandboxPage(Workspace& workspace, QWidget* parent = nullptr);
+    /// Unless its time is manual, it continues the sandbox that was kept.
+    SandboxPage(Workspace& workspace, bool manual_time, QWidget* parent);
     ~SandboxPage() override;
 
     const sim::sandbox::Screen& sandboxScreen() const { return screen_; }
@@ -25,10 +30,18 @@ public:
     void press(std::string_view entity, double across = 0.5);
     /// Writes the run as a scenario file, and says so or why not.
     bool save(const QString& path);
+    /// Continues a saved sandbox, with the clock stopped. Undo returns to the one before.
+    void open(sim::sandbox::SavedSandbox saved);
+    /// Stores the sandbox in the settings for the next start, except in a scripted window.
+    void keep();
+    /// Opens the further controls if `entity` is among them.
+    void reveal(std::string_view entity);
 
 Q_SIGNALS:
     void told(const QString& message);
     void searchWanted();
+    /// The script may be another one now.
+    void changed();
     /// The run is open in the workspace now, at the record of the callout. `check` may be empty.
     void explained(const QString& check);
 
@@ -47,13 +60,16 @@ private:
                     void (sim::sandbox::Screen::*set)(std::string));
     void search();
     void explain();
+    void openTrace();
 
     Workspace& workspace_;
     sim::sandbox::Screen screen_;
     QTimer frames_;
+    QTimer keeping_;  // soon after each change, in case the GUI is killed
     QElapsedTimer clock_;
-    bool manual_ = false;
-    JobId search_ = 0;
+    bool manual_;
+    bool was_touched_ = false;
+    JobId job_ = 0;  // a search or an explanation
 };
 
 }  // namespace brokerscope::gui

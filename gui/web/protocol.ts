@@ -3,6 +3,8 @@
 /** What a link holds. Times are nanoseconds of virtual time. */
 export interface Place {
   sandbox?: string
+  /** The user has changed nothing in this sandbox. */
+  isUntouched?: boolean
   scenario?: string
   lesson?: string
   text?: string

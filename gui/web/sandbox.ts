@@ -20,7 +20,7 @@ function controlOf({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): string |
 export function sandboxPage(app: App): Page {
   const stage = new Stage(app)
   // Records come and go, so the keyboard reaches them through the scoreboard.
-  stage.reaches = ['button:', 'node:', 'group:']
+  stage.reaches = ['button:', 'node:', 'group:', 'partition:']
   return {
     element: h('main', 'sandbox', stage.element),
     stage,
@@ -28,7 +28,7 @@ export function sandboxPage(app: App): Page {
       const control = controlOf(event)
       if (!control) return false
       void app.command({ do: 'press', entity: `button:${control}` })
-      if (tools.includes(control)) stage.buttons.focus('node:broker-1')
+      if (tools.includes(control)) stage.buttons.focus('node:broker-')
       return true
     },
   }

@@ -10,6 +10,7 @@ import { askForText, closeDialog, ProgressBox, showDialog, showError } from './d
 import { h } from './dom.js'
 import { acceptDrops, checkSize, chooseFiles, saveFile } from './files.js'
 import { showHeader, type Tab } from './header.js'
+import { keepSandbox, keptSandbox } from './kept_sandbox.js'
 import { LessonPage } from './lesson.js'
 import { fragmentOf, placeOf } from './links.js'
 import { answersKey, look, say, stored } from './preferences.js'
@@ -24,6 +25,8 @@ const listPages = new Map<string, [Tab, (app: App) => Page | Promise<Page>]>([
 ])
 /** Commands that take no time. Before any other, the place is noted, in case it is canceled. */
 const quickCommands = new Set(['seek', 'play', 'forward', 'backward', 'next', 'answer'])
+/** A closing page cannot wait for the engine, so the sandbox's clock is noted this often. */
+const keepingMilliseconds = 2000
 
 export class Shell implements App {
   private readonly header = h('header')
@@ -33,7 +36,7 @@ export class Shell implements App {
   /** Where the engine's page was last seen; undefined on a list page. */
   private place?: Place
   /** Where the user left the sandbox. */
-  private sandbox?: Place
+  private sandbox = keptSandbox()
   private isRecovering = false
 
   constructor(readonly remote: Remote) {
@@ -49,6 +52,7 @@ export class Shell implements App {
   async start(): Promise<void> {
     this.prepareEngine()
     await this.follow(location.hash)
+    setInterval(() => { if (this.place?.sandbox) void this.notePlace() }, keepingMilliseconds)
   }
 
   readonly report = (error: unknown): void => {
@@ -60,6 +64,7 @@ export class Shell implements App {
     try {
       if (!quickCommands.has(request.do)) void this.notePlace()
       const reply = await this.remote.call(request)
+      if (this.place?.sandbox) void this.notePlace()
       this.page?.stage?.refresh()
       await this.serve(reply)
     } catch (error) {
@@ -106,8 +111,17 @@ export class Shell implements App {
   private async notePlace(): Promise<void> {
     if (!this.page?.stage) return
     const place = await this.remote.call<Place>({ do: 'place' }).catch(() => undefined)
-    this.place = place ?? this.place
-    if (place?.sandbox) this.sandbox = place
+    if (!place || !this.page.stage) return
+    const isChange = Boolean(this.place?.sandbox) && place.sandbox !== this.place?.sandbox
+    this.place = place
+    if (!place.sandbox) return
+    this.sandbox = place
+    // A link becomes the user's own sandbox with the first change, which a reload must keep.
+    if (isChange && this.fragment !== '#sandbox' && this.fragment === location.hash) {
+      this.fragment = '#sandbox'
+      history.replaceState(null, '', this.fragment)
+    }
+    if (this.fragment === '#sandbox') keepSandbox(place, isChange)
   }
 
   private async follow(fragment: string): Promise<void> {
@@ -121,8 +135,10 @@ export class Shell implements App {
       } else {
         const place = await placeOf(fragment)
         const resumes = place.sandbox === '' && this.sandbox
+        // After a reload, the clock waits, so that the moment is still there to be seen.
+        const isReturn = this.page !== undefined
         await this.open(resumes || place)
-        if (resumes) await this.command({ do: 'press', entity: 'button:play' })
+        if (resumes && isReturn) await this.command({ do: 'press', entity: 'button:play' })
       }
       this.fragment = fragment || '#sandbox'
     } catch (error) {

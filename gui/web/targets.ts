@@ -54,8 +54,10 @@ export class TargetButtons {
     }
   }
 
-  focus(id: string): void {
-    this.buttons.get(id)?.button.focus({ preventScroll: true })
+  /** The first one whose ID starts like this. */
+  focus(prefix: string): void {
+    this.element.querySelector<HTMLElement>(`[data-entity^="${prefix}"]`)
+      ?.focus({ preventScroll: true })
   }
 
   private add(id: string, previous?: Element) {

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import {
-  assertFits, brokerscope, button, described, desktop, download, entity, phone, press, root,
+  assertFits, brokerscope, button, described, desktop, download, entity, laptop, phone, press, root,
   runTests, sharedLink, shoot, startSite,
 } from './site.mjs'
 
@@ -30,6 +30,9 @@ await runTests(site, {
       await described(page, 'button:score:lost', lost)
       await shoot(page, 'sandbox-loss-phone-dark')
       await press(page, 'button:explain')
+      await callout(page, 'Cause: a power loss on Broker')
+      await shoot(page, 'walkthrough-phone-dark')
+      await press(page, 'button:trace')
       assert.match(await page.locator('.summary').textContent(), /was acknowledged to .* but cannot be read from/)
       await assertFits(page)
       await shoot(page, 'explain-phone-dark')
@@ -69,12 +72,40 @@ await runTests(site, {
     await page.keyboard.press('Enter')
     await described(page, 'node:broker-2', /crashed/)
     await page.keyboard.press('Control+z')
-    await described(page, 'node:broker-2', /^Broker 2$/)
+    await described(page, 'node:broker-2', /^Broker 2, Leader of/)
+  }),
+
+  'a reload, a new tab and a saved file continue the sandbox': () => site.visit('', laptop, async page => {
+    const isKept = word => page.waitForFunction(
+      text => localStorage.getItem('brokerscope.sandbox')?.includes(text), word)
+    await press(page, 'button:crash')
+    await described(page, 'button:crash', /selected/)
+    await press(page, 'node:broker-2')
+    await described(page, 'node:broker-2', /crashed/)
+    await page.reload()
+    await described(page, 'node:broker-2', /crashed/)
+    await shoot(page, 'sandbox-laptop')
+    const tab = await page.context().newPage()
+    await tab.goto(site.url)
+    await described(tab, 'node:broker-2', /crashed/)
+    await tab.close()
+
+    const saved = await download(page, () => press(page, 'button:save'))
+    await press(page, 'button:reset')
+    await described(page, 'node:broker-2', /Leader of/)
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Open…').click()])
+    await chooser.setFiles(saved)
+    await described(page, 'node:broker-2', /crashed/)
+    // The address is a link to the file's run now, and a change must outlast that.
+    await press(page, 'button:brokers:+')
+    await isKept('add')
+    await page.reload()
+    await entity(page, 'node:broker-3').waitFor()
   }),
 
   'a canceled search leaves the cluster as it was': () => site.visit('', desktop, async page => {
     // Nothing harms this cluster, so the search would run all of its seeds.
-    for (const control of ['brokers:+', 'idempotence:on']) {
+    for (const control of ['brokers:+', 'more', 'idempotence:on']) {
       await press(page, `button:${control}`)
       await entity(page, 'node:broker-3').waitFor()
     }

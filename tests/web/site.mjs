@@ -28,6 +28,8 @@ export function brokerscope(...args) {
 }
 
 export const desktop = { viewport: { width: 1366, height: 768 } }
+/** What the browser leaves of a 1366x768 screen. */
+export const laptop = { viewport: { width: 1366, height: 650 } }
 export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 const types = {
   '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml',

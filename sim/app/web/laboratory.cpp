@@ -81,6 +81,7 @@ private:
         if (!source) return std::unexpected(source.error());
         if (!place.contains("file") && !place.contains("lesson"))
             return open_run(*source, place, context_);
+        if (auto saved = open_saved_sandbox(source->text, context_)) return saved;
         auto lessons = lesson::load_lessons(source->text, source->path);
         if (!lessons) return std::unexpected(message_of(lessons.error(), context_));
         if (lessons->empty()) return open_run(*source, place, context_);

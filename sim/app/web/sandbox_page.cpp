@@ -1,6 +1,7 @@
 #include "sim/app/web/sandbox_page.h"
 
-#include "sim/app/web/script_json.h"
+#include "sim/teach/sandbox/model/saved_sandbox.h"
+#include "sim/teach/sandbox/model/script_json.h"
 #include "sim/teach/sandbox/screen/screen.h"
 
 #include <algorithm>
@@ -16,6 +17,7 @@ public:
     sandbox::Screen& screen() { return screen_; }
 
     Frame frame(double seconds, scene::Size size, scene::Size) override {
+        screen_.set_preferences({.reduces_motion = context_.reduces_motion});
         screen_.advance(seconds);
         Frame frame{.is_moving = screen_.state().is_playing || screen_.sandbox().is_catching_up()};
         frame.panes.push_back(
@@ -39,9 +41,10 @@ public:
 
     Json place() override {
         const sandbox::Sandbox& model = screen_.sandbox();
-        return {{"sandbox", script_text(model.script())},
+        return {{"sandbox", sandbox::script_text(model.script())},
                 {"at", model.now().ns},
-                {"live", model.live().ns}};
+                {"live", model.live().ns},
+                {"isUntouched", sandbox::is_untouched(model.script())}};
     }
 
 private:
@@ -50,8 +53,9 @@ private:
         asks_for_value_ = request == sandbox::Request::ask_for_value;
         switch (request) {
             case sandbox::Request::save:
-                return {{"download",
-                         {{"name", "sandbox.yaml"}, {"text", screen_.sandbox().scenario_text()}}}};
+                return {
+                    {"download",
+                     {{"name", "sandbox.yaml"}, {"text", sandbox::saved_text(screen_.sandbox())}}}};
             case sandbox::Request::ask_for_key:
                 return {
                     {"ask",
@@ -64,15 +68,25 @@ private:
                            context_.say({"Value of the records that you send (empty for a number):",
                                          "你发送的消息的值（留空则使用数字）："})},
                           {"text", screen_.state().value}}}};
-            case sandbox::Request::explain: return explanation();
+            case sandbox::Request::explain: explain(); break;
+            case sandbox::Request::open_trace: return trace_place();
             case sandbox::Request::search: search(); break;
-            case sandbox::Request::stop_search:
+            case sandbox::Request::stop_work:
             case sandbox::Request::none: break;
         }
         return Json::object();
     }
 
-    Json explanation() const {
+    void explain() {
+        const auto go_on =
+            context_.working({"Rerunning to find the cause…", "正在重跑以查明原因…"});
+        screen_.show_story(
+            sandbox::story_of(screen_.sandbox().scenario_text(),
+                              screen_.focus().value_or(sandbox::Focus{}), context_.language, go_on),
+            context_.language);
+    }
+
+    Json trace_place() const {
         const sandbox::Focus focus = screen_.focus().value_or(sandbox::Focus{});
         return {{"go", {{"text", screen_.sandbox().scenario_text()}, {"at", focus.time.ns}}},
                 {"explain", focus.check.empty() ? Json{{"record", focus.record}}
@@ -98,16 +112,24 @@ private:
 
 }  // namespace
 
+std::unique_ptr<Page> open_saved_sandbox(std::string_view file, const Context& context) {
+    auto saved = sandbox::parse_saved(file);
+    if (!saved) return nullptr;
+    auto page = std::make_unique<SandboxPage>(context);
+    page->screen().open(std::move(saved->script), saved->now, saved->live);
+    return page;
+}
+
 Result<std::unique_ptr<Page>> open_sandbox(const Json& place, const Context& context) {
     auto page = std::make_unique<SandboxPage>(context);
     const std::string text = place.at("sandbox");
     if (text.empty()) return page;
-    if (is_later_script(text))
+    if (sandbox::is_later_script(text))
         return std::unexpected(context.say(
             {"This sandbox link is from a newer Brokerscope. Reload the page, or open the link on "
              "the site that made it.",
              "这个沙盒链接来自更新版本的 Brokerscope。请刷新页面，或在生成它的网站上打开。"}));
-    auto script = parse_script(text);
+    auto script = sandbox::parse_script(text);
     const core::Instant now{place.value("at", sandbox::Sandbox::opening.ns)};
     const core::Instant live = std::max(now, core::Instant{place.value("live", now.ns)});
     if (!script || now.ns < 0 || live > sandbox::time_max)

@@ -2,6 +2,7 @@
 
 #include "gui/sandbox/sandbox_page.h"
 #include "sim/scenario/load.h"
+#include "sim/tell/scene/sketch.h"
 #include "tests/gui/support/scripted_window.h"
 
 #include <QTemporaryDir>
@@ -52,9 +53,11 @@ TEST_F(SandboxWindow, a_typed_key_is_in_the_saved_scenario) {
 
 TEST_F(SandboxWindow, what_the_search_finds_leads_to_its_explanation) {
     lines({"click button:break", "wait idle", "wait 30s", "click button:score:lost",
-           "click button:explain", "wait idle", "expect lost-acked"});
+           "click button:explain", "wait idle", "expect Record E", "expect Cause: a power loss",
+           "key Right", "expect writes record E", "click button:trace", "wait idle",
+           "expect lost-acked"});
     EXPECT_TRUE(workspace.followed().starts_with("producer-1/"));
-    lines({"click button:sandbox"});
+    lines({"click button:sandbox", "key Escape"});
     EXPECT_GT(model().run().harm().lost, 0) << "the sandbox is as it was left";
 }
 
@@ -62,6 +65,53 @@ TEST_F(SandboxWindow, a_typed_value_is_sent) {
     lines({"click button:value", "type paid", "key Return", "click button:send:producer-1",
            "wait 1s"});
     EXPECT_TRUE(model().scenario_text().contains("key: alice, value: paid"));
+}
+
+TEST_F(SandboxWindow, a_saved_sandbox_reopens_with_its_controls) {
+    const QTemporaryDir folder;
+    const QString path = folder.filePath(QStringLiteral("for class.yaml"));
+    lines({"click button:crash", "click node:broker-1", "wait 2s"});
+    const core::Instant saved_at = model().now();
+    line(QStringLiteral("save ") + path);
+    lines({"click button:reset", "open dup-lost-response", "wait idle"});
+    line(QStringLiteral("open ") + path);
+    ASSERT_NE(window.sandbox(), nullptr);
+    EXPECT_EQ(model().now(), saved_at);
+    EXPECT_FALSE(model().run().is_running("broker-1"));
+    lines({"click button:restart", "click node:broker-1", "key Space", "wait 2s"});
+    EXPECT_TRUE(model().run().is_running("broker-1"));
+}
+
+TEST_F(SandboxWindow, the_next_start_continues_the_sandbox_until_it_is_reset) {
+    const auto brokers_at_start = [&](bool is_scripted) {
+        return gui::SandboxPage(workspace, is_scripted, nullptr)
+            .sandboxScreen()
+            .sandbox()
+            .deployment()
+            .brokers();
+    };
+    gui::SandboxPage idle(workspace, false, nullptr);
+    gui::SandboxPage used(workspace, false, nullptr);
+    used.press("button:brokers:+");
+    used.keep();
+    idle.keep();
+    EXPECT_EQ(brokers_at_start(false), 3);
+    EXPECT_EQ(brokers_at_start(true), 2);
+    used.press("button:reset");
+    used.keep();
+    EXPECT_EQ(brokers_at_start(false), 2);
+}
+
+TEST_F(SandboxWindow, the_next_lesson_of_the_course_is_readable) {
+    lines({"click button:door-course", "wait idle"});
+    const QWidget* row = window.findChild<QWidget*>(QStringLiteral("lesson-life-of-a-record"));
+    ASSERT_NE(row, nullptr);
+    const QColor ground =
+        window.grab().toImage().pixelColor(row->mapTo(&window, QPoint(row->width() / 2, 5)));
+    const auto part = [](int value) { return static_cast<std::uint8_t>(value); };
+    EXPECT_GE(sim::scene::contrast({part(ground.red()), part(ground.green()), part(ground.blue())},
+                                   workspace.theme().quiet),
+              4.5);
 }
 
 }  // namespace

@@ -45,9 +45,11 @@ std::optional<Breakage> reproduce(const Setup& setup, const scenario::Scenario& 
 
 }  // namespace
 
-BreakResult break_it(const Setup& setup,
+BreakResult break_it(Setup setup,
                      const std::function<bool(std::uint64_t done, std::uint64_t total)>& go_on) {
     using Model = scenario::FaultModel;
+    // Without traffic, no fault could do harm, and every setup would look safe.
+    for (TopicSetup& topic : setup.topics) topic.settings.sends_by_hand = false;
     auto loaded =
         scenario::load(Deployment(Script{.start = setup}).scenario_text(search_end), "the sandbox");
     ASSERT(loaded.has_value());

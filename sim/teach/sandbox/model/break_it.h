@@ -22,7 +22,7 @@ struct BreakResult {
 
 /// Fails one broker at a time, the network and clients. `go_on` gets the runs done and planned;
 /// false ends the search with what it has.
-BreakResult break_it(const Setup& setup,
+BreakResult break_it(Setup setup,
                      const std::function<bool(std::uint64_t done, std::uint64_t total)>& go_on);
 
 }  // namespace brokerscope::sim::sandbox

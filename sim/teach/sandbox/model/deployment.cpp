@@ -46,7 +46,7 @@ bool needs_new_topic(const Settings& before, const Settings& after) {
 
 bool restarts_producers(const Settings& before, const Settings& after) {
     return needs_new_topic(before, after) || after.acks != before.acks ||
-           after.idempotence != before.idempotence;
+           after.idempotence != before.idempotence || after.sends_by_hand != before.sends_by_hand;
 }
 
 bool restarts_consumers(const Settings& before, const Settings& after) {
@@ -316,6 +316,7 @@ void Deployment::carry_out(const Resize& resize) {
         retire_all(topic.producers);
         for (const Group& group : topic.groups) retire_all(group.consumers);
         add_fault("delete-topic: " + topic.name);
+        deleted_topics_.push_back(topic);
         topics_.erase(topics_.begin() + static_cast<std::ptrdiff_t>(resize.topic));
         return;
     }
@@ -341,6 +342,7 @@ void Deployment::carry_out(const Configure& change) {
     const Settings& after = topic.settings;
     if (needs_new_topic(before, after)) {
         add_fault("delete-topic: " + topic.name);
+        deleted_topics_.emplace_back(topic).settings = before;
         topic.name = versioned(topic.base_name, ++topic.version);
         create(topic);
         return redeploy(topic, true, true, creation_delay);

@@ -81,6 +81,8 @@ public:
     /// Including those that were removed, which have the highest numbers.
     int brokers_ever() const { return static_cast<int>(broker_starts_.size()); }
     const std::vector<Topic>& topics() const { return topics_; }
+    /// As they were when they were deleted.
+    const std::vector<Topic>& deleted_topics() const { return deleted_topics_; }
     /// The same cluster for a fresh start.
     Setup setup() const;
     bool has_fault(std::string_view node) const { return lasting_.contains(node); }
@@ -131,6 +133,7 @@ private:
     std::vector<std::string> removals_;  ///< the faults that keep removed brokers down
     std::vector<Topic> topics_;
     std::vector<Topic> initial_topics_;
+    std::vector<Topic> deleted_topics_;
     std::vector<DeclaredClient> clients_;
     std::vector<std::string> faults_;
     std::multimap<std::string, Lasting, std::less<>> lasting_;  ///< by node

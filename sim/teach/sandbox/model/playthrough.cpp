@@ -78,6 +78,49 @@ void Playthrough::on_event(const trace::Event& event) {
     if (target_ - event.time < traffic_horizon) traffic_.apply(event, view_, ledger_);
     note_fault(event);
     note_send(event);
+    note_produce(event);
+}
+
+void Playthrough::note_produce(const trace::Event& event) {
+    if (const auto* response = std::get_if<trace::ProduceAnswered>(&event.payload))
+        produce_errors_[response->partition] = response->error;
+    else if (const auto* retry = std::get_if<trace::BatchRetried>(&event.payload))
+        sending_[{event.node, retry->partition}].error = retry->error;
+    else if (const auto* ack = std::get_if<trace::BatchAcknowledged>(&event.payload))
+        sending_[{event.node, ack->partition}].error = core::ErrorCode::none;
+    else if (const auto* sent = std::get_if<trace::BatchSent>(&event.payload))
+        sending_[{event.node, sent->partition}].leader = view_.node(sent->to)->broker;
+    else if (const auto* learned = std::get_if<trace::LeaderLearned>(&event.payload))
+        sending_[{event.node, learned->partition}].leader = learned->leader;
+    else if (std::holds_alternative<trace::NodeStarted>(event.payload))
+        std::erase_if(sending_, [&](const auto& one) { return one.first.first == event.node; });
+}
+
+std::optional<core::Offset> Playthrough::committed(std::string_view group,
+                                                   trace::Partition partition) const {
+    const trace::Name* name = view_.names().find(group);
+    const GroupView* state = name != nullptr ? view_.group(*name) : nullptr;
+    const GroupPartitionView* own = state != nullptr ? state->partition(partition) : nullptr;
+    return own != nullptr ? own->committed : std::nullopt;
+}
+
+core::ErrorCode Playthrough::produce_error(trace::Partition partition) const {
+    const auto found = produce_errors_.find(partition);
+    return found != produce_errors_.end() ? found->second : core::ErrorCode::none;
+}
+
+core::ErrorCode Playthrough::retry_error(const ProducerView& producer) const {
+    for (const ProducerBatchView& batch : producer.batches)
+        if (const auto found = sending_.find({producer.node, batch.partition});
+            found != sending_.end() && found->second.error != core::ErrorCode::none)
+            return found->second.error;
+    return core::ErrorCode::none;
+}
+
+core::BrokerId Playthrough::believed_leader(trace::Name producer,
+                                            trace::Partition partition) const {
+    const auto found = sending_.find({producer, partition});
+    return found != sending_.end() ? found->second.leader : core::no_broker;
 }
 
 void Playthrough::note_send(const trace::Event& event) {

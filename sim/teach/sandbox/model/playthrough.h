@@ -7,6 +7,7 @@
 #include "sim/teach/sandbox/model/traffic.h"
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -59,9 +60,18 @@ public:
     bool is_running(std::string_view name) const;
     /// The network fault that keeps it from some or all other nodes; null: none.
     const Firing* cut_of(std::string_view name) const;
+    /// Nothing: the group has not committed an offset for this partition.
+    std::optional<core::Offset> committed(std::string_view group, trace::Partition partition) const;
+    /// Of the latest Produce response for this partition.
+    core::ErrorCode produce_error(trace::Partition partition) const;
+    /// Why the producer retries a batch that is still in its buffer; `none`: it retries none.
+    core::ErrorCode retry_error(const ProducerView& producer) const;
+    /// Where a producer would send its next batch for this partition, if the trace has shown that.
+    core::BrokerId believed_leader(trace::Name producer, trace::Partition partition) const;
 
 private:
     void on_event(const trace::Event& event) override;
+    void note_produce(const trace::Event& event);
     void note_send(const trace::Event& event);
     void note_fault(const trace::Event& event);
 
@@ -71,6 +81,12 @@ private:
     Traffic traffic_;
     std::vector<Firing> firings_;
     std::vector<scenario::Fault> added_;
+    std::map<trace::Partition, core::ErrorCode> produce_errors_;
+    struct Sending {
+        core::BrokerId leader = core::no_broker;
+        core::ErrorCode error = core::ErrorCode::none;  ///< until a batch is acked
+    };
+    std::map<std::pair<trace::Name, trace::Partition>, Sending> sending_;  // by client
     core::Instant target_;
 };
 

@@ -59,6 +59,12 @@ std::optional<Remedy> remedy_for(const Harm& harm, const Script& script) {
     return is_lacking ? remedy : std::nullopt;
 }
 
+const Harm* first_with_remedy(std::span<const Harm> harms, const Script& script) {
+    const auto found = std::ranges::find_if(
+        harms, [&](const Harm& one) { return one.lasts() && remedy_for(one, script); });
+    return found != harms.end() ? &*found : nullptr;
+}
+
 Script with_remedy(Script script, Remedy remedy) {
     for (TopicSetup& topic : script.start.topics) topic.settings = remedied(topic.settings, remedy);
     std::vector<Step> steps = std::exchange(script.steps, {});

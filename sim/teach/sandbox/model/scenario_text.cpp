@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace brokerscope::sim::sandbox {
 
@@ -16,16 +17,16 @@ std::string time_text(core::Instant time) { return scenario::to_string(time - co
 std::string producer_text(const DeclaredClient& client, core::Instant end) {
     const Settings& settings = client.settings;
     // Producers take turns within a second. Their keys spread evenly over two or three partitions.
-    const core::Instant first = client.start + core::milliseconds(2000) +
-                                core::milliseconds(250) * ((number_of(client.node) - 1) % 4);
+    core::Instant first = client.start + core::milliseconds(2000) +
+                          core::milliseconds(250) * ((number_of(client.node) - 1) % 4);
+    // A producer needs a `send` entry. By hand, its only record comes after the latest moment.
+    if (settings.sends_by_hand) first = std::max(first, end - core::seconds(1));
     return fmt::format(
         "    producer: {{acks: {}, enable.idempotence: {}, request.timeout.ms: 8s,\n"
         "               delivery.timeout.ms: 60s, metadata.max.age.ms: 3s}}\n"
-        "    send: {{topic: {}, key: \"user-{{1331 + n % 12}}\", every: 1s, from: {}, to: {}}}\n",
-        settings.acks == Acks::all      ? "all"
-        : settings.acks == Acks::leader ? "1"
-                                        : "0",
-        settings.idempotence, client.topic, time_text(first),
+        "    send: {{topic: {}, key: \"user-{{{} + n % {}}}\", every: 1s, from: {}, to: {}}}\n",
+        acks_words[std::to_underlying(settings.acks)], settings.idempotence, client.topic,
+        first_user, users, time_text(first),
         time_text(std::max(end, first + core::milliseconds(1))));
 }
 
@@ -72,9 +73,9 @@ std::string Deployment::scenario_text(core::Instant end) const {
         "    broker.session.timeout.ms: 4s\n"
         "    replica.lag.time.max.ms: 10s\n"
         "    group.initial.rebalance.delay.ms: 0\n"
-        "    offsets.topic.num.partitions: 3\n"
+        "    offsets.topic.num.partitions: {}\n"
         "  brokers:\n",
-        seed_, time_text(end));
+        seed_, time_text(end), offsets_partitions);
     std::string links;
     for (int number = 1; const core::Instant start : broker_starts_) {
         text += fmt::format("    - {{id: {}, rack: a{}}}\n", number,

@@ -4,8 +4,10 @@
 
 #include "core/base/time.h"
 
+#include <array>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -26,8 +28,13 @@ inline constexpr core::Instant time_max{core::seconds(std::int64_t{7} * 24 * 360
 /// The network is slow on purpose, so that a message can be watched and a node hit in time.
 inline constexpr core::Duration client_latency = core::milliseconds(250);
 inline constexpr core::Duration replication_latency = core::milliseconds(600);
+inline constexpr int offsets_partitions = 3;  ///< of __consumer_offsets
+/// Records that are sent automatically take turns with the keys user-1331 to user-1342.
+inline constexpr int first_user = 1331;
+inline constexpr int users = 12;
 
 enum class Acks : std::uint8_t { none, leader, all };
+inline constexpr std::array<std::string_view, 3> acks_words{"0", "1", "all"};
 enum class CommitMode : std::uint8_t { automatic, before, after };
 
 /// What is configured for a topic and its clients.
@@ -38,6 +45,7 @@ struct Settings {
     Acks acks = Acks::leader;
     bool idempotence = false;
     CommitMode commit = CommitMode::after;
+    bool sends_by_hand = false;  ///< otherwise, each producer also sends a record every second
     friend bool operator==(const Settings&, const Settings&) = default;
 };
 

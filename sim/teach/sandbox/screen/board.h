@@ -1,7 +1,8 @@
 #pragma once
 // Where things are on the board: producers on the left, brokers as columns, the partitions of one
 // topic as rows, and consumer groups on the right, level with the rows that they own. On a phone
-// the board is upright: producers above the brokers, and groups below them.
+// the board is upright: producers above the brokers, and groups below them. A single partition has
+// its replicas stacked, so that equal records line up.
 
 #include "sim/teach/sandbox/screen/pad.h"
 
@@ -26,6 +27,7 @@ struct Row {
     std::vector<const ReplicaView*> replicas;
     const PartitionView* state = nullptr;  ///< null: it does not exist yet
     std::vector<const Harm*> harms;        ///< that last
+    std::optional<Blockage> blockage;
     std::vector<Slot> slots;
 };
 
@@ -33,6 +35,9 @@ struct Column {
     std::string node;
     Rect rect;
     const NodeView* state = nullptr;
+    std::optional<Row> band = {};  ///< on a stacked board: the only row, with this broker's area
+
+    const Row& part_of(const Row& row) const { return band ? *band : row; }
 };
 
 struct Board {
@@ -40,11 +45,13 @@ struct Board {
 
     Rect area;
     bool is_upright = false;
+    bool is_stacked = false;
     double gutter = 18;
     std::vector<Column> columns;
     std::vector<Row> rows;
     /// False: there are too many brokers or partitions for cards, and a replica is a bar.
     bool has_cards = true;
+    std::int64_t longest_log = 1;  ///< it has the full length of a bar
     scene::Size card{32, 36};
     Rect labels;  ///< of the rows
     Rect producers;
@@ -56,17 +63,29 @@ struct Board {
 
     double pitch() const { return card.width + 5; }
     /// Whether a row has room for a line of text above its cards, and for one below.
-    bool has_captions() const { return rows.front().area.height >= card.height + 28; }
-    bool has_offsets() const { return rows.front().area.height >= card.height + 46; }
+    bool has_captions(const Row& row) const {
+        return has_cards && row.area.height >= card.height + 28;
+    }
+    bool has_offsets(const Row& row) const {
+        return has_cards && row.area.height >= card.height + 43;
+    }
+    /// A stacked broker has its name and its role on the left of its cards.
+    double cards_left(const Column& of) const { return of.rect.x + (is_stacked ? 164 : 12); }
     /// The card number `place` in a row, counted from `left`.
     Rect card_at(double left, const Row& row, std::size_t place) const;
     Rect caption_at(double left, double width, const Row& row) const;
     Rect footnote_at(double left, double width, const Row& row) const;
+    const Row* row(trace::Partition partition) const;
     const Column* column(std::string_view node) const;
 };
 
 Board lay_out(const Pad& pad, Rect area);
+void draw_row_labels(Pad& pad, const Board& board);
 void draw_brokers(Pad& pad, const Board& board);
+void draw_watermarks(Pad& pad, const Board& board, const Column& column, const Row& row,
+                     const ReplicaView& leader);
+/// On top of the brokers.
+void draw_row_states(Pad& pad, const Board& board);
 /// These two fill in the ports.
 void draw_producers(Pad& pad, Board& board);
 void draw_groups(Pad& pad, Board& board);

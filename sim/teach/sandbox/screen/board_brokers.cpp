@@ -20,36 +20,49 @@ public:
         : pad_(pad),
           board_(board),
           column_(column),
-          row_(row),
+          row_(column.part_of(row)),
           replica_(replica),
-          left_(column.rect.x + padding),
-          width_(column.rect.width - 2 * padding) {}
+          left_(board.cards_left(column)),
+          width_(column.rect.right() - padding - left_) {}
 
+    /// Its length is that of the log, so a follower that lags has a shorter bar than its leader.
     void draw_bar() const {
         const double gap = row_.area.height > 6 ? 1 : 0;
         const double inset = std::min(padding, column_.rect.width / 8);
-        const Rect bar{column_.rect.x + inset, row_.area.y + gap, column_.rect.width - 2 * inset,
-                       row_.area.height - 2 * gap};
+        const double height = std::min(row_.area.height - 2 * gap, 36.0);
+        Rect bar{column_.rect.x + inset, row_.area.centre().y - height / 2,
+                 column_.rect.width - 2 * inset, height};
+        const bool has_crown = bar.height >= 12 && bar.width >= 20;
+        const double number_width = row_.area.height >= 15 && bar.width >= 90 ? 44 : 0;
+        // An empty log keeps a stub, which shows its role.
+        const double stub = has_crown ? 18 : bar.width / 4;
+        bar.width = stub + (bar.width - stub - number_width) *
+                               static_cast<double>(replica_.log_end.value) /
+                               static_cast<double>(board_.longest_log);
         const scene::Theme& theme = pad_.theme;
         const Standing own = standing();
         pad_.sketch.box(bar, 0,
                         {own == Standing::leader    ? theme.leader
-                         : own == Standing::in_sync ? theme.follower
+                         : own == Standing::in_sync ? theme.in_sync
                                                     : theme.offline});
-        if (own != Standing::leader) return;
-        if (bar.height >= 14)
-            scene::draw_crown(pad_.sketch, {bar.centre().x - 6, bar.centre().y - 4.5, 12, 9},
-                              theme.on_dark);
-        if (std::ranges::any_of(row_.harms, &Harm::is_in_log))
-            scene::draw_harm_sign(pad_.sketch, {bar.right(), bar.centre().y}, 7,
-                                  sign_of(*row_.harms.back()), theme);
+        if (has_crown && own == Standing::leader)
+            scene::draw_crown(pad_.sketch, {bar.x + 3, bar.centre().y - 4.5, 12, 9}, theme.on_dark);
+        if (number_width > 0)
+            pad_.sketch.text({bar.right() + 5, row_.area.y, number_width, row_.area.height},
+                             fmt::to_string(replica_.log_end.value), pad_.quiet());
     }
 
     void draw_cards() {
-        if (board_.has_captions()) draw_caption();
+        if (board_.is_stacked)
+            draw_caption({column_.rect.x + padding, column_.rect.centre().y,
+                          left_ - column_.rect.x - padding, 18});
+        else if (board_.has_captions(row_))
+            draw_caption(board_.caption_at(left_, width_, row_));
         for (std::size_t i = 0; i < row_.slots.size(); ++i) draw_slot(i);
         draw_lag();
-        if (!board_.has_offsets() || note_.empty()) return;
+        if (pad_.shows_watermarks() && standing() == Standing::leader)
+            draw_watermarks(pad_, board_, column_, row_, replica_);
+        if (!board_.has_offsets(row_) || note_.empty()) return;
         const double width = std::min(scene::text_width(note_, note_style_) + 1, width_);
         const double x = std::min(note_x_, left_ + width_ - width);
         const Rect rect = board_.footnote_at(x, width, row_);
@@ -72,11 +85,11 @@ private:
         return is_in_isr() ? Standing::in_sync : Standing::out_of_sync;
     }
 
-    void draw_caption() const {
-        Rect rect = board_.caption_at(left_, width_, row_);
+    void draw_caption(Rect rect) const {
         const Standing own = standing();
         scene::TextStyle style = pad_.quiet();
-        std::string text = pad_.say("Out of the ISR", "不在 ISR 中");
+        std::string text =
+            pad_.say(rect.width < 100 ? "Not in ISR" : "Out of the ISR", "不在 ISR 中");
         if (own == Standing::leader) {
             style = pad_.bold(14);
             style.colour = pad_.theme.name == "dark" ? pad_.theme.in_sync : pad_.theme.leader;
@@ -88,8 +101,8 @@ private:
         } else if (replica_.role == ReplicaRole::leader) {
             text = pad_.say("Deposed leader", "已被取代的 Leader");
         } else if (is_in_isr()) {
-            text =
-                width_ < 135 ? "Follower" : pad_.say("Follower, in the ISR", "Follower，在 ISR 中");
+            text = rect.width < 135 ? "Follower"
+                                    : pad_.say("Follower, in the ISR", "Follower，在 ISR 中");
         } else if (row_.state != nullptr && row_.state->leader == core::no_broker) {
             text = pad_.say("No leader", "没有 Leader");
         }
@@ -110,9 +123,10 @@ private:
         return pad_.run.ledger().record_in(row_.partition, *batch, slot.offset);
     }
 
-    /// The leader has acked it, and no other broker has it or is about to get it.
+    /// The leader has acked it, and a follower could be elected that neither has it nor is about to
+    /// get it.
     bool is_at_risk(const Slot& slot) const {
-        if (pad_.topic.settings.acks == Acks::all || !is_elected() || row_.replicas.size() < 2 ||
+        if (pad_.topic.settings.acks == Acks::all || !is_elected() || row_.state->isr.count < 2 ||
             (pad_.state.is_playing && !pad_.state.tool && standing() != Standing::down))
             return false;
         return std::ranges::none_of(row_.replicas,
@@ -124,6 +138,13 @@ private:
                           parcel.partition == row_.partition &&
                           parcel.offset + parcel.count > slot.offset;
                });
+    }
+
+    std::string location(const Slot& slot) const {
+        std::string partition = pad_.partitions({row_.partition.index});
+        if (slot.ghost != nullptr) return partition;
+        return pad_.say("{}, offset {}, on {}", "{}，偏移量 {}，在 {} 上", partition,
+                        slot.offset.value, pad_.node(column_.node));
     }
 
     void note(const Rect& card, std::string text, const scene::TextStyle& style) {
@@ -145,14 +166,17 @@ private:
                              {theme.edge, 1.5, scene::Dash::dotted});
         if (slot.ghost != nullptr && !record &&
             (is_elected() || (row_.state != nullptr && row_.state->leader == core::no_broker))) {
-            pad_.record(card, slot.ghost->record, scene::ghost_card(theme), where,
+            pad_.record(card, slot.ghost->record, scene::ghost_card(theme), where, location(slot),
                         scene::HarmSign::lost);
             if (is_elected())
                 note(card, pad_.say("acked, but lost", "已确认，但丢失"), pad_.harmful());
         }
         if (!record) return;
         if (slot.ghost != nullptr || is_at_risk(slot)) {
-            if (slot.ghost == nullptr) scene::draw_attention(pad_.sketch, card, theme);
+            // The picture has one subject, unless the user is aiming at the next.
+            const bool has_subject = pad_.state.subject.index() != 0 && !pad_.state.tool;
+            if (slot.ghost == nullptr && !has_subject)
+                scene::draw_attention(pad_.sketch, card, theme);
             note(card, pad_.say("not replicated", "未复制"), pad_.bold(14));
         }
         const auto harm = std::ranges::find_if(row_.harms, [&](const Harm* one) {
@@ -163,9 +187,10 @@ private:
                     own == Standing::leader    ? scene::leader_card(theme)
                     : own == Standing::in_sync ? scene::follower_card(theme)
                                                : scene::idle_card(theme),
-                    where, is_marked ? std::optional(sign_of(**harm)) : std::nullopt);
+                    where, location(slot),
+                    is_marked ? std::optional(sign_of(**harm)) : std::nullopt);
         if (is_marked && (*harm)->is_duplicate()) tie(card, (*harm)->other_offset);
-        if (board_.has_offsets() && is_elected())
+        if (board_.has_offsets(row_) && is_elected())
             pad_.sketch.text(board_.footnote_at(card.x - 2, card.width + 4, row_),
                              fmt::to_string(slot.offset.value), pad_.quiet(14, Align::centre));
     }
@@ -205,7 +230,8 @@ private:
 };
 
 void draw_header(Pad& pad, const Column& column) {
-    const Rect& rect = column.rect;
+    Rect rect = column.rect;
+    if (column.band) rect.y = rect.centre().y - 10 - Board::header / 2;
     const double middle = rect.y + Board::header / 2;
     const std::string condition = pad.condition(column.node);
     if (rect.width < 100) {
@@ -213,25 +239,27 @@ void draw_header(Pad& pad, const Column& column) {
                         fmt::to_string(number_of(column.node)), pad.bold(15, Align::centre));
         return;
     }
-    // A narrow broker has its condition on its top edge.
-    const bool is_wide = rect.width >= 196;
+    // A narrow or stacked broker has its condition on its top edge.
+    const bool is_wide = rect.width >= 196 && !column.band;
     const double taken = is_wide ? pad.badge(rect.right() - 8, middle, condition) : 0;
-    if (!is_wide) pad.badge(rect.right() - 8, rect.y - 2, condition);
+    if (!is_wide) pad.badge(rect.right() - 8, column.rect.y + (column.band ? 5 : -2), condition);
     draw_icon(pad.sketch, Icon::broker, {rect.x + padding + 8, middle}, 17, pad.theme.ink);
     pad.sketch.text(
         {rect.x + padding + 23, rect.y, rect.width - padding - 31 - taken, Board::header},
         pad.node(column.node), pad.bold(rect.width < 130 ? 14 : 17));
 }
 
-void draw_without_replicas(Pad& pad, const Column& column) {
-    const Rect& rect = column.rect;
+void draw_without_replicas(Pad& pad, const Board& board, const Column& column) {
+    const double left = board.cards_left(column) - padding;
+    const double top = column.rect.y + (column.band ? 0 : Board::header);
+    const Rect rect{left, top, column.rect.right() - left, column.rect.bottom() - top};
     if (rect.width < 130) return;
     const scene::TextStyle style = pad.quiet(14, Align::centre);
     const auto lines =
         scene::wrap(pad.say("No replicas here. Kafka does not move existing partitions.",
                             "这里没有副本。Kafka 不会自动迁移已有的分区。"),
-                    style, rect.width - 2 * padding, 4);
-    double y = rect.centre().y + Board::header / 2 - 10 * static_cast<double>(lines.size());
+                    style, rect.width - 2 * padding, 5);
+    double y = rect.centre().y - 10 * static_cast<double>(lines.size());
     for (const std::string& line : lines) {
         pad.sketch.text({rect.x, y, rect.width, 20}, line, style);
         y += 20;
@@ -258,21 +286,14 @@ void draw_brokers(Pad& pad, const Board& board) {
                 cell.draw_bar();
         }
         for (const Row& row : board.rows)
-            if (board.has_cards && (has_replicas || &row == &board.rows.front()))
+            if (board.has_cards && !board.is_stacked &&
+                (has_replicas || &row == &board.rows.front()))
                 pad.sketch.line({column.rect.x + padding, row.area.y},
                                 {column.rect.right() - padding, row.area.y},
                                 {pad.theme.hairline, 1});
         if (!has_replicas && board.rows.front().state != nullptr)
-            draw_without_replicas(pad, column);
+            draw_without_replicas(pad, board, column);
     }
-    const Rect& first = board.columns.front().rect;
-    if (first.width < 100 || !board.has_cards)
-        pad.sketch.text({first.x, first.bottom() + 6, board.rows.front().area.width, 20},
-                        pad.say("Columns are brokers. Dark: leader. Light: follower in the ISR. "
-                                "Gray: out of the ISR or down.",
-                                "每列是一个 Broker。深色：Leader；浅色：ISR 中的 "
-                                "Follower；灰色：不在 ISR 中或已停止。"),
-                        pad.quiet());
 }
 
 }  // namespace brokerscope::sim::sandbox

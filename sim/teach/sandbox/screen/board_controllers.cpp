@@ -1,11 +1,9 @@
 // The controllers, in a row below the brokers. See board.h.
 
 #include "sim/teach/sandbox/screen/board.h"
-#include "sim/tell/scene/text_metrics.h"
 #include "sim/tell/scene/voter_words.h"
 
 #include <algorithm>
-#include <array>
 
 namespace brokerscope::sim::sandbox {
 
@@ -35,24 +33,23 @@ void draw_controller(Pad& pad, Rect rect, int number) {
     const scene::TextStyle style =
         is_active ? pad.bold(14, Align::centre) : pad.quiet(14, Align::centre);
     const std::string digit = fmt::to_string(number);
-    const std::array texts{pad.node(name) + state + epoch, digit + state + epoch, digit + state};
-    const auto fits = std::ranges::find_if(texts, [&](const std::string& text) {
-        return scene::text_width(text, style) + 6 <= rect.width;
-    });
-    pad.sketch.text(rect, fits != texts.end() ? *fits : digit, style);
+    const std::string text =
+        first_that_fits({pad.node(name) + state + epoch, digit + state + epoch, digit + state},
+                        style, rect.width - 6);
+    pad.sketch.text(rect, text.empty() ? digit : text, style);
 }
 
 }  // namespace
 
 void draw_controllers(Pad& pad, Rect area) {
     const std::string name = pad.say("Controllers", "控制器");
-    pad.stepper({area.x, area.y, stepper_width, area.height}, "controllers", name, name);
+    const double lead = pad.state.shows_all_controls ? stepper_width + gap : 0;
+    if (lead > 0)
+        pad.stepper({area.x, area.y, stepper_width, area.height}, "controllers", name, name);
     const int count = pad.sandbox.deployment().controllers();
-    const double pitch = std::min((area.width - stepper_width) / count, count == 1 ? 190.0 : 260.0);
+    const double pitch = std::min((area.width - lead + gap) / count, count == 1 ? 190.0 : 260.0);
     for (int i = 0; i < count; ++i)
-        draw_controller(
-            pad, {area.x + stepper_width + gap + i * pitch, area.y, pitch - gap, area.height},
-            i + 1);
+        draw_controller(pad, {area.x + lead + i * pitch, area.y, pitch - gap, area.height}, i + 1);
 }
 
 }  // namespace brokerscope::sim::sandbox

@@ -68,11 +68,7 @@ public:
         const bool is_to_broker = parcel.kind == Kind::produce || parcel.kind == Kind::commit;
         const Column* broker = board_.column(names_.text(is_to_broker ? parcel.to : parcel.from));
         const std::string_view other = names_.text(is_to_broker ? parcel.from : parcel.to);
-        const auto index = static_cast<std::size_t>(parcel.partition.index);
-        const Row* row =
-            index < board_.rows.size() && board_.rows[index].partition == parcel.partition
-                ? &board_.rows[index]
-                : nullptr;
+        const Row* row = board_.row(parcel.partition);
         const bool is_commit = parcel.kind == Kind::commit || parcel.kind == Kind::commit_ack;
         if (broker == nullptr || (row == nullptr && !is_commit)) return {};
         Path path = is_commit ? to_committer(*broker, other)
@@ -101,12 +97,13 @@ private:
         const auto port = board_.ports.find(producer);
         if (port == board_.ports.end()) return {};
         const Point end = port->second;
-        const double y = level(row);
+        const double y = level(broker.part_of(row));
         const double riser = end.x + 24;
         const Point start{broker.rect.x + 8, y};
         const double gutter = broker.rect.x - board_.gutter / 2;
         if (board_.is_upright) return {start, {gutter, y}, {gutter, lane_}, {end.x, lane_}, end};
-        if (&broker == &board_.columns.front()) return {start, {riser, y}, {riser, end.y}, end};
+        if (board_.is_stacked || &broker == &board_.columns.front())
+            return {start, {riser, y}, {riser, end.y}, end};
         return {start, {gutter, y}, {gutter, lane_}, {riser, lane_}, {riser, end.y}, end};
     }
 
@@ -118,12 +115,14 @@ private:
             const double side = broker.rect.right() + board_.gutter / 2;
             return downward({{broker.rect.right() - 8, level(row)}, {side, level(row)}}, end);
         }
-        const Point start{broker.rect.right() - 8, end.y};
+        const Point start{broker.rect.right() - 8, level(broker.part_of(row))};
         const bool is_first_group = end.x < board_.groups.x + 20;
-        if (&broker == &board_.columns.back() && is_first_group) return {start, end};
         const double gutter = broker.rect.right() + board_.gutter / 2;
         const double riser = is_first_group ? board_.groups.x - 26 : end.x - 12;
-        return {start, {gutter, end.y}, {gutter, lane_}, {riser, lane_}, {riser, end.y}, end};
+        if (board_.is_stacked && is_first_group)
+            return {start, {riser, start.y}, {riser, end.y}, end};
+        if (&broker == &board_.columns.back() && is_first_group) return {start, end};
+        return {start, {gutter, start.y}, {gutter, lane_}, {riser, lane_}, {riser, end.y}, end};
     }
 
     Path to_committer(const Column& broker, std::string_view consumer) const {
@@ -132,6 +131,8 @@ private:
         const double x = broker.rect.right() - std::min(30.0, broker.rect.width / 2);
         if (board_.is_upright) return downward({{x, broker.rect.bottom()}}, port->second);
         const double riser = port->second.x - 20;
+        if (const double y = broker.rect.bottom() - 14; board_.is_stacked)
+            return {{broker.rect.right(), y}, {riser, y}, {riser, port->second.y}, port->second};
         return {
             {x, broker.rect.y}, {x, lane_}, {riser, lane_}, {riser, port->second.y}, port->second};
     }
@@ -147,16 +148,17 @@ private:
             static_cast<std::size_t>(slot == row.slots.end() ? 0 : slot - row.slots.begin());
         const auto card = [&](const Column& column) {
             return Point{board_.has_cards
-                             ? board_.card_at(column.rect.x + 12, row, place).centre().x
+                             ? board_.card_at(board_.cards_left(column), row, place).centre().x
                              : column.rect.centre().x,
-                         level(row)};
+                         level(column.part_of(row))};
         };
         const Point from = card(leader);
         const Point to = card(*follower);
+        if (board_.is_stacked) return {from, to};
         // Between the rows there is nothing to cover.
         const double below = row.area.bottom();
         const double edge = board_.has_cards ? board_.card.height / 2 : 0;
-        const double start = from.y + edge + (board_.has_cards && board_.has_offsets() ? 22 : 0);
+        const double start = from.y + edge + (board_.has_offsets(row) ? 22 : 0);
         if (std::abs(follower - &leader) == 1 || !board_.has_cards)
             return {{from.x, start}, {from.x, below}, {to.x, below}, {to.x, to.y + edge}};
         const double around = leader.rect.bottom() + 17;
@@ -199,6 +201,7 @@ void draw_parcel(Pad& pad, const Board& board, const Parcel& parcel, const Path&
         parcel.kind == Kind::replicate ? replication_latency : client_latency;
     double part =
         static_cast<double>((pad.run.now() - parcel.sent).ns) / static_cast<double>(latency.ns);
+    if (pad.state.preferences.reduces_motion) part = 0.5;
     part = std::min(part, 1.0) - 0.09 * behind_first;
     const bool is_cut = pad.run.cut_of(names.text(parcel.from)) != nullptr ||
                         pad.run.cut_of(names.text(parcel.to)) != nullptr;

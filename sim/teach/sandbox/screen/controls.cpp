@@ -19,6 +19,8 @@ bool change(Settings& settings, std::string_view name, std::string_view value) {
         settings.commit = value == "after"    ? CommitMode::after
                           : value == "before" ? CommitMode::before
                                               : CommitMode::automatic;
+    } else if (name == "sending") {
+        settings.sends_by_hand = value == "by-hand";
     } else if (name == "partitions") {
         settings.partitions += step;
     } else if (name == "replicas") {
@@ -52,6 +54,7 @@ std::optional<Command> command_of(std::string_view control, const Deployment& de
     const std::size_t place = shown_topic(deployment, state);
     const Topic& topic = deployment.topics()[place];
     if (name == "send") return Send{std::string(value), state.key, state.value};
+    if (name == "restart") return Restart{std::string(value)};
     if (Settings settings = topic.settings; change(settings, name, value))
         return Configure{place, settings};
     constexpr std::array<std::string_view, 6> things{"brokers", "topics",    "producers",

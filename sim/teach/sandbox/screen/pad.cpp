@@ -20,7 +20,17 @@ Pad::Pad(scene::DrawList& list, const scene::Theme& look, std::string_view langu
       sandbox(model),
       run(model.run()),
       state(shown),
-      topic(model.deployment().topics()[shown_topic(model.deployment(), shown)]) {}
+      topic(model.deployment().topics()[shown_topic(model.deployment(), shown)]),
+      zoom(shown.zoom < topic.settings.partitions ? shown.zoom : std::nullopt),
+      account(account_of(run, model.deployment())),
+      blockages(blockages_of(run, model.deployment(), topic)) {}
+
+std::string first_that_fits(std::initializer_list<std::string> texts, const scene::TextStyle& style,
+                            double width) {
+    for (const std::string& text : texts)
+        if (scene::text_width(text, style) <= width) return text;
+    return {};
+}
 
 scene::TextStyle Pad::plain(double size, Align align) const {
     return {.size = size, .align = align, .colour = theme.ink};
@@ -107,7 +117,11 @@ void Pad::stepper(Rect rect, const std::string& id, const std::string& name,
 
 void Pad::node_card(Rect rect, const std::string& name, const std::string& suffix) {
     const std::string wrong = condition(name);
-    sketch.begin(scene::EntityKind::node, "node:" + name + suffix, rect, node(name), wrong);
+    sketch.begin(scene::EntityKind::node, "node:" + name + suffix, rect, node(name),
+                 wrong.empty() && suffix.empty() ? role(name, topic) : wrong);
+    if (const auto* shown = std::get_if<ShownNode>(&state.subject);
+        shown != nullptr && shown->node == name)
+        sketch.box(rect.inset(-3), 14, {theme.attention}, {theme.ink, 1.2});
     const double radius = std::min(12.0, std::min(rect.width, rect.height) / 4);
     const bool is_target = state.tool && !sandbox.refusal(command_of(*state.tool, name));
     if (wrong.empty())
@@ -130,33 +144,35 @@ double Pad::badge(double right, double middle, const std::string& text) {
     return width;
 }
 
+void Pad::centered_badge(Point center, double width, std::initializer_list<std::string> texts) {
+    const std::string text = first_that_fits(texts, bold(14), width - 16);
+    badge(center.x + scene::text_width(text, bold(14)) / 2 + 8, center.y, text);
+}
+
 void Pad::record(Rect rect, RecordId id, const scene::CardStyle& style, const std::string& place,
-                 std::optional<scene::HarmSign> sign) {
+                 const std::string& where, std::optional<scene::HarmSign> sign) {
     const std::size_t number = run.ledger().place_of(id).value_or(0);
-    const auto* shown = std::get_if<ShownRecord>(&state.subject);
     const Harm* harm = shown_harm();
-    if ((shown != nullptr && shown->place == number) ||
-        (harm != nullptr && harm->record == id && sign))
+    if (harm != nullptr ? harm->record == id && sign : state.shown_record() == number)
         scene::draw_attention(sketch, rect, theme);
+    const Score harm_score = sign == scene::HarmSign::duplicate         ? Score::duplicated
+                             : sign == scene::HarmSign::out_of_order    ? Score::out_of_order
+                             : account.counts_as(number, Score::failed) ? Score::failed
+                                                                        : Score::lost;
     // While a tool is chosen, a click anywhere on a node hits that node.
     if (!state.tool)
         sketch.begin(scene::EntityKind::record, fmt::format("record:{}@{}", number, place), rect,
                      say("Record {}", "消息 {}", label(id)),
-                     !sign                                ? ""
-                     : sign == scene::HarmSign::lost      ? say("lost", "丢失")
-                     : sign == scene::HarmSign::duplicate ? say("duplicated", "重复")
-                                                          : say("out of order", "乱序"));
+                     sign ? say("{}, {}", "{}，{}", score(harm_score), where) : where);
     scene::draw_card(sketch, rect, label(id), style);
     if (sign) scene::draw_harm_sign(sketch, {rect.right() - 3, rect.bottom() - 3}, 8, *sign, theme);
     sketch.end();
 }
 
 const Harm* Pad::shown_harm() const {
-    const auto* shown = std::get_if<ShownHarm>(&state.subject);
+    const auto place = state.shown_harm();
     const auto harms = run.ledger().harms();
-    return shown != nullptr && shown->place < harms.size() && harms[shown->place].lasts()
-               ? &harms[shown->place]
-               : nullptr;
+    return place && *place < harms.size() && harms[*place].lasts() ? &harms[*place] : nullptr;
 }
 
 scene::HarmSign sign_of(const Harm& harm) {

@@ -6,6 +6,7 @@
 #include "sim/tell/scene/icons.h"
 
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,6 +24,7 @@ using scene::Rect;
 
 inline constexpr double margin = 24;
 inline constexpr double upright_margin = 12;
+inline constexpr double settings_row_height = 62;
 
 struct Button {
     enum class Look : std::uint8_t { plain, flat, chosen, dark };
@@ -57,8 +59,12 @@ struct Pad : Words {
     void node_card(Rect rect, const std::string& node, const std::string& suffix = {});
     /// A dark pill that ends at `right`. Returns its width.
     double badge(double right, double middle, const std::string& text);
+    /// The first of `texts` that fits into `width`.
+    void centered_badge(Point center, double width, std::initializer_list<std::string> texts);
+    /// `place` makes its ID unique, and `where` tells a screen reader where it is.
     void record(Rect rect, RecordId id, const scene::CardStyle& style, const std::string& place,
-                std::optional<scene::HarmSign> sign = {});
+                const std::string& where, std::optional<scene::HarmSign> sign = {});
+    bool shows_watermarks() const { return state.shows_watermarks.value_or(zoom.has_value()); }
     /// Null: none is shown.
     const Harm* shown_harm() const;
 
@@ -67,18 +73,32 @@ struct Pad : Words {
     const Sandbox& sandbox;
     const Playthrough& run;
     const ViewState& state;
-    const Topic& topic;  ///< the one on the board
+    const Topic& topic;             ///< the one on the board
+    const std::optional<int> zoom;  ///< if the topic still has that partition
+    const LiveAccount account;
+    const Blockages blockages;
+    bool has_bars = false;  ///< set by the board, if it has no room for records
 };
 
-void draw_tools(Pad& pad, Rect area);
+/// Empty if none does.
+std::string first_that_fits(std::initializer_list<std::string> texts, const scene::TextStyle& style,
+                            double width);
+
+/// Returns where they end.
+double draw_tools(Pad& pad, Rect area);
+/// In a low `rect`, its number and its name share a line.
+void draw_score(Pad& pad, Rect rect, Score score);
 void draw_scoreboard(Pad& pad, Rect area);
 void draw_board(Pad& pad, Rect area);
 void draw_callout(Pad& pad, Rect area);
+/// A callout with room for several lines, in place of the settings.
+void draw_explanation(Pad& pad, Rect area);
 void draw_settings(Pad& pad, Rect area);
 void draw_transport(Pad& pad, Rect area);
 
 // The same parts for a phone. Each starts at the top of `area`, and returns where it ends.
 double stack_scoreboard(Pad& pad, Rect area);
+double stack_timeline(Pad& pad, Rect area);
 double stack_tools(Pad& pad, Rect area);
 double stack_board(Pad& pad, Rect area);
 double stack_callout(Pad& pad, Rect area);

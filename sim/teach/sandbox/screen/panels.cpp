@@ -1,4 +1,5 @@
-// The faults, the scoreboard and the settings. See pad.h.
+// The faults and the settings. The first screen has the few that a newcomer needs, and a button for
+// the rest. See pad.h.
 
 #include "sim/teach/sandbox/screen/controls.h"
 #include "sim/teach/sandbox/screen/pad.h"
@@ -11,35 +12,6 @@ namespace brokerscope::sim::sandbox {
 namespace {
 
 constexpr double control_height = 34;
-
-struct Score {
-    std::string id;
-    std::string name;
-    std::int64_t count = 0;
-    std::optional<scene::HarmSign> harm = {};
-};
-
-void draw_score(Pad& pad, Rect rect, const Score& score) {
-    const bool is_harm = score.harm && score.count > 0;
-    const std::string number = fmt::to_string(score.count);
-    pad.sketch.begin(scene::EntityKind::button, "button:score:" + score.id, rect, score.name,
-                     number);
-    scene::TextStyle large = score.count == 0 ? pad.quiet(26)
-                             : is_harm        ? pad.harmful(26)
-                                              : pad.bold(26);
-    if (number.size() > 3) large.size = number.size() > 4 ? 16 : 20;
-    const double lead = is_harm ? 22 : 0;
-    const double width = scene::text_width(number, large);
-    const double x = rect.centre().x - (width + lead) / 2;
-    if (is_harm) {
-        pad.sketch.box(rect.inset(1), 10, {pad.theme.harm_tint}, {pad.theme.harm, 2});
-        scene::draw_harm_sign(pad.sketch, {x + 9, rect.y + 21}, 9, *score.harm, pad.theme);
-    }
-    pad.sketch.text({x + lead, rect.y + 5, width + 2, 32}, number, large);
-    pad.sketch.text({rect.x, rect.y + 36, rect.width, 18}, score.name,
-                    is_harm ? pad.harmful(14, Align::centre) : pad.quiet(14, Align::centre));
-    pad.sketch.end();
-}
 
 struct Choice {
     std::string value;
@@ -68,7 +40,7 @@ double width_of(const Pad& pad, const Setting& setting) {
 
 void draw_setting(Pad& pad, Point at, const Setting& setting) {
     pad.sketch.text({at.x, at.y, width_of(pad, setting), 20}, setting.name, pad.quiet());
-    Rect rect{at.x, at.y + 25, stepper_width, control_height};
+    Rect rect{at.x, at.y + 21, stepper_width, control_height};
     if (setting.choices.empty())
         return pad.stepper(rect, setting.id, setting.name, fmt::to_string(setting.value));
     rect.width = 0;
@@ -85,160 +57,148 @@ void draw_setting(Pad& pad, Point at, const Setting& setting) {
     }
 }
 
-std::vector<Setting> settings_of(const Pad& pad) {
+std::vector<Setting> first_settings(const Pad& pad) {
     const Settings& now = pad.topic.settings;
     const Group& group = pad.topic.groups[chosen_group(pad.topic, pad.state)];
     return {
+        {"sending",
+         pad.say("Send records", "发送方式"),
+         now.sends_by_hand ? 1 : 0,
+         {{"auto", pad.say("auto", "自动")}, {"by-hand", pad.say("by hand", "手动")}}},
         {"acks", "acks", static_cast<int>(now.acks), {{"0", "0"}, {"1", "1"}, {"all", "all"}}},
-        {"idempotence",
-         pad.say("Idempotence", "幂等"),
-         now.idempotence ? 1 : 0,
-         {{"off", pad.say("off", "关")}, {"on", pad.say("on", "开")}}},
+        {"min-isr", "min.insync.replicas", now.min_insync_replicas},
         {"brokers", pad.say("Brokers", "Broker"), pad.sandbox.deployment().brokers(), {}, true},
         {"partitions", pad.say("Partitions", "分区"), now.partitions},
-        {"replicas", pad.say("Replication factor", "副本数"), now.replication_factor},
-        {"min-isr", "min.insync.replicas", now.min_insync_replicas},
         {"consumers",
          pad.topic.groups.size() == 1 ? pad.say("Consumers", "消费者")
                                       : pad.say("In group {}", "组 {} 的消费者", group.number),
-         static_cast<int>(group.consumers.size()),
-         {},
-         true},
+         static_cast<int>(group.consumers.size())},
+    };
+}
+
+std::vector<Setting> further_settings(const Pad& pad) {
+    const Settings& now = pad.topic.settings;
+    const std::vector<Choice> toggle{{"off", pad.say("off", "关")}, {"on", pad.say("on", "开")}};
+    return {
+        {"idempotence", pad.say("Idempotence", "幂等"), now.idempotence ? 1 : 0, toggle},
+        {"replicas", pad.say("Replication factor", "副本数"), now.replication_factor},
         {"commit",
          pad.say("Commit offsets", "提交偏移量"),
          static_cast<int>(now.commit),
          {{"auto", pad.say("auto", "自动")},
           {"before", pad.say("before", "处理前")},
           {"after", pad.say("after processing", "处理后")}}},
+        {"watermarks", pad.say("Show watermarks", "显示水位"), pad.shows_watermarks() ? 1 : 0,
+         toggle, true},
     };
 }
 
-std::vector<Button> tools_of(const Pad& pad) {
+std::vector<Button> buttons_of(const Pad& pad, std::initializer_list<Tool> tools, bool with_icons) {
     std::vector<Button> buttons;
-    for (std::size_t i = 0; i < tool_ids.size(); ++i) {
-        const auto tool = static_cast<Tool>(i);
+    for (const Tool tool : tools)
         buttons.push_back(
-            {.id = std::string(tool_ids[i]),
+            {.id = std::string(tool_ids[std::to_underlying(tool)]),
              .text = pad.tool(tool),
-             .icon = static_cast<Icon>(i),
+             .icon = with_icons ? static_cast<Icon>(tool) : Icon::none,
              .look = pad.state.tool == tool ? Button::Look::chosen : Button::Look::plain,
-             .name = fmt::format("{} ({})", pad.tool(tool), i + 1)});
-    }
+             .name = fmt::format("{} ({})", pad.tool(tool), std::to_underlying(tool) + 1)});
     return buttons;
 }
 
-std::vector<Score> scores_of(const Pad& pad) {
-    using scene::HarmSign;
-    const RecordLedger& ledger = pad.run.ledger();
-    const HarmCounts harm = pad.run.harm();
-    return {{"sent", pad.say("sent", "已发送"), ledger.sent()},
-            {"acked", pad.say("acked", "已确认"), ledger.acked()},
-            {"processed", pad.say("processed", "已处理"), ledger.processed()},
-            {"lost", pad.say("lost", "丢失"), harm.lost, HarmSign::lost},
-            {"duplicated", pad.say("duplicated", "重复"), harm.duplicated, HarmSign::duplicate},
-            {"out-of-order", pad.say("out of order", "乱序"), harm.out_of_order,
-             HarmSign::out_of_order}};
+std::vector<Button> first_tools(const Pad& pad, bool with_icons) {
+    return buttons_of(
+        pad, {Tool::crash, Tool::power_loss, Tool::isolate, Tool::drop_response, Tool::restart},
+        with_icons);
 }
 
-}  // namespace
-
-void draw_tools(Pad& pad, Rect area) {
-    double x = area.x;
-    for (const Button& button : tools_of(pad)) {
-        const double width = pad.width_of(button) - 4;
-        pad.button({x, area.y, width, 36}, button);
-        x += width + 6;
-    }
-    const bool is_refusal = std::holds_alternative<Refusal>(pad.state.notice);
-    const Rect line{area.x, area.y + 42, x - area.x, 20};
-    const std::string hint = pad.hint(pad.state);
-    pad.sketch.text(line, hint, is_refusal ? pad.bold(14) : pad.quiet());
+std::vector<Button> further_tools(const Pad& pad) {
+    return buttons_of(pad, {Tool::pause, Tool::drop_request}, true);
 }
 
-double stack_tools(Pad& pad, Rect area) {
-    const std::vector<Button> tools = tools_of(pad);
-    pad.button_row({area.x, area.y, area.width, 40}, {tools.begin(), tools.begin() + 4});
-    pad.button_row({area.x, area.y + 46, area.width, 40}, {tools.begin() + 4, tools.end()});
-    const bool is_refusal = std::holds_alternative<Refusal>(pad.state.notice);
-    const double top = area.y + 90;
-    return std::max(top + 40, pad.paragraph({area.x, top, area.width, 0}, pad.hint(pad.state),
-                                            is_refusal ? pad.bold(14) : pad.quiet()));
+std::vector<Button> main_buttons(const Pad& pad) {
+    return {{"more", pad.state.shows_all_controls ? pad.say("Fewer controls", "收起控件")
+                                                  : pad.say("More controls", "更多控件")},
+            {"break", pad.say("Break it for me", "帮我弄坏它"), Icon::none, Button::Look::dark}};
 }
 
-double stack_scoreboard(Pad& pad, Rect area) {
-    const std::vector<Score> scores = scores_of(pad);
-    const auto width_of = [&](const Score& score) {
-        return std::max(score.harm ? 56.0 : 40.0, scene::text_width(score.name, pad.bold(14)) + 4);
-    };
+scene::TextStyle hint_style(const Pad& pad) {
+    return std::holds_alternative<Refusal>(pad.state.notice) ? pad.bold(14) : pad.quiet();
+}
+
+void draw_settings_row(Pad& pad, Rect area, const std::vector<Setting>& settings) {
     double spare = area.width;
-    for (const Score& score : scores) spare -= width_of(score);
-    for (double x = area.x; const Score& score : scores) {
-        const double width = width_of(score) + spare / static_cast<double>(scores.size());
-        draw_score(pad, {x, area.y - 2, width, 60}, score);
-        x += width;
-    }
-    return area.y + 64;
-}
-
-void draw_scoreboard(Pad& pad, Rect area) {
-    using scene::HarmSign;
-    const std::vector<Score> scores = scores_of(pad);
-    const auto width_of = [&](const Score& score) {
-        return std::max(score.harm ? 70.0 : 58.0, scene::text_width(score.name, pad.bold(14)) + 14);
-    };
-    constexpr double gap = 4;
-    constexpr double divider = 12;
-    double x = area.right() - divider + gap;
-    for (const Score& score : scores) x -= width_of(score) + gap;
-    for (const Score& score : scores) {
-        if (score.harm == HarmSign::lost) {
-            pad.sketch.line({x + 2, area.y + 6}, {x + 2, area.y + 52}, {pad.theme.hairline, 1});
-            x += divider;
-        }
-        draw_score(pad, {x, area.y - 2, width_of(score), 60}, score);
-        x += width_of(score) + gap;
-    }
-}
-
-void draw_settings(Pad& pad, Rect area) {
-    pad.sketch.box(area, 0, {pad.theme.panel});
-    pad.sketch.line({area.x, area.y}, {area.right(), area.y}, {pad.theme.hairline, 1});
-    const std::vector<Setting> settings = settings_of(pad);
-    double spare = area.width - 2 * margin;
-    double gaps = -1;
+    double gaps = 0;
     for (const Setting& setting : settings) {
         spare -= width_of(pad, setting);
         gaps += setting.begins_section ? 2 : 1;
     }
-    const double gap = spare / gaps;
-    double x = area.x + margin;
-    for (const Setting& setting : settings) {
+    const double gap = std::min(spare / gaps, 32.0);
+    for (double x = area.x; const Setting& setting : settings) {
         if (setting.begins_section) {
-            pad.sketch.line({x, area.y + 14}, {x, area.bottom() - 14}, {pad.theme.hairline, 1});
+            pad.sketch.line({x, area.y + 4}, {x, area.bottom() - 8}, {pad.theme.hairline, 1});
             x += gap;
         }
-        draw_setting(pad, {x, area.y + 10}, setting);
+        draw_setting(pad, {x, area.y}, setting);
         x += width_of(pad, setting) + gap;
     }
 }
 
-double stack_settings(Pad& pad, Rect area) {
-    constexpr double row_height = 70;
-    constexpr double gap = 18;
-    const std::vector<Setting> settings = settings_of(pad);
-    std::vector<Point> places;
-    places.reserve(settings.size());
-    Point at{area.x, area.y + 10};
+/// Returns the bottom of the last row.
+double wrap_settings(Pad& pad, Rect area, const std::vector<Setting>& settings) {
+    constexpr double row_height = settings_row_height + 4;
+    Point at{area.x, area.y};
     for (const Setting& setting : settings) {
         if (at.x + width_of(pad, setting) > area.right()) at = {area.x, at.y + row_height};
-        places.push_back(at);
-        at.x += width_of(pad, setting) + gap;
+        draw_setting(pad, at, setting);
+        at.x += width_of(pad, setting) + 14;
     }
-    const Rect ground{0, area.y, area.right() + area.x, at.y + row_height + 8 - area.y};
-    pad.sketch.box(ground, 0, {pad.theme.panel});
-    pad.sketch.line({0, area.y}, {ground.right(), area.y}, {pad.theme.hairline, 1});
-    for (std::size_t i = 0; i < settings.size(); ++i) draw_setting(pad, places[i], settings[i]);
-    return ground.bottom();
+    return at.y + row_height;
+}
+
+}  // namespace
+
+double draw_tools(Pad& pad, Rect area) {
+    constexpr double width = 540;
+    pad.button_row({area.x, area.y + 2, width, 34}, first_tools(pad, true));
+    pad.sketch.text({area.x, area.y + 39, width, 20}, pad.hint(pad.state), hint_style(pad));
+    return area.x + width;
+}
+
+double stack_tools(Pad& pad, Rect area) {
+    pad.button_row({area.x, area.y, area.width, 40}, first_tools(pad, false));
+    const double top = area.y + 44;
+    return std::max(top + 40, pad.paragraph({area.x, top, area.width, 0}, pad.hint(pad.state),
+                                            hint_style(pad)));
+}
+
+/// The further settings open above the first ones, which keep their places.
+void draw_settings(Pad& pad, Rect area) {
+    constexpr double buttons = 260;
+    constexpr double acked = 100;
+    pad.sketch.box(area, 0, {pad.theme.panel});
+    pad.sketch.line({area.x, area.y}, {area.right(), area.y}, {pad.theme.hairline, 1});
+    Rect row{area.x + margin, area.bottom() - settings_row_height - 2,
+             area.width - 2 * margin - buttons, settings_row_height};
+    draw_settings_row(pad, row, first_settings(pad));
+    pad.button_row({row.right(), row.y + 21, buttons, control_height}, main_buttons(pad));
+    if (!pad.state.shows_all_controls) return;
+    row.y -= settings_row_height;
+    draw_settings_row(pad, {row.x, row.y, row.width - acked, row.height}, further_settings(pad));
+    draw_score(pad, {row.right() - acked, row.y, acked - 20, 56}, Score::acked);
+    pad.sketch.text({row.right(), row.y, buttons, 20}, pad.say("More faults", "更多故障"),
+                    pad.quiet());
+    pad.button_row({row.right(), row.y + 21, buttons, control_height}, further_tools(pad));
+}
+
+double stack_settings(Pad& pad, Rect area) {
+    area.y = wrap_settings(pad, area, first_settings(pad));
+    pad.button_row({area.x, area.y, area.width, 40}, main_buttons(pad));
+    area.y += 50;
+    if (!pad.state.shows_all_controls) return area.y;
+    area.y = wrap_settings(pad, area, further_settings(pad));
+    pad.button_row({area.x, area.y, area.width - 110, 40}, further_tools(pad));
+    draw_score(pad, {area.right() - 104, area.y, 104, 40}, Score::acked);
+    return area.y + 50;
 }
 
 }  // namespace brokerscope::sim::sandbox

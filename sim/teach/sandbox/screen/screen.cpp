@@ -10,10 +10,6 @@ namespace brokerscope::sim::sandbox {
 
 namespace {
 
-/// The layout needs this much. A smaller window shows it scaled down, and a much larger one up.
-constexpr scene::Size size_least{1280, 660};
-constexpr scene::Size size_most{1480, 780};
-constexpr double upright_width_least = 430;
 constexpr double notice_seconds = 10;
 constexpr core::Duration result_shown = core::seconds(15);
 /// A replay starts this long before the fault that matters.
@@ -42,42 +38,6 @@ std::string_view check_of(Harm::Kind kind) {
 
 Screen::Screen(Script script) : sandbox_(std::move(script)), noticed_(sandbox_.now()) {}
 
-scene::DrawList Screen::draw(const scene::Theme& theme, std::string_view language,
-                             scene::Size size) const {
-    const auto fit = [&](scene::Size into) {
-        return std::min(size.width / into.width, size.height / into.height);
-    };
-    const double factor = std::max(std::min(fit(size_least), std::max(fit(size_most), 1.0)), 0.1);
-    const double width = size.width / factor;
-    const double height = size.height / factor;
-    scene::DrawList list{.size = {width, height}, .ground = theme.ground};
-    Pad pad(list, theme, language, sandbox_, state_);
-    const Rect top{margin, 12, width - 2 * margin, 62};
-    const Rect transport{0, height - 64, width, 64};
-    const Rect settings{0, transport.y - 82, width, 82};
-    const Rect callout{margin, settings.y - 62, top.width, 54};
-    draw_tools(pad, top);
-    draw_scoreboard(pad, top);
-    draw_board(pad, {margin, top.bottom() + 8, top.width, callout.y - top.bottom() - 12});
-    draw_callout(pad, callout);
-    draw_settings(pad, settings);
-    draw_transport(pad, transport);
-    return scene::scaled(std::move(list), factor);
-}
-
-scene::DrawList Screen::draw_upright(const scene::Theme& theme, std::string_view language,
-                                     double width) const {
-    const double factor = std::clamp(width / upright_width_least, 0.1, 1.0);
-    scene::DrawList list{.size = {width / factor, 0}, .ground = theme.ground};
-    Pad pad(list, theme, language, sandbox_, state_);
-    Rect rest{upright_margin, 8, list.size.width - 2 * upright_margin, 0};
-    for (const auto draw_part : {stack_scoreboard, stack_tools, stack_board, stack_callout,
-                                 stack_transport, stack_settings})
-        rest.y = draw_part(pad, rest);
-    list.size.height = rest.y;
-    return scene::scaled(std::move(list), factor);
-}
-
 bool Screen::advance(double seconds) {
     if (!state_.is_playing && !sandbox_.is_catching_up()) return false;
     notice_age_ += seconds;
@@ -85,13 +45,23 @@ bool Screen::advance(double seconds) {
     sandbox_.advance(
         core::Duration{static_cast<std::int64_t>(seconds * speeds[state_.speed] * 1e9)});
     notice_harm();
+    follow_baseline();
     return true;
 }
 
+void Screen::follow_baseline() {
+    constexpr std::uint64_t events_per_frame = 20'000;
+    auto* trial = std::get_if<Retrial>(&state_.subject);
+    if (trial == nullptr) return baseline_.reset();
+    trial->without.reset();
+    if (baseline_->run_until(sandbox_.now(), events_per_frame) && !sandbox_.is_catching_up())
+        trial->without = account_of(*baseline_, sandbox_.deployment()).scores;
+}
+
 const Harm* Screen::shown_harm() const {
-    const auto* shown = std::get_if<ShownHarm>(&state_.subject);
+    const auto place = state_.shown_harm();
     const auto harms = sandbox_.run().ledger().harms();
-    return shown != nullptr && shown->place < harms.size() ? &harms[shown->place] : nullptr;
+    return place && *place < harms.size() ? &harms[*place] : nullptr;
 }
 
 /// New harm gets the callout, unless it only follows from the harm that has it.
@@ -102,7 +72,9 @@ void Screen::notice_harm() {
     const auto first = std::ranges::upper_bound(harms, since, {}, &Harm::time);
     const auto found =
         std::find_if(first, harms.end(), [](const Harm& one) { return one.lasts(); });
-    if (found == harms.end() || std::holds_alternative<Searching>(state_.subject)) return;
+    if (found == harms.end() || std::holds_alternative<Searching>(state_.subject) ||
+        std::holds_alternative<Walkthrough>(state_.subject))
+        return;
     if (const auto* trial = std::get_if<Retrial>(&state_.subject);
         trial != nullptr && sandbox_.now() < trial->until + result_shown)
         return;
@@ -116,6 +88,8 @@ void Screen::notice_harm() {
                one.record == found->record;
     });
     state_.subject = ShownHarm{static_cast<std::size_t>(cause - harms.begin())};
+    // The harmed record must be on the board.
+    if (state_.zoom != cause->partition.index) state_.zoom.reset();
 }
 
 void Screen::forget_subject() {
@@ -126,7 +100,9 @@ void Screen::forget_subject() {
 void Screen::seek(core::Instant time) {
     const bool goes_back = time < sandbox_.now();
     sandbox_.seek(time);
-    if (goes_back) forget_subject();
+    // A walkthrough that is ready holds for every moment of its run.
+    const bool stays = std::holds_alternative<Walkthrough>(state_.subject) && !state_.is_waiting();
+    if (goes_back && !stays) forget_subject();
     notice_harm();
 }
 
@@ -141,7 +117,15 @@ void Screen::perform(const Command& command) {
     }
     state_.notice = command;
     state_.tool.reset();
-    if (std::holds_alternative<Retrial>(state_.subject)) state_.subject = {};
+    if (std::holds_alternative<Retrial>(state_.subject) ||
+        std::holds_alternative<ShownNode>(state_.subject) ||
+        std::holds_alternative<Walkthrough>(state_.subject))
+        state_.subject = {};
+    // A change to the cluster may be outside the zoomed partition.
+    if (std::holds_alternative<Resize>(command)) state_.zoom.reset();
+    if (const auto* change = std::get_if<Configure>(&command);
+        change != nullptr && change->settings.partitions != state_.settings_before.partitions)
+        state_.zoom.reset();
     const auto* resize = std::get_if<Resize>(&command);
     if (resize != nullptr && resize->of == Resize::Of::controllers) forget_subject();
     if (resize == nullptr || !resize->grows) return;
@@ -159,6 +143,7 @@ void Screen::show_record(std::size_t place) {
     const auto records = sandbox_.run().ledger().records();
     if (place >= records.size()) return;
     state_.subject = ShownRecord{place};
+    if (state_.zoom) state_.zoom = std::max(records[place].partition.index, 0);
     const std::string_view name =
         sandbox_.run().view().names().text(records[place].partition.topic);
     const std::vector<Topic>& topics = sandbox_.deployment().topics();
@@ -167,7 +152,7 @@ void Screen::show_record(std::size_t place) {
 }
 
 /// Each press goes to the record before the one that is shown, starting with the latest.
-void Screen::show_score(std::string_view score) {
+void Screen::show_score(Score score) {
     const RecordLedger& ledger = sandbox_.run().ledger();
     const auto previous = [](std::size_t count, std::size_t from, const auto& fits) {
         for (std::size_t back = 1; back <= count; ++back)
@@ -177,12 +162,13 @@ void Screen::show_score(std::string_view score) {
     };
     const auto* record = std::get_if<ShownRecord>(&state_.subject);
     const auto* harm = std::get_if<ShownHarm>(&state_.subject);
-    if (score == "sent" || score == "acked" || score == "processed") {
+    if (score != Score::lost && score != Score::duplicated && score != Score::out_of_order) {
+        const LiveAccount account = account_of(sandbox_.run(), sandbox_.deployment());
         const auto fits = [&](std::size_t place) {
             const RecordLedger::Record& one = ledger.records()[place];
-            return score == "sent"    ? one.is_sent
-                   : score == "acked" ? one.is_acked
-                                      : one.is_processed;
+            return score == Score::sent    ? one.is_sent
+                   : score == Score::acked ? one.is_acked
+                                           : account.counts_as(place, score);
         };
         if (const auto place =
                 previous(ledger.records().size(), record != nullptr ? record->place : 0, fits))
@@ -191,26 +177,72 @@ void Screen::show_score(std::string_view score) {
     }
     const auto fits = [&](std::size_t place) {
         const Harm& one = ledger.harms()[place];
-        return one.lasts() && (score == "lost"         ? one.is_loss()
-                               : score == "duplicated" ? one.is_duplicate()
-                                                       : one.is_reordering());
+        return one.lasts() && (score == Score::lost         ? one.is_loss()
+                               : score == Score::duplicated ? one.is_duplicate()
+                                                            : one.is_reordering());
     };
     if (const auto place = previous(ledger.harms().size(), harm != nullptr ? harm->place : 0, fits))
         show(*place);
 }
 
+/// Also shows the partition's latest loss, or else its latest harm.
+void Screen::zoom_to(int partition) {
+    state_.zoom = partition;
+    const Playthrough& run = sandbox_.run();
+    const Topic& topic = sandbox_.deployment().topics()[shown_topic(sandbox_.deployment(), state_)];
+    const auto is_here = [&](const Harm& one) {
+        return one.lasts() && one.partition.index == partition &&
+               run.view().names().text(one.partition.topic) == topic.name;
+    };
+    if (const Harm* shown = shown_harm(); shown != nullptr && is_here(*shown)) return;
+    if (std::holds_alternative<Walkthrough>(state_.subject)) return;
+    if (focus()) state_.subject = {};
+    const auto harms = run.ledger().harms();
+    for (std::size_t i = 0; i < harms.size(); ++i)
+        if (const Harm* shown = shown_harm();
+            is_here(harms[i]) && (shown == nullptr || harms[i].is_loss() || !shown->is_loss()))
+            state_.subject = ShownHarm{i};
+}
+
+bool Screen::change_view(std::string_view id) {
+    if (id == "more") {
+        state_.shows_all_controls = !state_.shows_all_controls;
+    } else if (id.starts_with("watermarks:")) {
+        state_.shows_watermarks = id.ends_with(":on");
+    } else if (id == "zoom-out" ||
+               (id == "cancel" && !state_.tool && state_.subject.index() == 0)) {
+        state_.zoom.reset();
+    } else if (id == "zoom-in") {
+        state_.zoom = 0;  // showing the subject again moves it to the right partition
+        if (const auto harm = state_.shown_harm(); harm && shown_harm() != nullptr)
+            show(*harm);
+        else if (const auto record = state_.shown_record())
+            show_record(*record);
+    } else if (id.starts_with("score:")) {
+        const auto score = std::ranges::find(score_ids, id.substr(id.find(':') + 1));
+        if (score != score_ids.end()) show_score(static_cast<Score>(score - score_ids.begin()));
+    } else if (id.starts_with("topic:")) {
+        state_.topic = number_in(id);
+        state_.zoom.reset();
+    } else {
+        return false;
+    }
+    return true;
+}
+
 void Screen::try_remedy() {
-    const Harm* harm = shown_harm();
+    const Harm* harm = std::holds_alternative<Retrial>(state_.subject)
+                           ? first_with_remedy(sandbox_.run().ledger().harms(), sandbox_.script())
+                           : shown_harm();
     const auto remedy = harm != nullptr ? remedy_for(*harm, sandbox_.script()) : std::nullopt;
     if (!remedy) return;
     core::Instant cause = harm->time;
     const Words words(sandbox_, "en");
     for (const Firing& firing : sandbox_.run().firings())
         if (firing.time <= harm->time && !words.firing(firing).empty()) cause = firing.time;
-    const HarmCounts counts = sandbox_.run().harm();
-    const Retrial trial{
-        *remedy, std::max(sandbox_.now(), harm->time + core::seconds(5)),
-        *remedy == Remedy::idempotence ? counts.duplicated + counts.out_of_order : counts.lost};
+    const Retrial trial{*remedy, std::max(sandbox_.now(), harm->time + core::seconds(5))};
+    baseline_ =
+        std::make_unique<Playthrough>(Deployment(sandbox_.script()).scenario_text(time_max));
     sandbox_.replace(with_remedy(sandbox_.script(), *remedy),
                      std::max(cause - lead_in, core::Instant{}), sandbox_.live());
     forget_subject();
@@ -243,7 +275,13 @@ void Screen::move_in_time(std::string_view id) {
         sandbox_.redo();
         forget_subject();
     } else if (id == "reset") {
-        sandbox_.replace({}, Sandbox::opening, Sandbox::opening);
+        // Whoever sends by hand gets empty logs.
+        const Deployment& deployment = sandbox_.deployment();
+        Script fresh;
+        fresh.start.topics.front().settings.sends_by_hand =
+            deployment.topics()[shown_topic(deployment, state_)].settings.sends_by_hand;
+        state_.zoom.reset();
+        sandbox_.replace(std::move(fresh), Sandbox::opening, Sandbox::opening);
         forget_subject();
     }
 }
@@ -252,12 +290,14 @@ Request Screen::press_button(std::string_view id) {
     if (id == "save") return Request::save;
     if (id == "key") return Request::ask_for_key;
     if (id == "value") return Request::ask_for_value;
-    if (id == "explain") return focus() ? Request::explain : Request::none;
+    if (id == "explain") return start_walkthrough();
+    if (id == "trace") return focus() ? Request::open_trace : Request::none;
     const bool is_searching = std::holds_alternative<Searching>(state_.subject);
     if (id == "break") {
         state_.subject = Searching{};
         return is_searching ? Request::none : Request::search;
     }
+    if (turn_page(id) || change_view(id)) return Request::none;
     if (const auto tool = std::ranges::find(tool_ids, id); tool != tool_ids.end()) {
         const auto chosen = static_cast<Tool>(tool - tool_ids.begin());
         state_.tool = state_.tool == chosen ? std::nullopt : std::optional(chosen);
@@ -267,10 +307,6 @@ Request Screen::press_button(std::string_view id) {
         state_.subject = {};
     } else if (id == "remedy") {
         try_remedy();
-    } else if (id.starts_with("score:")) {
-        show_score(id.substr(id.find(':') + 1));
-    } else if (id.starts_with("topic:")) {
-        state_.topic = number_in(id);
     } else if (const auto command = command_of(id, sandbox_.deployment(), state_)) {
         perform(*command);
     } else {
@@ -280,7 +316,7 @@ Request Screen::press_button(std::string_view id) {
 }
 
 Request Screen::press(std::string_view entity, double across) {
-    const bool was_searching = std::holds_alternative<Searching>(state_.subject);
+    const bool was_waiting = state_.is_waiting();
     const std::string_view rest = entity.substr(entity.find(':') + 1);
     state_.notice = {};
     notice_age_ = 0;
@@ -292,6 +328,10 @@ Request Screen::press(std::string_view entity, double across) {
         seek(core::Instant{static_cast<std::int64_t>(end * std::clamp(across, 0.0, 1.0))});
     } else if (entity.starts_with("node:") && state_.tool) {
         perform(command_of(*state_.tool, rest.substr(0, rest.find('#'))));
+    } else if (entity.starts_with("node:")) {
+        state_.subject = ShownNode{std::string(rest.substr(0, rest.find('#')))};
+    } else if (entity.starts_with("partition:") || entity.starts_with("row:")) {
+        zoom_to(static_cast<int>(std::min<std::size_t>(number_in(entity), partitions_max)));
     } else if (entity.starts_with("group:")) {
         state_.group = number_in(entity);
     } else if (entity.starts_with("record:")) {
@@ -302,14 +342,15 @@ Request Screen::press(std::string_view entity, double across) {
             if (ledger.harms()[i].lasts() && ledger.place_of(ledger.harms()[i].record) == place)
                 show(i);
     }
-    const bool is_searching = std::holds_alternative<Searching>(state_.subject);
-    return was_searching && !is_searching ? Request::stop_search : request;
+    follow_baseline();
+    return was_waiting && !state_.is_waiting() ? Request::stop_work : request;
 }
 
 void Screen::open(Script script, core::Instant now, core::Instant live) {
     sandbox_.replace(std::move(script), now, live);
     state_.is_playing = false;
     state_.subject = {};
+    state_.zoom.reset();
     // Whoever follows a link to a moment is told about the harm up to there.
     noticed_ = {};
     notice_harm();
@@ -329,6 +370,7 @@ void Screen::end_search(BreakResult result) {
 }
 
 std::optional<Focus> Screen::focus() const {
+    if (const auto* walk = std::get_if<Walkthrough>(&state_.subject)) return walk->focus;
     const Playthrough& run = sandbox_.run();
     const auto name = [&](RecordId id) {
         return fmt::format("{}/{}", run.view().names().text(id.client), id.number.value);

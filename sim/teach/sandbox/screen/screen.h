@@ -9,6 +9,7 @@
 #include "sim/tell/scene/theme.h"
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,19 +19,13 @@ namespace brokerscope::sim::sandbox {
 /// What only the host can do.
 enum class Request : std::uint8_t {
     none,
-    save,         ///< `sandbox().scenario_text()`, as a file
-    ask_for_key,  ///< then `set_key`
-    search,       ///< `break_it`, with `show_search` and `end_search`
-    stop_search,
-    explain,        ///< open the scenario at `focus()`
+    save,           ///< `saved_text(sandbox())`, as a file
+    ask_for_key,    ///< then `set_key`
+    search,         ///< `break_it`, with `show_search` and `end_search`
+    stop_work,      ///< on a search or an explanation
+    explain,        ///< `story_of` the `focus()`, with `show_story`
+    open_trace,     ///< open the scenario at `focus()`
     ask_for_value,  ///< then `set_value`
-};
-
-/// The record that the callout is about.
-struct Focus {
-    std::string record;  ///< `producer-1/7`
-    core::Instant time;
-    std::string check;  ///< that counts its harm; empty: it has none
 };
 
 class Screen {
@@ -54,20 +49,28 @@ public:
 
     /// Shows another script at `now`, with the clock stopped.
     void open(Script script, core::Instant now, core::Instant live);
+    void set_preferences(Preferences preferences) { state_.preferences = preferences; }
     void set_key(std::string key) { state_.key = std::move(key); }
     void set_value(std::string value) { state_.value = std::move(value); }
     void show_search(std::uint64_t done);
     void end_search(BreakResult result);
+    void show_story(const RecordStory& story, std::string_view language);
     std::optional<Focus> focus() const;
 
 private:
     Request press_button(std::string_view id);
     void move_in_time(std::string_view id);
     void perform(const Command& command);
-    void show_score(std::string_view score);
+    Request start_walkthrough();
+    /// These two return false if `id` is no such control.
+    bool turn_page(std::string_view id);
+    bool change_view(std::string_view id);
+    void zoom_to(int partition);
+    void show_score(Score score);
     void show_record(std::size_t place);
     void show(std::size_t harm);
     void try_remedy();
+    void follow_baseline();
     void seek(core::Instant time);
     /// The run is another one now, so places in its ledger mean something else.
     void forget_subject();
@@ -76,6 +79,8 @@ private:
 
     Sandbox sandbox_;
     ViewState state_;
+    /// During a retrial, the run without the remedy. It keeps pace, so that the comparison is fair.
+    std::unique_ptr<Playthrough> baseline_;
     core::Instant noticed_;  // harm up to here has had its callout
     double notice_age_ = 0;
 };

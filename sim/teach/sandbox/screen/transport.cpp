@@ -52,7 +52,7 @@ private:
                std::vector<Rect>& row) {
         const double width = std::min(scene::text_width(text, style) + 8, area_.width);
         const Rect rect{std::clamp(at(time).x - width / 2, area_.x - 6, area_.right() + 6 - width),
-                        area_.centre().y + (&row == &below_ ? 10 : -28), width, 18};
+                        area_.centre().y + (&row == &below_ ? 8 : -26), width, 18};
         if (std::ranges::any_of(row, [&](const Rect& other) { return other.intersects(rect); }))
             return;
         row.push_back(rect);
@@ -105,8 +105,7 @@ std::vector<Button> backward_buttons(const Pad& pad) {
 std::vector<Button> other_buttons(const Pad& pad) {
     return {{"speed", pad.say("Speed {}×", "速度 {}×", speeds[pad.state.speed])},
             {"reset", pad.say("Reset", "重置")},
-            {"save", pad.say("Save…", "保存…")},
-            {"break", pad.say("Break it for me", "帮我弄坏它"), Icon::none, Button::Look::dark}};
+            {"save", pad.say("Save…", "保存…")}};
 }
 
 }  // namespace
@@ -141,19 +140,17 @@ void draw_transport(Pad& pad, Rect area) {
     }
 }
 
+double stack_timeline(Pad& pad, Rect area) {
+    pad.button({area.x, area.y + 6, 44, 44}, play_button(pad));
+    Timeline(pad, {area.x + 64, area.y, area.width - 74, 56}).draw();
+    return area.y + 60;
+}
+
 double stack_transport(Pad& pad, Rect area) {
-    const Rect ground{0, area.y, area.right() + area.x, 168};
-    pad.sketch.box(ground, 0, {pad.theme.panel});
-    pad.sketch.line({0, area.y}, {ground.right(), area.y}, {pad.theme.hairline, 1});
-    pad.button({area.x, area.y + 11, 44, 44}, play_button(pad));
-    Timeline(pad, {area.x + 64, area.y + 3, area.width - 74, 60}).draw();
-    std::vector<Button> first = backward_buttons(pad);
-    std::vector<Button> second = other_buttons(pad);
-    first.push_back(second.front());
-    second.erase(second.begin());
-    pad.button_row({area.x, area.y + 70, area.width, 40}, first);
-    pad.button_row({area.x, area.y + 116, area.width, 40}, second);
-    return ground.bottom();
+    std::vector<Button> buttons = backward_buttons(pad);
+    std::ranges::move(other_buttons(pad), std::back_inserter(buttons));
+    pad.button_row({area.x, area.y, area.width, 40}, buttons);
+    return area.y + 48;
 }
 
 }  // namespace brokerscope::sim::sandbox

@@ -1,5 +1,8 @@
 #include "sim/teach/sandbox/screen/words.h"
 
+#include <algorithm>
+#include <charconv>
+
 namespace brokerscope::sim::sandbox {
 
 std::string clock_text(core::Instant time) {
@@ -33,6 +36,64 @@ std::string Words::label(RecordId record) const {
     return text;
 }
 
+std::string Words::board_name(std::string_view name) const {
+    const ClusterView& view = sandbox_.run().view();
+    const std::size_t slash = name.find('/');
+    const trace::Name* known = view.names().find(name.substr(0, slash));
+    if (known == nullptr) return {};
+    if (slash == std::string_view::npos) {
+        if (view.group(*known) != nullptr) return say("group {}", "消费者组 {}", number_of(name));
+        return view.node(*known) != nullptr ? node(name) : "";
+    }
+    std::int64_t number = 0;
+    std::from_chars(name.data() + slash + 1, name.data() + name.size(), number);
+    if (view.node(*known) != nullptr) {
+        const RecordId record{*known, trace::RecordNumber{number}};
+        return sandbox_.run().ledger().place_of(record) ? say("record {}", "消息 {}", label(record))
+                                                        : say("a later record", "之后的一条消息");
+    }
+    const std::vector<Topic>& topics = sandbox_.deployment().topics();
+    return topics.size() == 1 && topics.front().name == name.substr(0, slash)
+               ? say("partition {}", "分区 {}", number)
+               : say("partition {} of {}", "{1} 的分区 {0}", number, name.substr(0, slash));
+}
+
+std::string Words::with_board_names(std::string_view text) const {
+    constexpr std::string_view name_signs = "abcdefghijklmnopqrstuvwxyz0123456789_-/";
+    std::string result;
+    while (!text.empty()) {
+        const std::string_view word =
+            text.substr(0, std::max<std::size_t>(text.find_first_not_of(name_signs), 1));
+        text.remove_prefix(word.size());
+        std::string name = board_name(word);
+        if (name.empty()) {
+            result += word;
+            continue;
+        }
+        // "partition orders/0" must not become "partition partition 0".
+        const std::size_t noun = name.find(' ') + 1;
+        if (noun > 0 && result.ends_with(std::string_view(name).substr(1, noun - 1)))
+            name.erase(0, noun);
+        else if (result.ends_with(". ") && name.front() >= 'a' && name.front() <= 'z')
+            name.front() = static_cast<char>(name.front() - 'a' + 'A');
+        // Chinese has a space only before a Latin word.
+        const auto is_wide = [](char sign) { return static_cast<unsigned char>(sign) >= 0x80; };
+        if (is_wide(name.front()) && result.size() > 1 && result.back() == ' ' &&
+            is_wide(result[result.size() - 2]))
+            result.pop_back();
+        result += name;
+        // `producer-1/5–7` ends with the bare number of another record.
+        if (constexpr std::string_view dash = "–"; word.contains('/') && text.starts_with(dash)) {
+            text.remove_prefix(dash.size());
+            const std::string_view number = text.substr(0, text.find_first_not_of("0123456789"));
+            text.remove_prefix(number.size());
+            result += say(" to {}", " 到{}",
+                          board_name(fmt::format("{}/{}", word.substr(0, word.find('/')), number)));
+        }
+    }
+    return result;
+}
+
 std::string Words::condition(std::string_view node) const {
     const NodeView* known = sandbox_.run().node(node);
     switch (known != nullptr ? known->state : ProcessState::unknown) {
@@ -56,7 +117,7 @@ std::string Words::tool(Tool tool) const {
         case Tool::crash: return say("Crash", "宕机");
         case Tool::power_loss: return say("Power off", "断电");
         case Tool::isolate: return say("Isolate", "隔离");
-        case Tool::pause: return say("Pause", "暂停");
+        case Tool::pause: return say("Pause node", "暂停节点");
         case Tool::restart: return say("Restart", "重启");
         case Tool::drop_request: return say("Drop request", "丢弃请求");
         case Tool::drop_response: return say("Drop response", "丢弃响应");
@@ -145,8 +206,12 @@ std::string Words::effect(const Command& command, const Settings& before) const 
             return say("Clients will notice the new partition, and some keys will move to it.",
                        "客户端会发现新分区，一些键会改到别的分区。");
         if (after.min_insync_replicas != before.min_insync_replicas)
-            return say("This topic setting changes without a restart. Only acks=all checks it.",
-                       "这个主题配置无需重启即可生效。只有 acks=all 会检查它。");
+            return say("A smaller ISR rejects acks=all writes, and stops the high watermark.",
+                       "ISR 小于这个值时，acks=all 的写入被拒绝，高水位也不再推进。");
+        if (after.sends_by_hand && !before.sends_by_hand)
+            return say(
+                "The producers restart, and send only when you click. Reset empties the logs.",
+                "生产者重启，之后只在你点击时发送。重置可以清空日志。");
         if (after.commit != before.commit)
             return say("The consumers restart with the new commit mode.",
                        "消费者以新的提交方式重启。");
@@ -185,6 +250,8 @@ std::string Words::hint(const ViewState& state) const {
                    tool(*state.tool));
     if (const auto* command = std::get_if<Command>(&state.notice))
         if (std::string text = effect(*command, state.settings_before); !text.empty()) return text;
+    if (!state.is_playing)
+        return say("The clock is stopped. Press Play to continue.", "时钟已停住，点击播放继续。");
     return say("Pick a fault, then click its target.", "选一种故障，再点击目标。");
 }
 

@@ -38,10 +38,10 @@ TEST_F(WebEngine, a_sandbox_link_restores_every_kind_of_command) {
     open({{"sandbox", ""}});
     for (const char* entity :
          {"button:brokers:+", "button:acks:all", "button:crash", "node:broker-2", "button:restart",
-          "node:broker-2", "button:send:producer-1-v2", "button:consumers:-"})
+          "node:broker-2", "button:send:producer-1-v2", "button:consumers:-", "button:replicas:-"})
         press(entity);
     const Json place = call("place");
-    EXPECT_EQ(Json::parse(place["sandbox"].get<std::string>())["steps"].size(), 6u);
+    EXPECT_EQ(Json::parse(place["sandbox"].get<std::string>())["steps"].size(), 7u);
     const Json saved = call("press", {{"entity", "button:save"}});
     EXPECT_EQ(open(place), place);
     EXPECT_EQ(call("press", {{"entity", "button:save"}}), saved);
@@ -62,10 +62,11 @@ TEST_F(WebEngine, a_sandbox_link_keeps_the_key_and_the_value_of_a_record) {
 TEST_F(WebEngine, a_sandbox_link_opens_without_its_version_but_not_with_a_later_one) {
     const Json place = open({{"sandbox", ""}});
     Json script = Json::parse(place["sandbox"].get<std::string>());
-    EXPECT_EQ(script["version"], 1);
+    EXPECT_EQ(script["version"], 2);
     script.erase("version");
+    script["topics"][0][0].erase(6);  // version 1 cannot send by hand
     EXPECT_EQ(open({{"sandbox", script.dump()}})["sandbox"], place["sandbox"]);
-    script["version"] = 2;
+    script["version"] = 3;
     EXPECT_THAT(open({{"sandbox", script.dump()}}).value("error", ""), HasSubstr("newer"));
 }
 
@@ -74,6 +75,7 @@ TEST_F(WebEngine, a_sandbox_link_beyond_the_limits_is_rejected_and_the_page_stay
     for (const char* change :
          {R"({"brokers": 21})", R"({"brokers": 1})", R"({"topics": []})", R"({"seed": "x"})",
           R"({"topics": [[[201, 1, 1, "1", false, "auto"], 1, [1]]]})", R"({"found": ["{do: 7}"]})",
+          R"({"steps": [[5, "set", 0, [2, 1, 1, "1", false, "auto"], [[9], [1]]]]})",
           R"({"steps": [[5, "crash", "broker-9"]]})", R"({"steps": [[5, "explode", "broker-1"]]})",
           R"({"steps": [[5, "crash", "broker-1"], [4, "crash", "broker-2"]]})"}) {
         Json script = Json::parse(place["sandbox"].get<std::string>());
@@ -86,7 +88,8 @@ TEST_F(WebEngine, a_sandbox_link_beyond_the_limits_is_rejected_and_the_page_stay
 
 TEST_F(WebEngine, a_phone_has_every_control_of_the_sandbox_within_its_width) {
     open({{"sandbox", ""}});
-    for (const char* entity : {"button:brokers:+", "button:topics:+", "button:groups:+"})
+    for (const char* entity :
+         {"button:more", "button:brokers:+", "button:topics:+", "button:groups:+"})
         press(entity);
     const auto controls = [&](int width) {
         std::set<std::string> ids;
@@ -101,6 +104,23 @@ TEST_F(WebEngine, a_phone_has_every_control_of_the_sandbox_within_its_width) {
     };
     EXPECT_EQ(controls(390), controls(1366));
     EXPECT_GT(controls(390).size(), 40u);
+}
+
+TEST_F(WebEngine, a_lesson_keeps_its_logs_in_a_low_window) {
+    open({{"lesson", "when-is-it-safe"}, {"step", 6}});
+    const auto records = [&](int width, int height) {
+        std::set<std::string> ids;
+        const Json drawn = call("frame", {{"width", width}, {"height", height}});
+        for (const Json& pane : drawn["panes"])
+            for (const Json& entity : pane["entities"])
+                if (const std::string id = entity[0]; id.starts_with("record:")) ids.insert(id);
+        return ids;
+    };
+    const std::set<std::string> all = records(1366, 420);
+    ASSERT_GE(all.size(), 6u);
+    // What the page leaves for the stage in viewports of 1366x650 and 960x540.
+    EXPECT_EQ(records(1366, 284), all);
+    EXPECT_EQ(records(960, 240), all);
 }
 
 TEST_F(WebEngine, each_view_of_a_run_is_a_different_picture) {

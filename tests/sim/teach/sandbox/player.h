@@ -15,7 +15,7 @@ namespace brokerscope::tests {
 
 struct SandboxPlayer {
     sim::scene::DrawList picture(std::string_view language = "en") const {
-        return screen.draw(sim::scene::light_theme(), language, {1366, 722});
+        return screen.draw(sim::scene::light_theme(), language, {1366, 604});
     }
     /// Everything that is written on the screen, a line for each text.
     std::string texts() const {
@@ -24,12 +24,31 @@ struct SandboxPlayer {
             if (!item.text.empty()) all += item.text + "\n";
         return all;
     }
+    std::string described(const std::string& id) const {
+        const sim::scene::DrawList list = picture();
+        const sim::scene::Entity* entity = list.find(id);
+        return entity != nullptr ? entity->description : "(not on the screen)";
+    }
+    /// 0 if the scoreboard does not show it.
+    std::int64_t score(const std::string& name) const {
+        return std::strtoll(described("button:score:" + name).c_str(), nullptr, 10);
+    }
+    /// The host's part of Explain.
+    void tell_story(const std::string& language) {
+        screen.show_story(sim::sandbox::story_of(screen.sandbox().scenario_text(), *screen.focus(),
+                                                 language, [] { return true; }),
+                          language);
+    }
+    /// Opens the further controls for one press if that needs them.
     void press(std::initializer_list<std::string> entities) {
         for (const std::string& entity : entities) {
+            const bool is_hidden = picture().find(entity) == nullptr;
+            if (is_hidden) screen.press("button:more");
             EXPECT_NE(picture().find(entity), nullptr) << entity << " is not on the screen";
             screen.press(entity);
             EXPECT_FALSE(std::holds_alternative<sim::sandbox::Refusal>(screen.state().notice))
                 << entity << " is refused";
+            if (is_hidden) screen.press("button:more");
             while (screen.sandbox().is_catching_up()) screen.advance(0);
         }
     }

@@ -2,6 +2,8 @@
 // the verdict on that file must find no defect.
 
 #include "core/base/random.h"
+#include "sim/teach/sandbox/model/saved_sandbox.h"
+#include "sim/tell/scene/text_metrics.h"
 #include "tests/sim/teach/sandbox/player.h"
 
 #include <set>
@@ -20,6 +22,10 @@ void check_saved_file(SandboxPlayer& player) {
     Playthrough saved(text);
     saved.run_until(sandbox.now());
     ASSERT_EQ(history_of(saved), history_of(sandbox.run())) << text;
+    const auto reopened = parse_saved(saved_text(sandbox));
+    ASSERT_TRUE(reopened) << text;
+    EXPECT_EQ(Deployment(reopened->script).scenario_text(time_max),
+              Deployment(sandbox.script()).scenario_text(time_max));
     const sim::RunVerdict verdict = player.saved_report().verdict;
     EXPECT_NE(verdict, sim::RunVerdict::invariant_broken) << text;
     EXPECT_NE(verdict, sim::RunVerdict::not_as_expected) << text;
@@ -28,11 +34,16 @@ void check_saved_file(SandboxPlayer& player) {
 void press_at_random(std::uint64_t seed, int actions) {
     SandboxPlayer player;
     auto random = core::RandomStream::named(seed, "sandbox user");
-    const std::array<sim::scene::Size, 3> sizes{{{1366, 722}, {640, 360}, {1920, 1030}}};
+    const std::array<sim::scene::Size, 4> sizes{{{1366, 604}, {640, 360}, {1920, 1030}, {390, 0}}};
     for (int action = 1; action <= actions && !testing::Test::HasFailure(); ++action) {
+        const char* language = random.below(2) == 0 ? "en" : "zh";
+        const sim::scene::Size size = sizes[random.below(sizes.size())];
+        const sim::scene::Theme& theme = sim::scene::light_theme();
         const sim::scene::DrawList list =
-            player.screen.draw(sim::scene::light_theme(), random.below(2) == 0 ? "en" : "zh",
-                               sizes[random.below(sizes.size())]);
+            size.height > 0 ? player.screen.draw(theme, language, size)
+                            : player.screen.draw_upright(theme, language, size.width);
+        for (const sim::scene::Item& item : list.items)
+            ASSERT_TRUE(sim::scene::has_glyphs(item.text)) << item.text;
         std::set<std::string> ids;
         std::vector<std::string> choices;
         for (const sim::scene::Entity& entity : list.entities) {
@@ -43,8 +54,12 @@ void press_at_random(std::uint64_t seed, int actions) {
             if (is_node == player.screen.state().tool.has_value()) choices.push_back(entity.id);
         }
         choices.emplace_back(random.below(2) == 0 ? "button:cancel" : "button:redo");
-        player.screen.press(choices[random.below(choices.size())],
-                            static_cast<double>(random.below(100)) / 99);
+        const std::string& choice = choices[random.below(choices.size())];
+        // An explanation reruns the whole script, so only short ones get theirs.
+        if (player.screen.press(choice, static_cast<double>(random.below(100)) / 99) ==
+                Request::explain &&
+            player.screen.sandbox().script().steps.size() < 20)
+            player.tell_story(language);
         if (!player.screen.state().is_playing && random.below(2) == 0)
             player.screen.press("button:play");
         player.screen.advance(static_cast<double>(random.below(30)) / 10);

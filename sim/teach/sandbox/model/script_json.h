@@ -1,5 +1,6 @@
 #pragma once
-// The sandbox's script as the text that a link holds. Links outlive releases, so it has a version.
+// The sandbox's script as one line of ASCII, for links and saved files. Those outlive releases, so
+// it has a version.
 
 #include "sim/teach/sandbox/model/script.h"
 
@@ -7,14 +8,14 @@
 #include <string>
 #include <string_view>
 
-namespace brokerscope::sim::web {
+namespace brokerscope::sim::sandbox {
 
-std::string script_text(const sandbox::Script& script);
+std::string script_text(const Script& script);
 
 /// Whether a later release wrote it, in a form that this one cannot read.
 bool is_later_script(std::string_view text);
 
 /// Nothing unless it is within the sandbox's limits, and every step would have been accepted.
-std::optional<sandbox::Script> parse_script(std::string_view text);
+std::optional<Script> parse_script(std::string_view text);
 
-}  // namespace brokerscope::sim::web
+}  // namespace brokerscope::sim::sandbox

@@ -1,24 +1,24 @@
-#include "sim/app/web/script_json.h"
+#include "sim/teach/sandbox/model/script_json.h"
 
-#include "sim/app/web/picture_json.h"
 #include "sim/scenario/load.h"
 #include "sim/teach/sandbox/model/deployment.h"
+
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
 #include <utility>
 
-namespace brokerscope::sim::web {
+namespace brokerscope::sim::sandbox {
 
 namespace {
 
-using namespace sandbox;
+using Json = nlohmann::json;
 
-/// Links of release 0.2.0 have this form too, but do not say so.
-constexpr int script_version = 1;
+/// Version 1 has no reassignments and no sending by hand. Links of release 0.2.0 do not state it.
+constexpr int script_version = 2;
 
 // In the order of the enumerators.
-constexpr std::array<std::string_view, 3> acks_words{"0", "1", "all"};
 constexpr std::array<std::string_view, 3> commit_words{"auto", "before", "after"};
 constexpr std::array<std::string_view, 5> thing_words{"brokers", "topics", "producers", "groups",
                                                       "consumers"};
@@ -28,7 +28,8 @@ constexpr std::array<std::string_view, 6> fault_words{"crash", "power-loss",   "
 Json json_of(const Settings& settings) {
     return {settings.partitions,          settings.replication_factor,
             settings.min_insync_replicas, acks_words[std::to_underlying(settings.acks)],
-            settings.idempotence,         commit_words[std::to_underlying(settings.commit)]};
+            settings.idempotence,         commit_words[std::to_underlying(settings.commit)],
+            settings.sends_by_hand};
 }
 
 Json json_of(const Step& step) {
@@ -41,7 +42,7 @@ Json json_of(const Step& step) {
                 one->group,
                 json_of(one->settings)};
     if (const auto* one = std::get_if<Configure>(&step.command))
-        return {at, "set", one->topic, json_of(one->settings)};
+        return {at, "set", one->topic, json_of(one->settings), one->assignment};
     if (const auto* one = std::get_if<Send>(&step.command)) {
         Json entry{at, "send", one->producer, one->key};
         if (!one->value.empty()) entry.push_back(one->value);
@@ -56,7 +57,7 @@ Json json_of(const Step& step) {
 class ScriptReader {
 public:
     std::optional<Script> read(const Json& json) {
-        if (json.value("version", Json(1)) != script_version) return std::nullopt;
+        count(json.value("version", Json(1)), 1, script_version);
         Script script{.start = {.brokers = count(json.at("brokers"), 1, brokers_max), .topics = {}},
                       .seed = json.at("seed"),
                       .found = json.at("found"),
@@ -106,7 +107,8 @@ private:
                       .min_insync_replicas = count(json.at(2), 1, replicas_max),
                       .acks = word<Acks>(json.at(3), acks_words),
                       .idempotence = json.at(4),
-                      .commit = word<CommitMode>(json.at(5), commit_words)};
+                      .commit = word<CommitMode>(json.at(5), commit_words),
+                      .sends_by_hand = json.size() > 6 && json.at(6).get<bool>()};
         is_valid_ &= !read.idempotence || read.acks == Acks::all;
         return read;
     }
@@ -120,12 +122,24 @@ private:
         return topic;
     }
 
+    Configure change(const Json& entry) {
+        Configure read{index(entry.at(2)), settings(entry.at(3))};
+        if (entry.size() <= 4 || entry.at(4).empty()) return read;
+        is_valid_ &= std::cmp_equal(entry.at(4).size(), read.settings.partitions);
+        for (const Json& replicas : entry.at(4)) {
+            is_valid_ &= std::cmp_equal(replicas.size(), read.settings.replication_factor);
+            std::vector<int>& brokers = read.assignment.emplace_back();
+            for (const Json& broker : replicas) brokers.push_back(count(broker, 1, brokers_max));
+        }
+        return read;
+    }
+
     Command command(const Json& entry) {
         const std::string verb = entry.at(1);
         if (verb == "add" || verb == "remove")
             return Resize{word<Resize::Of>(entry.at(2), thing_words), verb == "add",
                           index(entry.at(3)), index(entry.at(4)), settings(entry.at(5))};
-        if (verb == "set") return Configure{index(entry.at(2)), settings(entry.at(3))};
+        if (verb == "set") return change(entry);
         if (verb == "send")
             return Send{entry.at(2), entry.at(3), entry.size() > 4 ? entry.at(4) : Json("")};
         if (verb == "restart") return Restart{entry.at(2)};
@@ -143,13 +157,14 @@ std::string script_text(const Script& script) {
         topics.push_back({json_of(topic.settings), topic.producers, topic.groups});
     Json steps = Json::array();
     for (const Step& step : script.steps) steps.push_back(json_of(step));
-    return text_of({{"version", script_version},
-                    {"brokers", script.start.brokers},
-                    {"controllers", script.start.controllers},
-                    {"topics", std::move(topics)},
-                    {"seed", script.seed},
-                    {"found", script.found},
-                    {"steps", std::move(steps)}});
+    const Json all{{"version", script_version},
+                   {"brokers", script.start.brokers},
+                   {"controllers", script.start.controllers},
+                   {"topics", std::move(topics)},
+                   {"seed", script.seed},
+                   {"found", script.found},
+                   {"steps", std::move(steps)}};
+    return all.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
 bool is_later_script(std::string_view text) {
@@ -166,4 +181,4 @@ std::optional<Script> parse_script(std::string_view text) {
     }
 }
 
-}  // namespace brokerscope::sim::web
+}  // namespace brokerscope::sim::sandbox

@@ -1,33 +1,14 @@
-// The producers and the consumer groups. See board.h.
+// The consumer groups. See board.h.
 
 #include "sim/teach/sandbox/screen/board.h"
 #include "sim/teach/sandbox/screen/controls.h"
-#include "sim/tell/scene/text_metrics.h"
 
 #include <algorithm>
-#include <cmath>
+#include <set>
 
 namespace brokerscope::sim::sandbox {
 
 namespace {
-
-void draw_producer(Pad& pad, Rect rect, const Client& producer) {
-    pad.node_card(rect, producer.node);
-    const bool is_tall = rect.height >= 118;
-    const double middle = rect.centre().x;
-    if (is_tall) draw_icon(pad.sketch, Icon::producer, {middle, rect.y + 28}, 28, pad.theme.ink);
-    const bool has_button = rect.height >= 58;
-    const double name_y = has_button ? rect.bottom() - (is_tall ? 74 : 58) : rect.centre().y - 11;
-    pad.sketch.text({rect.x, name_y, rect.width, 22}, pad.node(producer.node),
-                    pad.bold(is_tall ? 17 : 15, Align::centre));
-    const Rect place{rect.x + 12, rect.bottom() - (is_tall ? 42 : 36), rect.width - 24, 32};
-    if (const std::string condition = pad.condition(producer.node); !condition.empty()) {
-        pad.badge(middle + scene::text_width(condition, pad.bold(14)) / 2 + 8,
-                  has_button ? place.centre().y : rect.bottom(), condition);
-    } else if (has_button && !pad.state.tool) {
-        pad.button(place, {"send:" + producer.node, pad.say("Send a record", "发送消息")});
-    }
-}
 
 /// A card in a consumer's row.
 struct Handled {
@@ -52,8 +33,13 @@ public:
                 &Client::node);
             owners_.push_back(owner == group.consumers.end() ? nullptr : &*owner);
         }
+        // When the board is zoomed, a member may own a partition that is not on it.
+        std::set<std::string_view> busy;
+        if (state_ != nullptr)
+            for (const GroupPartitionView& one : state_->partitions)
+                busy.insert(view.names().text(one.held_by));
         for (const Client& consumer : group.consumers)
-            if (std::ranges::count(owners_, &consumer) == 0) idle_.push_back(&consumer);
+            if (!busy.contains(consumer.node)) idle_.push_back(&consumer);
     }
 
     void draw(std::size_t place) {
@@ -63,15 +49,21 @@ public:
         const std::string name = pad_.topic.groups.size() > 1
                                      ? pad_.say("Group {}", "消费者组 {}", group_.number)
                                      : pad_.say("Consumer group", "消费者组");
+        const std::optional<Blockage>& blockage = pad_.blockages.groups[place];
+        const BlockageText blocked =
+            blockage ? pad_.blockage(*blockage, pad_.topic.settings) : BlockageText{};
         Rect frame = rect_;
         if (!idle_.empty()) frame.height += 30;
-        pad_.sketch.begin(scene::EntityKind::group, fmt::format("group:{}", place), frame, name,
-                          is_rebalancing ? pad_.say("rebalancing", "再均衡中") : "");
+        pad_.sketch.begin(
+            scene::EntityKind::group, fmt::format("group:{}", place), frame, name,
+            is_rebalancing && !blockage ? pad_.say("rebalancing", "再均衡中") : blocked.sentence());
         pad_.sketch.box(frame, 12, {pad_.theme.frame},
                         {is_chosen ? pad_.theme.ink : pad_.theme.edge, is_chosen ? 2 : 1.2});
         pad_.sketch.text({rect_.x, rect_.y, rect_.width, Board::header},
                          is_rebalancing ? pad_.say("Rebalancing…", "再均衡中…") : name,
                          pad_.bold(16, Align::centre));
+        pad_.centered_badge({rect_.centre().x, rect_.y - 1}, rect_.width,
+                            {blocked.sentence(), blocked.effect});
         pad_.sketch.end();
         for (std::size_t first = 0, end = 0; first < owners_.size(); first = end) {
             while (end < owners_.size() && owners_[end] == owners_[first]) ++end;
@@ -105,12 +97,16 @@ private:
                                 {scene::member_card(pad_.theme, member_of(owner->node)).fill});
         }
         const double left = rect.x + 9;
-        if (board_.has_cards && board_.has_captions()) {
+        const bool has_captions = board_.has_captions(board_.rows[first]);
+        if (has_captions) {
             const Rect line = board_.caption_at(left, rect.width - 18, board_.rows[first]);
             const double lead = owner != nullptr && rect.width > 130 ? 22 : 0;
             if (lead > 0)
                 draw_icon(pad_.sketch, Icon::consumer, {left + 8, line.centre().y}, 15,
                           pad_.theme.ink);
+            name = first_that_fits({name, owner != nullptr ? fmt::format("C{}", owner->number)
+                                                           : pad_.say("None", "无")},
+                                   pad_.bold(15), line.width - lead);
             pad_.sketch.text({left + lead, line.y, line.width - lead, line.height}, name,
                              owner != nullptr ? pad_.bold(15) : pad_.quiet());
         } else if (rect.height >= 15) {
@@ -119,14 +115,17 @@ private:
             if (board_.has_cards) name = owner != nullptr ? fmt::format("C{}", owner->number) : "";
             pad_.sketch.text({left, rect.y, rect.width - 18, rect.height}, name, style);
         }
-        const double indent = board_.has_captions() ? 0 : 32;
+        const double indent = has_captions ? 0 : 32;
         for (std::size_t i = first; i < end; ++i) {
             const Row& row = board_.rows[i];
             if (owner != nullptr)
                 board_.row_ports[{owner->node, row.partition.index}] = {
                     rect.x,
                     board_.has_cards ? board_.card_at(0, row, 0).centre().y : row.area.centre().y};
-            if (board_.has_cards) draw_records(row, left + indent, rect.width - 13 - indent);
+            if (board_.has_cards)
+                draw_records(row, left + indent, rect.width - 13 - indent);
+            else
+                draw_lag_bar(row, rect, owner != nullptr ? pad_.theme.on_light : pad_.theme.ink);
         }
         if (owner != nullptr && rect.height >= 22)
             pad_.badge(rect.right() - 4, rect.bottom() - 13, pad_.condition(owner->node));
@@ -178,16 +177,50 @@ private:
                         cards[i].sign == scene::HarmSign::lost
                             ? scene::ghost_card(pad_.theme)
                             : scene::member_card(pad_.theme, cards[i].member),
-                        fmt::format("{}#{}", group_.name, i), cards[i].sign);
+                        fmt::format("{}#{}", group_.name, i),
+                        pad_.say("from partition {}", "来自分区 {}", row.partition.index),
+                        cards[i].sign);
             for (std::size_t earlier = 0; earlier < i; ++earlier)
                 if (cards[earlier].record == cards[i].record)
                     scene::draw_tie(pad_.sketch, {rect.centre().x, rect.y},
                                     {board_.card_at(left, row, earlier).centre().x, rect.y}, 6,
                                     pad_.theme);
         }
-        if (board_.has_offsets() && !cards.empty())
-            pad_.sketch.text(board_.footnote_at(left, width, row), pad_.say("processed", "已处理"),
-                             pad_.quiet());
+        if (!board_.has_offsets(row)) return;
+        std::string text = cards.empty() ? "" : pad_.say("processed", "已处理");
+        // A few records are always in flight, and a number that keeps changing draws the eye.
+        constexpr std::int64_t usual_lag = 5;
+        if (const std::int64_t lag = lag_of(row); pad_.shows_watermarks() || lag > usual_lag) {
+            text = pad_.say("lag {}", "积压 {}", lag);
+            if (const auto committed = pad_.run.committed(group_.name, row.partition))
+                text = first_that_fits(
+                    {pad_.say("committed {}, {}", "已提交 {}，{}", committed->value, text), text},
+                    pad_.quiet(), width);
+        }
+        pad_.sketch.text(board_.footnote_at(left, width, row), text, pad_.quiet());
+    }
+
+    /// From the committed offset to the high watermark, as kafka-consumer-groups reports it.
+    std::int64_t lag_of(const Row& row) const {
+        const core::Offset committed =
+            pad_.run.committed(group_.name, row.partition).value_or(core::Offset{0});
+        const ReplicaView* log = pad_.run.view().log_of(row.partition);
+        return log != nullptr ? std::max<std::int64_t>(log->hw - committed, 0) : 0;
+    }
+
+    /// At the right edge of `card`: a number if the row has room for one, and otherwise a bar.
+    void draw_lag_bar(const Row& row, Rect card, Colour ink) {
+        const std::int64_t lag = lag_of(row);
+        if (lag == 0) return;
+        if (row.area.height >= 15 && card.width >= 150) {
+            pad_.sketch.text({card.x, row.area.y, card.width - 6, row.area.height},
+                             pad_.say("lag {}", "积压 {}", lag),
+                             {.size = 14, .align = Align::right, .colour = ink});
+            return;
+        }
+        const double length =
+            3 + 20 * static_cast<double>(lag) / static_cast<double>(board_.longest_log);
+        pad_.sketch.box({card.right() - length, row.area.y, length, row.area.height}, 0, {ink});
     }
 
     /// Members without a partition: starting, down, or one too many.
@@ -201,13 +234,12 @@ private:
             std::string condition = pad_.condition(consumer->node);
             if (condition.empty()) condition = pad_.say("idle", "空闲");
             const scene::TextStyle style = pad_.quiet(14, Align::centre);
-            for (const std::string& text : {pad_.node(consumer->node) + ": " + condition,
-                                            fmt::format("C{}: {}", consumer->number, condition),
-                                            fmt::format("C{}", consumer->number)})
-                if (scene::text_width(text, style) < rect.width) {
-                    pad_.sketch.text(rect, text, style);
-                    break;
-                }
+            pad_.sketch.text(rect,
+                             first_that_fits({pad_.node(consumer->node) + ": " + condition,
+                                              fmt::format("C{}: {}", consumer->number, condition),
+                                              fmt::format("C{}", consumer->number)},
+                                             style, rect.width),
+                             style);
             x += width;
         }
     }
@@ -221,58 +253,7 @@ private:
     std::vector<const Client*> idle_;
 };
 
-/// `is_compact`: the key and the value share a row, and their buttons do not show them.
-void draw_producer_controls(Pad& pad, Point at, double width, bool is_compact) {
-    const ViewState& state = pad.state;
-    const std::string key = state.key.empty() ? pad.say("No key…", "没有键…")
-                                              : pad.say("Key: {}…", "键：{}…", state.key);
-    const std::string value = state.value.empty() ? pad.say("Value…", "值…")
-                                                  : pad.say("Value: {}…", "值：{}…", state.value);
-    if (is_compact) {
-        pad.button_row({at.x, at.y, width, 32},
-                       {{.id = "key", .text = pad.say("Key…", "键…"), .name = key},
-                        {.id = "value", .text = pad.say("Value…", "值…"), .name = value}});
-    } else {
-        pad.button({at.x, at.y, width, 32}, {"key", key});
-        at.y += 38;
-        pad.button({at.x, at.y, width, 32}, {"value", value});
-    }
-    const std::string name = pad.say("Producers", "生产者");
-    pad.stepper({at.x, at.y + 38, width, 30}, "producers", name, name);
-}
-
-void draw_producers_in_a_row(Pad& pad, Board& board) {
-    constexpr double controls = 140;
-    const Rect& area = board.producers;
-    const double pitch =
-        std::min(206.0, (area.width - controls) / static_cast<double>(pad.topic.producers.size()));
-    for (double x = area.x; const Client& producer : pad.topic.producers) {
-        draw_producer(pad, {x, area.y, pitch - 6, area.height}, producer);
-        board.ports[producer.node] = {x + (pitch - 6) / 2, area.bottom()};
-        x += pitch;
-    }
-    draw_producer_controls(pad, {area.right() - controls, area.y}, controls, true);
-}
-
 }  // namespace
-
-void draw_producers(Pad& pad, Board& board) {
-    if (board.is_upright) return draw_producers_in_a_row(pad, board);
-    const Rect& area = board.producers;
-    const auto count = static_cast<double>(pad.topic.producers.size());
-    const bool is_compact = area.height < 114 + count * 70;
-    const double controls = is_compact ? 76 : 114;
-    const double height = std::floor(std::min(128.0, (area.height - controls) / count - 6));
-    const double all = count * (height + 6);
-    double y = std::round(std::clamp(board.groups.centre().y + Board::header / 2 - all / 2, area.y,
-                                     std::max(area.y, area.bottom() - all - controls)));
-    for (const Client& producer : pad.topic.producers) {
-        draw_producer(pad, {area.x, y, area.width, height}, producer);
-        board.ports[producer.node] = {area.right(), y + height / 2};
-        y += height + 6;
-    }
-    draw_producer_controls(pad, {area.x, y}, area.width, is_compact);
-}
 
 void draw_groups(Pad& pad, Board& board) {
     const auto count = static_cast<double>(pad.topic.groups.size());
@@ -282,6 +263,7 @@ void draw_groups(Pad& pad, Board& board) {
         GroupFrame(pad, board, group, rect).draw(place++);
         rect.x += rect.width + 10;
     }
+    if (!pad.state.shows_all_controls) return;
     const std::string name = pad.say("Groups", "组");
     pad.stepper({board.area.right() - 130, board.steppers, 130, 30}, "groups", name, name);
 }

@@ -1,0 +1,26 @@
+#pragma once
+// The callout beside the board: what happened to a record, what a search or a retry has shown, or
+// why the cluster makes no progress.
+
+#include "sim/teach/sandbox/screen/pad.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace brokerscope::sim::sandbox {
+
+struct Callout {
+    std::string headline;
+    std::string detail;
+    std::vector<Button> buttons = {};
+};
+
+/// For the subject of the view state.
+std::optional<Callout> callout_of(const Pad& pad);
+/// For the record or the harm that is shown, also during its walkthrough.
+std::optional<Callout> record_callout(const Pad& pad);
+/// For the first blockage on the board. It lasts as long as its cause.
+std::optional<Callout> blockage_callout(const Pad& pad);
+
+}  // namespace brokerscope::sim::sandbox

@@ -1,0 +1,297 @@
+// What the callout says. See callout.h.
+
+#include "core/base/hash.h"
+#include "sim/teach/sandbox/screen/callout.h"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace brokerscope::sim::sandbox {
+
+namespace {
+
+Callout loss(const Pad& pad, const Harm& harm, const std::string& record) {
+    if (harm.offset.value < 0)
+        return {pad.say("Record {} counted as sent, but no broker wrote it.",
+                        "{} 被当作已发送，但没有 Broker 写入它。", record),
+                pad.say("With acks=0 the producer gets no response, so it never retries.",
+                        "acks=0 时生产者收不到响应，所以不会重试。")};
+    const std::string headline =
+        pad.say("Record {} was acked by {}, and is lost.", "{} 已被 {} 确认，却丢失了。", record,
+                pad.node(harm.node));
+    if (harm.node == harm.other_node)
+        return {headline, pad.say("It was only in the page cache, which a power loss erases.",
+                                  "它只在页缓存里，断电后就没有了。")};
+    return {headline, pad.say("{} became the leader of partition {} without having it.",
+                              "{} 成为分区 {} 的 Leader 时没有这条消息。",
+                              pad.node(harm.other_node), harm.partition.index)};
+}
+
+Callout describe(const Pad& pad, const Harm& harm) {
+    const std::string record = pad.label(harm.record);
+    const std::string node = pad.node(harm.node);
+    const std::string other = pad.label(harm.other);
+    switch (harm.kind) {
+        case Harm::Kind::lost: return loss(pad, harm, record);
+        case Harm::Kind::skipped:
+            if (harm.other_offset.value >= 0)
+                return {
+                    pad.say("Record {} will never be processed.", "{} 永远不会被处理。", record),
+                    pad.say("It took offset {} from a lost record, and {} was already past it.",
+                            "它占用了一条丢失消息的偏移量 {}，而 {} 已经读过了那里。",
+                            harm.offset.value, node)};
+            return {pad.say("Record {} will never be processed.", "{} 永远不会被处理。", record),
+                    pad.say("{} committed past offset {} and stopped before processing it.",
+                            "{} 提交的位置越过了偏移量 {}，还没处理就停止了。", node,
+                            harm.offset.value)};
+        case Harm::Kind::written_twice:
+            return {pad.say("Record {} is in the log twice, at offsets {} and {}.",
+                            "{} 在日志里出现了两次：偏移量 {} 和 {}。", record,
+                            harm.other_offset.value, harm.offset.value),
+                    pad.say("The producer retried a write that had succeeded, and the leader could "
+                            "not tell.",
+                            "生产者重试了一次已经成功的写入，而 Leader 无法分辨。")};
+        case Harm::Kind::processed_twice:
+            return {
+                pad.say("Record {} was processed twice.", "{} 被处理了两次。", record),
+                pad.run.ledger().record(harm.record)->copies > 1
+                    ? pad.say("It is in the log twice, and {} cannot tell the copies apart.",
+                              "它在日志里有两份，{} 无法分辨。", node)
+                    : pad.say(
+                          "The work of {} was not committed, so {} resumed from an earlier offset.",
+                          "{} 的进度没有提交，所以 {} 从更早的偏移量继续。",
+                          pad.node(harm.other_node), node)};
+        case Harm::Kind::written_late:
+            return {pad.say("Record {} is in the log after {}, which was sent later.",
+                            "{} 在日志里排在后发送的 {} 之后。", record, other),
+                    pad.say("A later request overtook its retry.", "后面的请求超过了它的重试。")};
+        case Harm::Kind::processed_late:
+            return {
+                pad.say("Record {} was processed after {}, a later record with the same key.",
+                        "{} 在同一个键的后续消息 {} 之后才被处理。", record, other),
+                pad.run.ledger().record(harm.other)->partition != harm.partition
+                    ? pad.say("The key has moved to another partition.", "这个键换到了别的分区。")
+                    : pad.say("Consumers follow the order of the log.",
+                              "消费者按日志里的顺序处理。")};
+    }
+    return {};
+}
+
+void offer_remedy(const Pad& pad, const Harm& harm, Callout& callout) {
+    if (const auto remedy = remedy_for(harm, pad.sandbox.script()))
+        callout.buttons.push_back({"remedy",
+                                   pad.say("Rewind, try {}", "倒回，改用{}", pad.remedy(*remedy)),
+                                   Icon::restart});
+}
+
+/// Bars do not show the record that the callout names.
+void offer_zoom(const Pad& pad, Callout& callout) {
+    if (pad.has_bars && !pad.zoom)
+        callout.buttons.push_back({"zoom-in", pad.say("Zoom in", "放大")});
+}
+
+void offer_restart(const Pad& pad, const std::string& node, Callout& callout) {
+    if (pad.sandbox.deployment().has_fault(node))
+        callout.buttons.push_back(
+            {"restart:" + node, pad.say("Restart {}", "重启 {}", pad.node(node)), Icon::restart});
+}
+
+Callout about_harm(const Pad& pad, const Harm& harm) {
+    Callout callout = describe(pad, harm);
+    offer_zoom(pad, callout);
+    offer_remedy(pad, harm, callout);
+    callout.buttons.push_back({"explain", pad.say("Explain", "解释")});
+    return callout;
+}
+
+/// The trace has only the hash of a key. Empty: the record has none.
+std::string key_of(const Pad& pad, const RecordLedger::Record& record) {
+    for (int user = first_user; user < first_user + users; ++user)
+        if (std::string key = fmt::format("user-{}", user); core::hash64(key) == record.key)
+            return key;
+    for (const Step& step : pad.sandbox.script().steps)
+        if (const auto* send = std::get_if<Send>(&step.command);
+            send != nullptr && core::hash64(send->key) == record.key)
+            return send->key;
+    return {};
+}
+
+/// The value that the user chose for a record; empty: none. Sends fire in the script's order.
+std::string_view value_of(const Pad& pad, RecordId record) {
+    const auto firings = pad.run.firings();
+    const auto own = std::ranges::find(firings, std::optional(record), &Firing::record);
+    if (own == firings.end()) return {};
+    auto earlier = std::ranges::count(firings.begin(), own, "send", &Firing::action);
+    for (const Step& step : pad.sandbox.script().steps) {
+        const auto* send = std::get_if<Send>(&step.command);
+        if (send == nullptr) continue;
+        if (earlier-- == 0) return send->value;
+    }
+    return {};
+}
+
+std::string whereabouts(const Pad& pad, const RecordLedger::Record& record, RecordClass of) {
+    if (of == RecordClass::failed)
+        return pad.say("Its send failed, and the producer reported that to its application.",
+                       "发送失败了，生产者已把错误报告给应用。");
+    if (of == RecordClass::dropped)
+        return pad.say("It had no ack when its producer's process ended, and the buffer is gone.",
+                       "生产者的进程结束时它还没有得到确认，缓冲区也随之消失了。");
+    if (of == RecordClass::removed)
+        return pad.say("Its topic was deleted before it was processed.",
+                       "它还没被处理，主题就被删除了。");
+    const std::string place =
+        record.copies > 0
+            ? pad.say("It is at offset {} of partition {}.", "它在分区 {1} 的偏移量 {0}。",
+                      record.offset.value, record.partition.index)
+            : pad.say("It is not in the leader's log.", "它不在 Leader 的日志里。");
+    const std::string ack = record.is_acked     ? pad.say("It was acked", "已确认")
+                            : record.has_failed ? pad.say("Its send failed", "发送失败")
+                                                : pad.say("It has no ack yet", "还没有确认");
+    if (!record.is_processed)
+        return pad.say("{} {}, and it has not been processed.", "{}{}，还没有处理。", place, ack);
+    return of == RecordClass::waiting
+               ? pad.say("{} {}, and not every group has processed it.",
+                         "{}{}，还有消费者组没有处理它。", place, ack)
+               : pad.say("{} {}, and it has been processed.", "{}{}，已处理。", place, ack);
+}
+
+Callout about_record(const Pad& pad, std::size_t place) {
+    const RecordLedger::Record& record = pad.run.ledger().records()[place];
+    Callout callout{
+        pad.say("Record {} is number {} of {}.", "{0} 是{2} 的第 {1} 条消息。",
+                pad.label(record.id), record.id.number.value, pad.node(record.id.client)),
+        whereabouts(pad, record, pad.account.classes[place])};
+    if (const std::string key = key_of(pad, record); !key.empty())
+        callout.headline += pad.say(" Its key is “{}”.", "它的键是“{}”。", key);
+    if (const std::string_view value = value_of(pad, record.id); !value.empty())
+        callout.headline += pad.say(" Its value is “{}”.", "它的值是“{}”。", value);
+    if (record.copies > 0) offer_zoom(pad, callout);
+    callout.buttons.push_back({"explain", pad.say("Follow", "跟踪")});
+    return callout;
+}
+
+Callout about_node(const Pad& pad, const std::string& node) {
+    const std::string condition = pad.condition(node);
+    Callout callout{pad.say("{}: {}", "{}：{}", pad.node(node),
+                            condition.empty() ? pad.say("running", "运行中") : condition),
+                    pad.role(node, pad.topic)};
+    offer_restart(pad, node, callout);
+    return callout;
+}
+
+/// What a remedy has made worse; empty: nothing.
+std::string costs_of(const Pad& pad, const Scores& without) {
+    std::vector<std::string> costs;
+    for (const Score score : {Score::lost, Score::failed, Score::duplicated, Score::out_of_order})
+        if (pad.account.scores[score] > without[score])
+            costs.push_back(pad.say("{} {} instead of {}", "{1} {0} 条（之前 {2} 条）",
+                                    pad.account.scores[score], pad.score(score), without[score]));
+    return fmt::format("{}", fmt::join(costs, pad.say(", ", "，")));
+}
+
+Callout about_retrial(const Pad& pad, const Retrial& trial) {
+    const std::string remedy = pad.remedy(trial.remedy);
+    if (pad.sandbox.now() < trial.until || !trial.without)
+        return {
+            pad.say("Trying again with {}.", "改用{}再试一次。", remedy),
+            pad.say("The same faults strike at the same times.", "同样的故障在同样的时刻发生。")};
+    const Scores& with = pad.account.scores;
+    const Scores& without = *trial.without;
+    Callout callout{
+        trial.remedy != Remedy::idempotence
+            ? pad.say("With {}: {} lost, instead of {}.", "改用{}：丢失 {} 条，之前是 {} 条。",
+                      remedy, with[Score::lost], without[Score::lost])
+            : pad.say("With {}: {} duplicated or out of order, instead of {}.",
+                      "改用{}：重复或乱序 {} 条，之前是 {} 条。", remedy,
+                      with[Score::duplicated] + with[Score::out_of_order],
+                      without[Score::duplicated] + without[Score::out_of_order]),
+        pad.say("One run proves little. “Break it for me” tries many.",
+                "一次运行说明不了太多，“帮我弄坏它”会试很多次。")};
+    if (const std::string costs = costs_of(pad, without); !costs.empty())
+        callout.detail = pad.say("The cost: {}.", "代价：{}。", costs);
+    if (const Harm* next = first_with_remedy(pad.run.ledger().harms(), pad.sandbox.script()))
+        offer_remedy(pad, *next, callout);
+    return callout;
+}
+
+Callout about_walkthrough(const Pad& pad, const Walkthrough& walk) {
+    if (walk.pages.empty())
+        return {pad.say("Rerunning to find the cause…", "正在重跑以查明原因…"), ""};
+    Callout callout{
+        walk.headline,
+        walk.pages[walk.page].text,
+        {{"trace", pad.say("Trace", "轨迹")},
+         {.id = "back", .text = pad.say("Back", "上一步"), .is_enabled = walk.page > 0}}};
+    if (walk.page + 1 < walk.pages.size())
+        callout.buttons.push_back(
+            {"forward",
+             pad.say("Next ({} more)", "下一步（还有 {} 步）", walk.pages.size() - walk.page - 1),
+             Icon::none, Button::Look::dark});
+    else if (const Harm* harm = pad.shown_harm())
+        offer_remedy(pad, *harm, callout);
+    return callout;
+}
+
+Callout about_blockage(const Pad& pad, const Blockage& blockage, const std::string& where) {
+    const BlockageText text = pad.blockage(blockage, pad.topic.settings);
+    Callout callout{pad.say("{} in {}: {}.", "{}（{}）：{}。", text.effect, where, text.reason),
+                    text.outlook};
+    offer_restart(pad, blockage.node, callout);
+    return callout;
+}
+
+}  // namespace
+
+std::optional<Callout> record_callout(const Pad& pad) {
+    if (const Harm* harm = pad.shown_harm()) return about_harm(pad, *harm);
+    const auto place = pad.state.shown_record();
+    if (!place || *place >= pad.run.ledger().records().size()) return std::nullopt;
+    return about_record(pad, *place);
+}
+
+std::optional<Callout> callout_of(const Pad& pad) {
+    const Subject& subject = pad.state.subject;
+    if (const auto* walk = std::get_if<Walkthrough>(&subject)) return about_walkthrough(pad, *walk);
+    if (auto callout = record_callout(pad)) return callout;
+    if (const auto* shown = std::get_if<ShownNode>(&subject)) return about_node(pad, shown->node);
+    if (const auto* trial = std::get_if<Retrial>(&subject)) return about_retrial(pad, *trial);
+    if (const auto* search = std::get_if<Searching>(&subject))
+        return Callout{
+            pad.say("Searching for a fault that does harm…", "正在寻找会造成损害的故障…"),
+            pad.say("{} runs with these settings so far.", "已用这些配置运行 {} 次。",
+                    search->done)};
+    const auto* searched = std::get_if<Searched>(&subject);
+    if (searched == nullptr) return std::nullopt;
+    if (searched->has_found)
+        return Callout{pad.say("The search found a way. Watch.", "找到了办法，请看。"),
+                       pad.say("This is a new cluster with your settings. Undo returns to yours.",
+                               "这是用你的配置新建的集群，撤销可以回到原来的。")};
+    return Callout{
+        pad.say("{} runs did no harm.", "{} 次运行都没有造成损害。", searched->runs),
+        pad.say(
+            "They failed one broker at a time, the network and clients. Try two brokers at once.",
+            "试过单个 Broker、网络和客户端的故障。可以试试同时让两个 Broker 出故障。")};
+}
+
+std::optional<Callout> blockage_callout(const Pad& pad) {
+    std::vector<int> alike;
+    std::optional<Blockage> first;
+    for (int index = 0; const std::optional<Blockage>& one : pad.blockages.partitions) {
+        if (!first && pad.zoom.value_or(index) == index) first = one;
+        if (first && one == first && pad.zoom.value_or(index) == index) alike.push_back(index);
+        ++index;
+    }
+    if (first) return about_blockage(pad, *first, pad.partitions(alike));
+    for (std::size_t i = 0; i < pad.topic.groups.size(); ++i)
+        if (const std::optional<Blockage>& one = pad.blockages.groups[i])
+            return about_blockage(
+                pad, *one,
+                pad.topic.groups.size() == 1
+                    ? pad.say("the group", "消费者组")
+                    : pad.say("group {}", "消费者组 {}", pad.topic.groups[i].number));
+    return std::nullopt;
+}
+
+}  // namespace brokerscope::sim::sandbox

@@ -1,0 +1,66 @@
+// An explanation as pages, each of which moves the board to its moment. See screen.h.
+
+#include "sim/teach/sandbox/screen/callout.h"
+#include "sim/teach/sandbox/screen/screen.h"
+
+#include <algorithm>
+
+namespace brokerscope::sim::sandbox {
+
+Request Screen::start_walkthrough() {
+    auto about = focus();
+    if (!about || sandbox_.is_catching_up() || std::holds_alternative<Walkthrough>(state_.subject))
+        return Request::none;
+    const Harm* harm = shown_harm();
+    const auto record =
+        harm != nullptr ? sandbox_.run().ledger().place_of(harm->record) : state_.shown_record();
+    state_.subject =
+        Walkthrough{std::move(*about), record.value_or(0), state_.shown_harm(), sandbox_.now()};
+    state_.is_playing = false;
+    return Request::explain;
+}
+
+void Screen::show_story(const RecordStory& story, std::string_view language) {
+    auto* walk = std::get_if<Walkthrough>(&state_.subject);
+    if (walk == nullptr || !walk->pages.empty()) return;
+    // The texts are made now, because at an earlier moment the ledger lacks the later records.
+    scene::DrawList unused;
+    const Pad pad(unused, scene::light_theme(), language, sandbox_, state_);
+    Callout summary = record_callout(pad).value_or(Callout{});
+    walk->headline = std::move(summary.headline);
+    const auto add = [&](core::Instant time, const std::string& text) {
+        walk->pages.push_back({time, pad.with_board_names(text)});
+    };
+    add(walk->asked,
+        story.cause.empty() ? summary.detail : pad.say("Cause: {}", "原因：{}", story.cause));
+    for (const RecordStory::Event& event : story.events) {
+        if (event.time > walk->asked) continue;
+        // The board cannot stop between two events of one instant.
+        if (walk->pages.size() > 1 && walk->pages.back().time == event.time)
+            walk->pages.back().text += pad.say(" {}", "{}", pad.with_board_names(event.text));
+        else
+            add(event.time, pad.say("{:.3f} s: {}", "{:.3f} 秒：{}",
+                                    static_cast<double>(event.time.ns) / 1e9, event.text));
+    }
+    add(walk->asked,
+        story.fix.empty() ? summary.detail : pad.say("Fix: {}", "修复：{}", story.fix));
+}
+
+bool Screen::turn_page(std::string_view id) {
+    auto* walk = std::get_if<Walkthrough>(&state_.subject);
+    if (walk == nullptr || walk->pages.empty()) return false;
+    if (id == "dismiss" || (id == "cancel" && !state_.tool)) {
+        sandbox_.seek(std::max(walk->asked, sandbox_.now()));
+        forget_subject();
+        return true;
+    }
+    if (id != "forward" && id != "back") return false;
+    if (id == "forward" && walk->page + 1 < walk->pages.size()) ++walk->page;
+    if (id == "back" && walk->page > 0) --walk->page;
+    state_.is_playing = false;
+    sandbox_.seek(walk->pages[walk->page].time);
+    noticed_ = sandbox_.now();
+    return true;
+}
+
+}  // namespace brokerscope::sim::sandbox
