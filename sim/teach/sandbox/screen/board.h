@@ -38,6 +38,7 @@ struct Column {
     std::optional<Row> band = {};  ///< on a stacked board: the only row, with this broker's area
 
     const Row& part_of(const Row& row) const { return band ? *band : row; }
+    const Row& part_of(Row&&) const = delete;
 };
 
 struct Board {
