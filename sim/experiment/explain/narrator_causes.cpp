@@ -1,5 +1,6 @@
 // The timeline and the cause. See narrator.h.
 
+#include "core/config/config_table.h"
 #include "sim/experiment/explain/narrator.h"
 #include "sim/judge/guarantee/because.h"
 #include "sim/judge/trace/event_text.h"
